@@ -20,6 +20,7 @@ import type {
   ImportedServicePatch,
   ImportedValueWithOrigin,
 } from "./shared/importedService.js";
+import { addSharedPlatforms } from "./sharedPlatforms.js";
 import { buildStackSites, formatPlacement } from "./stackSites.js";
 
 /** Lists the fields of a service that have a value, with their paths. */
@@ -157,7 +158,7 @@ export function buildStackDocument(
 }
 
 function buildStackFields(all: readonly ImportedService[], options: ImportedStackOptions): CommentedYamlField[] {
-  const services = all.filter(({ name }) => options.only?.has(name) ?? true);
+  const services = addSharedPlatforms(all.filter(({ name }) => options.only?.has(name) ?? true));
   const names = new Set(services.map(({ name }) => name));
   const pools = new Map(
     listImportedPools(all).flatMap((pool) => {
@@ -244,6 +245,9 @@ function describeOrigin({ origin, at, isAssumed, formatTime }: ImportedValueWith
   return formatTime ? `default for ${origin}` : origin || undefined;
 }
 
-/** Returns the values of a service as a standalone cluster, by scenario path. */
-export const serviceToScenarioValues = (service: ImportedService): Record<string, unknown> =>
-  Object.fromEntries(buildClusterFields(service).map(({ path, value }) => [path.join("."), value]));
+/** Returns the values of a service by scenario path: those of a standalone cluster, or of a managed service's entry. */
+export function serviceToScenarioValues(service: ImportedService): Record<string, unknown> {
+  const placement = service.domains?.length ? [{ path: ["in"], value: formatPlacement(service) }] : [];
+  const fields = service.fields.managed ? [...buildServiceFields(service), ...placement] : buildClusterFields(service);
+  return Object.fromEntries(fields.map(({ path, value }) => [path.join("."), value]));
+}

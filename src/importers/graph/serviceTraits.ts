@@ -40,7 +40,7 @@ const ENDS_AS_STORE =
 export const isIngressController = (service: ImportedService): boolean =>
   service.aliases?.some((alias) => alias.startsWith("ingress:")) || findIngressControllerKind(service) !== undefined;
 
-const MANAGED_COMPUTE = /lambda|fargate|cloud-run|functions|app-service|container-apps/;
+const MANAGED_COMPUTE = /lambda|aws-ecs|cloud-run|functions|app-service|container-apps/;
 const INFRASTRUCTURE = /^(?:Docker host|control plane|(?:worker )?nodes)$|\bNAT\b|nat[-_ ]gateway/i;
 
 /** Whether a service only carries others or their traffic: a host, a control plane, a load balancer. */

@@ -93,6 +93,10 @@ export const listAssumptions = (...values: readonly (ImportedValueWithOrigin | u
 export const getResourceName = ({ translatedFrom, address }: TerraformResource): string =>
   translatedFrom?.name ?? address;
 
+/** Returns the name of a resource within its module, for use beside its file and line. */
+export const formatLocalName = (resource: TerraformResource): string =>
+  getResourceName(resource).replace(/^(?:module\.[\w-]+(?:\[[^\]]*\])?\.)*/, "");
+
 /** Returns the user's word for an attribute or a resource type. */
 export const translateName = ({ translatedFrom }: TerraformResource, name: string): string =>
   translatedFrom?.attributeNames[name] ?? name;

@@ -21,7 +21,7 @@ import {
   findSubnetZones,
 } from "./awsNetwork.js";
 import { createSingleMachineGroup, type TerraformMachineGroup, type TerraformResourceReaders } from "./machineGroup.js";
-import type { TerraformInventory, TerraformResource } from "./parseResources.js";
+import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";
 
 const SPREAD_FIX = "Give it subnets in two or three zones.";
@@ -125,7 +125,9 @@ function readEcsService(
   const count = minimum?.value ? minimum : readNodeCount(values.get("desired_count"));
   const provider = getAttribute(values, "capacity_provider_strategy", "capacity_provider").text;
   const launchType = provider ?? listKnownNames(values.get("launch_type"))[0];
-  const isFargate = launchType?.startsWith("FARGATE") ?? !inventory.resources.some(isAutoScalingGroup);
+  const isForFargate = task && listStringValues(task.values.get("requires_compatibilities")).includes("FARGATE");
+  const isFargate =
+    launchType?.startsWith("FARGATE") ?? (isForFargate || !inventory.resources.some(isAutoScalingGroup));
   // CPU units and MiB, or "1 vCPU" and "2 GB".
   const readAmount = (key: string, { text = "" } = task!.values.get(key)): number =>
     /vcpu|gb/i.test(text) ? Number.parseFloat(text) : Number(text) / 1024;

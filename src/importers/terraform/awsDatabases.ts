@@ -54,7 +54,7 @@ function readRdsInstance(resource: TerraformResource, inventory: TerraformInvent
   // AWS Backup can take the place of the database's own backups.
   const isBackedUp = findReferringResources(inventory, resource, /^aws_backup_selection$/, "resources").length > 0;
   return {
-    label: hasStandby ? "RDS with Multi-AZ" : "RDS without Multi-AZ",
+    label: multiAz.isAssumed ? "RDS" : hasStandby ? "RDS with Multi-AZ" : "RDS without Multi-AZ",
     role: "database",
     engine: readEngine(resource, "database"),
     nodes: countNodesWithStandby(multiAz, hasStandby),

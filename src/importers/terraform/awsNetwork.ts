@@ -10,7 +10,7 @@ import {
 import { dropUnknown, explainUnknownAttribute, getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import type { TerraformMachineGroup } from "./machineGroup.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
-import { findReferencedResources } from "./references.js";
+import { findReferencedResources, findReferringResources } from "./references.js";
 
 const SUBNET = /^aws_(default_)?subnet$/;
 export const AWS_BALANCER = /^aws_(a?lb_target_group|elb)$/;
@@ -79,6 +79,23 @@ export function buildDetectionFields(
   };
   const misses = notes.parseCount(readHealthCheck(balancer, "unhealthy_threshold"), 1)?.value ?? 3;
   return { detection: { ...every, value: { heartbeat: { every: `${every.value}s`, misses } } } };
+}
+
+/** The attributes that name the subnets of machines or containers. */
+const SUBNET_PATHS = [["vpc_zone_identifier"], ["network_configuration", "subnets"], ["subnet_ids"], ["subnet_id"]];
+
+/** Whether a resource may need a NAT gateway: unless it has a public address, or its routes show that it uses none. */
+export function mayUseNatGateway(inventory: TerraformInventory, resource: TerraformResource): boolean {
+  if (getAttribute(resource.values, "network_configuration", "assign_public_ip").text === "true") return false;
+  const tables = SUBNET_PATHS.flatMap((path) => findReferencedResources(inventory, resource, SUBNET, ...path))
+    .flatMap((subnet) => findReferringResources(inventory, subnet, /^aws_route_table_association$/, "subnet_id"))
+    .flatMap((association) => findReferencedResources(inventory, association, "aws_route_table", "route_table_id"));
+  const leadsToGateway = (table: TerraformResource): boolean =>
+    findReferencedResources(inventory, table, "aws_nat_gateway", "route").length > 0 ||
+    findReferringResources(inventory, table, /^aws_route$/, "route_table_id").some(
+      (route) => findReferencedResources(inventory, route, "aws_nat_gateway", "nat_gateway_id").length > 0,
+    );
+  return tables.length === 0 || tables.some(leadsToGateway);
 }
 
 /**

@@ -90,9 +90,17 @@ function listDrafts(root: TerraformRoot, notes: ImportDiagnostics): Draft[] {
       groups: same,
     };
   });
-  const others = inventory.resources.flatMap((resource) => {
+  const typed = inventory.resources.flatMap((resource) => {
     const type = resource.values.exists ? findServiceType(resource) : undefined;
-    return type ? [{ root, address: resource.address, resources: [resource], groups: [], type }] : [];
+    return type ? [{ resource, type }] : [];
+  });
+  // The tables of one count or for_each are one database.
+  const byBlock = groupBy(typed, ({ resource: { address }, type }) =>
+    type.managed && type.kind === "database" ? address.replace(/\[[^\]]*\]/g, "") : address,
+  );
+  const others = [...byBlock].map(([block, same]) => {
+    const resources = same.map(({ resource }) => resource);
+    return { root, address: block, resources, groups: [], type: same[0].type };
   });
   return [...grouped, ...others];
 }
@@ -172,7 +180,7 @@ const ALIAS_KEYS = ["identifier", "cluster_identifier", "replication_group_id", 
 function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudComponent {
   const { root, resources, groups, type } = draft;
   const service = type
-    ? buildService(resources[0]!, type, name, region)
+    ? buildService(resources, type, name, region)
     : buildServiceFromMachineGroups(name, groups, region);
   const role = groups[0]?.role;
   const isDatabaseHost =
@@ -202,13 +210,15 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
 }
 
 function buildService(
-  { at }: TerraformResource,
+  resources: readonly TerraformResource[],
   type: ServiceType,
   name: string,
   region: CloudRegion,
 ): ImportedService {
+  const { at } = resources[0]!;
   const { managed, label, engine } = type;
   if (!managed) return { ...createUnmodeledService(name, at, `${name} (${label})`), engine };
-  const summary = label ?? MANAGED_PRODUCTS.get(managed)!.title;
-  return { name, at, summary, engine, ...buildUsageBasedForm({ value: managed, origin: summary, at }, region) };
+  const title = label ?? MANAGED_PRODUCTS.get(managed)!.title;
+  const summary = resources.length > 1 ? `${title}, ${resources.length} resources` : title;
+  return { name, at, summary, engine, ...buildUsageBasedForm({ value: managed, origin: title, at }, region) };
 }

@@ -53,7 +53,10 @@ export function buildServiceFromMachineGroups(
   const usable = groups.length === 1 && first.isReplaced ? allowed : unique(zones);
   const cluster = buildClusterForm(main, nodes, zones, region);
   const form = first.managed ? buildManagedForm(main, nodes, usable, region) : allowReplacement(cluster, usable);
-  const where = isKnown ? ` in ${formatCountWithNoun(unique(zones).length, "zone")}` : "";
+  const where =
+    isKnown && (usable.length === 1 || nodes.value > 1)
+      ? ` in ${formatCountWithNoun(unique(zones).length, "zone")}`
+      : "";
   const count = first.managed ? `, ${formatCountWithNoun(nodes.value, first.managed.unit ?? "instance")}` : "";
   const fixed = buildRedundancyPatch(main, Math.max(2, nodes.value), region);
   const oneZone = checkAllNodesInOneZone(at, name, cluster.domains!, formatSpreadFix(first));
@@ -62,7 +65,7 @@ export function buildServiceFromMachineGroups(
     ...(form !== cluster && { standalone: cluster }),
     name,
     at,
-    summary: first.label + where + count,
+    summary: first.managed && nodes.isAssumed ? first.label : first.label + where + count,
     engine: first.engine,
     kubernetesNodes: first.role === "kubernetes" ? describeKubernetesNodes(groups, main, zones) : undefined,
     assumptions: flattenAndDropFalsy<string>(

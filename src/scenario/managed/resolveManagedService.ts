@@ -11,7 +11,7 @@ import { getOrCompute } from "../../kernel/memoize.js";
 import { type PricedInstance, priceInstance } from "../prices/instanceSizes.js";
 import { convertCurrency, type PriceListNameOrOverrides, resolvePriceList } from "../prices/priceLists.js";
 import type { ExternalService, ManagedServiceFacts, Purchase } from "../resolvedScenarioTypes.js";
-import type { RawStackService } from "../stack/stackSchema.js";
+import type { RawServiceStack, RawStackService } from "../stack/stackSchema.js";
 import {
   getManagedProvider,
   getManagedScope,
@@ -45,19 +45,55 @@ export const STATED_STAFF_HOURS = "additional staffHour";
 export function createManagedServiceResolver(
   prices: PriceListNameOrOverrides,
   catalog: PresetCatalog,
-): (raw: RawStackService, sites: FailureDomainList) => ResolvedManagedService {
+): (raw: RawStackService, sites: FailureDomainList, stack: RawServiceStack["services"]) => ResolvedManagedService {
   const resolved = new Map<string, ResolvedManagedService>();
-  return (raw, allSites) => {
+  return (raw, allSites, stack) => {
     const { managed, size, nodes, takeover, availability, outage, staffHours } = raw;
     const product = MANAGED_PRODUCTS.get(managed!)!;
     const sites = Array.isArray(raw.in) ? findManagedSites(product, nodes, raw.in, allSites) : undefined;
-    const key = JSON.stringify([managed, size, nodes, takeover, availability, outage, staffHours, sites]);
+    const sharesIncidents = dependsOnSameProduct(raw, stack, allSites);
+    const key = JSON.stringify([
+      managed,
+      size,
+      nodes,
+      takeover,
+      availability,
+      outage,
+      staffHours,
+      sites,
+      sharesIncidents,
+    ]);
     return getOrCompute(resolved, key, () => {
       const isInOneZone = sites?.length === 1 && allSites[sites[0]!]!.kind === "zone";
-      const { service, assumptions } = resolveManagedService(raw, isInOneZone, prices, catalog);
+      const { service, assumptions } = resolveManagedService(raw, { isInOneZone, sharesIncidents }, prices, catalog);
       return { service: { ...service, ...(sites && { sites }) }, assumptions };
     });
   };
+}
+
+/**
+ * Whether a multi-tenant service cannot work without another one of the same product and region. Their incidents are
+ * then the same events, which count once, with that one.
+ */
+function dependsOnSameProduct(
+  raw: RawStackService,
+  stack: RawServiceStack["services"],
+  sites: FailureDomainList,
+): boolean {
+  const { scope } = MANAGED_PRODUCTS.get(raw.managed!)!;
+  const findRegion = ({ in: placement }: RawStackService): number => {
+    const index = sites.findIndex(({ name }) => Array.isArray(placement) && name === placement[0]);
+    return sites[index]?.kind === "zone" ? sites[index].within : index;
+  };
+  const isSameProduct = (other: RawStackService | undefined): boolean =>
+    other !== undefined &&
+    other.managed === raw.managed &&
+    other.availability === undefined &&
+    findRegion(other) === findRegion(raw);
+  return (
+    (scope === "regional" || scope === "global") &&
+    (raw.dependsOn ?? []).some((entry) => typeof entry === "string" && isSameProduct(stack[entry]))
+  );
 }
 
 /**
@@ -66,7 +102,7 @@ export function createManagedServiceResolver(
  */
 function resolveManagedService(
   raw: RawStackService,
-  isInOneZone: boolean,
+  { isInOneZone, sharesIncidents }: { readonly isInOneZone: boolean; readonly sharesIncidents: boolean },
   prices: PriceListNameOrOverrides,
   catalog: PresetCatalog,
 ): ResolvedManagedService {
@@ -89,16 +125,19 @@ function resolveManagedService(
   const modes = isRescheduled ? [...HOST_FAILURE_MODES, "application"] : HOST_FAILURE_MODES;
   const causes = [
     ...(basis !== "given" && failover?.mean ? [createInstanceFailureCause(modes, failover, defaults)] : []),
-    ...(basis === "records" ? [createIncidentCause(isMultiTenant ? "shared" : "instances", defaults)] : []),
+    ...(basis === "records" && !sharesIncidents
+      ? [createIncidentCause(isMultiTenant ? "shared" : "instances", defaults)]
+      : []),
   ];
   const load = sumBy(causes, ({ rate, duration }) => rate * duration.mean);
   const unavailability = {
     given: () => 1 - raw.availability!,
-    sla: () => excludeRegionOutages(1 - defaults.fraction(`managed.${name}.sla`), scope, catalog) + load,
+    sla: () =>
+      (sharesIncidents ? 0 : excludeRegionOutages(1 - defaults.fraction(`managed.${name}.sla`), scope, catalog)) + load,
     records: () => load / (1 + load),
   }[basis]();
   const outage =
-    raw.outage === undefined && basis === "records"
+    raw.outage === undefined && causes.length > 0 && (basis === "records" || sharesIncidents)
       ? mixCauses(causes)
       : buildLifetimeDistribution(raw.outage ?? defaults.life("external.outage"));
   const { instances } = product;

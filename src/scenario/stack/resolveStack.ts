@@ -59,7 +59,7 @@ export function createStackResolver(
     const managedAssumptions: ServiceStackSpec["assumptions"][number][] = [];
     const resolveOwn = (name: string, service: RawStackService): StackServiceSpec["own"] => {
       if (service.managed !== undefined) {
-        const managed = resolveManaged(service, sites);
+        const managed = resolveManaged(service, sites, stack.services);
         managedAssumptions.push(...managed.assumptions.map((item) => ({ ...item, service: name })));
         return managed.service;
       }

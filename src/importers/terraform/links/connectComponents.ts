@@ -4,12 +4,13 @@ import type { CalledAddress, ImportEvidence, ImportedDependency } from "../../sh
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import { callsOthers } from "../serviceTypes.js";
 import { explainUnknownValue } from "../valueMarkers.js";
+import { addAssumedEdges } from "./assumedEdges.js";
 import {
   addAdmittedEdges,
-  addAssumedEdges,
   addPermittedEdges,
   addReferencedEdges,
   Dependencies,
+  findContainerHosts,
 } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
@@ -61,7 +62,13 @@ export function connectComponents(
     if (exposure) exposures.set(component, exposure);
   }
   markBackgroundFunctions(components, [...exposures.keys()], edges, roles);
-  addAssumedEdges(components.filter(isServing), edges);
+  const hosted = findContainerHosts(own, graph);
+  const hosts = new Set(hosted.map(({ edge }) => edge.to));
+  addAssumedEdges(
+    components.filter((component) => isServing(component) && !hosts.has(component)),
+    edges,
+  );
+  for (const { from, edge } of hosted) edges.add(from, edge);
 
   const isCalled = (component: CloudComponent) => edges.listCallers(component).some(isServing);
   const isLeftOut = (component: CloudComponent): boolean => {
@@ -88,6 +95,8 @@ export function connectComponents(
         calls: dns.includes(component) ? [] : listCalls(component, graph, edges),
         exposedBy: findEntry(component),
         auxiliaryRole: roles.get(component),
+        // Nobody runs two bastion hosts.
+        findings: component.service.findings?.filter(({ effect }) => !effect || isServing(component)),
       },
     }));
   return { kept, leftOut: [...leftOut] };

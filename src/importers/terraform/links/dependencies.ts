@@ -2,7 +2,7 @@ import { groupBy } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import { anyWord, toWords } from "../../graph/words.js";
 import type { ImportEvidence } from "../../shared/importedService.js";
-import { getResourceName } from "../attributes.js";
+import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import { callsOthers } from "../serviceTypes.js";
 import { BACKEND_POOLS, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
@@ -71,7 +71,7 @@ function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
   if (!callsOthers(to.kind) && to.kind !== "storage" && to.kind !== "queue") return undefined;
   const pool = links.findLast(({ from }) => BACKEND_POOLS.test(from.type))?.from;
   const { at, key } = links.at(-1)!;
-  const origin = pool && pool.type !== "aws_elb" ? `target of ${getResourceName(pool)}` : key;
+  const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : key;
   return { to, at, origin, pool };
 }
 
@@ -100,7 +100,7 @@ export function addAdmittedEdges(
     ofTarget.flatMap(({ group, at, isForAdmins, sources, members }) => {
       const peers = members.filter(({ kind }) => callsOthers(kind));
       if (isForAdmins || to.kind === "function" || (callsOthers(to.kind) && peers.length > 1)) return [];
-      const edge = { to, at, origin: `admitted by ${getResourceName(group)}` };
+      const edge = { to, at, origin: `admitted by ${formatLocalName(group)}` };
       return sources
         .filter((admitted) => !admitted.some((from) => edges.has(from, to)))
         .flat()
@@ -130,52 +130,49 @@ export function addPermittedEdges(
     );
   for (const ofIdentity of groupBy(found, ({ identity }) => identity).values())
     for (const [to, routes] of groupBy(ofIdentity, (route) => route.to)) {
-      if (routes.some(({ from }) => edges.has(from, to))) continue;
+      const isShared = ofIdentity.some(({ from }) => from !== ofIdentity[0].from);
+      if (isShared && edges.listCallers(to).length > 0) continue;
       const isSoft = to.kind !== "database" && to.kind !== "cache";
       for (const { from, identity, at } of routes)
-        edges.add(from, { to, at, origin: `allowed for ${getResourceName(identity)}`, isSoft });
+        edges.add(from, { to, at, origin: `allowed for ${formatLocalName(identity)}`, isSoft });
     }
 }
 
-const BACKEND = anyWord("api backend back-end be app application server");
-const FRONTEND = anyWord("web front-?end fe ui www nginx");
-
-/** Returns the only one of these applications, or else the only one whose name has one of these words. */
-function pickApplication(applications: readonly CloudComponent[], words: RegExp): CloudComponent | undefined {
-  const named = applications.filter(({ service }) => words.test(toWords(service.name.replace(/\b\w+_\w+\./g, ""))));
-  return [applications, named].find(({ length }) => length === 1)?.[0];
-}
-
 /**
- * Adds edges that nothing shows but that are all but certain: from the only load balancer without targets to the only
- * application, and from that to the only database and the only cache that nothing uses.
+ * Finds the machines that the ECS services on EC2 run on: those that join their cluster, or else those that join any.
+ * Several groups can replace each other.
  */
-export function addAssumedEdges(serving: readonly CloudComponent[], edges: Dependencies): void {
-  const byRoot = groupBy(serving, ({ root }) => root);
-  const listApplications = (near: CloudComponent): CloudComponent[] =>
-    ["application", "function"]
-      .flatMap((kind) => [byRoot.get(near.root)!, serving].map((scope) => scope.filter((other) => other.kind === kind)))
-      .find(({ length }) => length > 0) ?? [];
-  const findOnly = (test: (component: CloudComponent) => boolean): CloudComponent | undefined => {
-    const found = serving.filter((component) => !component.isOptional && test(component));
-    return found.length === 1 ? found[0] : undefined;
-  };
-  const front = findOnly((other) => other.kind === "front" && edges.listFrom(other).length === 0);
-  const unrouted = front ? listApplications(front).filter((other) => edges.listCallers(other).length === 0) : [];
-  const target = pickApplication(unrouted, FRONTEND);
-  if (front && target)
-    edges.add(front, { to: target, at: front.service.at, origin: "assumed: its only likely target" });
-  const isTable = ({ service }: CloudComponent): boolean => service.engine === "dynamodb";
-  const stores = [
-    findOnly((other) => other.kind === "database" && !isTable(other)) ?? findOnly(({ kind }) => kind === "database"),
-    findOnly(({ kind }) => kind === "cache"),
-  ];
-  for (const to of stores) {
-    if (!to || edges.listCallers(to).some(({ kind }) => kind === "application")) continue;
-    const applications = listApplications(to);
-    if (edges.listCallers(to).length > 0 && applications[0]?.kind === "function") continue;
-    const lastTier = applications.filter((other) => !edges.listFrom(other).some((edge) => callsOthers(edge.to.kind)));
-    const from = pickApplication(lastTier, BACKEND);
-    if (from) edges.add(from, { to, at: to.service.at, origin: `assumed: it is the only ${to.kind}` });
-  }
+export function findContainerHosts(
+  components: readonly CloudComponent[],
+  graph: ServiceGraph,
+): { from: CloudComponent; edge: ComponentEdge }[] {
+  const tasks = components.filter(({ service }) => service.fields.managed?.value === "aws-ecs");
+  if (tasks.length === 0) return [];
+  const listClusters = (component: CloudComponent) =>
+    graph
+      .listMembersWith(component, LAUNCH_SETTINGS)
+      .flatMap((member) => graph.listOutgoing(member).filter(({ to }) => to.type === "aws_ecs_cluster"))
+      .map(({ to }) => to);
+  const provided = new Set(
+    graph.links.resources
+      .filter(({ type }) => type === "aws_ecs_capacity_provider")
+      .flatMap((provider) => graph.findRoutes([provider], []).map(({ to }) => to)),
+  );
+  const joinsCluster = (host: CloudComponent): boolean =>
+    graph
+      .listMembersWith(host, LAUNCH_SETTINGS)
+      .some((member) => graph.links.listSettings(member).some(({ text }) => text.includes("ECS_CLUSTER")));
+  const machines = components.filter(({ service }) => service.design && !service.kubernetesNodes);
+  const all = machines
+    .map((to) => ({ to, clusters: listClusters(to) }))
+    .filter(({ to, clusters }) => clusters.length > 0 || provided.has(to) || joinsCluster(to));
+  const groups = machines.filter(({ resources }) => resources[0]!.type === "aws_autoscaling_group");
+  const guessed = all.length === 0 && groups.length === 1 ? groups : [];
+  return tasks.flatMap((from) => {
+    const [cluster] = listClusters(from);
+    const own = all.filter(({ clusters }) => clusters.includes(cluster!));
+    const origin = guessed[0] ? "assumed: its tasks run on the only Auto Scaling group" : "its tasks run there";
+    const hosts = [...(own.length > 0 ? own : all).map(({ to }) => to), ...guessed];
+    return hosts.map((to) => ({ from, edge: { to, at: to.service.at, origin, pool: from } }));
+  });
 }

@@ -93,7 +93,8 @@ export const PERMISSIONS = anyType(`aws_iam_(?:instance_profile|role|policy|role
 export const IDENTITIES = anyType("aws_iam_role google_service_account");
 
 /** Attributes whose references are no dependencies: labels, log targets, deployment packages and the like. */
-export const IGNORED_ATTRIBUTES = anyType(`tags? tags_all labels description depends_on provisioner connection lifecycle
+export const IGNORED_ATTRIBUTES =
+  anyType(`tags? tags_all labels description comment depends_on provisioner connection lifecycle
   access_logs connection_logs logging_config access_log_settings dead_letter_config destination_config aliases
   s3_bucket s3_key code build_config source_archive_\\w+ storage_account_(?:name|access_key) boot_diagnostics
   execution_role_arn assume_role_policy lambda_function_association`);

@@ -1,7 +1,6 @@
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
-import { toWords } from "../../graph/words.js";
 import type { TerraformInventory, TerraformResource } from "../parseResources.js";
 import { findResourceByAddress, listDeclaredReferences } from "../references.js";
 import { listResourceReferences } from "../valueMarkers.js";
@@ -39,6 +38,7 @@ const NAMED_TYPES: ReadonlyMap<string, RegExp> = new Map(
     aws_ssm_parameter: /param|ssm|^\S+ \//i,
     aws_secretsmanager_secret: /secret/i,
     aws_route53_record: /host|url|uri|endpoint|addr/i,
+    aws_service_discovery_service: /host|url|uri|endpoint|addr|:\/\//i,
   }),
 );
 
@@ -139,7 +139,7 @@ export class ResourceLinks {
     const selected = outputs.filter(({ path }) => path.every((key, i) => key === (keys[i] || key)));
     return selected.flatMap(({ text }) => [
       ...listResourceReferences(text).flatMap(({ address }) => findResourceByAddress(inventory, address) ?? []),
-      ...this.findMentioned({ ...setting, key: `${setting.key}_${toWords(name)}`, text }),
+      ...this.findMentioned({ ...setting, key: `${setting.key} ${name} ${setting.text.slice(0, 20)}`, text }),
     ]);
   }
 
@@ -154,7 +154,9 @@ export class ResourceLinks {
     const ids = new Set([...(isIdAttribute ? [text] : []), ...words.filter((word) => /[.:/]/.test(word))]);
     // The last part of an ARN is a name, after a word such as table/ or parameter.
     const inArn = (word: string) => word.slice(word.lastIndexOf(":") + 1).replace(/^table\/|^parameter(?=\/)/, "");
-    const names = new Set([text, ...words, ...words.filter((word) => word.startsWith("arn:")).map(inArn)]);
+    // A service in a namespace, or a bucket, is the first label of its host name.
+    const labels = words.flatMap((word) => /^[\w-]+(?=\.)/.exec(word)?.[0] ?? []);
+    const names = new Set([text, ...words, ...labels, ...words.filter((word) => word.startsWith("arn:")).map(inArn)]);
     const context = `${key} ${text.slice(0, 200)}`;
     return [
       ...[...ids].flatMap((id) => this.byId.get(id) ?? []),

@@ -1,7 +1,7 @@
 import { classifyAuxiliaryRole } from "../../graph/auxiliaryRoles.js";
 import { anyWord, toWords } from "../../graph/words.js";
 import type { ImportEvidence } from "../../shared/importedService.js";
-import { getAttribute, getResourceName, isAttributeTrue } from "../attributes.js";
+import { formatLocalName, getAttribute, getResourceName, isAttributeTrue } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
 import { isPublicResource, type ServiceKind } from "../serviceTypes.js";
@@ -83,7 +83,7 @@ export function findExposure(
         resource.type.includes("_iam_") && graph.links.listSettings(resource).some(({ text }) => text === "allUsers"),
     );
   const part = members.find((member) => PUBLISHING_PARTS.test(member.type) || grantsToAll(member));
-  if (part) return { at: part.at, origin: getResourceName(part) };
+  if (part) return { at: part.at, origin: formatLocalName(part) };
   if (kind !== "application" || service.kubernetesNodes) return undefined;
   const isTask = service.design === undefined;
   const hasAddress = ({ values }: TerraformResource): boolean =>
@@ -92,6 +92,6 @@ export function findExposure(
       : values.get("associate_public_ip_address").text !== "false";
   const open = rules.find(({ isOpenToInternet, isForAdmins }) => isOpenToInternet && !isForAdmins);
   return open && resources.some(hasAddress)
-    ? { at: open.at, origin: `${getResourceName(open.group)} is open to the internet` }
+    ? { at: open.at, origin: `${formatLocalName(open.group)} is open to the internet` }
     : undefined;
 }
