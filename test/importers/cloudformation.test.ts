@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { translateTemplates } from "../../src/importers/cloudformation/importer.js";
+import { cloudFormationImporter, translateTemplates } from "../../src/importers/cloudformation/importer.js";
 import { cloudFormationProjectFormat } from "../../src/importers/cloudformation/project.js";
 import { isCloudFormationTemplate } from "../../src/importers/cloudformation/template.js";
 import type { RepositoryFiles } from "../../src/importers/repository/project.js";
@@ -7,7 +7,13 @@ import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.
 import { getNestedTerraformAttribute } from "../../src/importers/terraform/parseResources.js";
 import { explainUnknownValue, listResourceReferences } from "../../src/importers/terraform/valueMarkers.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../src/input/configFiles/configFileText.js";
-import { getImportErrors, readExampleFile } from "./importHelpers.js";
+import {
+  getImportErrors,
+  importChecked,
+  readExampleFile,
+  testImporterProperties,
+  testWithRealSample,
+} from "./importHelpers.js";
 
 const EXAMPLE = readExampleFile("cloudformation.yml");
 
@@ -61,6 +67,7 @@ describe("CloudFormation's intrinsic functions", () => {
     ["!Select [1, !Ref Ports]", "443"],
     ["!FindInMap [Regions, eu-west-1, Different]", "3"],
     ['!FindInMap [Regions, !Ref "AWS::Region", Same]', "2"],
+    ['!FindInMap [Regions, !Ref "AWS::Region", Different]', "1"],
     ["!FindInMap [Regions, mars, Same, { DefaultValue: 7 }]", "7"],
     ["!If [Either, a, b]", "a"],
     ["!If [Both, a, b]", "b"],
@@ -77,7 +84,7 @@ describe("CloudFormation's intrinsic functions", () => {
     ["!Ref Size", "parameter Size has no default"],
     ["!Ref Secret", "parameter Secret is secret"],
     ["!Ref Stored", "parameter Stored comes from the Parameter Store"],
-    ['!FindInMap [Regions, !Ref "AWS::Region", Different]', "the region is chosen at deployment"],
+    ["!FindInMap [Regions, !Ref Size, Different]", "parameter Size has no default"],
     ['"{{resolve:ssm:size}}"', "it is filled in at deployment"],
     ["!ImportValue other", "it is imported from a stack that is not in the files"],
     ["!Cidr [10.0.0.0/16, 2, 8]", "hasim does not evaluate Fn::Cidr"],
@@ -124,6 +131,14 @@ describe("CloudFormation's resources", () => {
     expect(names).toEqual(["Db", "Other"]);
     expect([find("Db").assumptions, find("Other").assumptions]).toEqual([[assumption], []]);
     expect(notes.omissions.map(({ text }) => text)).toEqual([`Replica. ${assumption}.`]);
+  });
+
+  it("assumes a region where a condition needs one", () => {
+    const { find } = translate({
+      "t.yml": `Conditions: { Supported: !Equals [!Ref "AWS::Region", us-east-1] }
+Resources: { Db: { Type: "AWS::RDS::DBInstance", Condition: Supported } }`,
+    });
+    expect(find("Db").assumptions).toEqual(["The region is us-east-1, because the template does not name it"]);
   });
 
   it("assumes production for a required parameter that allows it", () => {
@@ -193,6 +208,72 @@ Outputs:
     expect(projects.map(({ environment }) => environment)).toEqual([undefined, "dev", "prod"]);
     const { get } = translateSources(projects[2]!.render(files, new ImportDiagnostics()));
     expect(get("Db", "multi_az")).toMatchObject({ text: "true", at: { file: "params/data-prod.json", line: 2 } });
+  });
+});
+
+describe("the CloudFormation importer", () => {
+  testImporterProperties("cloudformation.yml", EXAMPLE);
+
+  /** Lists each service with the services that it depends on. */
+  function listEdges(...files: string[]) {
+    const sources = files.map((text, i) => createImportedTextFile(`file${i + 1}`, text));
+    const services = cloudFormationImporter.parse(sources, new ImportDiagnostics());
+    return Object.fromEntries(services.map(({ name, dependsOn = [] }) => [name, dependsOn.map((edge) => edge.name)]));
+  }
+
+  it("finds the path from the load balancer to the database, and words its fixes as properties", () => {
+    expect(listEdges(EXAMPLE)).toEqual({ Balancer: ["Shop"], Shop: ["Database"], Database: [] });
+    expect(importChecked(EXAMPLE).findings.map(({ change }) => change)).toEqual([
+      "Set `MultiAZ: true`.",
+      expect.stringContaining("`DesiredCount: 2`"),
+    ]);
+    expect(importChecked(EXAMPLE.replace("Default: staging", "Default: production")).codes).toEqual([]);
+  });
+
+  it("names a count that has no default as an assumption", () => {
+    const template = EXAMPLE.replace(/!FindInMap.*/, "!Ref Tasks").replace(
+      "Parameters:",
+      "$&\n  Tasks: { Type: Number }",
+    );
+    expect(JSON.stringify(importChecked(template))).toContain(
+      "DesiredCount is 2, because parameter Tasks has no default",
+    );
+  });
+
+  it("adds the API that SAM creates for a function's event, and reads Globals", () => {
+    const template = `
+Transform: AWS::Serverless-2016-10-31
+Globals: { Function: { Environment: { Variables: { TABLE: !Ref Table } } } }
+Resources:
+  Table: { Type: "AWS::Serverless::SimpleTable" }
+  Queue: { Type: "AWS::SQS::Queue" }
+  Handler:
+    Type: AWS::Serverless::Function
+    Properties:
+      Environment: { Variables: { QUEUE_URL: !Ref Queue } }
+      Events: { Get: { Type: Api, Properties: { Path: /, Method: get } } }`;
+    expect(listEdges(template)).toEqual({
+      ServerlessRestApi: ["Handler"],
+      Handler: ["Table", "Queue"],
+      Table: [],
+      Queue: [],
+    });
+  });
+
+  it("keeps a database in a missing nested stack as a dependency", () => {
+    const nested = '  Postgres: { Type: "AWS::CloudFormation::Stack", Properties: { TemplateURL: rds.yml } }\n';
+    const template = EXAMPLE.replace("Database.Endpoint.Address", "Postgres.Outputs.Host") + nested;
+    expect(listEdges(template).Shop).toContain("Postgres");
+  });
+
+  testWithRealSample("cloudformation/group-behind-balancer.yaml", (source) => {
+    expect(importChecked(source).findings).toMatchObject([
+      { code: "single-replica", change: expect.stringContaining("`MinSize: 2`") },
+    ]);
+  });
+
+  testWithRealSample("cloudformation/rds-read-replica.json", (source) => {
+    expect(importChecked(source).findings).toMatchObject([{ code: "no-standby", change: "Set `MultiAZ: true`." }]);
   });
 });
 

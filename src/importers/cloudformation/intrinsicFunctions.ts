@@ -13,12 +13,22 @@ export interface EvaluationScope {
   importValue(name: YamlConfigNode): YamlConfigNode;
   /** Records that a comparison was decided without knowing one side. */
   noteUnknownComparison(cause: string): void;
+  assume(assumption: string): void;
   /** Counts values, or a text's characters, toward the limit on expansion before they are created. */
   charge(use: YamlConfigNode, values: number, characters?: number): void;
 }
 
 /** A template does not say where it is deployed. */
 export const UNKNOWN_REGION = formatUnknownValue("the region is chosen at deployment");
+
+/** The region for conditions and mappings, which need one. Templates that list their regions nearly always list it. */
+const ASSUMED_REGION = "us-east-1";
+
+function assumeRegion(text: string, scope: EvaluationScope): string {
+  if (text !== UNKNOWN_REGION) return text;
+  scope.assume(`The region is ${ASSUMED_REGION}, because the template does not name it`);
+  return ASSUMED_REGION;
+}
 
 export const createUnknownNode = (use: YamlConfigNode, cause: string): YamlConfigNode =>
   createYamlScalar(use, formatUnknownValue(cause));
@@ -81,7 +91,7 @@ function select(argument: YamlConfigNode, scope: EvaluationScope): YamlConfigNod
   return createUnknownNode(list, /^\d{1,4}$/.test(index.text ?? "") ? `${cause} (entry ${index.text})` : cause);
 }
 
-/** Looks up a value. If a key is unknown, as the region is, the value is known only if all candidates agree. */
+/** Looks up a value. If a key is unknown, the value is known only if all candidates agree. */
 function findInMap(argument: YamlConfigNode, scope: EvaluationScope): YamlConfigNode {
   const { items } = scope.evaluate(argument);
   const keys = items.slice(0, 3).map(toText);
@@ -93,11 +103,13 @@ function findInMap(argument: YamlConfigNode, scope: EvaluationScope): YamlConfig
   const found = candidates.filter(({ exists }) => exists).map((node) => scope.evaluate(node));
   const [first = items[3]?.get("DefaultValue")] = found;
   if (first?.exists && found.every((node) => toText(node) === toText(first))) return first;
+  const inRegion = scope.mappings.get(...keys.map((key) => assumeRegion(key, scope)));
+  if (inRegion.exists) return scope.evaluate(inRegion);
   return createUnknownNode(argument, explainUnknownValue(keys.join()) ?? "the mapping has no such key");
 }
 
 function areEqual(argument: YamlConfigNode, scope: EvaluationScope): boolean {
-  const [left = "", right = ""] = scope.evaluate(argument).items.map(toText);
+  const [left = "", right = ""] = scope.evaluate(argument).items.map((side) => assumeRegion(toText(side), scope));
   const cause = explainUnknownValue(left) ?? explainUnknownValue(right);
   // A resource's identifier is never equal to a literal.
   if (cause && left !== right && listResourceReferences(left + right).length === 0) scope.noteUnknownComparison(cause);

@@ -238,6 +238,9 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
     "IAM::RolePolicy": describeRolePolicy,
     "IAM::ManagedPolicy": describeRolePolicy,
     "IAM::InstanceProfile": (get) => ({ role: get("Roles") }),
+    // A nested stack whose template is missing is like a remote module: only its name says what it creates.
+    "CloudFormation::Stack": "module",
+    "Serverless::Application": "module",
     "Serverless::Function": describeFunction,
     "Serverless::SimpleTable": describeTable,
     "Serverless::Api": (get) => ({ type: "aws_api_gateway_rest_api", body: get("DefinitionBody") }),

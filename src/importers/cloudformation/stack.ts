@@ -164,6 +164,7 @@ export class Stack {
         use(
           this.links.findExport(toText(name)) ?? unknown(name, "it is imported from a stack that is not in the files"),
         ),
+      assume: (assumption) => assumptions.add(assumption),
       noteUnknownComparison: (cause) => unknownComparisons.push(cause),
       charge: ({ at }, values, characters = 0) => {
         this.budget.values -= values + characters / CHARACTERS_PER_VALUE;

@@ -1,6 +1,8 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { parseTaggedYamlDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
+
 /** A parsed CloudFormation template. Its short tags are written out: `!Ref Vpc` is `{ Ref: Vpc }`. */
 export interface Template {
   readonly file: string;
@@ -19,8 +21,13 @@ const RESOURCE_TYPE = /\bType["']?[ \t]{0,40}:\s{0,40}["']?AWS::\w{1,40}::\w/;
 const RESOURCES_SECTION = /^["']?Resources["']?[ \t]*:/m;
 
 export const isCloudFormationTemplate = (text: string): boolean =>
-  RESOURCE_TYPE.test(text) &&
-  (RESOURCES_SECTION.test(text) || (/^\s*\{/.test(text) && /"Resources"\s*:\s*\{/.test(text)));
+  RESOURCE_TYPE.test(text) && (RESOURCES_SECTION.test(text) || (/^\s*\{/.test(text) && hasResourcesKey(text)));
+
+/** A broken file counts, so that it is rejected with its syntax error. */
+function hasResourcesKey(json: string): boolean {
+  const root = undefinedIfThrows(() => JSON.parse(json));
+  return root === undefined ? /"Resources"\s*:\s*\{/.test(json) : root.Resources !== undefined;
+}
 
 const expandShortTag = (name: string): string => (name === "Ref" || name === "Condition" ? name : `Fn::${name}`);
 

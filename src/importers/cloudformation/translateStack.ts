@@ -6,6 +6,7 @@ import {
   withYamlEntries,
 } from "../../input/configFiles/yamlTreeEdits.js";
 import { unique } from "../../kernel/collections.js";
+import { getFileName } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { TerraformResource } from "../terraform/parseResources.js";
 import { buildConfigNode, createTranslatedResource } from "../terraform/translatedResource.js";
@@ -37,6 +38,8 @@ export function translateStack(stack: Stack, notes: ImportDiagnostics): Terrafor
         notes.omit(at, `${key}. ${condition.assumptions[0]}.`);
       return [];
     }
+    if (isNestedStack(declaration))
+      notes.omit(at, `The nested stack ${key}, because its template is not in the files.`);
     return translateResource(stack, declaration, condition.assumptions);
   });
   return dropDeploymentHelpers([...new Map(resources.map((resource) => [resource.address, resource])).values()]);
@@ -54,7 +57,7 @@ function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: r
   const { key: id, at } = declaration;
   const type = declaration.get("Type").text?.replace(/^AWS::/, "") ?? "";
   const name = getReadableName(declaration);
-  const common = { address: stack.getAddress(id), at, name, syntax: "yaml", otherNames: TYPE_NAMES } as const;
+  const common = { address: stack.getAddress(id), at, name, syntax: "yaml" } as const;
   const evaluated = listProperties(stack, declaration, type).map((property) => stack.evaluate(property));
   const byKey = new Map(evaluated.map((value) => [value.node.key, value]));
   const properties = createYamlMapping(
@@ -72,14 +75,17 @@ function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: r
   const entry = RESOURCE_TYPES.get(type);
   const { type: terraformType, ...attributes } = typeof entry === "function" ? entry(get) : { type: entry };
   const refer = (other: string): string => formatResourceReference(stack.getAddress(other), "id");
+  const ownType = terraformType ?? toTerraformType(type);
   const kept = properties.entries
     .filter(({ key }) => key === "Tags" || !(translated.has(key) || INCIDENTAL_PROPERTY.test(key)))
     .map((property) => [toSnakeCase(property.key), property]);
   return [
     createTranslatedResource({
       ...common,
-      type: isNestedStack(declaration) ? "aws_cloudformation_stack" : (terraformType ?? toTerraformType(type)),
+      type: ownType,
+      otherNames: { ...TYPE_NAMES, [ownType]: declaration.get("Type").text ?? "" },
       attributes: {
+        ...(ownType === "module" && { source: `stack/${id} ${getFileName(properties.get("TemplateURL").text ?? "")}` }),
         ...(type === "Serverless::Function" && { role: refer(`${id}Role`) }),
         ...Object.fromEntries(kept),
         ...attributes,
@@ -108,7 +114,8 @@ function listProperties({ template }: Stack, declaration: YamlConfigNode, type: 
 function getReadableName(declaration: YamlConfigNode): string {
   const path = declaration.get("Metadata", "aws:cdk:path").text?.split("/").slice(1) ?? [];
   const parts = path.filter((part, i) => part !== "Resource" && part !== "Default" && part !== path[i - 1]);
-  return parts.join(".") || declaration.key;
+  const isSynthesized = declaration.at.file.endsWith(".template.json");
+  return parts.join(".") || (isSynthesized ? declaration.key.replace(/(?<=.)[A-F\d]{8}$/, "") : declaration.key);
 }
 
 /** Converts `VPCZoneIdentifier` to `vpc_zone_identifier`, and `TargetGroupARNs` to `target_group_arns`. */
@@ -119,13 +126,14 @@ function toTerraformType(type: string): string {
   const [service = "", kind = ""] = type.split("::");
   return service === "Custom"
     ? "aws_cloudformation_custom_resource"
-    : `aws_${service.toLowerCase()}_${toSnakeCase(kind)}`;
+    : `aws_${service === "ApiGateway" ? "api_gateway" : service.toLowerCase()}_${toSnakeCase(kind)}`;
 }
 
 /** Gives nested blocks Terraform's spelling. The names of environment variables and tags are the user's, and stay. */
 function normalizeValues(node: YamlConfigNode): YamlConfigNode {
   const position = { key: toSnakeCase(node.key), at: node.at };
   if (position.key === "variables") return node.withKey(position.key);
+  if (position.key === "user_data_init") return createYamlList(position, listScalars(node));
   if (position.key === "tags") {
     const tags = node.items.map((tag) => tag.get("Value").withKey(tag.get("Key").text ?? ""));
     return createYamlMapping(position, [...tags, ...node.entries]);
@@ -136,6 +144,9 @@ function normalizeValues(node: YamlConfigNode): YamlConfigNode {
   const isFlag = /^(yes|no)$/i.test(node.text ?? "");
   return isFlag ? createYamlScalar(position, String(/^y/i.test(node.text!))) : node.withKey(position.key);
 }
+
+const listScalars = (node: YamlConfigNode): YamlConfigNode[] =>
+  node.text === undefined ? [...node.entries, ...node.items].flatMap(listScalars) : [node];
 
 /** Removes the functions behind custom resources, which run only during a deployment. */
 function dropDeploymentHelpers(resources: readonly TerraformResource[]): TerraformResource[] {

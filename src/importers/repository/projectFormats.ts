@@ -1,3 +1,4 @@
+import { cloudFormationProjectFormat } from "../cloudformation/project.js";
 import { composeProjectFormat } from "../compose/projectFormat.js";
 import { createHelmFormat } from "../helm/format.js";
 import type { HelmRenderer } from "../helm/renderer.js";
@@ -20,6 +21,7 @@ export const listProjectFormats = ({ hclParser, helmRenderer }: ProjectTools = {
   ...(hclParser ? [createTerraformFormat(hclParser)] : []),
   createHelmFormat(helmRenderer),
   kustomizeFormat,
+  cloudFormationProjectFormat,
   composeProjectFormat,
   nginxProjectFormat,
 ];

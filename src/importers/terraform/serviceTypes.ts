@@ -129,13 +129,13 @@ const MODULE_KINDS: readonly (readonly [ServiceKind | undefined, RegExp])[] = [
   ["application", anyWord("ecs fargate eks gke aks kubernetes cloud-run ec2 vm virtual-?machine web-?app app-service")],
 ];
 
-function classifyModule({ values }: TerraformResource): ServiceType | undefined {
+function classifyModule({ values, translatedFrom }: TerraformResource): ServiceType | undefined {
   // The host and the owner say nothing about a module, and a URL may hold a token.
   const [path = ""] = (values.get("source").text ?? "").slice(0, 300).split("?");
   const words = toWords(path.replace(/^.*?(?:\.[a-z]{2,3}[/:][^/]+|^[\w-]+(?=\/))/, ""));
   const [kind] = MODULE_KINDS.find(([, pattern]) => pattern.test(words)) ?? [];
   const engine = kind === "front" || kind === "application" ? undefined : words;
-  return kind && unmodeled(kind, "a remote module", engine);
+  return kind && unmodeled(kind, translatedFrom ? "a nested stack" : "a remote module", engine);
 }
 
 /** Returns what kind of service a resource is, unless it is none or is read as a group of machines. */
