@@ -30,7 +30,7 @@ export interface BlockInstance {
 }
 
 /** The instances of a block. `combine` makes of one value for each the value that the block's name has. */
-export interface ExpandedBlock {
+interface ExpandedBlock {
   readonly instances: readonly BlockInstance[];
   combine(values: readonly Value[]): Value;
 }

@@ -11,7 +11,7 @@ import type { ModuleDefinition, SourceLoader } from "./sourceLoader.js";
 import { addAssumption, createValue, type Value } from "./values.js";
 
 /** A root module, and what it is applied with. */
-export interface RootModuleInputs {
+interface RootModuleInputs {
   readonly folder: string;
   readonly variables: ReadonlyMap<string, Value>;
   /** The name of the environment, as its variable file spells it. Default: as its folder does, or the production one. */

@@ -16,7 +16,7 @@ import { applyTypeConstraint } from "./typeConstraints.js";
 import { createUnknown, createValue, LazyObject, type Value } from "./values.js";
 
 /** What all modules below one root module share. */
-export interface RootContext {
+interface RootContext {
   readonly loader: SourceLoader;
   readonly budget: EvaluationBudget;
   readonly folder: string;

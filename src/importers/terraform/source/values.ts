@@ -13,7 +13,7 @@ export interface ValueReference {
 }
 
 /** Where a value comes from. The provenance of a collection also holds for its elements. */
-export interface Provenance {
+interface Provenance {
   /** The resources that it was read from, other than those that its markers name. */
   readonly references?: readonly ValueReference[] | undefined;
   readonly assumptions?: readonly string[] | undefined;
