@@ -65,7 +65,13 @@ const readScaleSet = (resource: TerraformResource): TerraformMachineGroup => ({
   role: "machines",
   nodes: readNodeCount(resource.values.get("instances"), getAttribute(resource.values, "sku", "capacity")),
   zones: getZones(resource.values, resource),
-  size: readInstanceType(firstExistingConfigNode(resource.values.get("sku_name"), resource.values.get("sku"))),
+  size: readInstanceType(
+    firstExistingConfigNode(
+      resource.values.get("sku_name"),
+      getAttribute(resource.values, "sku", "name"),
+      resource.values.get("sku"),
+    ),
+  ),
   isReplaced: true,
   fix: 'Set `instances = 2` and `zones = ["1", "2"]`.',
   spreadFix: 'Set `zones = ["1", "2", "3"]`.',

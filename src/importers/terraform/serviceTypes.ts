@@ -84,6 +84,7 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   google_bigtable_instance: managed("database", "gcp-bigtable"),
   google_pubsub_topic: managed("topic", "gcp-pubsub"),
   google_storage_bucket: managed("storage", "gcp-cloud-storage"),
+  google_filestore_instance: { ...unmodeled("storage", "Filestore"), isOptional: true },
   google_alloydb_cluster: unmodeled("database", "AlloyDB", "postgres"),
   google_redis_cluster: unmodeled("cache", "Memorystore for Redis Cluster", "redis"),
   "google_app_engine_standard_app_version google_app_engine_flexible_app_version": unmodeled(

@@ -70,7 +70,7 @@ export function addReferencedEdges(
 function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
   if (!callsOthers(to.kind) && to.kind !== "storage" && to.kind !== "queue") return undefined;
   const pool = links.findLast(({ from }) => BACKEND_POOLS.test(from.type))?.from;
-  const { at, key } = links.at(-1)!;
+  const { at, key } = pool ? links.at(-1)! : links[0]!;
   const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : key;
   return { to, at, origin, pool };
 }

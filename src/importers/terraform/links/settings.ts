@@ -20,7 +20,8 @@ const MAX_SETTING_DEPTH = 16;
 /** Only this many characters of a string, such as a boot script, are searched for names. */
 export const MAX_SEARCHED_LENGTH = 100_000;
 
-const VARIABLES_KEY = /^(?:variables|environment|environment_variables|env|env_variables|app_settings|secrets)$/i;
+const VARIABLES_KEY =
+  /^(?:variables|environment|environment_variables|env|env_variables|app_settings|connection_string|secrets)$/i;
 const NAME = /^[A-Za-z_][\w.-]{0,79}$/;
 /** An assignment in a script or an env file. */
 const ASSIGNMENT = /^[ \t]*(?:export |-e |--env |echo ["']?)?([A-Z][A-Z\d_]{1,79})=(.*)$/gm;
