@@ -83,6 +83,7 @@ describe("a registry module's defaults, as its variables.tf has them", () => {
     ],
     [`${google}/memorystore/google`, {}, "google_redis_instance", "tier", "STANDARD_HA"],
     [`${google}/kubernetes-engine/google`, {}, "google_container_node_pool", "autoscaling.min_node_count", "1"],
+    [`${google}/vm/google///modules/mig`, {}, "google_compute_region_instance_group_manager", "target_size", "1"],
     ["Azure/aks/azurerm", {}, "azurerm_kubernetes_cluster", "default_node_pool.node_count", "2"],
   ])("%s with %j gives %s.%s = %s", (source, inputs, type, path, expected) => {
     expect(translate(source, inputs).texts(type, path)).toEqual([expected]);

@@ -120,8 +120,9 @@ function listEcsServiceResources(service: ModuleInputs, cluster: TranslatedValue
       min_capacity: Number(desired.text) < Number(minimum.text) ? desired : minimum,
     },
   };
+  const counts = `${Number(desired.text) >= 2 ? "" : "`desired_count = 2` and "}\`autoscaling_min_capacity = 2\``;
   const fixes = resources.aws_appautoscaling_target
-    ? { "single-replica": "Set `desired_count = 2` and `autoscaling_min_capacity = 2`, with subnets in two zones." }
+    ? { "single-replica": `Set ${counts}. By default, the module scales a quiet service in to one task.` }
     : undefined;
   return Object.entries(resources).flatMap(([type, attributes]) =>
     attributes ? [{ address: address(type), attributes, at: service.call.at, key, fixes }] : [],

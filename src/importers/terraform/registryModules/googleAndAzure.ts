@@ -147,6 +147,16 @@ const defineCloudRun = (type: string, describe: (inputs: ModuleInputs) => Transl
   ],
 });
 
+const INSTANCE_GROUP = "google_compute_region_instance_group_manager.mig";
+
+const instanceGroup = defineWrapper(INSTANCE_GROUP, (inputs) => ({
+  ...inputs.pick("region", "distribution_policy_zones"),
+  version: [inputs.pick("instance_template")],
+  target_size: inputs.isTrue("autoscaling_enabled", false)
+    ? inputs.get("min_replicas", 2)
+    : inputs.get("target_size", 1),
+}));
+
 const AKS_CLUSTER = "azurerm_kubernetes_cluster.main";
 const AKS_AUTOSCALING = ["auto_scaling_enabled", "enable_auto_scaling"];
 
@@ -228,6 +238,11 @@ export const GOOGLE_AND_AZURE_MODULES: ModuleDefinitions = {
   "terraform-google-modules/cloud-run//v2": defineCloudRun("google_cloud_run_v2_service", (inputs) => ({
     ingress: inputs.get("ingress"),
     template: [{ ...inputs.pick("containers", "volumes"), scaling: [inputs.get("template_scaling")] }],
+  })),
+  "terraform-google-modules/vm//mig": instanceGroup,
+  "terraform-google-modules/vm//instance_template": defineWrapper("google_compute_instance_template.tpl", (inputs) => ({
+    machine_type: inputs.get("machine_type", "n1-standard-1"),
+    metadata_startup_script: inputs.get("startup_script"),
   })),
   "azure/aks": aks,
 };

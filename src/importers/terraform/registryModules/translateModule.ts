@@ -40,7 +40,7 @@ function parseModuleSource(source: string): { root: string; full: string } | und
   if (!owner) return undefined;
   // Google publishes its modules under both names.
   const root = `${owner === "googlecloudplatform" ? "terraform-google-modules" : owner}/${name}`;
-  const submodule = folder.replace(/^(\.$|modules\/)|\/$/g, "");
+  const submodule = folder.replace(/^(\.$|\/?modules\/)|\/$/g, "");
   return { root, full: submodule ? `${root}//${submodule}` : root };
 }
 
