@@ -156,6 +156,10 @@ Resources: { Db: { Type: "AWS::RDS::DBInstance", Condition: Supported } }`,
     expect(translate({ "Shop.template.json": JSON.stringify({ Resources }) }).names).toEqual(["Api.Fn", "Cleanup"]);
   });
 
+  it("recognizes JSON that starts with a comment", () => {
+    expect(isCloudFormationTemplate('// A bucket\n{"Resources": {"B": {"Type": "AWS::S3::Bucket"}}}')).toBe(true);
+  });
+
   it("recognizes no file that only embeds resources", () => {
     expect(isCloudFormationTemplate("service: a\nresources:\n  Resources:\n    T:\n      Type: AWS::S3::Bucket")).toBe(
       false,

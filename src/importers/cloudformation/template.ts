@@ -1,6 +1,7 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { parseTaggedYamlDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 
+import { stripJsonComments } from "../../input/yaml/cleanPastedText.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 
 /** A parsed CloudFormation template. Its short tags are written out: `!Ref Vpc` is `{ Ref: Vpc }`. */
@@ -21,10 +22,11 @@ const RESOURCE_TYPE = /\bType["']?[ \t]{0,40}:\s{0,40}["']?AWS::\w{1,40}::\w/;
 const RESOURCES_SECTION = /^["']?Resources["']?[ \t]*:/m;
 
 export const isCloudFormationTemplate = (text: string): boolean =>
-  RESOURCE_TYPE.test(text) && (RESOURCES_SECTION.test(text) || (/^\s*\{/.test(text) && hasResourcesKey(text)));
+  RESOURCE_TYPE.test(text) && (RESOURCES_SECTION.test(text) || hasResourcesKey(stripJsonComments(text)));
 
 /** A broken file counts, so that it is rejected with its syntax error. */
 function hasResourcesKey(json: string): boolean {
+  if (!/^\s*\{/.test(json)) return false;
   const root = undefinedIfThrows(() => JSON.parse(json));
   return root === undefined ? /"Resources"\s*:\s*\{/.test(json) : root.Resources !== undefined;
 }
