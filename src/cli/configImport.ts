@@ -1,5 +1,7 @@
-import { createInputError, unwrapOrThrowInputError } from "../api/inputError.js";
+import { explainEmptyRepository } from "../api/importFileTrees.js";
+import { createInputError, InputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
+import { listNeededUnmodeledServices } from "../importers/graph/modeledSystem.js";
 import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
 import { countWorkloadsInYamlText } from "../importers/kubernetes/manifests.js";
 import { toStandaloneService } from "../importers/pooledServices.js";
@@ -24,7 +26,7 @@ import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
 import { readScenarioOverrides, rejectFolderFlags } from "./flags/scenarioFlags.js";
 import { applyValidOverrides } from "./importOverrides.js";
 import { readThirdPartyFile, substituteScenarioForFile } from "./inputFiles.js";
-import { createEmptyRepositoryError, listFolders, readRepository } from "./repository/readRepository.js";
+import { listFolders, readRepository } from "./repository/readRepository.js";
 import { detectTerminalStyle } from "./terminal/terminalStyle.js";
 import { readNamedFiles } from "./terraformSourceFiles.js";
 /**
@@ -45,7 +47,7 @@ export async function readSystemFromConfigFiles(paths: readonly string[], flags:
     return restrictToService(unwrapOrThrowInputError(system), flags.service);
   }
   const system = await readRepository(paths, flags);
-  if (system.services.length === 0) throw createEmptyRepositoryError(system);
+  if (system.services.length === 0) throw new InputError(explainEmptyRepository(system));
   return restrictToService(system, flags.service);
 }
 
@@ -83,7 +85,7 @@ function selectService({ services }: ImportedSystem, name: string): ImportedServ
   const found =
     services.find((service) => service.name === name) ??
     services.find((service) => foldCaseAndSeparators(service.name) === foldCaseAndSeparators(name));
-  if (found) return { ...found, findings: [...(found.findings ?? []), ...(found.reportedElsewhere ?? [])] };
+  if (found) return found;
   const names = services.map((service) => service.name);
   throw createInputError(
     "--service",
@@ -106,8 +108,10 @@ export async function importAsScenario(
   const appliesToStack = Object.keys(readScenarioOverrides(flags)).every((path) =>
     STACK_SCENARIO_TOP_LEVEL_KEYS.includes(path.split(".")[0]!),
   );
-  const isStack = scope === "stack" && appliesToStack;
-  const read = await (isStack ? readSystemForStack : readSystemFromConfigFiles)(files, flags);
+  // A plan covers the whole of a repository, but only one service of named files.
+  const isWhole = appliesToStack && (scope === "stack" || (scope === "needs" && listFolders(files).length > 0));
+  const read = await (isWhole ? readSystemForStack : readSystemFromConfigFiles)(files, flags);
+  const isStack = isWhole && (scope === "stack" || read.services.length > 1 || !read.services[0]!.design);
   const system = isStack ? read : { ...read, services: read.services.map(toStandaloneService) };
   const services = isStack ? system.services : [pickCluster(system, scope)];
   const [first] = services as [ImportedService];
@@ -117,9 +121,9 @@ export async function importAsScenario(
       `has no automatic failover that a drill can simulate (${summarizeImportedService(first)}); run hasim check on it for details`,
     );
   const others = system.services.filter((service) => !services.includes(service)).map(({ name }) => name);
-  const adapted = services.map((service) => (scope === "needs" ? asCurrentDesign(service) : service));
+  const adapted = services.map((service) => (scope === "needs" && !isStack ? asCurrentDesign(service) : service));
   const changed = adapted.map((service) => applyValidOverrides(withPlatform(service, flags.platform), flags));
-  const imported = buildImportSummaryAndScenario({ ...system, services: changed });
+  const imported = buildImportSummaryAndScenario({ ...system, services: changed }, [], !isStack);
   substituteScenarioForFile(files[0]!, imported.scenario);
   // The header has no color, because it may go to standard error or into a shard file.
   const style = { ...detectTerminalStyle(), color: false, markdown: flags.format === "markdown" };
@@ -131,7 +135,12 @@ export async function importAsScenario(
         ...system,
         services: system.services.map((one) => changed[services.indexOf(one)] ?? one),
       }),
-      { others, overrides, isPlan: scope === "needs" },
+      {
+        others,
+        overrides,
+        isPlan: scope === "needs",
+        unmodeled: listNeededUnmodeledServices(system).map(({ name }) => name),
+      },
       style,
     ),
   );

@@ -1,4 +1,5 @@
-import { createInputError } from "../api/inputError.js";
+import { explainEmptyRepository } from "../api/importFileTrees.js";
+import { createInputError, InputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import type { ImportedSystem } from "../importers/importSystem.js";
 import { parseDuration } from "../input/units/duration.js";
@@ -10,7 +11,7 @@ import type { Flags } from "./flags/flagHelpers.js";
 import { applyOverridesToSystem } from "./importOverrides.js";
 import { resolveBaseCommit } from "./repository/gitTree.js";
 import { readBaseRevision } from "./repository/readBaseRevision.js";
-import { createEmptyRepositoryError, listFolders, readRepository } from "./repository/readRepository.js";
+import { listFolders, readRepository } from "./repository/readRepository.js";
 import { clearProgressLine, createProgressLine } from "./terminal/progressLine.js";
 
 /** The review of a system and, with `--base`, its differences from that revision. */
@@ -41,7 +42,7 @@ export async function reviewConfigFiles(
     if (isEmpty && !commit && system.files.length === 0 && system.repository.scenarios.length > 0)
       return system.repository;
     const before = commit === undefined ? undefined : await readBaseRevision(paths, flags, commit, system);
-    if (isEmpty && !before?.services.length) throw createEmptyRepositoryError(system);
+    if (isEmpty && !before?.services.length) throw new InputError(explainEmptyRepository(system));
     if (!before) return review(restrictToService(system, flags.service));
     const unusable = ["service", "nodes", "set"].find((flag) => flags[flag] !== undefined);
     if (unusable)

@@ -7,9 +7,10 @@ import { isModuleFile } from "../importers/terraform/source/moduleSource.js";
 import { createTerraformFormat } from "../importers/terraform/source/terraformFormat.js";
 import { isVariableFile } from "../importers/terraform/source/variableFiles.js";
 import { type ImportedTextFile, normalizeLineEnds, UnparsableFileError } from "../input/configFiles/configFileText.js";
+import { decodeLeniently } from "../input/configFiles/decodeText.js";
 import { joinWithAnd } from "../input/format/wordingHelpers.js";
 import { groupBy } from "../kernel/collections.js";
-import { decodeLeniently, readInputBytes, readThirdPartyFile } from "./inputFiles.js";
+import { readInputBytes, readThirdPartyFile } from "./inputFiles.js";
 
 /**
  * Reads the files on a command line. Terraform source files among them are evaluated together, and no others are read

@@ -92,10 +92,8 @@ describe("walking a folder", () => {
       readBytes: () => new Uint8Array(),
       readLink: () => "",
     });
-    expect(() => openRepository([createTree(MAX_REPOSITORY_ENTRIES + 1, 0)], String)).toThrow(
-      "more than 200,000 files",
-    );
-    const { files } = openRepository([createTree(5, MAX_REPOSITORY_BYTES / 4)], String);
+    expect(() => openRepository([createTree(MAX_REPOSITORY_ENTRIES + 1, 0)])).toThrow("more than 200,000 files");
+    const { files } = openRepository([createTree(5, MAX_REPOSITORY_BYTES / 4)]);
     expect(() => files.paths.map(files.read)).toThrow("more than 128 MiB");
   });
 });

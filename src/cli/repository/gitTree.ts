@@ -1,11 +1,10 @@
 import { spawnSync } from "node:child_process";
 import { createInputError } from "../../api/inputError.js";
-import { getFileName, getFolder } from "../../importers/repository/paths.js";
+import { indexByFolder } from "../../importers/repository/memoryTree.js";
 import { type FileTree, isConfigFileName, type TreeEntry } from "../../importers/repository/walkTree.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { getOrCompute } from "../../kernel/memoize.js";
 import { readOuterIgnoreFiles, toPortablePath } from "./diskTree.js";
 
 const MAX_GIT_OUTPUT_BYTES = 512 * 1024 * 1024;
@@ -60,6 +59,8 @@ export function resolveBaseCommit(folder: string, revision: string): string {
   );
 }
 
+const KINDS_BY_MODE: Readonly<Record<string, TreeEntry["kind"]>> = { 160000: "submodule", 120000: "link" };
+
 interface GitBlob {
   readonly id: string;
   readonly size: number;
@@ -75,20 +76,15 @@ const MAX_PREFETCHED_BYTES = 1024 * 1024;
 export function openGitTree(root: string, commit: string): FileTree {
   const listing = runGit(root, ["ls-tree", "-r", "-l", "-z", commit]);
   if (!listing) throw createInputError("--base", `git cannot list the files of ${commit}; fetch that commit in full`);
-  const folders = new Map<string, TreeEntry[]>([[".", []]]);
-  const blobs = new Map<string, GitBlob>();
-  const add = (path: string, kind: TreeEntry["kind"], size = 0): void => {
-    const siblings = getOrCompute(folders, getFolder(path), (folder) => {
-      add(folder, "folder");
-      return [];
-    });
-    siblings.push({ name: getFileName(path), kind, getSize: () => size });
-  };
-  for (const [, mode, id, size, path] of listing.toString().matchAll(/(\d+) \w+ (\w+) +(\S+)\t([^\0]+)\0/g)) {
-    if (path === "./") continue;
-    add(path!, mode === "160000" ? "submodule" : mode === "120000" ? "link" : "file", Number(size));
-    blobs.set(path!, { id: id!, size: Number(size) });
-  }
+  const entries = [...listing.toString().matchAll(/(\d+) \w+ (\w+) +(\S+)\t([^\0]+)\0/g)]
+    .map(([, mode, id, size, path]) => ({
+      path: path!,
+      id: id!,
+      size: Number(size),
+      kind: KINDS_BY_MODE[mode!] ?? "file",
+    }))
+    .filter(({ path }) => path !== "./");
+  const blobs = new Map<string, GitBlob>(entries.map((entry) => [entry.path, entry]));
   const isLikelyRead = ([path, { size }]: [string, GitBlob]): boolean =>
     size <= MAX_PREFETCHED_BYTES && (isConfigFileName(path) || /\.(gitignore|tpl|tftpl|env)$/.test(path));
   const prefetched = readBlobs(
@@ -103,7 +99,7 @@ export function openGitTree(root: string, commit: string): FileTree {
   };
   return {
     root: toPortablePath(root),
-    list: (folder) => folders.get(folder) ?? [],
+    list: indexByFolder(entries),
     readBytes,
     readLink: (path) => new TextDecoder().decode(readBytes(path)),
     outerIgnoreFiles: readOuterIgnoreFiles(root),

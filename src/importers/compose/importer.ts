@@ -7,7 +7,7 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createAssumedValue, type ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { withoutBeforeAfterSpec } from "../shared/listHelpers.js";
-import { dedupeFindingsAcrossServices, SHARED_NODES_UNMODELED_NOTE } from "../shared/replicaZonesAndFindings.js";
+import { SHARED_NODES_UNMODELED_NOTE } from "../shared/replicaZonesAndFindings.js";
 import { assumeProxyRoutes } from "./assumeRoutes.js";
 import { connectComposeGroups } from "./connections.js";
 import {
@@ -44,7 +44,6 @@ export const composeImporter: ConfigFileImporter = {
 };
 
 const HOST = "Docker host";
-const GROUPED_CODES = ["no-restart", "restart-only-on-failure", "data-not-kept", "volume-stays-behind", "restarts-end"];
 
 /** Imports each project of a repository on its own, and named files as one. All share one host or swarm. */
 function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
@@ -78,10 +77,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
       notes,
     );
   const guests = projects.flatMap(({ deployment }) => (deployment.isSwarm ? [] : deployment.containers));
-  return flattenAndDropFalsy<ImportedService>(
-    guests[0] && buildHostService(guests[0].at, guests.length),
-    dedupeFindingsAcrossServices(services, GROUPED_CODES),
-  );
+  return flattenAndDropFalsy<ImportedService>(guests[0] && buildHostService(guests[0].at, guests.length), services);
 }
 
 /** Names a project after its file or, if that has a usual name, after its folder. */

@@ -10,11 +10,7 @@ import { gitOpsReleasesToServices, isGitOpsRelease } from "../recognized/gitOpsR
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "../shared/importerInterface.js";
-import {
-  assignZonesRoundRobin,
-  dedupeFindingsAcrossServices,
-  formatDistinctNames,
-} from "../shared/replicaZonesAndFindings.js";
+import { assignZonesRoundRobin, formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { listKubernetesWorkloadFindings } from "./findings.js";
 import { type KubernetesManifest, parseKubernetesManifests } from "./manifests.js";
 import { findClusterNodes, placeOnNodePool, withConfiguredNodes } from "./nodePool.js";
@@ -59,8 +55,6 @@ export const kubernetesImporter: ConfigFileImporter = {
   parse: parseServices,
 };
 
-const GROUPED_CODES = ["no-room", "not-spread", "one-host", "one-zone", "stays-on-lost-node", "no-probe", "no-budget"];
-
 function parseServices(
   sources: readonly ImportedTextFile[],
   notes: ImportDiagnostics,
@@ -85,7 +79,7 @@ function parseServices(
   );
   const releases = gitOpsReleasesToServices(manifests, notes);
   if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
-  const [first = buildWorkerNodesService(nodes), ...others] = dedupeFindingsAcrossServices(services, GROUPED_CODES);
+  const [first = buildWorkerNodesService(nodes), ...others] = services;
   const all = flattenAndDropFalsy<ImportedService>(
     { ...first, findings: flattenAndDropFalsy<ConfigFinding>(checkKubernetesNodesReady(nodes), first.findings) },
     others,

@@ -56,9 +56,11 @@ export function importRepository(
   const isDeployed = ({ sideFolder }: Pick<RepositoryDeployable, "sideFolder">): boolean =>
     isOnlyExamples || !sideFolder;
   const candidates = contents.deployables.filter(isDeployed);
-  // Beside cloud resources or manifests, a Compose file is for development unless its name says otherwise.
+  // Beside manifests, a Compose file is another way to run the same services. Beside cloud resources, it is for
+  // development unless its name says otherwise.
+  const hasManifests = candidates.some(({ format }) => /Kubernetes|Kustomize|Helm/.test(format));
   const withoutCompose = candidates.filter(
-    ({ format, environment }) => format !== composeImporter.name || environment === "prod",
+    ({ format, environment }) => format !== composeImporter.name || (environment === "prod" && !hasManifests),
   );
   const isComposeSecondary =
     withoutCompose.length < candidates.length && withoutCompose.some(({ format }) => PRIMARY_FORMAT.test(format));

@@ -1,3 +1,4 @@
+import { decodeLeniently } from "../../input/configFiles/decodeText.js";
 import { compareBySourcePosition, type InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { parseRepositorySettings, type RepositorySettings } from "../settings/parseSettings.js";
@@ -60,7 +61,6 @@ export function importRepositoryWithSettings(
 /** Parses the hasim.yaml at the top of the first folder that has one. @throws UnparsableFileError */
 export function readRepositorySettings(
   trees: readonly FileTree[],
-  decode: (bytes: Uint8Array) => string,
 ): RepositorySettings | InvalidInputResult | undefined {
   for (const tree of trees) {
     const [entry] = tree
@@ -72,7 +72,7 @@ export function readRepositorySettings(
     const reject = (message: string): InvalidInputResult => ({ problems: [{ file, path: "", message }] });
     if (entry.kind !== "file") return reject("is not a regular file; replace it with one");
     if (entry.getSize() > MAX_SETTINGS_BYTES) return reject("is larger than the limit of 1 MiB");
-    return parseRepositorySettings({ file, text: decode(tree.readBytes(entry.name)) });
+    return parseRepositorySettings({ file, text: decodeLeniently(tree.readBytes(entry.name)) });
   }
   return undefined;
 }

@@ -1,5 +1,6 @@
 import ignore, { type Ignore } from "ignore";
 import { normalizeLineEnds, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { decodeLeniently } from "../../input/configFiles/decodeText.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { memoize } from "../../kernel/memoize.js";
 import { getFileName, getFolder, joinPath } from "./paths.js";
@@ -73,24 +74,17 @@ function isIgnored(scopes: readonly IgnoreScope[], path: string): boolean {
   return verdicts.findLast(({ ignored, unignored }) => ignored || unignored)?.ignored === true;
 }
 
-/** Decodes as UTF-8, or as UTF-16 after a byte order mark. */
-type Decoder = (bytes: Uint8Array) => string;
-
 /**
  * Lists the files of folders, honoring `.gitignore` and never leaving them. Files are read only when they are asked for.
  * @param patterns further ignore patterns, relative to each root.
  * @throws RepositoryLimitError
  */
-export function openRepository(
-  trees: readonly FileTree[],
-  decode: Decoder,
-  patterns: readonly string[] = [],
-): Repository {
+export function openRepository(trees: readonly FileTree[], patterns: readonly string[] = []): Repository {
   const found = new Map<string, () => Uint8Array>();
   const skipped: SkippedFile[] = [];
   let bytes = 0;
   for (const tree of trees) {
-    const walk = walkTree(tree, decode, parseIgnoreRules(patterns.join("\n")));
+    const walk = walkTree(tree, parseIgnoreRules(patterns.join("\n")));
     for (const item of walk.skipped) skipped.push({ ...item, file: joinPath(tree.root, item.file) });
     for (const [path, { target, entry }] of walk.files) {
       const file = joinPath(tree.root, path);
@@ -108,7 +102,7 @@ export function openRepository(
   const readBytes = (path: string): Uint8Array | undefined => found.get(path)?.();
   const read = memoize((path: string) => {
     const content = readBytes(path);
-    return content && normalizeLineEnds(decode(content));
+    return content && normalizeLineEnds(decodeLeniently(content));
   });
   const files = { paths: [...found.keys()].sort(), has: (path: string) => found.has(path), read, readBytes };
   return { roots: trees.map(({ root }) => joinPath(root, ".")), files, skipped };
@@ -116,7 +110,7 @@ export function openRepository(
 
 const toMebibytes = (bytes: number): string => `${Math.ceil(bytes / 1024 / 1024)} MiB`;
 
-function walkTree(tree: FileTree, decode: Decoder, extraRules: Ignore) {
+function walkTree(tree: FileTree, extraRules: Ignore) {
   const files = new Map<string, { readonly target: string; readonly entry: TreeEntry }>();
   const [links, skipped]: [string[], SkippedFile[]] = [[], []];
   let count = 0;
@@ -129,7 +123,7 @@ function walkTree(tree: FileTree, decode: Decoder, extraRules: Ignore) {
     const scopes = [...outer];
     if (own && own.getSize() <= MAX_TEXT_BYTES)
       scopes.push({
-        rules: parseIgnoreRules(decode(tree.readBytes(joinPath(folder, own.name)))),
+        rules: parseIgnoreRules(decodeLeniently(tree.readBytes(joinPath(folder, own.name)))),
         toRelative: (path) => (folder === "." ? path : path.slice(folder.length + 1)),
       });
     for (const entry of entries) {

@@ -137,8 +137,6 @@ export interface ImportedService {
   /** Whether other replicas keep serving, so that for users a failover ends once the failure is detected. */
   readonly othersServe?: boolean;
   readonly findings?: readonly ConfigFinding[] | undefined;
-  /** Findings shared with another service and reported there, unless this service is queried alone. */
-  readonly reportedElsewhere?: readonly ConfigFinding[] | undefined;
 }
 
 /**

@@ -3,7 +3,7 @@ import { groupBy, unique } from "../../kernel/collections.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import { dedupeFindingsAcrossServices, formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { translateName } from "./attributes.js";
 import { checkSingleNatGateway } from "./awsNetwork.js";
 import { type CloudComponent, MACHINE_GROUP_READERS, readComponents, type TerraformRoot } from "./components.js";
@@ -55,7 +55,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   const byRoot = groupBy(kept, ({ root }) => root);
   for (const [i, root] of roots.entries()) noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, notes);
   noteUnmodeledItems(kept, leftOut, notes);
-  return dedupeFindingsAcrossServices(withGatewayFindings(roots, kept), ["single-replica"]);
+  return withGatewayFindings(roots, kept);
 }
 
 function parseRoot(source: ImportedTextFile): TerraformRoot {

@@ -1,3 +1,4 @@
+import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import { type ConfigReviewFinding, FINDING_SEVERITIES } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
@@ -44,3 +45,20 @@ export function rankFindings(
     .sort((a, b) => getRank(a.group[0]!) - getRank(b.group[0]!) || b.saving - a.saving)
     .flatMap(({ group }) => group);
 }
+
+/** The rules whose findings often apply to every service alike. */
+const MERGED_CODES: ReadonlySet<string> = new Set([
+  ...["no-room", "not-spread", "one-host", "one-zone", "stays-on-lost-node", "no-probe", "no-budget"],
+  ...["no-restart", "restart-only-on-failure", "volume-stays-behind", "restarts-end"],
+]);
+
+/** Reports such findings once, on the first service, and names the others in the text. */
+export const mergeAlikeFindings = (findings: readonly ConfigReviewFinding[]): ConfigReviewFinding[] =>
+  groupAlikeFindings(findings).flatMap(([first, ...others]) =>
+    others.length > 0 && MERGED_CODES.has(first.code)
+      ? {
+          ...first,
+          text: `${first.text} The same applies to ${formatDistinctNames(others.map(({ service }) => service))}.`,
+        }
+      : [first, ...others],
+  );

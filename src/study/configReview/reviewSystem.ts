@@ -16,9 +16,8 @@ import type { RepositoryReview } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { ROUND_NUMBER_TIMEOUTS } from "../suggestShorterTimeout.js";
 import { createImportedServiceEvaluator, type ImportedServiceEvaluator } from "./cachedServiceEvaluator.js";
-import { rankFindings } from "./rankFindings.js";
+import { mergeAlikeFindings, rankFindings } from "./rankFindings.js";
 import { reviewEndToEnd } from "./reviewEndToEnd.js";
-import { summarizeRepository } from "./summarizeRepository.js";
 import { createSystemEstimator, type SystemEstimator } from "./systemEstimator.js";
 import { summarizeImportedSystem } from "./systemToScenario.js";
 
@@ -59,9 +58,11 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
       progress(i, services.length);
       return listFindings(service);
     });
-    const summary = { ...summarizeImportedSystem(system), ...summarizeRepository(system) };
+    const summary = summarizeImportedSystem(system);
     const isWhole = summary.repository || system.services.length > 1 || listNeededUnmodeledServices(system).length > 0;
     const endToEnd = isWhole ? reviewEndToEnd(system, estimateSystem) : undefined;
+    const unreadable = (summary.repository?.unreadable ?? []).map(reportUnreadableFile);
+    const ranked = rankFindings([...findings, ...unreadable], endToEnd);
     return {
       ...summary,
       services: system.services.map((service, i) => ({
@@ -69,10 +70,8 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
         downtimePerYear: evaluateMetric(service, { metric: "downtime" }, evaluator),
         failover: getServiceNodeCount(service) < 2 ? null : evaluateMetric(service, { metric: "failover" }, evaluator),
       })),
-      findings: rankFindings(
-        [...findings, ...(summary.repository?.unreadable ?? []).map(reportUnreadableFile)],
-        endToEnd,
-      ),
+      // A comparison of revisions needs a finding for each service of a repository.
+      findings: summary.repository ? ranked : mergeAlikeFindings(ranked),
       ...(endToEnd && { endToEnd }),
     };
   }
