@@ -106,6 +106,7 @@ describe.skipIf(!isInstalled("helm"))("with the real helm", () => {
       "5 shop/values-prod.yaml:2",
       "1 cache/values.yaml:2",
     ]);
+    expect(replicas[0]!.key).toBe("replicaCount");
     const [container] = find("Deployment shop-shop").get("spec", "template", "spec", "containers").items;
     expect(container!.get("image").at).toEqual({ file: "shop/templates/deployment.yaml", line: 16 });
   });
