@@ -20,7 +20,7 @@ export interface ImportedRepository extends ImportedSystem {
   readonly repository: RepositorySummary;
 }
 
-export interface RepositorySummary {
+interface RepositorySummary {
   readonly roots: readonly string[];
   readonly environment: SelectedEnvironment | undefined;
   /** Files that do not belong to the selected deployment. */

@@ -43,7 +43,7 @@ export interface TerraformMachineGroup {
 }
 
 /** The managed services that a resource can be. Its nodes and zones decide which one it is. */
-export interface ManagedChoice {
+interface ManagedChoice {
   /** The service when it is in one zone. */
   readonly zonal: string;
   /** The service when it spans zones. Default: the same. */

@@ -18,7 +18,7 @@ const toRepositoryFiles = (texts: Texts): RepositoryFiles => ({
 
 export const findProjects = (texts: Texts) => createTerraformFormat(parser).find(toRepositoryFiles(texts));
 
-export const toPlain = (node: YamlConfigNode): unknown =>
+const toPlain = (node: YamlConfigNode): unknown =>
   node.text ??
   (node.isList
     ? node.items.map(toPlain)

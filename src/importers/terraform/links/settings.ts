@@ -18,7 +18,7 @@ export interface ResourceSetting {
 /** Values are not searched below this depth of nesting. */
 const MAX_SETTING_DEPTH = 16;
 /** Only this many characters of a string, such as a boot script, are searched for names. */
-export const MAX_SEARCHED_LENGTH = 100_000;
+const MAX_SEARCHED_LENGTH = 100_000;
 
 const VARIABLES_KEY =
   /^(?:variables|environment|environment_variables|env|env_variables|app_settings|connection_string|secrets)$/i;
