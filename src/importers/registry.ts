@@ -1,14 +1,10 @@
-import { cloudFormationImporter } from "./cloudformation/importer.js";
 import { composeImporter } from "./compose/importer.js";
-import { elasticsearchImporter } from "./elasticsearch/importer.js";
 import { etcdImporter } from "./etcd/importer.js";
 import { galeraImporter } from "./galera/importer.js";
 import { haproxyImporter } from "./haproxy/importer.js";
-import { kafkaImporter } from "./kafka/importer.js";
 import { keepalivedImporter } from "./keepalived/importer.js";
 import { kubernetesImporter } from "./kubernetes/importer.js";
 import { mongodbImporter } from "./mongodb/importer.js";
-import { nginxImporter } from "./nginx/importer.js";
 import { outageHistoryFileDetector } from "./outages/detectHistoryFile.js";
 import { pacemakerImporter } from "./pacemaker/importer.js";
 import { patroniImporter } from "./patroni/importer.js";
@@ -23,7 +19,6 @@ import { zookeeperImporter } from "./zookeeper/importer.js";
  * can embed other programs' settings come first.
  */
 export const IMPORTERS: readonly ConfigFileImporter[] = [
-  cloudFormationImporter,
   terraformImporter,
   composeImporter,
   kubernetesImporter,
@@ -37,8 +32,5 @@ export const IMPORTERS: readonly ConfigFileImporter[] = [
   mongodbImporter,
   galeraImporter,
   rabbitmqImporter,
-  nginxImporter,
-  kafkaImporter,
-  elasticsearchImporter,
   outageHistoryFileDetector,
 ];

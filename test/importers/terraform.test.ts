@@ -76,13 +76,9 @@ describe("Terraform's plans and states", () => {
   });
 
   it.each([
+    ["RDS with Multi-AZ in 2 zones, 2 nodes", [], { aws_db_instance: { multi_az: true } }],
     [
-      "RDS with Multi-AZ in 2 zones, 2 instances",
-      [],
-      { aws_db_instance: { multi_az: true, backup_retention_period: 7 } },
-    ],
-    [
-      "Aurora, 2 instances",
+      "Aurora, 2 nodes",
       [],
       {
         aws_rds_cluster: { id: "c" },
@@ -115,7 +111,7 @@ describe("Terraform's plans and states", () => {
       { azurerm_linux_virtual_machine_scale_set: { instances: 4, zones: ["1", "2"] } },
     ],
     [
-      "Azure flexible server in 1 zone, 2 instances",
+      "Azure flexible server in 1 zone, 2 nodes",
       ["one-zone"],
       { azurerm_mysql_flexible_server: { high_availability: [{ mode: "SameZone" }] } },
     ],
@@ -125,7 +121,7 @@ describe("Terraform's plans and states", () => {
       { azurerm_kubernetes_cluster: { default_node_pool: [{ node_count: 1 }] } },
     ],
     [
-      "Cloud SQL in 2 zones, 2 instances",
+      "Cloud SQL in 2 zones, 2 nodes",
       [],
       { google_sql_database_instance: { settings: [{ availability_type: "REGIONAL" }] } },
     ],
@@ -143,7 +139,7 @@ describe("Terraform's plans and states", () => {
 
   it.each([
     ["PK\u0003\u0004\u0014\u0000tfplanUT", "binary Terraform plan"],
-    ['resource "aws_instance" "a" {\n}\n', "hasim check ."],
+    ['resource "aws_instance" "a" {\n}\n', "terraform show -json"],
     [state({ aws_vpc: {} }), "it contains aws_vpc"],
     [file.slice(0, 400), "truncated"],
   ])("rejects invalid input with the reason (%#)", (text, message) => {
@@ -153,7 +149,7 @@ describe("Terraform's plans and states", () => {
   for (const [name, understood, codes] of [
     [
       "state-two-zones-database",
-      ["RDS without Multi-AZ in 1 zone, 1 instance", ...Array(6).fill("EC2 in 1 zone, 1 node")],
+      ["RDS without Multi-AZ in 1 zone, 1 node", ...Array(6).fill("EC2 in 1 zone, 1 node")],
       ["no-standby", "no-backups", "single-replica"],
     ],
     ["plan-regional-gke", ["GKE in 3 zones, 6 nodes"], []],

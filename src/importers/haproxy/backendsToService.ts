@@ -27,8 +27,7 @@ export function haproxyBackendsToService(
   const nodes = hasSlots
     ? assumeNodeCount(servers.length, "one for each server that server-template allows")
     : { value: servers.length, origin: `servers of ${proxy.text}`, at: servers[0]!.options.at };
-  const needsAll = pool.isBalanced && !pool.check && !redispatchesOnFailure(pool);
-  const shared = detectNodesOnSameHost(hasSlots ? [] : hosts, proxy.at, needsAll);
+  const shared = detectNodesOnSameHost(hasSlots ? [] : hosts, proxy.at);
   const clients = buildClientFields(pool, notes);
   const all = [
     ...listHaproxyBackendFindings(pool),

@@ -1,4 +1,4 @@
-import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { createImportedDuration, type ImportDiagnostics } from "../shared/configValueReader.js";
@@ -10,36 +10,33 @@ import {
   type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import {
+  assignZonesRoundRobin,
   assumeMinHealthyReplicas,
   buildZoneFailureDomains,
   CLOUD_VM_SCENARIO_FIELDS,
 } from "../shared/replicaZonesAndFindings.js";
-import { buildDefaultZoneSpreadFields, getNodeMonitorGracePeriod } from "./nodes.js";
+import { areCloudNodes, buildDefaultZoneSpreadFields, getNodeMonitorGracePeriod } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
-import { findNodeUnreachableToleration, isWorkloadKind, type KubernetesWorkload } from "./workloads.js";
+import { findNodeUnreachableToleration, type KubernetesWorkload } from "./workloads.js";
 
-/**
- * Builds the service for a workload on nodes of its own, without findings.
- * @param isCloud whether the nodes are cloud instances.
- */
+/** Builds the service for a workload on its nodes, without findings. */
 export function kubernetesWorkloadToService(
   workload: KubernetesWorkload,
   placement: PodPlacement,
-  isCloud: boolean,
   notes: ImportDiagnostics,
 ): ImportedService {
   const { name, at, manifest, replicas, maxReplicas, software, volume } = workload;
-  const { nodes, zones } = placement;
+  const { nodes, zones, eligible } = placement;
   const hasState = software.hasData || volume !== undefined || manifest.kind === "StatefulSet";
   const fields = {
     nodes,
     state: { value: hasState ? "stateful" : "stateless", origin: "" },
-    ...(isCloud && CLOUD_VM_SCENARIO_FIELDS),
+    ...(areCloudNodes(eligible) && CLOUD_VM_SCENARIO_FIELDS),
   };
   const summary = flattenAndDropFalsy(
     manifest.kind === "Pod"
       ? "Kubernetes Pod"
-      : `${manifest.kind === "Service" ? "Knative" : "Kubernetes"} ${manifest.kind} with ${formatCountWithNoun(replicas.value, "pod")}`,
+      : `Kubernetes ${manifest.kind} with ${formatCountWithNoun(replicas.value, "pod")}`,
     maxReplicas !== undefined && `autoscaled up to ${maxReplicas}`,
   ).join(", ");
   const onOneNode: ImportedService = {
@@ -51,6 +48,7 @@ export function kubernetesWorkloadToService(
     domains: buildZoneFailureDomains(zones),
   };
   if (nodes.value === 1) return onOneNode;
+  if (software.isPatroni && replicas.value > 1) return withPatroni(onOneNode, replicas, zones);
   const pods = buildPodFields(workload, placement);
   const othersServe = Number(pods["pods.count"]?.value) > Number(pods["pods.need"]?.value);
   return {
@@ -59,10 +57,35 @@ export function kubernetesWorkloadToService(
     fields: {
       ...fields,
       ...pods,
-      ...buildPlatformScenarioFields("kubernetes", buildSettings(workload, placement, isCloud, notes)),
+      ...buildPlatformScenarioFields("kubernetes", buildSettings(workload, placement, notes)),
     },
     othersServe,
     timeoutPath: `platform.settings.${othersServe ? "gracePeriod" : "toleration"}`,
+  };
+}
+
+/** Models the workload as Patroni, which promotes a standby long before Kubernetes reschedules a pod. */
+function withPatroni(
+  service: ImportedService,
+  replicas: ImportedValueWithOrigin<number>,
+  zones: readonly string[],
+): ImportedService {
+  const origin = "Patroni's defaults of async replication and ttl 30s (to see yours, run `patronictl show-config`)";
+  return {
+    ...service,
+    summary: `Patroni in a ${service.summary}`,
+    design: "standbysFollow",
+    fields: {
+      ...service.fields,
+      nodes: replicas,
+      "replication.mode": createAssumedValue("async", origin),
+      ...buildPlatformScenarioFields("patroni", {
+        store: createAssumedValue("kubernetes", "Patroni uses Kubernetes as its DCS"),
+        ttl: createImportedDuration("ttl", 30, "s"),
+      }),
+    },
+    domains: buildZoneFailureDomains(assignZonesRoundRobin(replicas.value, zones)),
+    timeoutPath: "platform.settings.ttl",
   };
 }
 
@@ -96,41 +119,28 @@ function countRunningPods(
     : replicas;
 }
 
-export const DEFAULT_TOLERATION = createImportedDuration(
-  "tolerationSeconds of node.kubernetes.io/unreachable",
-  300,
-  "s",
-);
+const DEFAULT_TOLERATION = createImportedDuration("tolerationSeconds of node.kubernetes.io/unreachable", 300, "s");
 
 function buildSettings(
   workload: KubernetesWorkload,
   { eligible }: PodPlacement,
-  isCloud: boolean,
   notes: ImportDiagnostics,
 ): ImportedScenarioFields {
-  const { pod, container, manifest } = workload;
-  const probes = pod.get("containers").items.map((tree) => tree.get("livenessProbe"));
-  const probe = firstExistingConfigNode(container.get("livenessProbe"), ...probes);
+  const { pod, container } = workload;
   const bound = findRescheduleBlocker(workload);
   // The API treats 0 as unset.
   const unlessZero = (value: ImportedValueWithOrigin<number> | undefined) => (value?.value ? value : undefined);
   return {
     workload: bound,
     freedBy:
-      bound && isCloud
+      bound && areCloudNodes(eligible)
         ? createAssumedValue("nodeDeleted", "the cloud provider deletes the Node object of a failed instance")
         : undefined,
     gracePeriod: getNodeMonitorGracePeriod(eligible),
     toleration:
       notes.parseTime(findNodeUnreachableToleration(workload)?.get("tolerationSeconds"), "s") ?? DEFAULT_TOLERATION,
-    // An operator adds its own probes.
-    livenessProbe:
-      probe.exists || !isWorkloadKind(manifest)
-        ? undefined
-        : { value: false, origin: "no livenessProbe", at: container.at },
-    probePeriod: unlessZero(notes.parseTime(probe.get("periodSeconds"), "s")),
-    probeTimeout: unlessZero(notes.parseTime(probe.get("timeoutSeconds"), "s")),
-    probeFailures: unlessZero(notes.parseCount(probe.get("failureThreshold"))),
+    probePeriod: unlessZero(notes.parseTime(container.get("livenessProbe", "periodSeconds"), "s")),
+    probeFailures: unlessZero(notes.parseCount(container.get("livenessProbe", "failureThreshold"))),
     termination: notes.parseTime(pod.get("terminationGracePeriodSeconds"), "s"),
     ...buildStartupFields(pod, notes),
   };

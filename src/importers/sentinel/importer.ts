@@ -17,7 +17,6 @@ import {
   createAssumedValue,
   daemonRejectsConfigFinding,
   type ImportedService,
-  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 
@@ -120,13 +119,12 @@ function buildService(
   const hosts = [values[0] ?? "", ...known(/^known-(replica|slave)$/)];
   const others = known(/^known-sentinel$/);
   const quorum = notes.parseCount({ key: "quorum", text: values[2] ?? "", at }, 1) ?? { value: 1, origin: "quorum" };
-  // The usual count is the smallest odd one, from three, that can reach the quorum.
-  const usual = Math.max(3, fileCount, quorum.value + 1 - (quorum.value % 2));
+  const usual = Math.max(3, fileCount, 2 * quorum.value - 1);
   const sentinels = hasRun
     ? { value: others.length + 1, origin: "this sentinel plus each known-sentinel", at }
     : createAssumedValue(
         usual,
-        `${usual} sentinels, because the file has no known-sentinel lines (override with --set sentinels=N)`,
+        `${usual} sentinels, because the file has no known-sentinel lines (override with --set sentinels=N in drill)`,
       );
   const downAfter = time("down-after-milliseconds", 30_000);
   const shared = detectNodesOnSameHost(hosts, at);
@@ -135,7 +133,10 @@ function buildService(
   const oneOnMaster = others.includes(hosts[0]!)
     ? { value: true, origin: "a known-sentinel has the master's address", at }
     : sentinels.value < 3
-      ? createAssumedValue(false, "no sentinel runs on the master's host (override with --set oneOnMaster=true)")
+      ? createAssumedValue(
+          false,
+          "no sentinel runs on the master's host (override with --set oneOnMaster=true in drill)",
+        )
       : undefined;
   return {
     name: master,
@@ -156,11 +157,10 @@ function buildService(
       }),
     },
     hosts,
-    engine: "redis",
     domains: shared.domains,
     timeoutPath: "platform.settings.downAfter",
     findings: flattenAndDropFalsy(
-      checkSentinelCount(sentinels, quorum.value, at),
+      checkSentinelCount(sentinels.value, quorum.value, at),
       shared.findings,
       hasRun && hosts.length === 1 && reportNoReplica(at),
     ),
@@ -171,11 +171,7 @@ function buildService(
  * Reports too few sentinels. A failover needs the quorum to declare the master down, and a majority of all sentinels to
  * elect the leader that performs it.
  */
-export function checkSentinelCount(
-  { value: sentinels, isAssumed }: ImportedValueWithOrigin<number>,
-  quorum: number,
-  at: SourceLocation,
-): ConfigFinding | undefined {
+function checkSentinelCount(sentinels: number, quorum: number, at: SourceLocation): ConfigFinding | undefined {
   const needed = Math.max(quorum, majoritySize(sentinels));
   if (needed < sentinels) return undefined;
   const enough = Math.max(3, sentinels);
@@ -202,7 +198,7 @@ export function checkSentinelCount(
   return {
     code: "no-spare-sentinel",
     severity: "warning",
-    text: `A failover needs ${subject}. If a sentinel fails together with the master, no failover happens.${isAssumed ? ` This assumes that there are only ${sentinels}.` : ""}`,
+    text: `A failover needs ${subject}. If a sentinel fails together with the master, no failover happens.`,
     ...fix,
   };
 }

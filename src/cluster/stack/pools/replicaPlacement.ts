@@ -88,9 +88,8 @@ export class ReplicaScheduler {
   }
 
   private markSiblingHosts({ hostOf }: PlacementState, replica: number, mark: number): void {
-    const { firstReplica, workloadOf, pool } = this.compiled;
+    const { firstReplica, workloadOf } = this.compiled;
     const workload = workloadOf[replica]!;
-    if (pool.workloads[workload]!.perHost !== undefined) return;
     for (let sibling = firstReplica[workload]!; sibling < firstReplica[workload + 1]!; sibling++)
       if (hostOf[sibling] !== WAITING) this.hasSibling[hostOf[sibling]!] = mark;
   }

@@ -1,8 +1,6 @@
 import { getPoolScheduler, listHomeHosts } from "../../../cluster/stack/pools/homePlacement.js";
-import type { PoolFailures } from "../../../cluster/stack/pools/poolFailures.js";
 import type { PoolDomain } from "../../../cluster/stack/pools/poolSites.js";
 import { sumBy } from "../../../kernel/collections.js";
-import { memoize } from "../../../kernel/memoize.js";
 import type { CauseResponse } from "../faultTree/outageSources.js";
 import { listWorkloadClasses, sampleSiteShortage } from "./capacityShortage.js";
 import { restartAfter } from "./hostFailureCauses.js";
@@ -12,11 +10,10 @@ import { delayBy, listRestartTimes, mixRestartTimes } from "./restartTimes.js";
 /** What the loss of one failure domain does to the workloads of a pool. */
 export interface SiteLoss {
   readonly domain: PoolDomain;
-  /** By workload: the mean seconds until a replica from that domain runs again, if there is room. */
-  readonly restartSeconds: readonly number[];
-  /** By workload: whether the loss alone leaves it without room, whether it is down throughout, and how it responds. */
+  /** The mean seconds that a replica needs to restart in another site. */
+  readonly restartSeconds: number;
+  /** By workload: whether the loss alone leaves it without room, and how it responds. */
   readonly leavesWaiting: readonly boolean[];
-  readonly keepsDown: readonly boolean[];
   readonly responses: readonly (readonly CauseResponse[])[];
 }
 
@@ -28,7 +25,7 @@ const ROUNDING = 1e-9;
  * differently only because of where they happen to run, each gets their average.
  */
 export function listSiteLosses(
-  { pool, byWorkload, hostsDown }: PoolAnalysis,
+  { pool, failures, hostsDown }: PoolAnalysis,
   domains: readonly PoolDomain[],
 ): SiteLoss[] {
   const scheduler = getPoolScheduler(pool);
@@ -38,23 +35,18 @@ export function listSiteLosses(
     const isHit = pool.workloads.map(({ replicas, need }, workload) =>
       listHomeHosts(scheduler, workload).filter((host) => lost.has(host)).length > replicas - need ? 1 : 0,
     );
-    const outage = delayBy(repair, restart.mean);
-    const getRestart = memoize((own: PoolFailures) => mixRestartTimes(listRestartTimes(own.siteTimings, outage)).mean);
-    const { alone, withOthers } = sampleSiteShortage(pool, domain.hosts, hostsDown.all);
     return {
       domain,
-      restartSeconds: byWorkload.map((own) => getRestart(own)),
+      restartSeconds: mixRestartTimes(listRestartTimes(failures.siteTimings, delayBy(repair, restart.mean))).mean,
       responses: [] as CauseResponse[][],
       isHit,
-      leavesWaiting: alone.map((share) => share > 0),
-      alone: alone.map((share, w) => (pool.workloads[w]!.pinnedTo && isHit[w] ? 1 - withOthers[w]! : share)),
-      withOthers,
+      ...sampleSiteShortage(pool, domain.hosts, hostsDown.all),
     };
   });
   for (const { copies } of listWorkloadClasses(pool)) {
     const exposure = copies.map((w) =>
       sumBy(losses, ({ domain: { fails }, restartSeconds, isHit, alone }) => {
-        return (isHit[w]! * restartSeconds[w]! + alone[w]! * fails.repair.mean) / fails.life.mean;
+        return (isHit[w]! * restartSeconds + alone[w]! * fails.repair.mean) / fails.life.mean;
       }),
     );
     const areAlike = exposure.every((share) => Math.abs(share - exposure[0]!) <= ROUNDING * share);
@@ -66,17 +58,17 @@ export function listSiteLosses(
         withOthers: average((w) => withOthers[w]!),
         restarts: average(restarts),
       };
-      const restart = domain.fails.restart.mean + byWorkload[copies[0]!]!.resume.mean;
+      const restart = domain.fails.restart.mean + failures.resume.mean;
       for (const w of copies) {
         const waits = Math.min(1, (areAlike ? alone[w]! : mean.alone) + mean.withOthers);
         responses[w] = [
           ...(waits > 0 ? [{ probability: waits, restart, limit: Number.POSITIVE_INFINITY }] : []),
-          ...restartAfter(restartSeconds[w]!, areAlike ? isHit[w]! * (1 - waits) : mean.restarts),
+          ...restartAfter(restartSeconds, areAlike ? isHit[w]! * (1 - waits) : mean.restarts),
         ];
       }
     }
   }
-  return losses.map(({ domain, restartSeconds, responses, leavesWaiting, alone }) => {
-    return { domain, restartSeconds, responses, leavesWaiting, keepsDown: alone.map((share) => share > 0) };
+  return losses.map(({ domain, restartSeconds, responses, alone }) => {
+    return { domain, restartSeconds, responses, leavesWaiting: alone.map((share) => share > 0) };
   });
 }

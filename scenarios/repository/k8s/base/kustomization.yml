@@ -1,1 +1,0 @@
-resources: [web.yml, api.yml, search.yml, grafana.yml]
