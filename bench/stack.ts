@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { measureNodeProcess, median, type ProcessUsage } from "./measure.js";
+import { repositoryFiles } from "./repositoryInputs.js";
 import {
   distinctClustersStack,
   fiveKindsStack,
@@ -21,8 +22,9 @@ const BASELINE = "run --arch n+1 --nodes 6";
 const MAX_MEGABYTES = 1024;
 
 interface Case {
-  readonly createInput: () => string;
-  /** The commands, which run in a folder where the input is the file `input`. Only the last one is measured. */
+  /** Returns the text of a file, or the files of a folder by path. */
+  readonly createInput: () => string | Record<string, string>;
+  /** The commands, which run in a folder where the input is the file or folder `input`. Only the last one is measured. */
   readonly commands?: readonly string[];
   /** The most CPU time allowed, as a multiple of the baseline's. */
   readonly maxRatio?: number;
@@ -42,6 +44,12 @@ const withTimeLimit = (createInput: () => string): Case => ({
   maxSeconds: 6,
 });
 
+const repository = (services: number, maxRatio: number): Case => ({
+  createInput: () => repositoryFiles(services),
+  commands: ["check input --fail-on never"],
+  maxRatio,
+});
+
 const CASES: Readonly<Record<string, Case>> = {
   written: { createInput: () => fiveKindsStack(40, false), maxRatio: 4 },
   zones: { createInput: () => fiveKindsStack(40, true), maxRatio: 4 },
@@ -56,6 +64,8 @@ const CASES: Readonly<Record<string, Case>> = {
   "max-time": withTimeLimit(() => fiveKindsStack(400, false)),
   "max-time-zones": withTimeLimit(() => fiveKindsStack(400, true)),
   "max-time-distinct": withTimeLimit(() => distinctClustersStack(400)),
+  repository: repository(40, 10),
+  "repository-10x": repository(400, 100),
   "too-many": { createInput: () => kubernetesManifests(10_000, 1, 0), maxRatio: 1, exit: 2 },
 };
 
@@ -73,6 +83,15 @@ function runHasim(command: string, exit = 0): ProcessUsage {
   return run;
 }
 
+function writeInput(input: string | Record<string, string>): void {
+  rmSync(join(folder, "input"), { recursive: true, force: true });
+  for (const [name, text] of Object.entries(typeof input === "string" ? { "": input } : input)) {
+    const file = join(folder, "input", name);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, text);
+  }
+}
+
 const getTotalCpu = ({ cpu, systemCpu }: ProcessUsage): number => cpu + systemCpu;
 const printRow = (name: string, ...cells: readonly string[]): void =>
   console.log(name.padEnd(18) + cells.map((cell) => cell.padStart(11)).join(""));
@@ -82,7 +101,7 @@ try {
   let before = getTotalCpu(runHasim(BASELINE));
   for (const name of picked.length > 0 ? picked : Object.keys(CASES)) {
     const { createInput, commands = ["run input"], maxRatio, maxSeconds, exit } = CASES[name]!;
-    writeFileSync(join(folder, "input"), createInput());
+    writeInput(createInput());
     const run = commands.map((command) => runHasim(command, exit)).at(-1)!;
     const after = getTotalCpu(runHasim(BASELINE));
     const baseline = median([before, after]);

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { listFiles, writeAtomically } from "./files.mjs";
 import { PatchTracker } from "./guards.mjs";
 
-/** Packages needed only for charts and interactive prompts, which are not bundled. */
-const EXTERNAL = /^(vega|vega-lite|@resvg\/resvg-js|@clack\/prompts)$/;
+/** Packages needed only for charts, interactive prompts and Terraform source code, which are not bundled. */
+const EXTERNAL = /^(vega|vega-lite|@resvg\/resvg-js|@clack\/prompts|web-tree-sitter)$/;
 
 const COMMAND = "dist/bin/hasim.js";
 const LICENSES = "dist/bin/LICENSES.txt";

@@ -9,10 +9,10 @@ export const listFiles = (folder) =>
     .map((entry) => join(entry.parentPath, entry.name));
 
 /** Writes a file unless it is up to date. A concurrent reader sees either the old or the new content. */
-export function writeAtomically(file, text, mode = 0o644) {
-  if (existsSync(file) && readFileSync(file, "utf8") === text) return;
+export function writeAtomically(file, content, mode = 0o644) {
+  if (existsSync(file) && readFileSync(file).equals(Buffer.from(content))) return;
   mkdirSync(dirname(file), { recursive: true });
   const temporary = `${file}.${process.pid}`;
-  writeFileSync(temporary, text, { mode });
+  writeFileSync(temporary, content, { mode });
   renameSync(temporary, file);
 }

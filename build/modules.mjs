@@ -5,6 +5,7 @@ import { listFiles, writeAtomically } from "./files.mjs";
 import { buildEngineModule } from "./webAssembly.mjs";
 
 const ENGINE = "dist/solvers/simulation/engine/compiled.js";
+const HCL_GRAMMAR = "node_modules/@tree-sitter-grammars/tree-sitter-hcl";
 
 /** Transpiles `src/` as `tsc` would with `useDefineForClassFields: false`. */
 export async function buildModules() {
@@ -28,6 +29,9 @@ export async function buildModules() {
   // The compiled engine includes AssemblyScript's arrays and allocator.
   const notices = ["NOTICE", "LICENSE"].map((name) => readFileSync(join("node_modules/assemblyscript", name), "utf8"));
   writeAtomically(join(dirname(ENGINE), "LICENSES.txt"), notices.join("\n"));
+  // The grammar's package also builds a native binding, so users get only these two files of it.
+  for (const name of ["tree-sitter-hcl.wasm", "LICENSE"])
+    writeAtomically(join("dist/grammars", name), readFileSync(join(HCL_GRAMMAR, name)));
   // Remove output whose source was deleted, so that nothing keeps importing it.
   for (const file of listFiles("dist").filter((file) => /\.[jt]s$/.test(file) && !file.startsWith(join("dist/bin/")))) {
     const source = file.replace(/^dist/, "src").replace(/(\.d)?\.[jt]s$/, ".ts");

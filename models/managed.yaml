@@ -17,6 +17,8 @@ managed:
   staffHours:
     instances: {value: 10, grade: assumed, source: "hours a year for upgrades, settings and restore tests; as much as for one self-run server"}
     shared: {value: 4, grade: assumed, source: "hours a year for configuration and quotas"}
+  containers:
+    restart: {value: {uniform: [45s, 2min]}, low: {uniform: [10s, 30s]}, high: {uniform: [2min, 5min]}, grade: assumed, source: "the time to schedule a container, pull its image and pass the load balancer's health checks"}
   storage:
     price: {value: $138/y, per: node, grade: assumed, source: "100 GB per database instance at $0.115 per GB-month (RDS gp3, as listed by usage.ai, June 2026)"}
   aws-alb:
@@ -40,6 +42,17 @@ managed:
   aws-sqs:
     sla: {value: 99.9%, grade: vendor, source: "SLA list, January 2023"}
     price: {value: $480/y, grade: assumed, source: 100 million requests a month}
+  aws-sns:
+    sla: {value: 99.9%, grade: vendor, source: "SLA list, January 2023"}
+    price: {value: $60/y, grade: assumed, source: 10 million requests a month}
+  aws-kinesis:
+    sla: {value: 99.9%, grade: vendor, source: "SLA list, January 2023"}
+    price: {value: $400/y, grade: assumed, source: two shards and light use}
+  aws-efs:
+    sla: {value: 99.99%, grade: vendor, source: "SLA list, January 2023 (Standard)"}
+    price: {value: $360/y, grade: assumed, source: 100 GB stored}
+  aws-ecs:
+    sla: {value: 99.9%, grade: vendor, source: "SLA list, January 2023"}
   aws-ecs-fargate:
     sla: {value: 99.99%, grade: assumed, source: "as quoted by cloudonaut.io, January 2019. The SLA list of January 2023 has 99.9%"}
   aws-eks:
@@ -56,6 +69,9 @@ managed:
   aws-aurora:
     sla: {value: 99.99%, grade: vendor, source: "SLA list, January 2023"}
     failover: {value: {uniform: [15s, 60s]}, grade: vendor, source: "Amazon Aurora user guide (copy of 2023): typically under 60s, often under 30s"}
+  aws-documentdb:
+    sla: {value: 99.9%, grade: vendor, source: "SLA list, January 2023"}
+    failover: {value: {uniform: [15s, 60s]}, grade: assumed, source: "as for Aurora, whose design it shares"}
   aws-elasticache:
     sla: {value: 99.5%, grade: vendor, source: "AWS Database Blog, February 2023"}
   aws-elasticache-multi-az:
@@ -70,6 +86,9 @@ managed:
   azure-application-gateway:
     sla: {value: 99.95%, grade: vendor, source: "SLA list, January 2023"}
     price: {value: $2200/y, grade: assumed, source: "about $0.25 an hour, with little traffic"}
+  azure-api-management:
+    sla: {value: 99.95%, grade: vendor, source: "SLA list, January 2023 (Consumption to Standard)"}
+    price: {value: $1800/y, grade: assumed, source: one unit of the Basic tier}
   azure-dns:
     sla: {value: 100%, grade: vendor, source: "SLA list, January 2023"}
     price: {value: $54/y, grade: assumed, source: one zone and 10 million queries a month}

@@ -29,6 +29,8 @@ sizes:
     rate: {value: {perCore: $0.048/h, perGB: $0.0075/h}, grade: assumed, source: "derived from ElastiCache's cache.m5 and cache.r5. Azure and Google Cloud are assumed to be alike"}
   container:
     rate: {value: {perCore: $0.04048/h, perGB: $0.004445/h}, grade: assumed, source: "Fargate in us-east-1, as quoted by public cost calculators in 2026. Azure and Google Cloud are assumed to be alike"}
+  own-instances:
+    rate: {value: {perCore: $0/h, perGB: $0/h}, grade: assumed, source: "ECS tasks on EC2 are paid for with the instances that they run on"}
   cloud-sql:
     rate: {value: {perCore: $0.0413/h, perGB: $0.007/h}, grade: vendor, source: "Cloud SQL price list, as recorded in the tests of Infracost (undated)"}
   azure-database:

@@ -30,6 +30,7 @@ export {
   type FileTextsByName as Files,
   importFiles,
   reviewFiles,
+  reviewRepository,
 } from "./api/importConfigFiles.js";
 /** The functions that correspond to commands. */
 export {

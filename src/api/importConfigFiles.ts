@@ -1,4 +1,5 @@
 import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
+import { openMemoryTree } from "../importers/repository/memoryTree.js";
 import { createImportedTextFile } from "../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { parseDuration } from "../input/units/duration.js";
@@ -7,6 +8,7 @@ import { HOSTING_ENVIRONMENT_NAMES, type HostingEnvironmentName } from "../scena
 import { reviewImportedSystem } from "../study/configReview/reviewSystem.js";
 import { convertSystemToScenario } from "../study/configReview/systemToScenario.js";
 import { createArgumentError, unwrapOrThrowScenarioError, validateFileTextsArgument } from "./argumentValidation.js";
+import { explainEmptyRepository, importFileTrees } from "./importFileTrees.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 
 /** The text of each file, by file name: `{ "patroni.yml": text }`. */
@@ -49,12 +51,36 @@ export function reviewFiles(files: FileTextsByName, rto?: string): ConfigReview 
   return reviewImportedSystem(parseSystem(files), loadPresetCatalog(), parsed.value);
 }
 
-function parseSystem(files: FileTextsByName): ImportedSystem {
-  const entries = validateFileTextsArgument(
+/**
+ * Reviews a whole repository, as `hasim check .` does: what users depend on, its downtime and cost, and the findings.
+ * Unlike `reviewFiles`, it reads Terraform source, Kustomize overlays and hasim.yaml, and goes on past unreadable files.
+ * @param files the text of each file, by its path in the repository.
+ * @param options.env the environment to read. Default: the production one.
+ * @throws ScenarioError if no environment can be selected, hasim.yaml is invalid, or there is no service.
+ * @example
+ * const { endToEnd } = await reviewRepository({ "infra/main.tf": readFileSync("infra/main.tf", "utf8") });
+ */
+export async function reviewRepository(
+  files: FileTextsByName,
+  options?: { readonly env?: string },
+): Promise<ConfigReview> {
+  const imported = await importFileTrees([openMemoryTree(listFileTexts(files))], {
+    environment: options?.env === undefined ? undefined : { name: String(options.env), by: "the env option" },
+    formatEnvironmentOption: (name) => `{ env: ${JSON.stringify(name)} }`,
+  });
+  const isEmpty = "services" in imported && imported.services.length === 0;
+  const system = unwrapOrThrowScenarioError(isEmpty ? { problems: explainEmptyRepository(imported) } : imported);
+  return reviewImportedSystem(system, loadPresetCatalog());
+}
+
+const listFileTexts = (files: FileTextsByName): ReturnType<typeof validateFileTextsArgument> =>
+  validateFileTextsArgument(
     files,
     "files",
     'must be an object that maps file names to their contents (such as { "patroni.yml": text })',
   );
-  const sources = entries.map(([file, text]) => createImportedTextFile(file, text));
+
+function parseSystem(files: FileTextsByName): ImportedSystem {
+  const sources = listFileTexts(files).map(([file, text]) => createImportedTextFile(file, text));
   return unwrapOrThrowScenarioError(importSystemFromFiles(sources, loadPresetCatalog()));
 }

@@ -1,7 +1,11 @@
-import { createInputError, unwrapOrThrowInputError } from "../api/inputError.js";
+import { explainEmptyRepository } from "../api/importFileTrees.js";
+import { createInputError, InputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
+import { listNeededUnmodeledServices } from "../importers/graph/modeledSystem.js";
 import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
 import { countWorkloadsInYamlText } from "../importers/kubernetes/manifests.js";
+import { toStandaloneService } from "../importers/pooledServices.js";
+import { ImportDiagnostics } from "../importers/shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../importers/shared/importedService.js";
 import {
   getServiceNodeCount,
@@ -12,7 +16,6 @@ import {
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
-import { stripNounFromCount } from "../input/document/coerceScalar.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { sumBy } from "../kernel/collections.js";
 import { formatConfigImportHeader } from "../report/configReview/importText.js";
@@ -20,10 +23,12 @@ import { STACK_SCENARIO_TOP_LEVEL_KEYS } from "../scenario/stack/stackChecks.js"
 import { MAX_STACK_SERVICES } from "../scenario/stack/stackSchema.js";
 import { buildImportSummaryAndScenario } from "../study/configReview/systemToScenario.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
-import { readScenarioOverrides } from "./flags/scenarioFlags.js";
+import { readScenarioOverrides, rejectFolderFlags } from "./flags/scenarioFlags.js";
+import { applyValidOverrides } from "./importOverrides.js";
 import { readThirdPartyFile, substituteScenarioForFile } from "./inputFiles.js";
+import { listFolders, readRepository } from "./repository/readRepository.js";
 import { detectTerminalStyle } from "./terminal/terminalStyle.js";
-
+import { readNamedFiles } from "./terraformSourceFiles.js";
 /**
  * What a command makes of imported files: a stack of dependent services, one cluster, one cluster on a platform, or the
  * requirements for a plan.
@@ -31,21 +36,37 @@ import { detectTerminalStyle } from "./terminal/terminalStyle.js";
 export type ImportedScenarioKind = "stack" | "cluster" | "platform" | "needs";
 
 /**
- * Reads the system that `files` describe together, restricted to one service if `service` is given.
+ * Reads the system that files and folders describe together, restricted to one service if `--service` is given.
  * @throws InputError
  */
-export function readSystemFromConfigFiles(files: readonly string[], service?: unknown): ImportedSystem {
-  const system = unwrapOrThrowInputError(importSystemFromFiles(files.map(readThirdPartyFile), loadPresetCatalog()));
-  return service === undefined
-    ? system
-    : { ...system, services: [selectService(system, String(service))], unmodeled: [] };
+export async function readSystemFromConfigFiles(paths: readonly string[], flags: Flags): Promise<ImportedSystem> {
+  if (listFolders(paths).length === 0) {
+    rejectFolderFlags(flags);
+    const notes = new ImportDiagnostics();
+    const system = importSystemFromFiles(await readNamedFiles(paths, notes), loadPresetCatalog(), notes);
+    return restrictToService(unwrapOrThrowInputError(system), flags.service);
+  }
+  const system = await readRepository(paths, flags);
+  if (system.services.length === 0) throw new InputError(explainEmptyRepository(system));
+  return restrictToService(system, flags.service);
+}
+
+/**
+ * Reduces a system to the service that `--service` names, if it is given.
+ * @throws InputError
+ */
+export function restrictToService(system: ImportedSystem, name: unknown): ImportedSystem {
+  if (name === undefined) return system;
+  const service = selectService(system, String(name));
+  const entryPoints = [{ name: service.name, at: service.at, origin: "--service" }];
+  return { ...system, services: [{ ...service, dependsOn: [] }], unmodeled: [], entryPoints };
 }
 
 /**
  * Reads a system like `readSystemFromConfigFiles`, for a scenario that holds all its services.
  * @throws InputError, also if there are more services than a stack may have.
  */
-export function readSystemForStack(files: readonly string[], service?: unknown): ImportedSystem {
+export async function readSystemForStack(files: readonly string[], flags: Flags): Promise<ImportedSystem> {
   const checkCount = (count: number): void => {
     if (count > MAX_STACK_SERVICES)
       throw createInputError(
@@ -53,9 +74,9 @@ export function readSystemForStack(files: readonly string[], service?: unknown):
         `describes ${count} services, but the limit is ${MAX_STACK_SERVICES}; pass one application or namespace at a time, or choose one service with --service`,
       );
   };
-  if (service === undefined)
+  if (flags.service === undefined && listFolders(files).length === 0)
     checkCount(sumBy(files, (file) => countWorkloadsInYamlText(readThirdPartyFile(file).text)));
-  const system = readSystemFromConfigFiles(files, service);
+  const system = await readSystemFromConfigFiles(files, flags);
   checkCount(system.services.length);
   return system;
 }
@@ -64,7 +85,7 @@ function selectService({ services }: ImportedSystem, name: string): ImportedServ
   const found =
     services.find((service) => service.name === name) ??
     services.find((service) => foldCaseAndSeparators(service.name) === foldCaseAndSeparators(name));
-  if (found) return { ...found, findings: [...(found.findings ?? []), ...(found.reportedElsewhere ?? [])] };
+  if (found) return found;
   const names = services.map((service) => service.name);
   throw createInputError(
     "--service",
@@ -79,12 +100,19 @@ function selectService({ services }: ImportedSystem, name: string): ImportedServ
  * @returns a description of the import.
  * @throws InputError
  */
-export function importAsScenario(files: readonly string[], flags: Flags, scope: ImportedScenarioKind): string {
+export async function importAsScenario(
+  files: readonly string[],
+  flags: Flags,
+  scope: ImportedScenarioKind,
+): Promise<string> {
   const appliesToStack = Object.keys(readScenarioOverrides(flags)).every((path) =>
     STACK_SCENARIO_TOP_LEVEL_KEYS.includes(path.split(".")[0]!),
   );
-  const isStack = scope === "stack" && appliesToStack;
-  const system = (isStack ? readSystemForStack : readSystemFromConfigFiles)(files, flags.service);
+  // A plan covers the whole of a repository, but only one service of named files.
+  const isWhole = appliesToStack && (scope === "stack" || (scope === "needs" && listFolders(files).length > 0));
+  const read = await (isWhole ? readSystemForStack : readSystemFromConfigFiles)(files, flags);
+  const isStack = isWhole && (scope === "stack" || read.services.length > 1 || !read.services[0]!.design);
+  const system = isStack ? read : { ...read, services: read.services.map(toStandaloneService) };
   const services = isStack ? system.services : [pickCluster(system, scope)];
   const [first] = services as [ImportedService];
   if (scope === "platform" && !first.fields["platform.name"] && flags.platform === undefined)
@@ -93,11 +121,9 @@ export function importAsScenario(files: readonly string[], flags: Flags, scope: 
       `has no automatic failover that a drill can simulate (${summarizeImportedService(first)}); run hasim check on it for details`,
     );
   const others = system.services.filter((service) => !services.includes(service)).map(({ name }) => name);
-  const adapted = services.map((service) => (scope === "needs" ? asCurrentDesign(service) : service));
-  const imported = buildImportSummaryAndScenario({
-    ...system,
-    services: adapted.map((service) => withNodes(withPlatform(service, flags.platform), flags.nodes)),
-  });
+  const adapted = services.map((service) => (scope === "needs" && !isStack ? asCurrentDesign(service) : service));
+  const changed = adapted.map((service) => applyValidOverrides(withPlatform(service, flags.platform), flags));
+  const imported = buildImportSummaryAndScenario({ ...system, services: changed }, [], !isStack);
   substituteScenarioForFile(files[0]!, imported.scenario);
   // The header has no color, because it may go to standard error or into a shard file.
   const style = { ...detectTerminalStyle(), color: false, markdown: flags.format === "markdown" };
@@ -105,8 +131,16 @@ export function importAsScenario(files: readonly string[], flags: Flags, scope: 
   return escapeControlChars(
     formatConfigImportHeader(
       imported,
-      listImportedConfigFindings(system),
-      { others, overrides, isPlan: scope === "needs" },
+      listImportedConfigFindings({
+        ...system,
+        services: system.services.map((one) => changed[services.indexOf(one)] ?? one),
+      }),
+      {
+        others,
+        overrides,
+        isPlan: scope === "needs",
+        unmodeled: listNeededUnmodeledServices(system).map(({ name }) => name),
+      },
       style,
     ),
   );
@@ -119,19 +153,6 @@ function pickCluster({ services }: ImportedSystem, scope: ImportedScenarioKind):
   const clusters = services.filter(({ design, isGuest }) => design && !isGuest);
   const drilled = scope === "platform" ? clusters.find(({ fields }) => fields["platform.name"]) : undefined;
   return drilled ?? clusters.find((service) => getServiceNodeCount(service) > 1) ?? clusters[0] ?? services[0]!;
-}
-
-/** Applies the node count of a flag to a service, spreading the nodes over its failure domains. */
-function withNodes(service: ImportedService, flag: unknown): ImportedService {
-  const nodes = Number(stripNounFromCount(String(flag), ["nodes"]));
-  if (!Number.isInteger(nodes) || nodes < 1) return service;
-  const used = service.domains?.filter((domain) => domain.nodes > 0) ?? [];
-  const domains = service.domains?.map((domain) =>
-    used.includes(domain)
-      ? { ...domain, nodes: Math.max(0, Math.ceil((nodes - used.indexOf(domain)) / used.length)) }
-      : domain,
-  );
-  return patchImportedService(service, { domains, fields: { nodes } });
 }
 
 /** Drops a service's platform settings if a flag selects another platform, to which they would mean nothing. */

@@ -7,6 +7,7 @@ import {
   type ImportedTextFile,
   normalizeLineEnds,
 } from "../input/configFiles/configFileText.js";
+import { decodeLeniently, detectEncoding } from "../input/configFiles/decodeText.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { parsePresetCatalog } from "../input/presets/catalog.js";
@@ -67,8 +68,6 @@ export const readInputText = (file: string): string =>
  */
 export const readThirdPartyFile = (file: string): ImportedTextFile =>
   createImportedTextFile(file, decodeLeniently(readInputBytes(file)));
-
-const decodeLeniently = (bytes: Uint8Array): string => new TextDecoder(detectEncoding(bytes)).decode(bytes);
 
 /** Reads the lines of a file as an editor shows them. Returns none if it cannot be read. */
 export function readFileLines(file: string): string[] {
@@ -138,15 +137,6 @@ function findFirstFile(folder: string, extension: string): string | undefined {
   return first === undefined ? undefined : join(folder, first);
 }
 
-/** The encoding that each byte order mark indicates. Text without one is UTF-8. */
-const BYTE_ORDER_MARKS = [
-  { mark: [0xff, 0xfe], encoding: "utf-16le" },
-  { mark: [0xfe, 0xff], encoding: "utf-16be" },
-] as const;
-
-const detectEncoding = (bytes: Uint8Array): string =>
-  BYTE_ORDER_MARKS.find(({ mark }) => mark.every((byte, i) => bytes[i] === byte))?.encoding ?? "utf-8";
-
 /**
  * Decodes a file as UTF-8, or as UTF-16 if it has a byte order mark, as PowerShell's `>` writes it.
  * @throws InputError with the position of the first invalid character, because other encodings cannot be guessed.
@@ -164,6 +154,8 @@ export function decodeTextFile(bytes: Uint8Array, file: string): string {
     throw new InputError([{ file, line: before.length, column, path: "", message }]);
   }
 }
+
+export const isFolder = (path: string): boolean => undefinedIfThrows(() => statSync(path).isDirectory()) === true;
 
 /** Returns the sorted names in a folder, or undefined if it is not a folder or cannot be read. */
 export const listFolder = (folder: string): string[] | undefined => undefinedIfThrows(() => readdirSync(folder).sort());

@@ -11,7 +11,7 @@ import { paragraph } from "../report/format/document.js";
 import { renderDocument } from "../report/format/renderDocument.js";
 import { textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
-import { readThirdPartyFile, STDIN_PATH } from "./inputFiles.js";
+import { isFolder, readThirdPartyFile, STDIN_PATH } from "./inputFiles.js";
 import { detectOutputStyle } from "./terminal/terminalStyle.js";
 
 /**
@@ -20,6 +20,7 @@ import { detectOutputStyle } from "./terminal/terminalStyle.js";
  * @throws InputError
  */
 export async function readSloFile(file: string): Promise<SloFile | undefined> {
+  if (isFolder(file)) return undefined;
   const source = readThirdPartyFile(file);
   if (!mentionsSloFormat(source.text) || textHasScenarioMarkerKey(source.text)) return undefined;
   const { parseSloFile } = await import("../importers/slo/parseDefinitions.js");

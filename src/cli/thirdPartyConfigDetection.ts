@@ -1,23 +1,27 @@
 import { existsSync } from "node:fs";
 import { createInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
+import { holdsOnlyComments, recognizeUnsupportedFile } from "../importers/recognized/unsupportedFiles.js";
 import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { resemblesScenario, textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
 import type { ImportedScenarioKind } from "./configImport.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
-import { readInputText, readThirdPartyFile, substituteScenarioForFile } from "./inputFiles.js";
+import { rejectFolderFlags } from "./flags/scenarioFlags.js";
+import { isFolder, readInputText, readThirdPartyFile, substituteScenarioForFile } from "./inputFiles.js";
 import { readSloFile } from "./sloDefinitionFiles.js";
 
 /**
- * Checks whether a file belongs to another program, known or not, rather than being a scenario. The importers are
+ * Checks whether a path is a folder or another program's file, known or not, rather than a scenario. The importers are
  * loaded only when in doubt.
  * @throws InputError if the file cannot be read.
  */
 export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
+  if (isFolder(file)) return true;
   const source = readThirdPartyFile(file);
+  if (recognizeUnsupportedFile(source)) return true;
   if (textHasScenarioMarkerKey(source.text)) return false;
-  if (mentionsSloFormat(source.text)) return true;
+  if (mentionsSloFormat(source.text) || /\.(tf|tofu|tfvars)(\.json)?$/.test(file)) return true;
   const { detectImporter } = await import("../importers/importSystem.js");
   return detectImporter(source) !== undefined || !resemblesScenario(source.text, file, loadPresetCatalog());
 }
@@ -49,14 +53,19 @@ export async function importThirdPartyConfigs(flags: Flags, scope: ImportedScena
   const descriptions: string[] = [];
   const scenarios = [...listRepeatedFlagValues(flags.scenario), ...listRepeatedFlagValues(flags.others)];
   for (const file of scenarios) {
-    if (!(await isThirdPartyConfigFile(file))) {
+    // A file of only comments is an empty scenario, which flags may fill.
+    if (
+      !(await isThirdPartyConfigFile(file)) ||
+      (!isFolder(file) && holdsOnlyComments(readThirdPartyFile(file).text))
+    ) {
       if (flags.service !== undefined) descriptions.push(...(await useStackService(file, String(flags.service))));
       continue;
     }
     const { importAsScenario } = await import("./configImport.js");
-    descriptions.push(`${importAsScenario([file, ...listRepeatedFlagValues(flags.files)], flags, scope)}\n`);
+    descriptions.push(`${await importAsScenario([file, ...listRepeatedFlagValues(flags.files)], flags, scope)}\n`);
   }
   const readsItself = listRepeatedFlagValues(flags.files).length > 0 || flags.scenarios !== undefined;
+  if (!readsItself && descriptions.length === 0) rejectFolderFlags(flags);
   if (flags.service !== undefined && descriptions.length === 0 && !readsItself)
     throw createInputError(
       "--service",

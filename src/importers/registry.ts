@@ -1,10 +1,14 @@
+import { cloudFormationImporter } from "./cloudformation/importer.js";
 import { composeImporter } from "./compose/importer.js";
+import { elasticsearchImporter } from "./elasticsearch/importer.js";
 import { etcdImporter } from "./etcd/importer.js";
 import { galeraImporter } from "./galera/importer.js";
 import { haproxyImporter } from "./haproxy/importer.js";
+import { kafkaImporter } from "./kafka/importer.js";
 import { keepalivedImporter } from "./keepalived/importer.js";
 import { kubernetesImporter } from "./kubernetes/importer.js";
 import { mongodbImporter } from "./mongodb/importer.js";
+import { nginxImporter } from "./nginx/importer.js";
 import { outageHistoryFileDetector } from "./outages/detectHistoryFile.js";
 import { pacemakerImporter } from "./pacemaker/importer.js";
 import { patroniImporter } from "./patroni/importer.js";
@@ -19,6 +23,7 @@ import { zookeeperImporter } from "./zookeeper/importer.js";
  * can embed other programs' settings come first.
  */
 export const IMPORTERS: readonly ConfigFileImporter[] = [
+  cloudFormationImporter,
   terraformImporter,
   composeImporter,
   kubernetesImporter,
@@ -32,5 +37,8 @@ export const IMPORTERS: readonly ConfigFileImporter[] = [
   mongodbImporter,
   galeraImporter,
   rabbitmqImporter,
+  nginxImporter,
+  kafkaImporter,
+  elasticsearchImporter,
   outageHistoryFileDetector,
 ];

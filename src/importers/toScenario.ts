@@ -3,7 +3,25 @@ import { formatSourceLocation } from "../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { serializeDuration } from "../input/units/duration.js";
 import { type CommentedYamlField, formatCommentedYaml } from "../input/yaml/commentedYaml.js";
-import type { ImportedService, ImportedServicePatch, ImportedValueWithOrigin } from "./shared/importedService.js";
+import { unique } from "../kernel/collections.js";
+import {
+  buildPooledFields,
+  isImportedWorkload,
+  listImportedPools,
+  POOL_FIELD_PREFIX,
+  withHosts,
+  withRoomFor,
+} from "./pooledServices.js";
+import type {
+  ImportedDependency,
+  ImportedPool,
+  ImportedScenarioFields,
+  ImportedService,
+  ImportedServicePatch,
+  ImportedValueWithOrigin,
+} from "./shared/importedService.js";
+import { addSharedPlatforms } from "./sharedPlatforms.js";
+import { buildStackSites, formatPlacement } from "./stackSites.js";
 
 /** Lists the fields of a service that have a value, with their paths. */
 export const listImportedServiceFields = ({
@@ -21,8 +39,25 @@ export const getServiceNodeCount = ({ fields }: ImportedService): number => Numb
 export const summarizeImportedService = (service: ImportedService): string =>
   flattenAndDropFalsy(
     service.summary,
-    service.design && formatCountWithNoun(getServiceNodeCount(service), "node"),
+    service.design &&
+      !isImportedWorkload(service) &&
+      formatCountWithNoun(getServiceNodeCount(service), service.pool ? "pod" : "node"),
   ).join(", ");
+
+/** Returns the fields that a service has in a stack. */
+export function getStackFields(service: ImportedService, pool = service.pool): ImportedScenarioFields {
+  if (!pool) return service.fields;
+  return { ...(!isImportedWorkload(service) && service.fields), ...buildPooledFields(service, pool) };
+}
+
+/** Lists what had to be assumed about a service and its pool. */
+export const listImportedAssumptions = (service: ImportedService): string[] =>
+  unique([
+    ...[service.pool?.fields ?? {}, getStackFields(service)]
+      .flatMap((fields) => listImportedServiceFields({ fields }))
+      .flatMap(([, { isAssumed, origin }]) => (isAssumed ? [origin] : [])),
+    ...(service.assumptions ?? []),
+  ]);
 
 /**
  * Returns the architecture of a service, or undefined for an external one. A scheduler keeps its architecture even on
@@ -41,7 +76,7 @@ export function inferServiceArchitecture(service: ImportedService): string | und
  */
 export function patchImportedService(
   service: ImportedService,
-  { fields = {}, ...others }: ImportedServicePatch = {},
+  { fields = {}, pool, ...others }: ImportedServicePatch = {},
 ): ImportedService {
   const isReplaced = (path: string) => Object.keys(fields).some((other) => `${path}.`.startsWith(`${other}.`));
   const overrides = Object.entries(fields).map(([path, value]) => [
@@ -52,7 +87,28 @@ export function patchImportedService(
   const kept = listImportedServiceFields(service)
     .filter(([path]) => !isReplaced(path))
     .map(([path, value]) => [path, value === service.fields.nodes ? nodes : value]);
-  return { ...service, ...others, fields: Object.fromEntries([...kept, ...overrides]) };
+  return {
+    ...service,
+    ...others,
+    fields: Object.fromEntries([...kept, ...overrides]),
+    ...(pool && service.pool && { pool: patchPool(service.pool, pool) }),
+  };
+}
+
+function patchPool(pool: ImportedPool, patch: NonNullable<ImportedServicePatch["pool"]>): ImportedPool {
+  const { hosts = Number(pool.fields.hosts!.value), domains = pool.domains } = patch;
+  const value = Math.max(hosts, domains?.length ?? 0);
+  return { ...withHosts(pool, { value, origin: "" }), domains, revision: (pool.revision ?? 0) + 1 };
+}
+
+/** Which services of a system a stack holds, and which of them users see. */
+export interface ImportedStackOptions {
+  /** Default: the services that no other depends on. */
+  readonly entryPoints?: readonly { readonly name: string }[] | undefined;
+  /** The names of the needed services that could not be modeled. */
+  readonly unmodeled?: readonly string[] | undefined;
+  /** The names of the services to write. Default: all. */
+  readonly only?: ReadonlySet<string> | undefined;
 }
 
 /**
@@ -64,60 +120,124 @@ export function formatServicesAsScenario(
   title: string,
   heading: readonly string[] = [],
   topFields: readonly CommentedYamlField[] = [],
+  options: ImportedStackOptions = {},
 ): string {
   const [first] = services;
-  const fields = services.length === 1 && first!.design ? buildClusterFields(first!) : buildStackFields(services);
+  const fields =
+    services.length === 1 && first!.design && !options.unmodeled?.length
+      ? buildClusterFields(first!)
+      : buildStackFields(services, options);
   return formatCommentedYaml([{ path: ["title"], value: title }, ...topFields, ...fields], heading);
 }
 
 const buildClusterFields = (service: ImportedService): CommentedYamlField[] =>
   flattenAndDropFalsy<CommentedYamlField>(
     buildServiceFields(service),
-    service.domains?.length ? { path: ["sites"], value: service.domains } : undefined,
+    service.domains?.length
+      ? { path: ["sites"], value: service.domains.map(({ name, kind, nodes }) => ({ name, kind, nodes })) }
+      : undefined,
   );
 
-function buildStackFields(services: readonly ImportedService[]): CommentedYamlField[] {
-  const usedDomains = ({ domains = [] }: ImportedService) => domains.filter(({ nodes }) => nodes > 0);
-  const shared = services.filter((service) => usedDomains(service).length === service.domains?.length);
-  const sites = new Map(shared.flatMap(usedDomains).map(({ name, kind }) => [name, { name, kind }]));
+/** Builds the scenario of services as plain data. It is a stack even for one service. */
+export function buildStackDocument(
+  services: readonly ImportedService[],
+  options: ImportedStackOptions = {},
+  topFields: readonly CommentedYamlField[] = [],
+): Record<string, unknown> {
+  const document: Record<string, unknown> = Object.create(null);
+  for (const { path, value } of [...topFields, ...buildStackFields(services, options)]) {
+    let block = document;
+    // A block may be a value of a patch, which must not change.
+    for (const key of path.slice(0, -1)) {
+      const inner = block[key] as Record<string, unknown> | undefined;
+      block = block[key] = inner && !Object.getPrototypeOf(inner) ? inner : Object.assign(Object.create(null), inner);
+    }
+    block[path.at(-1)!] = value;
+  }
+  return document;
+}
+
+function buildStackFields(all: readonly ImportedService[], options: ImportedStackOptions): CommentedYamlField[] {
+  const services = addSharedPlatforms(all.filter(({ name }) => options.only?.has(name) ?? true));
   const names = new Set(services.map(({ name }) => name));
+  const pools = new Map(
+    listImportedPools(all).flatMap((pool) => {
+      const residents = services.filter((service) => service.pool?.name === pool.name);
+      return residents.length > 0 ? [[pool.name, withRoomFor(pool, residents)] as const] : [];
+    }),
+  );
+  // Every site of a stack must hold nodes, so a service with a witness-only site keeps its own sites.
+  const sharesSites = ({ domains = [] }: Pick<ImportedService, "domains">) =>
+    domains.length > 0 && domains.every(({ nodes }) => nodes > 0);
+  const placed = services.filter((service) => !isImportedWorkload(service) && sharesSites(service));
+  const sites = buildStackSites([...[...pools.values()].filter(sharesSites), ...placed]);
+  const perPool = [...pools.values()].flatMap((pool) =>
+    flattenAndDropFalsy<CommentedYamlField>(
+      toYamlFields(pool.fields),
+      sharesSites(pool) && { path: ["in"], value: pool.domains!.map(({ name }) => name) },
+    ).map((field) => nestField(field, "pools", pool.name)),
+  );
   const perService = services.flatMap((service) => {
-    const needed = (service.dependsOn ?? []).filter((name) => names.has(name));
-    const placement = Object.fromEntries(usedDomains(service).map(({ name, nodes }) => [name, nodes]));
-    // Every site of a stack must hold nodes, so a service with a witness-only site keeps its own sites.
-    const isShared = shared.includes(service) && usedDomains(service).length > 0;
-    const own = flattenAndDropFalsy<CommentedYamlField>(
-      isShared ? [...buildServiceFields(service), { path: ["in"], value: placement }] : buildClusterFields(service),
+    const needed = (service.dependsOn ?? []).flatMap((edge) => toScenarioDependency(edge, names));
+    const entry = { ...service, fields: getStackFields(service, service.pool && pools.get(service.pool.name)) };
+    const [pool, ...others] = isImportedWorkload(service) ? toYamlFields(entry.fields) : [];
+    const own = pool
+      ? [{ ...pool, comment: describeService(service) }, ...others]
+      : sharesSites(service)
+        ? [...buildServiceFields(entry), { path: ["in"], value: formatPlacement(service) }]
+        : buildClusterFields(entry);
+    return flattenAndDropFalsy<CommentedYamlField>(
+      own,
       needed.length > 0 && { path: ["dependsOn"], value: needed },
-    );
-    return own
-      .filter(({ path }) => path[0] !== "prices")
-      .map((field) => ({ ...field, path: ["stack", "services", service.name, ...field.path] }));
+    ).map((field) => nestField(field, "services", service.name));
   });
-  // A stack has one price list.
-  const prices = services.flatMap(buildServiceFields).find(({ path }) => path[0] === "prices");
+  const seen = unique(options.entryPoints?.map(({ name }) => name).filter((name) => names.has(name)) ?? []);
+  const fields = [...perPool, ...perService];
   return flattenAndDropFalsy<CommentedYamlField>(
-    prices,
-    sites.size > 0 && { path: ["stack", "sites"], value: [...sites.values()] },
-    perService,
+    fields.find(isPriceList),
+    seen.length > 0 && { path: ["stack", "usersSee"], value: seen.length > 1 ? seen : seen[0] },
+    Boolean(options.unmodeled?.length) && {
+      path: ["stack", "unmodeled"],
+      value: options.unmodeled,
+      comment: "needed, but not described by the files; add each as a service, then remove it here",
+    },
+    sites.length > 0 && { path: ["stack", "sites"], value: sites },
+    fields.filter((field) => !isPriceList(field)),
   );
 }
+
+const isPriceList = ({ path }: CommentedYamlField): boolean => path[0] === "prices";
+
+/** Moves a field into an entry of the stack. A stack has one price list, which stays at the top. */
+const nestField = (field: CommentedYamlField, section: string, name: string): CommentedYamlField =>
+  isPriceList(field) ? field : { ...field, path: ["stack", section, name, ...field.path] };
+
+/** Writes a dependency in scenario notation, without the services that are not in the scenario. */
+function toScenarioDependency({ name, fallbacks = [], isSoft }: ImportedDependency, known: ReadonlySet<string>) {
+  const names = [name, ...fallbacks].filter((other) => known.has(other));
+  if (names.length === 0) return [];
+  const target = names.length > 1 ? { anyOf: names } : { name: names[0] };
+  return [names.length === 1 && !isSoft ? names[0] : { ...target, ...(isSoft && { hard: false }) }];
+}
+
+const describeService = ({ at, summary }: ImportedService): string => `${formatSourceLocation(at)}: ${summary}`;
 
 function buildServiceFields(service: ImportedService): CommentedYamlField[] {
   const architecture = inferServiceArchitecture(service);
   return flattenAndDropFalsy<CommentedYamlField>(
-    architecture && {
-      path: ["architecture"],
-      value: architecture,
-      comment: `${formatSourceLocation(service.at)}: ${service.summary}`,
-    },
-    listImportedServiceFields(service).map(([path, value]) => ({
+    architecture && { path: ["architecture"], value: architecture, comment: describeService(service) },
+    toYamlFields(service.fields),
+  );
+}
+
+const toYamlFields = (fields: ImportedScenarioFields): CommentedYamlField[] =>
+  listImportedServiceFields({ fields })
+    .filter(([path]) => !path.startsWith(POOL_FIELD_PREFIX))
+    .map(([path, value]) => ({
       path: path.split("."),
       value: importedValueToScenarioNotation(value),
       comment: describeOrigin(value),
-    })),
-  );
-}
+    }));
 
 function describeOrigin({ origin, at, isAssumed, formatTime }: ImportedValueWithOrigin): string | undefined {
   if (isAssumed) return `assumed: ${origin}`;
@@ -125,6 +245,9 @@ function describeOrigin({ origin, at, isAssumed, formatTime }: ImportedValueWith
   return formatTime ? `default for ${origin}` : origin || undefined;
 }
 
-/** Returns the values of a service as a standalone cluster, by scenario path. */
-export const serviceToScenarioValues = (service: ImportedService): Record<string, unknown> =>
-  Object.fromEntries(buildClusterFields(service).map(({ path, value }) => [path.join("."), value]));
+/** Returns the values of a service by scenario path: those of a standalone cluster, or of a managed service's entry. */
+export function serviceToScenarioValues(service: ImportedService): Record<string, unknown> {
+  const placement = service.domains?.length ? [{ path: ["in"], value: formatPlacement(service) }] : [];
+  const fields = service.fields.managed ? [...buildServiceFields(service), ...placement] : buildClusterFields(service);
+  return Object.fromEntries(fields.map(({ path, value }) => [path.join("."), value]));
+}

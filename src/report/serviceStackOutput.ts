@@ -130,10 +130,11 @@ export const formatServiceStackDetails = createDocumentFormatter<StackResult>((r
 /** Lists the labeled rows with a stack's outages, its single points of failure and its cost. */
 function listStackKeyFactRows(result: StackResult) {
   const outages = describeOutages(result);
+  const none = result.unmodeled ? "unknown, because a needed service is not modeled" : "none found";
   return [
     ...(result.forecast ? [] : listAvailabilityRows(result)),
     ...(outages ? [["Outages", outages]] : []),
-    ["Single points of failure", formatAbridgedList(listSinglePoints(result)) || "none found"],
+    ["Single points of failure", formatAbridgedList(listSinglePoints(result)) || none],
     ...listCeilingRows(result),
     ...listCostRows(result),
   ];

@@ -1,7 +1,12 @@
 import { z } from "zod";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { numberSchema, stringListSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
-import { type ConfigReview, configReviewSchema } from "./configImportAndReviewSchemas.js";
+import {
+  type ConfigReview,
+  configReviewSchema,
+  type RevisionComparison,
+  revisionComparisonSchema,
+} from "./configImportAndReviewSchemas.js";
 import { formatJson } from "./json.js";
 
 /** The schema of the `--json` output of `hasim check`. */
@@ -26,6 +31,7 @@ export const checkCommandResultSchema = z.object({
     .optional()
     .describe("The review of the config files, if any were given and could be read."),
   moved: stringListSchema.optional().describe("The changes since the baseline that --diff names."),
+  comparison: revisionComparisonSchema.optional().describe("The differences from the git revision that --base names."),
 });
 
 /** Formats problems as `check --json` prints them, with their keys in a fixed order. */
@@ -33,11 +39,12 @@ export function formatProblemsJson(
   problems: readonly Problem[],
   review?: ConfigReview,
   moved?: readonly string[],
+  comparison?: RevisionComparison,
 ): string {
   const entries = problems.map(
     ({ file, line = null, column = null, path, value = null, message, suggestion = null }) => {
       return { file, line, column, path, value, message, suggestion };
     },
   );
-  return formatJson({ formatVersion: "1.0", problems: entries, review, moved });
+  return formatJson({ formatVersion: "1.0", problems: entries, review, moved, comparison });
 }

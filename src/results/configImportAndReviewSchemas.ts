@@ -6,6 +6,7 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { endToEndReviewSchema, repositorySummarySchema, targetCheckSchema } from "./systemReviewSchemas.js";
 
 const location = { file: stringSchema, line: numberSchema };
 
@@ -26,6 +27,7 @@ const importSummary = z.object({
   leftOut: z
     .array(z.object({ ...location, text: stringSchema }))
     .describe("Settings and risks that affect availability but are not modeled."),
+  repository: repositorySummarySchema.optional(),
 });
 
 /** The schema of the `--json` output of `hasim import`. */
@@ -69,7 +71,37 @@ export const configReviewSchema = importSummary.extend({
     }),
   ),
   findings: z.array(finding).describe("The findings, most severe first."),
+  endToEnd: endToEndReviewSchema.optional(),
 });
+
+const beforeAndAfter = z.object({ before: numberSchema.nullable(), after: numberSchema.nullable() });
+
+/** The schema of what `hasim check --base` adds. */
+export const revisionComparisonSchema = z.object({
+  base: stringSchema.describe("The revision as it was given."),
+  commit: stringSchema.describe("The commit that was read: where the current branch left that revision."),
+  downtimePerYear: beforeAndAfter.describe("End-to-end downtime in seconds per year. Null if it is unknown."),
+  costPerYear: beforeAndAfter,
+  downtimeCostPerYear: beforeAndAfter,
+  changes: z
+    .array(
+      z.object({
+        subject: stringSchema.describe("The service or pool that changed."),
+        text: stringSchema,
+        ...location,
+        isRemoval: z.boolean().describe("If true, the line is one of the base revision."),
+        downtimePerYear: numberSchema.nullable().describe("The seconds that it adds. Null if not estimated."),
+        costPerYear: numberSchema.nullable(),
+      }),
+    )
+    .describe("The changes to the model. Each effect is measured with the earlier changes applied, so they add up."),
+  newFindings: z.array(finding),
+  resolvedFindings: z.array(finding).describe("Their lines are those of the base revision."),
+  newlyMissedTargets: z.array(targetCheckSchema),
+  newlyMetTargets: z.array(targetCheckSchema),
+});
+
+export interface RevisionComparison extends InferReadonlySchemaType<typeof revisionComparisonSchema> {}
 
 export interface ConfigImportSummary extends InferReadonlySchemaType<typeof importSummary> {}
 /** The result of `hasim import`: a cluster's config files as a scenario. */

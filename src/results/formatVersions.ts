@@ -23,7 +23,7 @@ const RESULT_1_2 = {
 };
 const STACK_1_2 = {
   ...RESULT_1_2,
-  adds: `${RESULT_1_2.adds}, pools, failureDomains, objectives.service, and for a service count, cost, rto, rpo, managed, pool, dependsOn.failover, dependsOn.failoverSuccess and dependsOn.recoveryTime`,
+  adds: `${RESULT_1_2.adds}, pools, unmodeled, failureDomains, objectives.service, and for a service count, cost, rto, rpo, managed, pool, dependsOn.failover, dependsOn.failoverSuccess and dependsOn.recoveryTime`,
 };
 
 /**
@@ -45,7 +45,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.2",
       since: "0.3.0",
-      adds: "mtbf, node.mtbf, node.mttr, mttrIsOutage, the aliases mtbf (life), mttr (repair), failover (takeover) and distribution (law), environment, changes, practices, calibration, slo, objectives.covers, backup.success, storage.count, size, managed in a service of a stack, instance sizes under prices, stack.pools, the keys pool, cores, memory, priority, replicas, need, count, price, objectives, downtimeCost and recoveryTime of a service, failover, failoverSuccess and recoveryTime of a dependency, needs.upgrades, needs.constraints.keep, needs.constraints.downgrades, needs.safeguards, ransomware, silentCorruption, backup.retention, backup.dailyChange, backup.immutable, dataSize, dataLossCost, dataValue, needs.dataValue, needs.immutableCopy, needs.constraints.newPractices, more kinds of disruptions, and platform settings for planned stops and for configuration that failover depends on, such as switchover and failover",
+      adds: "mtbf, node.mtbf, node.mttr, mttrIsOutage, the aliases mtbf (life), mttr (repair), failover (takeover) and distribution (law), environment, changes, practices, calibration, slo, objectives.covers, backup.success, storage.count, size, managed in a service of a stack, instance sizes under prices, stack.pools, stack.unmodeled, the keys pool, cores, memory, priority, replicas, need, count, price, objectives, downtimeCost and recoveryTime of a service, failover, failoverSuccess and recoveryTime of a dependency, needs.upgrades, needs.constraints.keep, needs.constraints.downgrades, needs.safeguards, ransomware, silentCorruption, backup.retention, backup.dailyChange, backup.immutable, dataSize, dataLossCost, dataValue, needs.dataValue, needs.immutableCopy, needs.constraints.newPractices, more kinds of disruptions, and platform settings for planned stops and for configuration that failover depends on, such as switchover and failover",
     },
   ],
   result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2],
@@ -72,8 +72,15 @@ export const FILE_FORMAT_VERSION_HISTORY = {
   capacity: [INITIAL_VERSION, { version: "1.1", since: "0.3.0", adds: "capacityPerNode, minimumServed" }],
   "pool-capacity": [{ ...INITIAL_VERSION, since: "0.3.0" }],
   verify: [INITIAL_VERSION],
-  check: [INITIAL_VERSION, { version: "1.1", since: "0.2.0", adds: "review, moved" }],
-  import: [{ ...INITIAL_VERSION, since: "0.2.0" }],
+  check: [
+    INITIAL_VERSION,
+    { version: "1.1", since: "0.2.0", adds: "review, moved" },
+    { version: "1.2", since: "0.3.0", adds: "review.repository, review.endToEnd, comparison" },
+  ],
+  import: [
+    { ...INITIAL_VERSION, since: "0.2.0" },
+    { version: "1.1", since: "0.3.0", adds: "repository" },
+  ],
   fit: [
     { ...INITIAL_VERSION, since: "0.2.0" },
     { version: "1.1", since: "0.3.0", adds: "forecast, unknown, timeZone, serviceHours" },

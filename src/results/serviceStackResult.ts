@@ -144,6 +144,11 @@ export const stackResultSchema = z
     ceiling: numberSchema
       .nullable()
       .describe("Availability if your own clusters never failed. Null if there are no external services."),
+    unmodeled: stringListSchema
+      .optional()
+      .describe(
+        "Services that users need but that are not modeled. No figure includes them. Absent if there are none.",
+      ),
     singlePoints: z
       .array(
         z.union([

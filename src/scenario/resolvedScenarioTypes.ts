@@ -87,6 +87,8 @@ export interface ServiceStackSpec extends ServiceDependencyGraph {
   readonly sites: FailureDomainList;
   /** The pools of hosts that services share. Absent if there are none. */
   readonly pools?: readonly StackPoolSpec[] | undefined;
+  /** The services that users need but that the stack does not describe. Absent if there are none. */
+  readonly unmodeled?: readonly string[] | undefined;
   /** The defaults used for external services. Each cluster lists its own. Without `service`, `what` begins with it. */
   readonly assumptions: readonly (AssumedDefault & { readonly service?: string })[];
 }
@@ -115,6 +117,8 @@ export interface ClusterService {
    * True if its failure domains are the stack's, so that a domain with the same name fails for all services at once.
    */
   readonly sharesSites: boolean;
+  /** The index in `ServiceStackSpec.pools` of the pool on which its nodes take room. They fail independently of the hosts. */
+  readonly pool?: number | undefined;
 }
 
 /** A pool of hosts in a stack. */
@@ -126,6 +130,8 @@ export interface StackPoolSpec {
   readonly isSized: boolean;
   /** A cluster whose nodes fail, recover and are priced like the pool's hosts. Its node count is meaningless. */
   readonly scenario: Scenario;
+  /** That cluster with the restart settings of a workload, by the workload's `recovery`. */
+  readonly recoveries: Readonly<Record<string, Scenario>>;
   /** The annual cost of one host that the scenario states, which replaces the estimate. */
   readonly pricePerHost?: number | undefined;
   /** The stack-wide defaults that would take nodes down, but that a pool does not model. */

@@ -55,6 +55,54 @@ describe("Compose and stack files", () => {
     expect(importChecked(file, override(more)).codes).toContain(code);
   });
 
+  it.each([
+    [true, "db: {volumes: ['./init:/docker-entrypoint-initdb.d']}"],
+    [false, "db: {volumes: [{type: bind, source: /mnt/db, target: /var/lib/postgresql/data}]}"],
+    [false, "db: {volumes: !override ['./init:/docker-entrypoint-initdb.d']}"],
+    [false, "db: !reset null"],
+  ])("merges volumes by target: the named one stays is %s with %s", (stays, more) => {
+    expect(importChecked(file, SWARM, override(more)).codes.includes("volume-stays-behind")).toBe(stays);
+  });
+
+  it("appends ports and constraints", () => {
+    const ports = ["'80:80'", "'9090'"].map((port) => override(`web: {ports: [${port}]}`));
+    expect(importChecked(file, ...ports).codes).toContain("port-taken");
+    const rules = ["node.hostname == a", "node.platform.os == linux"].map((rule) =>
+      override(`db: {deploy: {placement: {constraints: [${rule}]}}}`),
+    );
+    expect(importChecked(file, ...rules).codes).not.toContain("volume-stays-behind");
+  });
+
+  it.each([
+    [["restart-only-on-failure"], "restart: 'on-failure:3'"],
+    [["restart-only-on-failure"], "deploy: {restart_policy: {condition: on-failure}}"],
+    [["no-restart"], "restart: always, deploy: {restart_policy: {delay: 5s}}"],
+    [["single-replica"], "deploy: {restart_policy: {delay: 5s}, update_config: {order: start-first}}"],
+  ])("finds %j with %s", (codes, settings) => {
+    const found = importChecked(override(`a: {image: x, ${settings}}`)).codes;
+    expect(found.filter((code) => code !== "one-host")).toEqual(codes);
+  });
+
+  it.each([
+    [["rabbit-master"], "rabbit-master: {image: shop/broker}, rabbit-slave: {image: shop/broker}"],
+    [["jenkins-master", "jenkins-slave"], "jenkins-master: {image: ci}, jenkins-slave: {image: ci}"],
+    [["a-master", "b-slave"], "a-master: {image: x}, b-slave: {image: x}"],
+  ])("groups a master and its slave as %j", (names, text) => {
+    const { services } = importChecked(override(text));
+    expect(services.slice(1).map(({ name }) => name)).toEqual(names);
+  });
+
+  it.each([
+    [{ "platform.name": "etcd" }, "etcd1: {image: etcd}, etcd2: {image: etcd}, etcd3: {image: etcd}"],
+    [{ "platform.name": "patroni" }, "pg1: {image: spilo-16}, pg2: {image: spilo-16}"],
+    [
+      { "platform.name": "sentinel", "platform.settings.sentinels": 3, "platform.settings.downAfter": "4s" },
+      "redis: {image: redis}, redis-replica: {image: redis}, sentinel: {image: redis, scale: 3, environment: [REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=4000]}",
+    ],
+  ])("gives a replicated data store its platform: %j", (values, text) => {
+    expect(importChecked(override(text)).services[1]!.values).toMatchObject(values);
+  });
+
   it("omits containers that do not keep running", () => {
     expect(
       importChecked(file, override("debug: {image: x, profiles: [dev]}, off: {image: x, scale: 0}")).services,
@@ -63,6 +111,7 @@ describe("Compose and stack files", () => {
 
   it.each([
     [file.replace(":-2", ""), "replicas: is a template placeholder"],
+    ["include:\n  - db/compose.yaml\n", "only includes others; pass its folder"],
     [SWARM, "pass the base file before it"],
     ["services:\n  - postgres\ntest:\n  image: node\n", "nor a supported config file"],
   ])("rejects invalid input with the reason (%#)", (text, message) => {

@@ -87,10 +87,10 @@ describe("haproxy.cfg", () => {
     expect(leftOut[0].text).toContain("after the first 99");
   });
 
-  it("rejects a duration that HAProxy rejects, and does not recognize an nginx file", () => {
+  it("rejects a duration that HAProxy rejects, and leaves an nginx file to its own importer", () => {
     expect(getImportErrors(web("", "check inter 1.5s"))).toContain('file1:3:1 inter: "1.5s" is not a whole number');
     expect(getImportErrors("upstream a {\nserver b:80;\n}\nserver {\nlisten 80;\n}")).toContain(
-      "nor a supported config file",
+      "is an nginx config file",
     );
   });
 

@@ -6,7 +6,7 @@ import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { findArchitecture } from "../../src/architectures/registry.js";
 import { readThirdPartyFile } from "../../src/cli/inputFiles.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/importSystem.js";
-import { patchImportedService, serviceToScenarioValues } from "../../src/importers/toScenario.js";
+import { buildStackDocument, patchImportedService, serviceToScenarioValues } from "../../src/importers/toScenario.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
@@ -62,9 +62,9 @@ const listEffectScenarios = ({ services, unmodeled }: ImportedSystem) =>
   [...services, ...unmodeled].flatMap((service) =>
     (service.findings ?? []).flatMap(({ effect }) => {
       const baseline = patchImportedService(service, effect?.conditions);
-      return effect
-        ? [serviceToScenarioValues(baseline), serviceToScenarioValues(patchImportedService(baseline, effect.fixed))]
-        : [];
+      return (effect ? [baseline, patchImportedService(baseline, effect.fixed)] : []).map((patched) =>
+        patched.fields.managed ? buildStackDocument([patched]) : serviceToScenarioValues(patched),
+      );
     }),
   );
 

@@ -105,7 +105,7 @@ describe("Kubernetes manifests", () => {
     ["NAME   STATUS   ROLES    AGE   VERSION\nn1 Ready <none> 1d v1.30.1\n", "is kubectl's table output"],
     [file.replace("replicas: 2", "replicas: {{ .Values.replicas }}"), "helm template"],
     ["apiVersion: v1\nkind: ConfigMap\ndata:\n  patroni.yml: |\n    loop_wait: 10\n", "it contains ConfigMap"],
-    ["apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec: {instances: 3}\n", "operator"],
+    ["apiVersion: example.com/v1\nkind: Cluster\nspec: {instances: 3}\n", "operator"],
   ])("rejects input with too little information (%#)", (text, message) => {
     expect(getImportErrors(text)).toContain(message);
   });
@@ -122,7 +122,6 @@ describe("Kubernetes manifests", () => {
   for (const [name, pods, code] of [
     ["exchange-with-pdb.yaml", [5, 3, 1, 1], "single-replica"],
     ["kafka-three-brokers.yml", [1, 1, 3], "rule-selects-nothing"],
-    ["cockroachdb-on-pi.yaml", [3], "stays-on-lost-node"],
     ["shop-twelve-services.yaml", Array(12).fill(1), "single-replica"],
     ["mysql-zone-spread.yaml", [3], "no-budget"],
     ["helm-template-utf16.yaml", [1, 1, 2, 2, 2, 2, 2, 1, 1], "not-spread"],

@@ -6,7 +6,7 @@ import { runHasim } from "../cli/runCli.js";
 
 it("import writes far less per service than the 4,000 characters that a scenario may have", async () => {
   const { stdout } = await runHasim(["import", "all.yaml"], { "all.yaml": kubernetesManifests(20, 2, 6) });
-  expect(stdout.match(/architecture: orchestrated/g)).toHaveLength(20);
+  expect(stdout.match(/pool: Kubernetes nodes/g)).toHaveLength(20);
   expect(stdout.length / 20).toBeLessThan(2_000);
 });
 

@@ -76,9 +76,13 @@ describe("Terraform's plans and states", () => {
   });
 
   it.each([
-    ["RDS with Multi-AZ in 2 zones, 2 nodes", [], { aws_db_instance: { multi_az: true } }],
     [
-      "Aurora, 2 nodes",
+      "RDS with Multi-AZ in 2 zones, 2 instances",
+      [],
+      { aws_db_instance: { multi_az: true, backup_retention_period: 7 } },
+    ],
+    [
+      "Aurora, 2 instances",
       [],
       {
         aws_rds_cluster: { id: "c" },
@@ -111,7 +115,7 @@ describe("Terraform's plans and states", () => {
       { azurerm_linux_virtual_machine_scale_set: { instances: 4, zones: ["1", "2"] } },
     ],
     [
-      "Azure flexible server in 1 zone, 2 nodes",
+      "Azure flexible server in 1 zone, 2 instances",
       ["one-zone"],
       { azurerm_mysql_flexible_server: { high_availability: [{ mode: "SameZone" }] } },
     ],
@@ -121,7 +125,7 @@ describe("Terraform's plans and states", () => {
       { azurerm_kubernetes_cluster: { default_node_pool: [{ node_count: 1 }] } },
     ],
     [
-      "Cloud SQL in 2 zones, 2 nodes",
+      "Cloud SQL in 2 zones, 2 instances",
       [],
       { google_sql_database_instance: { settings: [{ availability_type: "REGIONAL" }] } },
     ],
@@ -139,7 +143,7 @@ describe("Terraform's plans and states", () => {
 
   it.each([
     ["PK\u0003\u0004\u0014\u0000tfplanUT", "binary Terraform plan"],
-    ['resource "aws_instance" "a" {\n}\n', "terraform show -json"],
+    ['resource "aws_instance" "a" {\n}\n', "hasim check ."],
     [state({ aws_vpc: {} }), "it contains aws_vpc"],
     [file.slice(0, 400), "truncated"],
   ])("rejects invalid input with the reason (%#)", (text, message) => {
@@ -149,7 +153,7 @@ describe("Terraform's plans and states", () => {
   for (const [name, understood, codes] of [
     [
       "state-two-zones-database",
-      ["RDS without Multi-AZ in 1 zone, 1 node", ...Array(6).fill("EC2 in 1 zone, 1 node")],
+      ["RDS without Multi-AZ in 1 zone, 1 instance", ...Array(6).fill("EC2 in 1 zone, 1 node")],
       ["no-standby", "no-backups", "single-replica"],
     ],
     ["plan-regional-gke", ["GKE in 3 zones, 6 nodes"], []],

@@ -3,12 +3,12 @@ import { createInputError, extractInputProblems, InputError } from "../../api/in
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { resolveStackDesignsOrThrow } from "../../api/resolveScenarioDesigns.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
-import { parseDuration } from "../../input/units/duration.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { sha256Hex } from "../../parallel/serializedTask.js";
 import { checkStackPlanRequest } from "../../planner/stack/createStackPlan.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
 import { diffConfigReviews } from "../../report/configReview/baselineDiff.js";
+import { buildComparisonSections } from "../../report/configReview/comparisonText.js";
 import { buildConfigReviewSections } from "../../report/configReview/reviewText.js";
 import { formatSarif } from "../../report/configReview/sarif.js";
 import {
@@ -18,49 +18,52 @@ import {
 } from "../../report/configReview/scenarioCheckText.js";
 import { renderDocument } from "../../report/format/renderDocument.js";
 import { formatProblemsJson } from "../../results/checkResultSchema.js";
-import {
-  type ConfigReview,
-  configReviewSchema,
-  FINDING_SEVERITIES,
-} from "../../results/configImportAndReviewSchemas.js";
+import { type ConfigReview, configReviewSchema } from "../../results/configImportAndReviewSchemas.js";
 import { formatJson } from "../../results/json.js";
 import { listAmbiguousInputWarnings } from "../../study/ambiguousInputWarnings.js";
-import { reviewImportedSystem } from "../../study/configReview/reviewSystem.js";
 import { listPreEvaluationWarnings } from "../../study/resultWarnings.js";
 import { formatStackSizeSummary } from "../../study/stack/notesAndWarnings.js";
-import { readSystemFromConfigFiles } from "../configImport.js";
-import { choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
+import { FAIL_ON_CONDITIONS, isGateFailed, parseFailOnFlag } from "../checkGate.js";
+import { booleanFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
-import { withServiceFilterFlag } from "../flags/scenarioFlags.js";
+import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
 import { readFileLines, readInputText } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
+import { reviewConfigFiles, type SystemReview } from "../reviewConfigFiles.js";
 import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../scenarioLoading.js";
 import { formatCheckOutputForSloFile } from "../sloDefinitionFiles.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { printInputWarnings } from "../terminal/inputWarnings.js";
-import { clearProgressLine, createProgressLine } from "../terminal/progressLine.js";
 import { isThirdPartyConfigFile } from "../thirdPartyConfigDetection.js";
 import { readPackageVersion } from "../version.js";
 
 export const command = "check <scenarios..>";
 
 export const builder = (yargs: Argv): Argv =>
-  withServiceFilterFlag(yargs)
+  withInputSelectionFlags(yargs)
     .positional("scenarios", {
       type: "string",
       array: true,
-      describe: "Scenario files, or the config files, manifests or Terraform plans of one system.",
+      describe:
+        "A repository's folder, scenario files, or the config files, manifests or Terraform plans of one system.",
       demandOption: true,
     })
     .option("rto", stringFlag("Findings:", "Report a failover that takes longer than this, such as 30s."))
-    .option("fail-on", {
-      ...stringFlag("Findings:", "Exit with code 1 if a finding has this severity or a higher one. Default: warning."),
-      ...choiceFlag([...FINDING_SEVERITIES, "never"]),
-    })
+    .option("nodes", stringFlag("Input:", "The number of nodes, if the config files do not say."))
+    .option("set", stringFlag("Input:", "Override a platform setting, such as sentinels=3. Can be repeated."))
+    .option("base", stringFlag("Findings:", "Print what has changed since this git revision, such as main."))
+    .option(
+      "fail-on",
+      stringFlag(
+        "Findings:",
+        `When to exit with code 1, as a list of ${FAIL_ON_CONDITIONS.join(", ")}. A severity includes the higher ones. With --base, only what is new counts. Default: warning,missed-target, or never with --base.`,
+      ),
+    )
     .option("save", stringFlag("Findings:", "Save the findings to this .json file, as a baseline for --diff."))
     .option("diff", stringFlag("Findings:", "Print what has changed since the baseline in this file."))
+    .option("details", booleanFlag("Output:", "List every finding, service and file of a repository."))
     .option("json", JSON_FLAG)
     .option("sarif", stringFlag("Output:", "Write the findings to this .sarif file, for code scanning tools."));
 
@@ -68,8 +71,14 @@ export const builder = (yargs: Argv): Argv =>
 export async function handler(flags: Flags): Promise<number> {
   const save = validateOutputPathFlag(flags, "save", [".json"]);
   const sarifFile = validateOutputPathFlag(flags, "sarif", [".sarif", ".json"]);
+  const gate = parseFailOnFlag(flags);
+  if (flags.base !== undefined && flags.diff !== undefined)
+    throw createInputError(
+      "--diff",
+      "compares with a saved baseline, and --base with a git revision; remove one of them",
+    );
   const before = flags.diff === undefined ? undefined : readSavedReview(String(flags.diff));
-  const { valid, problems, review } = await checkFiles(flags);
+  const { valid, problems, review, comparison, scenarioCount } = await checkFiles(flags);
   const changes = before && review && diffConfigReviews(before, JSON.parse(formatJson(review)));
   const findings = review?.findings ?? [];
   await writeFilesAndPrint(
@@ -89,17 +98,19 @@ export async function handler(flags: Flags): Promise<number> {
     () =>
       formatCommandOutput(
         flags,
-        { valid, problems, review, changes },
-        () => formatProblemsJson(problems, review, changes),
+        { valid, problems, review, changes, comparison },
+        () => formatProblemsJson(problems, review, changes, comparison),
         (output, style) =>
           renderDocument(
             [
               style.markdown ? buildInputErrorSection(output.problems) : [],
-              ...(output.review ? buildConfigReviewSections(output.review, output.changes, style) : []),
-              ...buildValidFileSections(
-                output.valid,
-                (flags.scenarios as string[]).length - (review?.files.length ?? 0),
-              ),
+              ...(output.review && output.comparison
+                ? buildComparisonSections(output.review, output.comparison, style)
+                : []),
+              ...(output.review && (!output.comparison || flags.details)
+                ? buildConfigReviewSections(output.review, output.changes, style, flags.details === true)
+                : []),
+              ...buildValidFileSections(output.valid, scenarioCount),
             ],
             style,
           ),
@@ -107,16 +118,20 @@ export async function handler(flags: Flags): Promise<number> {
   );
   if (problems.length > 0 && !flags.json) throw new InputError(problems);
   if (problems.length > 0) return ExitCode.INVALID_INPUT;
-  const threshold = (FINDING_SEVERITIES as readonly unknown[]).indexOf(flags["fail-on"] ?? "warning");
-  return findings.some(({ severity }) => FINDING_SEVERITIES.indexOf(severity) <= threshold)
-    ? ExitCode.MISSED
-    : ExitCode.DONE;
+  return isGateFailed(gate, review, comparison) ? ExitCode.MISSED : ExitCode.DONE;
 }
 
-/** Checks each scenario separately, and all config files together. */
-async function checkFiles(flags: Flags): Promise<{ valid: ValidFile[]; problems: Problem[]; review?: ConfigReview }> {
+interface CheckedFiles extends Partial<SystemReview> {
+  readonly valid: readonly ValidFile[];
+  readonly problems: readonly Problem[];
+  /** The number of files that were checked on their own. */
+  readonly scenarioCount: number;
+}
+
+/** Checks each scenario separately, and all folders and config files together. */
+async function checkFiles(flags: Flags, files = flags.scenarios as readonly string[]): Promise<CheckedFiles> {
   const [valid, configs, problems]: [ValidFile[], string[], Problem[]] = [[], [], []];
-  for (const file of flags.scenarios as string[]) {
+  for (const file of files) {
     try {
       const slo = await formatCheckOutputForSloFile(file);
       if (slo !== undefined) valid.push({ file, description: slo, warnings: [] });
@@ -126,36 +141,25 @@ async function checkFiles(flags: Flags): Promise<{ valid: ValidFile[]; problems:
       problems.push(...extractInputProblems(error));
     }
   }
-  if (configs.length === 0) return { valid, problems: problems.length > 0 ? problems : findUnusedFlags(flags) };
+  if (configs.length === 0)
+    return { valid, problems: problems.length > 0 ? problems : findUnusedFlags(flags), scenarioCount: files.length };
   try {
-    const review = reviewImportedSystem(
-      readSystemFromConfigFiles(configs, flags.service),
-      loadPresetCatalog(),
-      parseRtoFlag(flags),
-      createProgressLine("services"),
-    );
-    clearProgressLine();
-    return { valid, problems, review };
+    const result = await reviewConfigFiles(configs, flags);
+    if (!("scenarios" in result)) return { valid, problems, ...result, scenarioCount: files.length - configs.length };
+    return await checkFiles(flags, [...files.filter((file) => !configs.includes(file)), ...result.scenarios]);
   } catch (error) {
-    return { valid, problems: [...problems, ...extractInputProblems(error)] };
+    return { valid, problems: [...problems, ...extractInputProblems(error)], scenarioCount: files.length };
   }
 }
 
 const findUnusedFlags = (flags: Flags): Problem[] =>
-  ["service", "rto", "save", "diff"]
+  ["service", "rto", "save", "diff", "nodes", "set", "env", "render", "base"]
     .filter((flag) => flags[flag] !== undefined)
     .map((flag) => ({
       file: `--${flag}`,
       path: "",
       message: "applies only to config files, not to scenarios; remove the flag",
     }));
-
-function parseRtoFlag({ rto }: Flags): number | undefined {
-  if (rto === undefined) return undefined;
-  const parsed = parseDuration(String(rto));
-  if ("value" in parsed) return parsed.value;
-  throw createInputError("--rto", parsed.message, parsed.suggestion);
-}
 
 /**
  * Reads a review that `--save` or `--json` wrote.

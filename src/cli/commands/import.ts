@@ -13,7 +13,7 @@ import { convertSystemToScenario, inferHostingEnvironment } from "../../study/co
 import { listImportedConfigFindings, readSystemForStack } from "../configImport.js";
 import { choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
-import { withServiceFilterFlag } from "../flags/scenarioFlags.js";
+import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
@@ -23,11 +23,11 @@ import { isThirdPartyConfigFile } from "../thirdPartyConfigDetection.js";
 export const command = "import <files..>";
 
 export const builder = (yargs: Argv): Argv =>
-  withServiceFilterFlag(yargs)
+  withInputSelectionFlags(yargs)
     .positional("files", {
       type: "string",
       array: true,
-      describe: "The config files, manifests or Terraform plans of one system.",
+      describe: "A repository's folder, or the config files, manifests or Terraform plans of one system.",
       demandOption: true,
     })
     .option("environment", {
@@ -48,7 +48,7 @@ export async function handler(flags: Flags): Promise<number> {
         `hasim check ${quoteShellWord(file)}`,
       );
   }
-  const system = readSystemForStack(files, flags.service);
+  const system = await readSystemForStack(files, flags);
   const environment = flags.environment as HostingEnvironmentName | undefined;
   const imported = convertSystemToScenario(system, environment);
   const { name, why } = inferHostingEnvironment(system, environment);

@@ -10,10 +10,11 @@ import { OBJECTIVE_FLAG_HELP } from "../../objectives/registry.js";
 import { PLATFORM_REGISTRY } from "../../platforms/registry.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
 import { scenarioSchema } from "../../scenario/schema.js";
 import { MAX_HORIZON_SECONDS } from "../../scenario/semanticChecks.js";
 import { listFlagNames } from "./flagAliases.js";
-import { type Flags, parseSetFlagOverrides, stringFlag } from "./flagHelpers.js";
+import { booleanFlag, type Flags, parseSetFlagOverrides, stringFlag } from "./flagHelpers.js";
 import { readSloFlags } from "./sloFlags.js";
 
 /** The flags that objectives define for themselves: the field `rtoFrom` becomes `--rto-from`. */
@@ -146,18 +147,37 @@ const SCENARIO_FLAGS: Readonly<Record<string, ScenarioFlag>> = Object.assign(
 /** Returns the help text of a scenario flag. */
 export const getScenarioFlagHelp = (flag: string): string => SCENARIO_FLAGS[flag]!.describe;
 
-export const withServiceFilterFlag = <T>(yargs: Argv<T>): Argv<T> =>
-  yargs.option(
-    "service",
-    stringFlag("Input:", "Use only this service of a stack, or of config files that describe several."),
-  ) as Argv<T>;
+/** Adds the flags that select what to read from a folder, from config files or from a stack. */
+export const withInputSelectionFlags = <T>(yargs: Argv<T>): Argv<T> =>
+  yargs
+    .option(
+      "service",
+      stringFlag("Input:", "Use only this service of a stack, or of config files that describe several."),
+    )
+    .option("env", stringFlag("Input:", "The environment to read from a folder, such as staging. Default: production."))
+    .option(
+      "render",
+      booleanFlag("Input:", "Render the Helm charts in a folder with your own helm template."),
+    ) as Argv<T>;
+
+/**
+ * Rejects the flags that apply only to a folder.
+ * @throws InputError
+ */
+export function rejectFolderFlags(flags: Flags): void {
+  const flag = ["env", "render", "base"].find((name) => flags[name] !== undefined);
+  if (flag === undefined) return;
+  const meant = flag === "env" && HOSTING_ENVIRONMENT_NAMES.find((name) => name === flags.env);
+  const message = "applies only to a folder; pass the repository's folder, or remove the flag";
+  throw createInputError(`--${flag}`, message, meant ? `--environment ${meant}` : undefined);
+}
 
 /** Adds the flags for scenario fields to a command. */
 export const withScenarioFlags = <T>(yargs: Argv<T>): Argv<T> =>
-  withServiceFilterFlag(yargs)
+  withInputSelectionFlags(yargs)
     .positional("scenario", {
       type: "string",
-      describe: "A scenario file or your config files. Flags override their values.",
+      describe: "A scenario file, a repository's folder or your config files. Flags override their values.",
     })
     .options(
       Object.fromEntries(

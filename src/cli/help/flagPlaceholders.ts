@@ -7,7 +7,7 @@ const FLAGS_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
   percent: "availability minimum coverage compliance precision growth",
   file: "csv chart report out save diff sarif junit evidence history",
   name: `arch platform service history-service slo-name environment prices repair-contract origin fault method draw
-    format to timezone`,
+    format to timezone env`,
   list: "price-lists distances repair-contracts architectures platforms waive seeds keep-services",
   "name=value": "set columns severities phases",
   "name=values": "vary",
@@ -25,6 +25,7 @@ const FLAGS_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
   days: "days",
   design: "today",
   folder: "keep",
+  revision: "base",
   "from-to": "hours",
   "i/n": "shard",
   order: "dates",

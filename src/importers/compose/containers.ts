@@ -1,147 +1,187 @@
 import {
   type ImportedTextFile,
+  isTemplatePlaceholder,
   type LocatedConfigEntry,
+  NoServicesError,
   type SourceLocation,
-  UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
-import {
-  firstExistingConfigNode,
-  parseYamlConfigDocuments,
-  type YamlConfigNode,
-} from "../../input/configFiles/yamlConfigTree.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { getFolder } from "../repository/paths.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
 import { extractLeadingIdentifier, formatDistinctNames, groupByKey } from "../shared/replicaZonesAndFindings.js";
+import type { ComposeApplication } from "./loadApplication.js";
+
+/** A Compose project of a repository, with all the files that it refers to. */
+export interface RenderedComposeFile extends ImportedTextFile {
+  readonly application: ComposeApplication;
+  /** The config files of each service, by its key. */
+  readonly mounted: ReadonlyMap<string, readonly ImportedTextFile[]>;
+}
 
 /** An entry under `services:` in a Compose file. */
 export interface ComposeContainer {
   readonly name: string;
   readonly at: SourceLocation;
-  /** Looks up a setting. A later file overrides an earlier one, and an entry overrides the one that it extends. */
+  /** Looks up a merged setting, in the form that `normalizeService` gives it. */
   get(...path: string[]): YamlConfigNode;
   readonly software: ContainerImageTraits;
   readonly replicas: ImportedValueWithOrigin<number>;
-  readonly dependsOn: readonly string[];
+  /** Its variables from `env_file` and `environment`. One that the files do not set has no text. */
+  readonly environment: ReadonlyMap<string, LocatedConfigEntry>;
+  readonly configFiles: readonly ImportedTextFile[];
   /** The mount of a named volume on the host's own disk. */
   readonly localVolume: YamlConfigNode | undefined;
+}
+
+/** The containers of one application. */
+export interface ComposeDeployment {
+  /** The long-running containers. */
+  readonly containers: readonly ComposeContainer[];
+  readonly jobs: readonly ComposeContainer[];
+  /** The containers that are not started. */
+  readonly inactive: readonly ComposeContainer[];
+  readonly isSwarm: boolean;
 }
 
 /** The assumed size of a swarm, which no stack file states. */
 export const ASSUMED_SWARM_NODE_COUNT = createAssumedValue(
   3,
-  "a 3-node swarm, because the file has swarm settings (override with --nodes in run or drill)",
+  "a 3-node swarm, because the file has swarm settings (override with --nodes)",
 );
 
-/** Replaces each `${VAR:-default}` in an entry with its default. */
-export const expandComposeVariableDefaults = ({ key, text, at }: LocatedConfigEntry): LocatedConfigEntry => ({
-  key,
-  at,
-  text: text?.replace(/\$\{\w+:?-([^{}]*)\}/g, "$1"),
-});
-
-/** Parses the long-running containers, and detects whether the files are for a swarm. */
-export function parseComposeContainers(
-  sources: readonly ImportedTextFile[],
+/**
+ * Parses the containers of an application, and detects whether it is for a swarm.
+ * @param mounted the config files of each service, if it was found in a repository.
+ * @throws NoServicesError
+ */
+export function parseComposeDeployment(
+  application: ComposeApplication,
+  mounted: RenderedComposeFile["mounted"] | undefined,
   notes: ImportDiagnostics,
-): { containers: ComposeContainer[]; isSwarm: boolean } {
-  const files = sources.flatMap(parseYamlConfigDocuments);
-  // Compose file version 1 had its services at the top level.
-  const entries = files
-    .flatMap((file) => firstExistingConfigNode(file.get("services"), file).entries)
-    .filter((tree) => tree.entries[0]);
-  const volumes = files.flatMap((file) => file.get("volumes").entries);
-  const containers = groupByKey(entries, ({ key }) => key).map((group) =>
-    buildContainer(resolveLayers(group, entries, notes), volumes, notes),
+): ComposeDeployment {
+  const { sources, services, documents } = application;
+  if (!services.some((service) => ["image", "build", "extends"].some((key) => service.get(key).exists))) {
+    const source = sources[0]!;
+    throw documents.some((document) => document.get("include").exists) && !mounted
+      ? new NoServicesError(
+          source,
+          "is a Compose file that only includes others; pass its folder",
+          `hasim check ${getFolder(source.file)}`,
+        )
+      : new NoServicesError(
+          source,
+          "has no service with an image; if it is an override file, pass the base file before it",
+        );
+  }
+  const isLocal = (volume: YamlConfigNode) =>
+    (volume.get("driver").text ?? "local") === "local" &&
+    !firstExistingConfigNode(volume.get("driver_opts"), volume.get("external")).exists;
+  const volumes = new Map(
+    documents.flatMap((file) => file.get("volumes").entries).map((volume) => [volume.key, volume]),
   );
-  for (const { exists, at } of files.map((file) => file.get("include")))
-    if (exists) notes.omit(at, "Included files. To cover them, check the output of `docker compose config`.");
-  if (!containers.some(({ get }) => firstExistingConfigNode(get("image"), get("build"), get("extends")).exists))
-    throw new UnparsableFileError(
-      sources[0]!,
-      "has no service with an image; if it is an override file, pass the base file before it",
-    );
-  const hasOverlay = files.some((file) =>
+  const containers = services.map((service): ComposeContainer => {
+    const name = extractLeadingIdentifier(service.key) ?? "service";
+    return {
+      name,
+      at: service.at,
+      get: (...path) => service.get(...path),
+      software: classifyContainerImage(service.get("image").text),
+      replicas: countReplicas(service, name, mounted !== undefined, notes),
+      environment: listVariables(service, application),
+      configFiles: mounted?.get(service.key) ?? [],
+      localVolume: service
+        .get("volumes")
+        .entries.find(({ text = "" }) => volumes.has(text) && isLocal(volumes.get(text)!)),
+    };
+  });
+  return {
+    ...sortByLifetime(containers, listActiveProfiles(application), notes),
+    isSwarm: isForSwarm(application, containers),
+  };
+}
+
+function countReplicas(
+  service: YamlConfigNode,
+  name: string,
+  isInRepository: boolean,
+  notes: ImportDiagnostics,
+): ImportedValueWithOrigin<number> {
+  if (service.get("deploy", "mode").text === "global") return ASSUMED_SWARM_NODE_COUNT;
+  const stated = firstExistingConfigNode(service.get("deploy", "replicas"), service.get("scale"));
+  if (isInRepository && !/^\d{1,4}$/.test(stated.text ?? "1")) {
+    const reason = isTemplatePlaceholder(stated.text!)
+      ? "no file sets the variable for its replicas"
+      : "its replica count is not a number";
+    return { ...createAssumedValue(1, `${name} has 1 replica, because ${reason}`), at: stated.at };
+  }
+  return notes.parseCount(stated) ?? { value: 1, origin: "default for replicas" };
+}
+
+function listVariables(
+  service: YamlConfigNode,
+  { envFiles, variables }: ComposeApplication,
+): Map<string, LocatedConfigEntry> {
+  const fromFiles = service.get("env_file").items.flatMap(({ text = "" }) => envFiles.get(text) ?? []);
+  const own = service
+    .get("environment")
+    .entries.map(({ key, at, text }) => ({ key, at, text: text ?? variables.get(key)?.text }));
+  return new Map([...fromFiles, ...own].map((entry) => [entry.key, entry]));
+}
+
+function isForSwarm({ sources, documents }: ComposeApplication, containers: readonly ComposeContainer[]): boolean {
+  const hasOverlay = documents.some((file) =>
     file.get("networks").entries.some((tree) => tree.get("driver").text === "overlay"),
   );
   const hasSwarmFileName = sources.some(({ file }) => /\b(stack|swarm)[^/\\]*$/.test(file));
-  const isForSwarm = ({ get }: ComposeContainer) =>
+  const hasSwarmSettings = ({ get }: ComposeContainer) =>
     (hasSwarmFileName && get("deploy").exists) ||
     get("deploy", "mode").text === "global" ||
     ["placement", "update_config"].some((key) => get("deploy", key).exists);
   const named = containers.filter(({ get }) => get("container_name").exists);
-  return {
-    containers: filterLongRunning(containers, notes),
-    isSwarm: hasOverlay || containers.filter(isForSwarm).length > named.length,
-  };
+  return hasOverlay || containers.filter(hasSwarmSettings).length > named.length;
 }
 
-function resolveLayers(
-  group: readonly YamlConfigNode[],
-  entries: readonly YamlConfigNode[],
-  notes: ImportDiagnostics,
-): YamlConfigNode[] {
-  const layers = new Set(group.toReversed());
-  for (const layer of layers) {
-    const base = layer.get("extends");
-    const parent = entries.find(({ key }) => key === (base.text ?? base.get("service").text));
-    if (base.get("file").exists)
-      notes.omit(
-        base.at,
-        "The file that `extends` refers to. To cover it, check the output of `docker compose config`.",
-      );
-    else if (parent) layers.add(parent);
-  }
-  return [...layers];
-}
+/** Lists the profiles that COMPOSE_PROFILES selects, or else those named for production. */
+const listActiveProfiles = ({ variables }: ComposeApplication): string[] =>
+  (variables.get("COMPOSE_PROFILES")?.text || "prod,production").split(",").map((profile) => profile.trim());
 
-function buildContainer(
-  layers: readonly YamlConfigNode[],
-  volumes: readonly YamlConfigNode[],
+const JOB_NAME =
+  /(^|[-_])(init|setup|migrat(e|or|ions?)|seed(er)?|prestart|flyway|liquibase|create-?(buckets?|topics?))($|[-_])/;
+
+function sortByLifetime(
+  containers: readonly ComposeContainer[],
+  profiles: readonly string[],
   notes: ImportDiagnostics,
-): ComposeContainer {
-  const own = layers[0]!;
-  const get = (...path: string[]) =>
-    firstExistingConfigNode(own.get(...path), ...layers.map((layer) => layer.get(...path)));
-  const stated = notes.parseCount(
-    expandComposeVariableDefaults(firstExistingConfigNode(get("deploy", "replicas"), get("scale"))),
+): Omit<ComposeDeployment, "isSwarm"> {
+  const awaited = new Set(
+    containers
+      .flatMap(({ get }) => get("depends_on").entries)
+      .flatMap((entry) => (entry.get("condition").text === "service_completed_successfully" ? entry.key : [])),
   );
-  const isLocal = (volume: YamlConfigNode) =>
-    (volume.get("driver").text ?? "local") === "local" &&
-    !firstExistingConfigNode(volume.get("driver_opts"), volume.get("external")).exists;
+  const lacksProfile = ({ get }: ComposeContainer) =>
+    get("profiles").items.length > 0 &&
+    !get("profiles").items.some(({ text = "" }) => profiles.includes(text) || profiles[0] === "*");
+  const hasDefault = !containers.every(lacksProfile);
+  const findSkipReason = (container: ComposeContainer): string | undefined => {
+    const { name, get, replicas, software } = container;
+    if (replicas.value === 0) return "scaled to 0";
+    if (hasDefault && lacksProfile(container)) return "started only with a profile";
+    if (get("deploy", "restart_policy", "delay").text?.includes("h")) return "periodic job";
+    if (awaited.has(name) || get("deploy", "mode").text?.endsWith("-job")) return "one-off job";
+    const keepsRunning =
+      /always|unless-stopped/.test(get("restart").text ?? "") ||
+      (software.product === "cassandra" && /seed/.test(name));
+    return JOB_NAME.test(name) && !keepsRunning ? "one-off job, judging by the name" : undefined;
+  };
+  const skipped = containers.filter(findSkipReason);
+  for (const group of groupByKey(skipped, findSkipReason))
+    notes.omit(group[0].at, `${formatDistinctNames(group.map(({ name }) => name))} (${findSkipReason(group[0])}).`);
+  const isJob = (container: ComposeContainer) => findSkipReason(container)!.includes("job");
   return {
-    name: extractLeadingIdentifier(own.key) ?? "service",
-    at: own.at,
-    get,
-    software: classifyContainerImage(expandComposeVariableDefaults(get("image")).text),
-    replicas:
-      get("deploy", "mode").text === "global"
-        ? ASSUMED_SWARM_NODE_COUNT
-        : (stated ?? { value: 1, origin: "default for replicas" }),
-    dependsOn: layers
-      .map((layer) => layer.get("depends_on"))
-      .flatMap(({ items, entries }) => [...items, ...entries.filter((tree) => tree.get("required").text !== "false")])
-      .map(({ key, text }) => text ?? key),
-    localVolume: get("volumes").items.find((mount) =>
-      volumes.some((tree) => isLocal(tree) && tree.key === (mount.text?.split(":")[0] ?? mount.get("source").text)),
-    ),
+    containers: containers.filter((container) => !findSkipReason(container)),
+    jobs: skipped.filter(isJob),
+    inactive: skipped.filter((container) => !isJob(container)),
   };
-}
-
-function filterLongRunning(containers: readonly ComposeContainer[], notes: ImportDiagnostics): ComposeContainer[] {
-  const isAwaited = (name: string) =>
-    containers.some(({ get }) => get("depends_on", name, "condition").text === "service_completed_successfully");
-  const hasProfile = ({ get }: ComposeContainer) => get("profiles").items.length > 0;
-  const skipReason = (container: ComposeContainer): string | undefined => {
-    if (container.replicas.value === 0) return "scaled to 0";
-    if (container.get("deploy", "restart_policy", "delay").text?.includes("h")) return "periodic job";
-    if (hasProfile(container) && !containers.every(hasProfile)) return "started only with a profile";
-    if (isAwaited(container.name) || container.get("deploy", "mode").text?.endsWith("-job")) return "one-off job";
-    return /(^|[-_])(init|setup|migrat(e|ions?)|seed)($|[-_])/.test(container.name)
-      ? "one-off job, judging by the name"
-      : undefined;
-  };
-  for (const group of groupByKey(containers.filter(skipReason), skipReason))
-    notes.omit(group[0].at, `${formatDistinctNames(group.map(({ name }) => name))} (${skipReason(group[0])}).`);
-  return containers.filter((container) => !skipReason(container));
 }

@@ -1,8 +1,8 @@
-import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { type ConfigFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../shared/importedService.js";
 import { checkVoterCount } from "../shared/quorumService.js";
-import { type ComposeContainer, expandComposeVariableDefaults } from "./containers.js";
+import type { ComposeContainer } from "./containers.js";
 import type { ComposeReplicaGroup } from "./replicaGroups.js";
 
 type MaybeFinding = ConfigFinding | false | undefined;
@@ -29,6 +29,7 @@ export function listComposeFindings(group: ComposeReplicaGroup, isSwarm: boolean
   return flattenAndDropFalsy<ConfigFinding>(
     hostFindings.map((finding) => (isSwarm ? finding : { ...finding, effect: undefined })),
     checkRestartPolicy(group, isSwarm),
+    !isSwarm && checkRestartOnFailure(group),
     ...members.flatMap((container) => [
       checkRestartCondition(container, isSwarm),
       isSwarm ? checkLocalVolume(container) : checkReplicaConflicts(container),
@@ -39,29 +40,46 @@ export function listComposeFindings(group: ComposeReplicaGroup, isSwarm: boolean
 }
 
 /**
- * Whether a container is restarted after a crash. A swarm restarts by default and ignores `restart`; Compose restarts
- * only if configured to.
+ * Whether a container is restarted after a crash. A swarm restarts by default and ignores `restart`. Compose restarts
+ * only if configured to, and `restart_policy` replaces `restart` even if it has no condition.
+ * Source: docker/compose, getRestartPolicy.
  */
 export function hasContainerRestartPolicy({ get }: ComposeContainer, isSwarm: boolean): boolean {
   const policy = get("deploy", "restart_policy");
-  if (isSwarm || policy.exists)
-    return !/^(none|no)$/.test(expandComposeVariableDefaults(policy.get("condition")).text ?? "");
-  const { text } = expandComposeVariableDefaults(get("restart"));
+  if (isSwarm || policy.exists) return !/^(none|no)$/.test(policy.get("condition").text ?? (isSwarm ? "any" : "none"));
+  const { text } = get("restart");
   return text === undefined ? get("extends", "file").exists : !/^(no|false|)$/.test(text);
+}
+
+/** Returns the setting that decides whether Compose restarts a container. */
+const findRestartSetting = ({ get }: ComposeContainer): YamlConfigNode =>
+  get("deploy", "restart_policy").exists ? get("deploy", "restart_policy", "condition") : get("restart");
+
+function checkRestartOnFailure({ name, members: [first] }: ComposeReplicaGroup): MaybeFinding {
+  const { key, text = "", at } = findRestartSetting(first);
+  return (
+    text.startsWith("on-failure") && {
+      code: "restart-only-on-failure",
+      severity: "warning",
+      at,
+      text: `With on-failure, ${name} is restarted only if it exits with an error. After a reboot or a restart of Docker, it can stay down until an operator starts it.`,
+      change: key === "restart" ? "Set `restart: unless-stopped`." : "Set `condition: any`.",
+    }
+  );
 }
 
 const checkRestartPolicy = ({ name, members: [first] }: ComposeReplicaGroup, isSwarm: boolean): MaybeFinding =>
   !hasContainerRestartPolicy(first, isSwarm) && {
     code: "no-restart",
     severity: "warning",
-    at: firstExistingConfigNode(first.get("restart"), first.get("deploy", "restart_policy")).at,
+    at: findRestartSetting(first).at,
     text: `After a crash or a host reboot, ${name} stays down until an operator starts it.`,
     change: first.get("deploy", "restart_policy").exists ? "Set `condition: any`." : "Set `restart: unless-stopped`.",
     effect: { metric: "downtime", fixed: { fields: { "node.failures.application": {} } } },
   };
 
 function checkRestartCondition({ name, get }: ComposeContainer, isSwarm: boolean): MaybeFinding {
-  const { text = "any", at } = expandComposeVariableDefaults(get("deploy", "restart_policy", "condition"));
+  const { text = "any", at } = get("deploy", "restart_policy", "condition");
   if (/^(none|on-failure|any)$|\$/.test(text)) return false;
   const finding = daemonRejectsConfigFinding(
     at,
@@ -80,9 +98,7 @@ function checkReplicaConflicts({ name, get, replicas }: ComposeContainer): Maybe
       `${subject} cannot share one container_name.`,
       "Remove `container_name`.",
     );
-  const port = get("ports").items.find((tree) =>
-    /(^|:)[1-9]\d*:\d+(\/\w+)?$/.test(expandComposeVariableDefaults(tree).text ?? ""),
-  );
+  const port = get("ports").entries.find((tree) => /(^|:)[1-9]\d*:\d+(\/\w+)?$/.test(tree.text ?? ""));
   return (
     port && {
       code: "port-taken",

@@ -27,7 +27,8 @@ export function haproxyBackendsToService(
   const nodes = hasSlots
     ? assumeNodeCount(servers.length, "one for each server that server-template allows")
     : { value: servers.length, origin: `servers of ${proxy.text}`, at: servers[0]!.options.at };
-  const shared = detectNodesOnSameHost(hasSlots ? [] : hosts, proxy.at);
+  const needsAll = pool.isBalanced && !pool.check && !redispatchesOnFailure(pool);
+  const shared = detectNodesOnSameHost(hasSlots ? [] : hosts, proxy.at, needsAll);
   const clients = buildClientFields(pool, notes);
   const all = [
     ...listHaproxyBackendFindings(pool),

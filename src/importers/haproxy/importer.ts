@@ -5,16 +5,19 @@ import {
 } from "../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { groupBy } from "../../kernel/collections.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   type ConfigFinding,
-  createAssumedValue,
   daemonRejectsConfigFinding,
+  type ImportedDependency,
   type ImportedService,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import { formatFirstFewNames, groupByMatch } from "../shared/listHelpers.js";
+import { findDuplicate, formatFirstFewNames, groupByMatch } from "../shared/listHelpers.js";
+import { addSingleServerFinding, buildBalancerService, MAX_BACKENDS } from "../shared/loadBalancer.js";
 import { haproxyBackendsToService } from "./backendsToService.js";
+import { type HaproxyRoute, listHaproxyRoutes } from "./fallbacks.js";
 import { parseHaproxyProxies } from "./parseProxies.js";
 import { type HaproxyServerPool, isSameServerPool, parseHaproxyServerPool } from "./serverPool.js";
 
@@ -28,9 +31,6 @@ export const haproxyImporter: ConfigFileImporter = {
   parse: parseServices,
 };
 
-/** Together with the balancer, this many backends fill a stack. */
-const MAX_BACKENDS = 99;
-
 function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
   const proxies = parseHaproxyProxies(sources, notes);
   if (!proxies[0])
@@ -38,9 +38,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
       sources[0]!,
       "is an HAProxy config file without a frontend, backend or listen section",
     );
-  const routes = proxies
-    .filter(({ key }) => key !== "backend")
-    .flatMap((proxy) => flattenAndDropFalsy(proxy.findAll("use_backend"), proxy.get("default_backend")));
+  const routes = proxies.filter(({ key }) => key !== "backend").flatMap(listHaproxyRoutes);
   const pools = filterServingPools(
     proxies.flatMap((proxy) => parseHaproxyServerPool(proxy, proxies, notes) ?? []),
     routes,
@@ -56,16 +54,50 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   const backends = mergeRepeatedNotes(
     groups.slice(0, MAX_BACKENDS).map((group) => haproxyBackendsToService(group, notes)),
   );
-  const findings = flattenAndDropFalsy(checkBackendNames(routes, proxies));
-  return [buildBalancerService(proxies[0], backends, findings), ...addSingleServerFinding(backends)];
+  const dependsOn = listDependencies(groups.slice(0, MAX_BACKENDS), routes);
+  const findings = flattenAndDropFalsy(checkBackendNames(routes, proxies), checkDuplicateNames(proxies));
+  const covered = new Set(dependsOn.flatMap(({ name, fallbacks }) => (fallbacks ? [name, ...fallbacks] : [])));
+  const fix = { change: "Add a second server, and `check` on both server lines.", platform: "haproxy" };
+  return [
+    buildBalancerService("HAProxy", { name: "load balancer", at: proxies[0].at, dependsOn, findings }),
+    ...addSingleServerFinding(backends, fix, covered),
+  ];
 }
+
+/** Lists the backends that the balancer needs. One that only stands in for another is that one's fallback. */
+function listDependencies(
+  groups: readonly (readonly [HaproxyServerPool, ...HaproxyServerPool[]])[],
+  routes: readonly HaproxyRoute[],
+): ImportedDependency[] {
+  const serviceNames = new Map(groups.flatMap((group) => group.map(({ proxy }) => [proxy.text, group[0].proxy.text])));
+  const uses = groupBy(routes, ({ line }) => serviceNames.get(line.text));
+  const replacements = groupBy(routes, ({ replaces = "" }) => serviceNames.get(replaces));
+  const listFallbacks = (name: string): string[] => {
+    const chain = new Set([name]);
+    for (const failed of chain)
+      for (const { line } of replacements.get(failed) ?? []) chain.add(serviceNames.get(line.text) ?? name);
+    return [...chain].slice(1);
+  };
+  const isFallback = (name: string): boolean =>
+    uses.get(name)?.every(({ replaces = "" }) => (serviceNames.get(replaces) ?? name) !== name) ?? false;
+  const needed = groups.filter(
+    (group) => group.some(({ proxy }) => proxy.key === "listen") || !isFallback(group[0].proxy.text),
+  );
+  return (needed.length > 0 ? needed : groups.slice(0, 1)).map(([{ proxy }]) => {
+    const fallbacks = listFallbacks(proxy.text);
+    return { name: proxy.text, at: proxy.at, origin: "backend", ...(fallbacks.length > 0 && { fallbacks }) };
+  });
+}
+
+/** The name of a backend that only tells users that the service is down. */
+const ERROR_PAGE = /sorry|maint|error|outage|unavailable|50\d/i;
 
 const isComputed = ({ text }: ConfigFileDirective): boolean => /[%$]/.test(text);
 
 /** Drops pools that receive no requests, and helpers on the balancer's own host. */
 function filterServingPools(
   pools: readonly HaproxyServerPool[],
-  routes: readonly ConfigFileDirective[],
+  routes: readonly HaproxyRoute[],
   notes: ImportDiagnostics,
 ): HaproxyServerPool[] {
   const without = (
@@ -79,20 +111,23 @@ function filterServingPools(
     return candidates.filter((pool) => !matches(pool));
   };
   const isUsed = ({ proxy }: HaproxyServerPool) =>
-    proxy.key === "listen" || routes.some((route) => isComputed(route) || route.text === proxy.text);
+    proxy.key === "listen" || routes.some(({ line }) => isComputed(line) || line.text === proxy.text);
   const used =
     pools.some(isUsed) && routes[0] ? without(pools, (pool) => !isUsed(pool), "not used by any frontend") : pools;
   const isLocal = ({ servers }: HaproxyServerPool) =>
     servers.length === 1 && isLoopbackOrWildcardHost(servers[0]!.host);
-  return without(used, isLocal, "on the load balancer's own host");
+  const isErrorPage = ({ proxy }: HaproxyServerPool) =>
+    ERROR_PAGE.test(proxy.text) && routes.some(({ line, replaces }) => replaces && line.text === proxy.text);
+  const serving = without(used, isErrorPage, "an error page, judging by the name");
+  return without(serving, isLocal, "on the load balancer's own host");
 }
 
 function checkBackendNames(
-  routes: readonly ConfigFileDirective[],
+  routes: readonly HaproxyRoute[],
   proxies: readonly ConfigFileDirective[],
 ): ConfigFinding | undefined {
   const names = new Set(proxies.filter(({ key }) => key !== "frontend").map(({ text }) => text));
-  const dangling = routes.find((route) => !isComputed(route) && !names.has(route.text));
+  const dangling = routes.find(({ line }) => !isComputed(line) && !names.has(line.text))?.line;
   return (
     dangling &&
     daemonRejectsConfigFinding(
@@ -103,47 +138,26 @@ function checkBackendNames(
   );
 }
 
-const buildBalancerService = (
-  { at }: ConfigFileDirective,
-  backends: readonly ImportedService[],
-  findings: readonly ConfigFinding[],
-): ImportedService => ({
-  name: "load balancer",
-  at,
-  summary: "HAProxy",
-  design: "standbysFollow",
-  fields: { nodes: createAssumedValue(1, "a single load balancer, because no keepalived.conf was passed") },
-  dependsOn: backends.map(({ name }) => name),
-  stub: { formats: ["keepalived"] },
-  findings: [
-    ...findings,
-    {
-      code: "single-balancer",
-      severity: "note",
-      at,
-      text: "If this is the only HAProxy instance, its failure makes every backend unreachable.",
-      change: "Run two instances with keepalived, and pass keepalived.conf along with this file.",
-      effect: { metric: "downtime", fixed: { fields: { nodes: 2, "platform.name": "keepalived" } } },
-    },
-  ],
-});
-
-/** Adds one finding for all single-server backends, on the first of them. */
-function addSingleServerFinding(backends: readonly ImportedService[]): ImportedService[] {
-  const single = backends.filter(({ fields }) => fields.nodes?.value === 1);
-  const names = [...new Set(single.map(({ name }) => name))];
-  return backends.map((backend) => {
-    if (backend !== single[0]) return backend;
-    const finding: ConfigFinding = {
-      code: "single-server",
-      severity: "warning",
-      at: backend.at,
-      text: `${formatFirstFewNames(names)} ${names.length === 1 ? "has" : "each have"} only one server, so there is nothing to fail over to.`,
-      change: "Add a second server, and `check` on both server lines.",
-      effect: { metric: "downtime", fixed: { design: "sharesLoad", fields: { nodes: 2, "platform.name": "haproxy" } } },
-    };
-    return { ...backend, findings: flattenAndDropFalsy(backend.findings, finding) };
-  });
+/** Reports names that HAProxy requires to be unique. Servers with an `id` may share one. */
+function checkDuplicateNames(proxies: readonly ConfigFileDirective[]): ConfigFinding[] {
+  const backends = proxies.filter(({ key }) => key !== "frontend");
+  const backend = findDuplicate(backends, ({ at, text }) => `${at.file} ${text}`);
+  return flattenAndDropFalsy(
+    backend &&
+      daemonRejectsConfigFinding(
+        backend.at,
+        `Two backends are named ${backend.text}.`,
+        "Give each backend its own name.",
+      ),
+    backends.flatMap((proxy) => {
+      const server = findDuplicate(
+        proxy.findAll("server").filter(({ args }) => !args.includes("id")),
+        ({ text }) => text,
+      );
+      const text = `Two servers of ${proxy.text} are named ${server?.text}. HAProxy rejects this; old versions only warn.`;
+      return server ? daemonRejectsConfigFinding(server.at, text, "Give each server its own name.") : [];
+    }),
+  );
 }
 
 /** Reports a note that applies to several backends only on the first. */

@@ -59,7 +59,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
     name: i === 0 ? "keepalived" : `keepalived ${i + 1}`,
     dependsOn: pools
       .filter(({ at }) => cluster.flat().some(({ file }) => file.at.file === at.file))
-      .map(({ name }) => name),
+      .map(({ name, at }) => ({ name, at, origin: "virtual_server" })),
   }));
   return [...services, ...pools];
 }

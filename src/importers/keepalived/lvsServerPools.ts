@@ -59,7 +59,7 @@ function buildService(virtual: ConfigFileDirective, notes: ImportDiagnostics): I
     },
   );
   const nodes = { value: servers.length, origin: "real_server", at: servers[0]!.at };
-  const shared = detectNodesOnSameHost(hosts, at);
+  const shared = detectNodesOnSameHost(hosts, at, !down);
   const uniform = down && [down.min, down.max].map((seconds) => serializeDuration(seconds));
   return {
     name: `servers of ${virtual.args.slice(0, 2).join(":")}`,

@@ -90,7 +90,7 @@ function noteScriptDelay(script: ConfigFileDirective, notes: ImportDiagnostics):
 
 function checkDefined({ line, kind, definition }: Tracker, { file }: VrrpInstance): ConfigFinding | undefined {
   if (definition || file.get("include") || line.key === "include") return undefined;
-  const names = kind === "script" ? file.findAll("vrrp_script").map(({ text }) => text) : [];
+  const names = kind === "script" ? file.findAll("vrrp_script").flatMap(({ text }) => text || []) : [];
   const rename =
     names.length > 0
       ? `Track a script that is defined: ${formatFirstFewNames(names)}.`
@@ -111,7 +111,7 @@ function reportNothingTracked({ file, block }: VrrpInstance): ConfigFinding {
     severity: script ? "warning" : "note",
     at: block.at,
     text: "keepalived tracks no script or process, so the virtual IP stays on a node whose service has failed.",
-    change: script
+    change: script?.text
       ? `Add a \`track_script\` block that lists ${script.text}.`
       : "Add a `vrrp_script` that checks the service, and list it in a `track_script` block.",
   };

@@ -5,7 +5,6 @@ import type {
   ImportedService,
   ImportedServicePatch,
 } from "../shared/importedService.js";
-import { checkVoterCount } from "../shared/quorumService.js";
 import {
   assignZonesRoundRobin,
   buildZoneFailureDomains,
@@ -15,11 +14,11 @@ import {
 } from "../shared/replicaZonesAndFindings.js";
 import { HOSTNAME_LABEL_KEY, ZONE_LABEL_KEYS } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
-import { findSelectorNotMatchingOwnPods } from "./schedulingRules.js";
-import type { KubernetesWorkload } from "./workloads.js";
+import { findIneffectiveMaxSkew, findSelectorNotMatchingOwnPods } from "./schedulingRules.js";
+import type { ResolvedWorkload } from "./stateful/dataStore.js";
 
 /** A workload with its placement and the service built from it. */
-type PlacedWorkload = KubernetesWorkload & PodPlacement & { readonly service: ImportedService };
+type PlacedWorkload = ResolvedWorkload & PodPlacement & { readonly service: ImportedService };
 type MaybeFinding = ConfigFinding | false | undefined;
 
 export const listKubernetesWorkloadFindings = (workload: PlacedWorkload): ConfigFinding[] =>
@@ -30,30 +29,41 @@ export const listKubernetesWorkloadFindings = (workload: PlacedWorkload): Config
     checkSingleHost(workload) || checkSinglePod(workload) || checkSpreadSelector(workload) || checkSpread(workload),
     checkZones(workload),
     checkStuckOnLostNode(workload),
-    checkEvenVoters(workload),
     checkProbes(workload),
     checkBudgetExists(workload),
   );
 
-/** Builds a change to `count` pods, each on its own node. */
-function withPods({ nodes, zones }: PlacedWorkload, count: number, need = 1): ImportedServicePatch {
+const countPoolHosts = ({ service }: PlacedWorkload): number => Number(service.pool?.fields.hosts?.value ?? 1);
+
+/** Checks whether the estimate already has so many of a workload's pods on one node that its loss is an outage. */
+const sharesNodeInEstimate = ({ service: { fields }, replicas }: PlacedWorkload): boolean =>
+  replicas.value > 1 && Number(fields["pool.perHost"]?.value) > replicas.value - Number(fields["pods.need"]?.value);
+
+/** Builds a change to `count` pods that are spread over the nodes. */
+function withPods(workload: PlacedWorkload, count: number, need = 1): ImportedServicePatch {
+  const { nodes, zones } = workload;
   const enough = Math.max(nodes.value, count, 2);
   const domains = buildZoneFailureDomains(assignZonesRoundRobin(enough, zones));
   const pods = { count, need, perNode: 1, spread: domains.length > 1 ? "preferred" : undefined };
-  return { design: "placesPods", domains, fields: { nodes: enough, pods } };
+  const pool = count > 1 && countPoolHosts(workload) === 1 ? { hosts: count } : undefined;
+  return { design: "placesPods", domains, fields: { nodes: enough, pods }, pool };
 }
 
 /** Builds the effect of pods sharing one node, where they fail together like a single pod. */
 function buildSharedNodeEffect(workload: PlacedWorkload): FindingBeforeAfterSpec {
   const { service, nodes, replicas } = workload;
-  if (service.design === "standbysFollow")
+  if (service.design !== "placesPods" && Number(service.fields.nodes?.value) > 1)
     return {
       metric: "downtime",
-      conditions: { domains: [{ name: "node", kind: "host", nodes: replicas.value }] },
+      conditions: { domains: [{ name: "node", kind: "host", nodes: Number(service.fields.nodes?.value) }] },
       fixed: { domains: [] },
     };
   const fixed = withPods(workload, Math.max(2, replicas.value), Number(service.fields["pods.need"]?.value ?? 1));
-  return { metric: "downtime", conditions: nodes.value > 1 ? withPods(workload, 1) : {}, fixed };
+  return {
+    metric: "downtime",
+    conditions: nodes.value > 1 && !sharesNodeInEstimate(workload) ? withPods(workload, 1) : {},
+    fixed,
+  };
 }
 
 const checkSchedulable = ({ name, at, replicas, podCapacity }: PlacedWorkload): MaybeFinding =>
@@ -65,32 +75,28 @@ const checkSchedulable = ({ name, at, replicas, podCapacity }: PlacedWorkload): 
     change: "Add nodes that can run these pods, or relax their requests and placement rules.",
   };
 
-function checkHeadroom({
-  name,
-  container,
-  replicas,
-  eligible,
-  nodes,
-  perNode,
-  scarceResource,
-  service,
-}: PlacedWorkload): MaybeFinding {
-  const isFull = perNode.value * (nodes.value - 1) < replicas.value;
+function checkHeadroom(workload: PlacedWorkload): MaybeFinding {
+  const { name, container, replicas, eligible, nodes, perNode, scarceResource, service } = workload;
+  // Pods that a spread constraint leaves pending are intended, as long as enough others run.
+  const wanted = perNode.origin === "maxSkew" ? Number(service.fields["pods.need"]?.value) : replicas.value;
+  const isFull = perNode.value * (nodes.value - 1) < wanted;
   if (eligible.length === 0 || service.design !== "placesPods" || !(scarceResource || isFull)) return false;
   const reason = scarceResource
     ? `the other nodes have too little free ${scarceResource === "cpu" ? "CPU" : scarceResource}`
     : "the other nodes cannot run any more of them";
-  const full = { count: nodes.value, need: nodes.value, perNode: 1 };
   return {
     code: "no-room",
     severity: scarceResource ? "warning" : "note",
     at: perNode.at ?? container.get("resources").at,
-    text: `If a node fails, pods of ${name} may stay Pending, because ${reason}. The estimate counts any missing pod as downtime.`,
+    text: `If a node fails, pods of ${name} may stay Pending, because ${reason}.`,
     change: scarceResource ? "Add a node, or lower the resource requests." : "Add a node.",
     effect: {
       metric: "downtime",
-      conditions: { domains: [], fields: { pods: full } },
-      fixed: { fields: { nodes: nodes.value + 1 } },
+      fixed: {
+        domains: buildZoneFailureDomains(assignZonesRoundRobin(nodes.value + 1, workload.zones)),
+        fields: { nodes: nodes.value + 1 },
+        pool: { hosts: countPoolHosts(workload) + 1 },
+      },
     },
   };
 }
@@ -113,10 +119,10 @@ function checkBudgetBlocksDrain({ name, replicas, budgets: [budget, second] }: P
 
 const EPHEMERAL_VOLUMES = ["emptyDir", "configMap", "secret", "projected", "downwardAPI"];
 
-const checkPersistence = ({ name, manifest, pod, container, software }: PlacedWorkload): MaybeFinding =>
+const checkPersistence = ({ name, manifest, pod, container, software, store }: PlacedWorkload): MaybeFinding =>
   software.hasData &&
   !software.isCache &&
-  !container.get("command").exists &&
+  (store !== undefined || !container.get("command").exists) &&
   !manifest.spec.get("volumeClaimTemplates").exists &&
   pod.get("volumes").items.every((volume) => EPHEMERAL_VOLUMES.some((key) => volume.get(key).exists)) && {
     code: "data-not-kept",
@@ -126,7 +132,7 @@ const checkPersistence = ({ name, manifest, pod, container, software }: PlacedWo
     change: "Mount a PersistentVolumeClaim.",
   };
 
-const SPREAD = `Add \`topologySpreadConstraints\` with \`topologyKey: ${HOSTNAME_LABEL_KEY}\`.`;
+const SPREAD = `Add \`topologySpreadConstraints\` with \`maxSkew: 1\`, \`topologyKey: ${HOSTNAME_LABEL_KEY}\`, \`whenUnsatisfiable: DoNotSchedule\` and a \`labelSelector\` for these pods.`;
 
 function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
   const { name, at, nodes, volume, replicas, runsOn, eligible, manifest } = workload;
@@ -191,18 +197,28 @@ function checkSpreadSelector(workload: PlacedWorkload): MaybeFinding {
   );
 }
 
-const checkSpread = (workload: PlacedWorkload): MaybeFinding =>
-  workload.rules.length === 0 && {
+function checkSpread(workload: PlacedWorkload): MaybeFinding {
+  const { name, pod, rules, service } = workload;
+  if (rules.length > 0) return false;
+  const skew = findIneffectiveMaxSkew(workload);
+  const cause = skew ? "This maxSkew lets the scheduler place" : "Nothing stops the scheduler from placing";
+  const isCertain = service.design === "placesPods" && sharesNodeInEstimate(workload);
+  const consequence = isCertain
+    ? "With so few nodes, too many end up together as soon as one node is drained, and they do not move back."
+    : "The effect below assumes that they share one.";
+  return {
     code: "not-spread",
-    severity: "note",
-    at: workload.pod.at,
-    text: `Nothing stops the scheduler from placing all pods of ${workload.name} on one node. The effect below assumes that they share one.`,
-    change: SPREAD,
+    severity: isCertain ? "warning" : "note",
+    at: skew?.at ?? pod.at,
+    text: `${cause} all pods of ${name} on one node. ${consequence}`,
+    change: skew ? "Set `maxSkew: 1`." : SPREAD,
     effect: buildSharedNodeEffect(workload),
   };
+}
 
 function checkZones({ name, at, replicas, service, volume, eligible, runsOn }: PlacedWorkload): MaybeFinding {
-  if (replicas.value === 1 || volume?.isShared) return false;
+  // Infrastructure code has its own finding about its nodes.
+  if (replicas.value === 1 || volume?.isShared || service.pool?.replaces) return false;
   const now = runsOn.map((host) => eligible.find((node) => node.name === host)?.zone ?? host);
   const isNow = new Set(runsOn).size > 1 && new Set(now).size === 1;
   const domains = isNow
@@ -216,11 +232,16 @@ function checkZones({ name, at, replicas, service, volume, eligible, runsOn }: P
   );
   if (!finding) return false;
   const spread = service.design === "placesPods" ? "preferred" : undefined;
-  const conditions = { domains, fields: { "pods.spread": undefined } };
-  return {
-    ...finding,
-    effect: { metric: "downtime", conditions, fixed: { ...finding.effect?.fixed, fields: { "pods.spread": spread } } },
+  const spreadOut = finding.effect?.fixed?.domains;
+  // If the pool has other zones, these pods alone are confined, which takes a model of their own.
+  const isWholePool = service.pool?.domains?.length === 1;
+  const conditions = {
+    domains,
+    fields: { "pods.spread": undefined, ...(!isWholePool && { "pool.replicas": undefined }) },
   };
+  const pool = isWholePool ? { domains: spreadOut } : undefined;
+  const fixed = { domains: spreadOut, fields: { "pods.spread": spread }, pool };
+  return { ...finding, effect: { metric: "downtime", conditions, fixed } };
 }
 
 function checkStuckOnLostNode({ name, at, service: { fields, othersServe } }: PlacedWorkload): MaybeFinding {
@@ -237,15 +258,6 @@ function checkStuckOnLostNode({ name, at, service: { fields, othersServe } }: Pl
       ? undefined
       : { metric: "failover", fixed: { fields: { "platform.settings.freedBy": "outOfServiceTaint" } } },
   };
-}
-
-/** Reports an even number of voters. Kafka is skipped, because its brokers need not be its voters. */
-function checkEvenVoters(workload: PlacedWorkload): ConfigFinding[] {
-  const { name, at, replicas, software } = workload;
-  if (!software.needsQuorum || software.name.includes("kafka") || replicas.value === 1) return [];
-  const fixed = withPods(workload, replicas.value + 1, replicas.value / 2 + 1);
-  const findings = checkVoterCount(replicas.value, replicas.at ?? at, name, "pod");
-  return findings.map((finding) => ({ ...finding, effect: { metric: "downtime", fixed } }));
 }
 
 function checkProbes({ name, pod, container, software }: PlacedWorkload): MaybeFinding {

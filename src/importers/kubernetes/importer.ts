@@ -1,27 +1,39 @@
 import {
   assertTemplateRendered,
   type ImportedTextFile,
+  NoServicesError,
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { connectKubernetesServices } from "../graph/kubernetes/connectServices.js";
+import { gitOpsReleasesToServices, isGitOpsRelease } from "../recognized/gitOpsReleases.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
-import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import {
-  dedupeFindingsAcrossServices,
-  formatDistinctNames,
-  SHARED_NODES_UNMODELED_NOTE,
-} from "../shared/replicaZonesAndFindings.js";
+import type { ConfigFileImporter, ConfiguredNodes } from "../shared/importerInterface.js";
+import { assignZonesRoundRobin, formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { listKubernetesWorkloadFindings } from "./findings.js";
 import { type KubernetesManifest, parseKubernetesManifests } from "./manifests.js";
+import { findClusterNodes, placeOnNodePool, withConfiguredNodes } from "./nodePool.js";
 import {
   buildControlPlaneService,
   buildWorkerNodesService,
   checkKubernetesNodesReady,
+  type KubernetesNode,
   parseKubernetesNode,
+  ZONE_LABEL_KEYS,
 } from "./nodes.js";
 import { createPodPlacer } from "./placement.js";
-import { isOwnedByController, isWorkloadKind, type KubernetesWorkload, parseKubernetesWorkloads } from "./workloads.js";
+import { listRequiredNodeLabelValues } from "./schedulingRules.js";
+import { addDataStoreFindings, applyDataStore } from "./stateful/applyDataStore.js";
+import type { ResolvedWorkload } from "./stateful/dataStore.js";
+import { resolveDataStores } from "./stateful/resolveDataStores.js";
+import {
+  isOwnedByController,
+  isScaler,
+  isWorkloadKind,
+  type KubernetesWorkload,
+  parseKubernetesWorkloads,
+} from "./workloads.js";
 import { kubernetesWorkloadToService } from "./workloadToService.js";
 
 const KUBECTL_GET = "kubectl get nodes,deploy,sts,ds,pdb,pvc,hpa -A -o json";
@@ -35,34 +47,86 @@ export const kubernetesImporter: ConfigFileImporter = {
   extracts:
     "nodes with zones, sizes and taints; replicas, requests, spread, budgets, probes, tolerations, volumes, autoscalers",
   recognizes: ({ text }) =>
-    (/(^[ \t-]*|["{] ?)apiVersion"? *:/m.test(text) && /(^[ \t-]*|["{,] ?)kind"? *: *["']?[A-Z]/m.test(text)) ||
+    (/(^[ \t-]*|["{] ?)apiVersion"? *:/m.test(text) &&
+      /(^[ \t-]*|["{,] ?)kind"? *: *["']?([A-Z]|postgresql\b)/m.test(text)) ||
     /"[kK]ubeletVersion" *:/.test(text) ||
     TABLE.test(text),
+  runsLast: true,
   parse: parseServices,
 };
 
-const GROUPED_CODES = ["no-room", "not-spread", "one-host", "one-zone", "stays-on-lost-node", "no-probe", "no-budget"];
-
-function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
+function parseServices(
+  sources: readonly ImportedTextFile[],
+  notes: ImportDiagnostics,
+  earlier: readonly ImportedService[] = [],
+  configured: ConfiguredNodes = {},
+): ImportedService[] {
   for (const source of sources) assertApiObjects(source);
-  const manifests = parseKubernetesManifests(sources);
+  const manifests = parseKubernetesManifests(sources, notes);
   const nodes = manifests.filter(({ kind }) => kind === "Node").map((manifest) => parseKubernetesNode(manifest, notes));
-  const workloads = parseKubernetesWorkloads(manifests, notes);
-  const place = createPodPlacer(workloads, nodes);
-  const services = filterServingWorkloads(workloads, manifests, notes).map((workload) => {
-    const placement = place(workload);
-    const service = kubernetesWorkloadToService(workload, placement, notes);
-    return { ...service, findings: listKubernetesWorkloadFindings({ ...workload, ...placement, service }) };
-  });
+  const { workloads, unmodeled, unread } = resolveDataStores(
+    parseKubernetesWorkloads(manifests, notes),
+    manifests,
+    notes,
+  );
+  const services = buildServices(
+    workloads,
+    filterServingWorkloads(workloads, unread, notes),
+    nodes,
+    earlier,
+    configured,
+    notes,
+  );
+  const releases = gitOpsReleasesToServices(manifests, notes);
   if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
-  const [first = buildWorkerNodesService(nodes), ...others] = dedupeFindingsAcrossServices(services, GROUPED_CODES);
-  if (others.length > 0) notes.omit(first.at, SHARED_NODES_UNMODELED_NOTE);
-  return flattenAndDropFalsy<ImportedService>(
+  const [first = buildWorkerNodesService(nodes), ...others] = services;
+  const all = flattenAndDropFalsy<ImportedService>(
     { ...first, findings: flattenAndDropFalsy<ConfigFinding>(checkKubernetesNodesReady(nodes), first.findings) },
     others,
     buildControlPlaneService(nodes),
+    unmodeled,
+    releases,
   );
+  return connectKubernetesServices(all, workloads, manifests);
 }
+
+/** Builds the services of the workloads that serve users, on one pool of nodes, with their findings. */
+function buildServices(
+  workloads: readonly ResolvedWorkload[],
+  serving: readonly ResolvedWorkload[],
+  nodes: readonly KubernetesNode[],
+  earlier: readonly ImportedService[],
+  configured: ConfiguredNodes,
+  notes: ImportDiagnostics,
+): ImportedService[] {
+  const placements = serving.map(createPodPlacer(workloads, nodes));
+  const usable = new Set(placements.flatMap(({ eligible }) => eligible));
+  const found = findClusterNodes(
+    nodes.filter((node) => usable.has(node)),
+    serving,
+    earlier,
+  );
+  const cluster = withConfiguredNodes(found, configured);
+  const candidates = serving.map((workload, i) => {
+    const own = placements[i]!;
+    // Pods that name no zones use those of the cluster.
+    const isFree = own.eligible.length === 0 && listRequiredNodeLabelValues(workload.pod, ZONE_LABEL_KEYS).length === 0;
+    const hasZones = isFree && cluster.zones.length > 0;
+    const placement = hasZones ? { ...own, zones: assignZonesRoundRobin(own.nodes.value, cluster.zones) } : own;
+    const pods = kubernetesWorkloadToService(workload, placement, cluster.isCloud, notes);
+    return { workload, placement, service: applyDataStore(pods, workload, placement.zones) };
+  });
+  const isServing = new Set(serving);
+  const background = workloads.filter((workload) => !isServing.has(workload) && !isBatchJob(workload));
+  return placeOnNodePool(candidates, background, cluster).map((service, i) => {
+    const { workload, placement } = candidates[i]!;
+    const findings = listKubernetesWorkloadFindings({ ...workload, ...placement, service });
+    return { ...service, findings: addDataStoreFindings(findings, workload) };
+  });
+}
+
+const isBatchJob = ({ pod }: KubernetesWorkload): boolean =>
+  /Never|OnFailure/.test(pod.get("restartPolicy").text ?? "");
 
 function assertApiObjects(source: ImportedTextFile): void {
   if (TABLE.test(source.text))
@@ -88,8 +152,12 @@ function createNoWorkloadsError(
     .map(({ text }) => text);
   const contents =
     omitted.length > 0 ? `skipped: ${omitted.join(" ")}` : `it contains ${formatDistinctNames(kinds) || "no objects"}`;
-  const instead = kinds.includes("Kustomization") ? "kubectl kustomize" : KUBECTL_GET;
-  return new UnparsableFileError(
+  const instead = manifests.some(isGitOpsRelease)
+    ? "helm template RELEASE CHART -f VALUES"
+    : kinds.includes("Kustomization")
+      ? "kubectl kustomize"
+      : KUBECTL_GET;
+  return new NoServicesError(
     sources[0]!,
     `has no nodes and no Deployment or StatefulSet that runs pods (${contents})`,
     `${instead} | hasim check -`,
@@ -98,10 +166,10 @@ function createNoWorkloadsError(
 
 /** Returns the workloads that serve users. The others still consume node resources. */
 function filterServingWorkloads(
-  workloads: readonly KubernetesWorkload[],
-  manifests: readonly KubernetesManifest[],
+  workloads: readonly ResolvedWorkload[],
+  others: readonly KubernetesManifest[],
   notes: ImportDiagnostics,
-): KubernetesWorkload[] {
+): ResolvedWorkload[] {
   const omitted = new Set<KubernetesManifest>();
   const omit = (items: readonly KubernetesManifest[], reason: string) => {
     const added = items.filter((manifest) => !omitted.has(manifest));
@@ -112,9 +180,7 @@ function filterServingWorkloads(
   const where = (matches: (workload: KubernetesWorkload) => unknown) =>
     workloads.filter(matches).map(({ manifest }) => manifest);
   const system = where(({ manifest }) => manifest.namespace === "kube-system");
-  const unread = manifests.filter(
-    (one) => !isOwnedByController(one) && !workloads.some(({ manifest }) => manifest === one),
-  );
+  const unread = others.filter((one) => !isOwnedByController(one) && !isScaler(one) && !isGitOpsRelease(one));
   if (system.length < workloads.length) omit(system, "in kube-system, so only the resource requests are counted");
   omit(
     where(({ manifest }) => manifest.kind === "DaemonSet"),
@@ -124,22 +190,11 @@ function filterServingWorkloads(
     where(({ replicas }) => replicas.value === 0),
     "scaled to 0",
   );
-  const finite = where(({ pod }) => /Never|OnFailure/.test(pod.get("restartPolicy").text ?? ""));
+  const finite = where(isBatchJob);
   omit([...finite, ...unread.filter(({ kind }) => kind.endsWith("Job"))], "batch job");
   omit(unread.filter(isWorkloadKind), "no containers, probably a patch");
   omit(unread.filter(isOperatorResource), "custom resource, whose pods an operator creates");
-  const kept = workloads.filter(({ manifest }) => !omitted.has(manifest));
-  const replicating = kept.filter(
-    ({ software, replicas }) => software.hasData && !software.isPatroni && replicas.value > 1,
-  );
-  if (replicating[0]) {
-    const names = formatDistinctNames(replicating.map(({ manifest }) => manifest.name));
-    notes.omit(
-      replicating[0].manifest.metadata.at,
-      `Data replication and leader election between the pods of ${names}.`,
-    );
-  }
-  return kept;
+  return workloads.filter(({ manifest }) => !omitted.has(manifest));
 }
 
 const isOperatorResource = ({ spec }: KubernetesManifest): boolean =>

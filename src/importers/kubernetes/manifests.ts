@@ -4,8 +4,11 @@ import {
   parseYamlConfigDocuments,
   type YamlConfigNode,
 } from "../../input/configFiles/yamlConfigTree.js";
+import { groupBy } from "../../kernel/collections.js";
+import { memoize } from "../../kernel/memoize.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
+import { resolveDuplicateObjects } from "./duplicateObjects.js";
 
 /** A Kubernetes API object. */
 export interface KubernetesManifest {
@@ -16,6 +19,8 @@ export interface KubernetesManifest {
   readonly metadata: YamlConfigNode;
   readonly spec: YamlConfigNode;
   readonly status: YamlConfigNode;
+  /** The whole object, for its other keys: `apiVersion`, a ConfigMap's `data`. */
+  readonly tree: YamlConfigNode;
 }
 
 /**
@@ -25,10 +30,16 @@ export interface KubernetesManifest {
 export const getManifestField = (tree: YamlConfigNode, key: string): YamlConfigNode =>
   firstExistingConfigNode(tree.get(key), tree.get(key[0]!.toUpperCase() + key.slice(1)));
 
-/** Parses the objects of all documents and lists. The last of duplicate objects wins. */
-export function parseKubernetesManifests(sources: readonly ImportedTextFile[]): KubernetesManifest[] {
+/** Parses the objects of all documents and lists. An object that is defined several times is returned once. */
+export function parseKubernetesManifests(
+  sources: readonly ImportedTextFile[],
+  notes: ImportDiagnostics,
+): KubernetesManifest[] {
   const all = sources.flatMap(parseYamlConfigDocuments).flatMap((tree) => flattenList(tree, ""));
-  return [...new Map(all.map((item) => [`${item.kind} ${item.namespace} ${item.name}`, item])).values()];
+  const renderedFiles = new Set(sources.filter((source) => "documents" in source).map(({ file }) => file));
+  return resolveDuplicateObjects(all, renderedFiles, notes).flatMap(({ definition, tree }) =>
+    tree === definition.tree ? definition : flattenList(tree, definition.kind),
+  );
 }
 
 function flattenList(tree: YamlConfigNode, itemKind: string): KubernetesManifest[] {
@@ -41,16 +52,29 @@ function flattenList(tree: YamlConfigNode, itemKind: string): KubernetesManifest
     return items.flatMap((item) => flattenList(item, kind.replace(/List$/, "")));
   const metadata = firstExistingConfigNode(tree.get("metadata"), tree);
   const [name = kind, namespace] = ["name", "namespace"].map((key) => extractLeadingIdentifier(metadata.get(key).text));
-  return kind === "" ? [] : [{ kind, name, namespace, metadata, spec: getManifestField(tree, "spec"), status }];
+  return kind === "" ? [] : [{ kind, name, namespace, metadata, spec: getManifestField(tree, "spec"), status, tree }];
 }
 
-/** Lists the objects of a kind that are in the same namespace as a given object. */
-export const listSameNamespaceManifests = (
+/** Indexes a list of objects by kind, and by kind and namespace. */
+const indexManifests = memoize(
+  (all: readonly KubernetesManifest[]) => ({
+    byKind: groupBy(all, ({ kind }) => kind),
+    byNamespace: groupBy(all, ({ kind, namespace = "" }) => `${kind} ${namespace}`),
+  }),
+  new WeakMap(),
+);
+
+/** Lists the objects of a kind that are in the same namespace as a given object. `all` is indexed on first use. */
+export function listSameNamespaceManifests(
   { namespace }: KubernetesManifest,
   all: readonly KubernetesManifest[],
   kind: string,
-): KubernetesManifest[] =>
-  all.filter((item) => item.kind === kind && (!item.namespace || !namespace || item.namespace === namespace));
+): readonly KubernetesManifest[] {
+  const { byKind, byNamespace } = indexManifests(all);
+  if (!namespace) return byKind.get(kind) ?? [];
+  const [own = [], anywhere = []] = [namespace, ""].map((name) => byNamespace.get(`${kind} ${name}`));
+  return own.length === 0 ? anywhere : anywhere.length === 0 ? own : [...own, ...anywhere];
+}
 
 export const hasAllLabels = (wanted: YamlConfigNode, labels: YamlConfigNode): boolean =>
   wanted.entries.every(({ key, text = "" }) => labels.get(key).text === text);

@@ -35,6 +35,7 @@ export interface KubernetesNode {
   readonly zone: string | undefined;
   /** The resources available to pods; infinite if the file does not state them. */
   readonly allocatable: CpuMemoryAmounts;
+  readonly maxPods: number;
   /**
    * The taints that keep pods away permanently. A node that is not ready now still counts, because it returns in the
    * long run.
@@ -69,6 +70,7 @@ export function parseKubernetesNode(
     allocatable: createCpuMemoryAmounts(
       (resource) => parseCpuOrMemoryQuantity(size.get(resource), notes) || Number.POSITIVE_INFINITY,
     ),
+    maxPods: parseCpuOrMemoryQuantity(size.get("pods"), notes) || Number.POSITIVE_INFINITY,
     taints: getManifestField(spec, "taints").items.filter(
       (tree) => isPermanent(tree) && getManifestField(tree, "effect").text !== "PreferNoSchedule",
     ),

@@ -1,5 +1,5 @@
 import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { sumBy } from "../../kernel/collections.js";
+import { minBy, sumBy } from "../../kernel/collections.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
 import { assignZonesRoundRobin, groupByKey, PLACEHOLDER_ZONES } from "../shared/replicaZonesAndFindings.js";
 import { type CpuMemoryAmounts, createCpuMemoryAmounts, POD_RESOURCE_NAMES } from "./manifests.js";
@@ -43,10 +43,12 @@ export function createPodPlacer(
   );
   const requested = new Map(all.map((node) => [node, createCpuMemoryAmounts(() => 0)]));
   const daemonRequests = new Map(requested);
+  const daemons = new Map(all.map((node) => [node, 0]));
   for (const [{ manifest, replicas, requests }, pool] of pools) {
     const size = createCpuMemoryAmounts((res) => sumBy(pool, ({ allocatable }) => allocatable[res]));
     const sums = manifest.kind === "DaemonSet" ? daemonRequests : requested;
     for (const node of pool) {
+      if (sums === daemonRequests) daemons.set(node, daemons.get(node)! + 1);
       const pods = (res: keyof CpuMemoryAmounts) =>
         sums === daemonRequests ? 1 : (replicas.value * node.allocatable[res]) / size[res] || 0;
       sums.set(
@@ -67,7 +69,10 @@ export function createPodPlacer(
     const { nodes, zones } = eligible.length > 0 ? selectListedNodes(workload, eligible) : assumeNodes(workload, rules);
     const exclusive = rules.find(({ strength }) => strength === "exclusive");
     const slots = exclusive?.isZonal ? new Set(listNodeZones(eligible)).size || eligible.length : eligible.length;
-    const capacity = exclusive ? slots : sumBy(eligible, ({ allocatable }) => countPodsThatFit(requests, allocatable));
+    const countFitting = (node: KubernetesNode) =>
+      Math.min(countPodsThatFit(requests, node.allocatable), Math.max(0, node.maxPods - daemons.get(node)!));
+    const capacity = exclusive ? slots : sumBy(eligible, countFitting);
+    const fit = Math.min(countPodsThatFit(requests, freePerNode), Math.max(...eligible.map(({ maxPods }) => maxPods)));
     return {
       eligible,
       nodes,
@@ -75,11 +80,16 @@ export function createPodPlacer(
       rules,
       perNode: exclusive
         ? { value: 1, origin: "podAntiAffinity", at: exclusive.at }
-        : computePodsPerNode(
-            workload,
+        : limitBySkew(
+            computePodsPerNode(
+              workload,
+              nodes.value,
+              eligible.length > 0 ? fit : UNLIMITED_PODS,
+              capacity || UNLIMITED_PODS,
+            ),
+            replicas.value,
             nodes.value,
-            eligible.length > 0 ? countPodsThatFit(requests, freePerNode) : UNLIMITED_PODS,
-            capacity || UNLIMITED_PODS,
+            rules,
           ),
       podCapacity: all.length > 0 ? capacity : UNLIMITED_PODS,
       scarceResource: POD_RESOURCE_NAMES.find(
@@ -108,6 +118,19 @@ function computePodsPerNode(
     origin: "pods that fit on a node next to the other workloads' requests",
     at: container.get("resources").at,
   };
+}
+
+/** Applies `maxSkew`. A lost node still counts with no pods, so its pods cannot exceed the limit on the others. */
+function limitBySkew(
+  perNode: ImportedValueWithOrigin<number>,
+  pods: number,
+  nodes: number,
+  rules: readonly PodSpreadRule[],
+): ImportedValueWithOrigin<number> {
+  const limits = rules.flatMap(({ at, maxNodeSkew }) =>
+    maxNodeSkew ? [{ value: Math.floor((pods + (nodes - 1) * maxNodeSkew) / nodes), origin: "maxSkew", at }] : [],
+  );
+  return minBy([perNode, ...limits], ({ value }) => value);
 }
 
 type Nodes = Pick<PodPlacement, "nodes" | "zones">;

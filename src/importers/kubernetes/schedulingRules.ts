@@ -8,7 +8,7 @@ import {
   matchesLabelSelector,
   POD_RESOURCE_NAMES,
 } from "./manifests.js";
-import { type KubernetesNode, ZONE_LABEL_KEYS } from "./nodes.js";
+import { HOSTNAME_LABEL_KEY, type KubernetesNode, ZONE_LABEL_KEYS } from "./nodes.js";
 import { type KubernetesWorkload, toleratesTaint } from "./workloads.js";
 
 /** An anti-affinity rule or topology spread constraint that keeps a workload's pods apart. */
@@ -17,12 +17,27 @@ export interface PodSpreadRule {
   readonly isZonal: boolean;
   /** "exclusive" means that no two pods may be together. */
   readonly strength: "exclusive" | "required" | "preferred";
+  /** For a required constraint over nodes, how many more pods one node may run than another. */
+  readonly maxNodeSkew?: number | undefined;
 }
 
 const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 export const UNLIMITED_PODS = Number.POSITIVE_INFINITY;
 
-export function listPodSpreadRules({ pod, labels }: KubernetesWorkload): PodSpreadRule[] {
+const parseMaxSkew = (constraint: YamlConfigNode): number =>
+  Math.max(1, Math.floor(Number(constraint.get("maxSkew").text)) || 1);
+
+/** Finds a spread constraint whose `maxSkew` is so high that all pods may be together. */
+export const findIneffectiveMaxSkew = ({ pod, replicas }: KubernetesWorkload): YamlConfigNode | undefined =>
+  pod
+    .get("topologySpreadConstraints")
+    .items.find((constraint) => isIneffective(constraint, replicas.value))
+    ?.get("maxSkew");
+
+const isIneffective = (constraint: YamlConfigNode, replicas: number): boolean =>
+  replicas > 1 && parseMaxSkew(constraint) >= replicas;
+
+export function listPodSpreadRules({ pod, labels, replicas }: KubernetesWorkload): PodSpreadRule[] {
   const antiAffinity = pod.get("affinity", "podAntiAffinity");
   const rule = (term: YamlConfigNode, strength: PodSpreadRule["strength"]): PodSpreadRule[] =>
     matchesLabelSelector(term.get("labelSelector"), labels)
@@ -32,9 +47,12 @@ export function listPodSpreadRules({ pod, labels }: KubernetesWorkload): PodSpre
     ...antiAffinity.get(REQUIRED).items.flatMap((term) => rule(term, "exclusive")),
     ...pod
       .get("topologySpreadConstraints")
-      .items.flatMap((term) =>
-        rule(term, term.get("whenUnsatisfiable").text === "ScheduleAnyway" ? "preferred" : "required"),
-      ),
+      .items.filter((term) => !isIneffective(term, replicas.value))
+      .flatMap((term) => {
+        if (term.get("whenUnsatisfiable").text === "ScheduleAnyway") return rule(term, "preferred");
+        const maxNodeSkew = term.get("topologyKey").text === HOSTNAME_LABEL_KEY ? parseMaxSkew(term) : undefined;
+        return rule(term, "required").map((found) => ({ ...found, maxNodeSkew }));
+      }),
     ...antiAffinity
       .get("preferredDuringSchedulingIgnoredDuringExecution")
       .items.flatMap((values) => rule(values.get("podAffinityTerm"), "preferred")),

@@ -1,4 +1,4 @@
-import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { createImportedDuration, type ImportDiagnostics } from "../shared/configValueReader.js";
@@ -10,33 +10,36 @@ import {
   type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import {
-  assignZonesRoundRobin,
   assumeMinHealthyReplicas,
   buildZoneFailureDomains,
   CLOUD_VM_SCENARIO_FIELDS,
 } from "../shared/replicaZonesAndFindings.js";
-import { areCloudNodes, buildDefaultZoneSpreadFields, getNodeMonitorGracePeriod } from "./nodes.js";
+import { buildDefaultZoneSpreadFields, getNodeMonitorGracePeriod } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
-import { findNodeUnreachableToleration, type KubernetesWorkload } from "./workloads.js";
+import { findNodeUnreachableToleration, isWorkloadKind, type KubernetesWorkload } from "./workloads.js";
 
-/** Builds the service for a workload on its nodes, without findings. */
+/**
+ * Builds the service for a workload on nodes of its own, without findings.
+ * @param isCloud whether the nodes are cloud instances.
+ */
 export function kubernetesWorkloadToService(
   workload: KubernetesWorkload,
   placement: PodPlacement,
+  isCloud: boolean,
   notes: ImportDiagnostics,
 ): ImportedService {
   const { name, at, manifest, replicas, maxReplicas, software, volume } = workload;
-  const { nodes, zones, eligible } = placement;
+  const { nodes, zones } = placement;
   const hasState = software.hasData || volume !== undefined || manifest.kind === "StatefulSet";
   const fields = {
     nodes,
     state: { value: hasState ? "stateful" : "stateless", origin: "" },
-    ...(areCloudNodes(eligible) && CLOUD_VM_SCENARIO_FIELDS),
+    ...(isCloud && CLOUD_VM_SCENARIO_FIELDS),
   };
   const summary = flattenAndDropFalsy(
     manifest.kind === "Pod"
       ? "Kubernetes Pod"
-      : `Kubernetes ${manifest.kind} with ${formatCountWithNoun(replicas.value, "pod")}`,
+      : `${manifest.kind === "Service" ? "Knative" : "Kubernetes"} ${manifest.kind} with ${formatCountWithNoun(replicas.value, "pod")}`,
     maxReplicas !== undefined && `autoscaled up to ${maxReplicas}`,
   ).join(", ");
   const onOneNode: ImportedService = {
@@ -48,7 +51,6 @@ export function kubernetesWorkloadToService(
     domains: buildZoneFailureDomains(zones),
   };
   if (nodes.value === 1) return onOneNode;
-  if (software.isPatroni && replicas.value > 1) return withPatroni(onOneNode, replicas, zones);
   const pods = buildPodFields(workload, placement);
   const othersServe = Number(pods["pods.count"]?.value) > Number(pods["pods.need"]?.value);
   return {
@@ -57,35 +59,10 @@ export function kubernetesWorkloadToService(
     fields: {
       ...fields,
       ...pods,
-      ...buildPlatformScenarioFields("kubernetes", buildSettings(workload, placement, notes)),
+      ...buildPlatformScenarioFields("kubernetes", buildSettings(workload, placement, isCloud, notes)),
     },
     othersServe,
     timeoutPath: `platform.settings.${othersServe ? "gracePeriod" : "toleration"}`,
-  };
-}
-
-/** Models the workload as Patroni, which promotes a standby long before Kubernetes reschedules a pod. */
-function withPatroni(
-  service: ImportedService,
-  replicas: ImportedValueWithOrigin<number>,
-  zones: readonly string[],
-): ImportedService {
-  const origin = "Patroni's defaults of async replication and ttl 30s (to see yours, run `patronictl show-config`)";
-  return {
-    ...service,
-    summary: `Patroni in a ${service.summary}`,
-    design: "standbysFollow",
-    fields: {
-      ...service.fields,
-      nodes: replicas,
-      "replication.mode": createAssumedValue("async", origin),
-      ...buildPlatformScenarioFields("patroni", {
-        store: createAssumedValue("kubernetes", "Patroni uses Kubernetes as its DCS"),
-        ttl: createImportedDuration("ttl", 30, "s"),
-      }),
-    },
-    domains: buildZoneFailureDomains(assignZonesRoundRobin(replicas.value, zones)),
-    timeoutPath: "platform.settings.ttl",
   };
 }
 
@@ -119,28 +96,41 @@ function countRunningPods(
     : replicas;
 }
 
-const DEFAULT_TOLERATION = createImportedDuration("tolerationSeconds of node.kubernetes.io/unreachable", 300, "s");
+export const DEFAULT_TOLERATION = createImportedDuration(
+  "tolerationSeconds of node.kubernetes.io/unreachable",
+  300,
+  "s",
+);
 
 function buildSettings(
   workload: KubernetesWorkload,
   { eligible }: PodPlacement,
+  isCloud: boolean,
   notes: ImportDiagnostics,
 ): ImportedScenarioFields {
-  const { pod, container } = workload;
+  const { pod, container, manifest } = workload;
+  const probes = pod.get("containers").items.map((tree) => tree.get("livenessProbe"));
+  const probe = firstExistingConfigNode(container.get("livenessProbe"), ...probes);
   const bound = findRescheduleBlocker(workload);
   // The API treats 0 as unset.
   const unlessZero = (value: ImportedValueWithOrigin<number> | undefined) => (value?.value ? value : undefined);
   return {
     workload: bound,
     freedBy:
-      bound && areCloudNodes(eligible)
+      bound && isCloud
         ? createAssumedValue("nodeDeleted", "the cloud provider deletes the Node object of a failed instance")
         : undefined,
     gracePeriod: getNodeMonitorGracePeriod(eligible),
     toleration:
       notes.parseTime(findNodeUnreachableToleration(workload)?.get("tolerationSeconds"), "s") ?? DEFAULT_TOLERATION,
-    probePeriod: unlessZero(notes.parseTime(container.get("livenessProbe", "periodSeconds"), "s")),
-    probeFailures: unlessZero(notes.parseCount(container.get("livenessProbe", "failureThreshold"))),
+    // An operator adds its own probes.
+    livenessProbe:
+      probe.exists || !isWorkloadKind(manifest)
+        ? undefined
+        : { value: false, origin: "no livenessProbe", at: container.at },
+    probePeriod: unlessZero(notes.parseTime(probe.get("periodSeconds"), "s")),
+    probeTimeout: unlessZero(notes.parseTime(probe.get("timeoutSeconds"), "s")),
+    probeFailures: unlessZero(notes.parseCount(probe.get("failureThreshold"))),
     termination: notes.parseTime(pod.get("terminationGracePeriodSeconds"), "s"),
     ...buildStartupFields(pod, notes),
   };

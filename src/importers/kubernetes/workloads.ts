@@ -1,6 +1,6 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { sumBy } from "../../kernel/collections.js";
+import { groupBy, sumBy } from "../../kernel/collections.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedValueWithOrigin } from "../shared/importedService.js";
@@ -58,7 +58,21 @@ const getPodTemplate = (manifest: KubernetesManifest) =>
 export const isOwnedByController = ({ kind, metadata }: KubernetesManifest): boolean =>
   /^(Pod|Replica\w+)$/.test(kind) && metadata.get("ownerReferences").items.length > 0;
 
-export const isWorkloadKind = ({ kind }: KubernetesManifest): boolean => KINDS.test(kind);
+const isKnativeService = ({ kind, tree }: KubernetesManifest): boolean =>
+  kind === "Service" && (tree.get("apiVersion").text ?? "").startsWith("serving.knative.dev/");
+
+export const isWorkloadKind = (manifest: KubernetesManifest): boolean =>
+  KINDS.test(manifest.kind) || isKnativeService(manifest);
+
+/** The objects that set the replica count of a workload, with the keys of their target, minimum and maximum. */
+const SCALERS = {
+  ScaledObject: ["scaleTargetRef", "minReplicaCount", "maxReplicaCount"],
+  HorizontalPodAutoscaler: ["scaleTargetRef", "minReplicas", "maxReplicas"],
+  Rollout: ["workloadRef", "replicas", ""],
+} as const;
+
+export const isScaler = ({ kind, spec }: KubernetesManifest): boolean =>
+  Object.entries(SCALERS).some(([name, [target]]) => name === kind && spec.get(target).exists);
 
 export function parseKubernetesWorkloads(
   all: readonly KubernetesManifest[],
@@ -70,6 +84,7 @@ export function parseKubernetesWorkloads(
       !isOwnedByController(manifest) &&
       getPodTemplate(manifest).spec.get("containers").items[0],
   );
+  const namesakes = groupBy(owners, ({ name }) => name);
   return owners.map((manifest) => {
     const { spec: pod, metadata } = getPodTemplate(manifest);
     const labels = metadata.get("labels");
@@ -77,7 +92,7 @@ export function parseKubernetesWorkloads(
     const scale = parseScale(manifest, all, notes);
     return {
       manifest,
-      name: makeUniqueName(owners, manifest),
+      name: makeUniqueName(namesakes.get(manifest.name)!, manifest),
       at: manifest.metadata.at,
       pod,
       labels,
@@ -104,8 +119,7 @@ export function parseKubernetesWorkloads(
   });
 }
 
-function makeUniqueName(all: readonly KubernetesManifest[], { name, namespace, kind }: KubernetesManifest): string {
-  const same = all.filter((manifest) => manifest.name === name);
+function makeUniqueName(same: readonly KubernetesManifest[], { name, namespace, kind }: KubernetesManifest): string {
   const inNamespace = same.filter((manifest) => manifest.namespace === namespace);
   return [inNamespace.length < same.length && namespace, inNamespace.length > 1 && kind, name]
     .filter(Boolean)
@@ -121,35 +135,56 @@ function parseScale(
   notes: ImportDiagnostics,
 ): Pick<KubernetesWorkload, "replicas" | "maxReplicas"> {
   const stated = notes.parseCount(manifest.spec.get("replicas"));
-  const scaler = listSameNamespaceManifests(manifest, all, "HorizontalPodAutoscaler").find(({ spec }) =>
-    (["name", "kind"] as const).every((key) => spec.get("scaleTargetRef", key).text === manifest[key]),
-  );
-  if (!scaler || stated?.value === 0)
-    return { replicas: stated ?? { value: 1, origin: "replicas", at: manifest.spec.at }, maxReplicas: undefined };
-  const min = notes.parseCount(scaler.spec.get("minReplicas"));
-  return {
-    replicas: min?.value ? min : { value: 1, origin: "minReplicas", at: scaler.spec.at },
-    maxReplicas: notes.parseCount(scaler.spec.get("maxReplicas"))?.value,
+  const scale = (min: YamlConfigNode, max: YamlConfigNode, at: SourceLocation) => {
+    const count = notes.parseCount(min);
+    // What scales to zero still needs one pod while it has users.
+    return {
+      replicas: count?.value ? count : { value: 1, origin: min.key, at },
+      maxReplicas: notes.parseCount(max)?.value || undefined,
+    };
   };
+  if (isKnativeService(manifest)) {
+    const annotations = getPodTemplate(manifest).metadata.get("annotations");
+    const [min, max] = ["min", "max"].map((bound) =>
+      firstExistingConfigNode(
+        annotations.get(`autoscaling.knative.dev/${bound}-scale`),
+        annotations.get(`autoscaling.knative.dev/${bound}Scale`),
+      ),
+    );
+    return scale(min!, max!, manifest.spec.at);
+  }
+  for (const [kind, [target, min, max]] of Object.entries(SCALERS)) {
+    const scaler = listSameNamespaceManifests(manifest, all, kind).find(
+      ({ spec }) =>
+        spec.get(target, "name").text === manifest.name &&
+        (spec.get(target, "kind").text ?? "Deployment") === manifest.kind,
+    );
+    // Only a HorizontalPodAutoscaler leaves a workload at 0.
+    if (!scaler || (stated?.value === 0 && kind === "HorizontalPodAutoscaler")) continue;
+    if (kind === "Rollout" && manifest.kind !== kind) return parseScale(scaler, all, notes);
+    return scale(scaler.spec.get(min), scaler.spec.get(max), scaler.spec.at);
+  }
+  return { replicas: stated ?? { value: 1, origin: "replicas", at: manifest.spec.at }, maxReplicas: undefined };
 }
 
 /**
  * Sums a pod's resource requests. A limit serves as the request where there is none. Init containers run one at a time
- * before the others, unless they are sidecars.
+ * before the others, beside the sidecars that precede them. Requests for the whole pod replace those of its containers.
  */
 function sumPodRequests(pod: YamlConfigNode, notes: ImportDiagnostics): CpuMemoryAmounts {
-  const init = pod.get("initContainers").items;
-  const running = [
-    ...pod.get("containers").items,
-    ...init.filter((tree) => tree.get("restartPolicy").text === "Always"),
-  ];
   return createCpuMemoryAmounts((resource) => {
-    const request = (tree: YamlConfigNode) =>
-      parseCpuOrMemoryQuantity(
-        firstExistingConfigNode(tree.get("resources", "requests", resource), tree.get("resources", "limits", resource)),
-        notes,
-      ) ?? 0;
-    return Math.max(sumBy(running, request), ...init.map(request));
+    const read = (tree: YamlConfigNode, kind: string) =>
+      parseCpuOrMemoryQuantity(tree.get("resources", kind, resource), notes);
+    const request = (tree: YamlConfigNode) => read(tree, "requests") ?? read(tree, "limits") ?? 0;
+    let [sidecars, peak] = [0, 0];
+    for (const tree of pod.get("initContainers").items) {
+      const amount = request(tree);
+      peak = Math.max(peak, sidecars + amount);
+      if (tree.get("restartPolicy").text === "Always") sidecars += amount;
+    }
+    const containers = Math.max(peak, sidecars + sumBy(pod.get("containers").items, request));
+    const overhead = parseCpuOrMemoryQuantity(pod.get("overhead", resource), notes) ?? 0;
+    return (read(pod, "requests") ?? (containers || (read(pod, "limits") ?? 0))) + overhead;
   });
 }
 

@@ -46,9 +46,29 @@ export function parseCibXml(source: ImportedTextFile): PacemakerCib {
         .map((node) => new ConfigFileDirective("node", node.at, [attribute(node, "uname")], parseNvPairs(node))),
       ...all("primitive").map((block) => parsePrimitive(block, templates.get(attribute(block, "template")))),
       ...all("rsc_location").map((block) => new ConfigFileDirective("location", block.at, [attribute(block, "id")])),
+      ...Object.entries(RELATIONS).flatMap(([element, key]) =>
+        all(element).map((block) => new ConfigFileDirective(key, block.at, listRelatedResources(block))),
+      ),
     ],
   );
 }
+
+/** The elements that relate resources to each other, with their keywords in the CIB. */
+const RELATIONS = {
+  group: "group",
+  clone: "clone",
+  master: "clone",
+  bundle: "clone",
+  rsc_colocation: "colocation",
+  rsc_order: "order",
+};
+
+const listRelatedResources = (element: ConfigFileDirective): string[] => [
+  ...["rsc", "with-rsc", "first", "then", "from", "to"].map((name) => attribute(element, name)),
+  ...["primitive", "resource_ref"].flatMap((name) =>
+    findDescendants(element, name).map((item) => attribute(item, "id")),
+  ),
+];
 
 function parsePrimitive(element: ConfigFileDirective, template: ConfigFileDirective | undefined): ConfigFileDirective {
   const words = [
@@ -60,7 +80,7 @@ function parsePrimitive(element: ConfigFileDirective, template: ConfigFileDirect
     ...parseNvPairs(block),
     ...findDescendants(block, "op").map(parseOperation),
   ]);
-  return new ConfigFileDirective("primitive", element.at, words, children);
+  return new ConfigFileDirective("primitive", element.at, words, [...element.findAll("@template"), ...children]);
 }
 
 function parseOperation(op: ConfigFileDirective): ConfigFileDirective {

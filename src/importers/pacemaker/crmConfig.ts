@@ -24,11 +24,29 @@ export function parseCrmConfig(source: ImportedTextFile): PacemakerCib {
       .filter((word) => !/^\$id=|:$/.test(word))
       .map(extractName);
     if (first.text === "node" && id.endsWith(":remote")) continue;
+    const relation = RELATIONS.get(first.text);
+    if (relation) {
+      cib.add(relation, first.at, ...words.slice(1).map(({ text }) => text.split(":")[0]!));
+      continue;
+    }
     const parts = agent.split(":");
     addStatementWords(cib.add(first.text, first.at, id.split(":")[0]!, parts[0]!, parts.at(-1)!), words);
   }
   return applyTemplates(cib);
 }
+
+/** The statements that relate resources to each other, with their keywords in the CIB. */
+const RELATIONS = new Map(
+  Object.entries({
+    group: "group",
+    clone: "clone",
+    ms: "clone",
+    master: "clone",
+    colocation: "colocation",
+    collocation: "colocation",
+    order: "order",
+  }),
+);
 
 /** Keeps only the name in a word. Names are printed, and a stray quote may have joined parameters to one. */
 const extractName = (word: string): string => word.split(/[\s=]/)[0]!;
@@ -63,6 +81,7 @@ function applyTemplates(cib: PacemakerCib): PacemakerCib {
     const template = block.key === "primitive" && templates.get(block.args[1]!);
     if (!template) return block;
     return new ConfigFileDirective(block.key, block.at, template.args.with(0, block.text), [
+      new ConfigFileDirective("@template", block.at, [template.text]),
       ...template.children,
       ...block.children,
     ]);

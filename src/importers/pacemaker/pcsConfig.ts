@@ -39,7 +39,12 @@ export function parsePcsConfig(source: ImportedTextFile): PacemakerCib {
     );
   for (const { text, at } of under("Location Constraints"))
     for (const [, id] of text.matchAll(/\(id: ?([^\s)]+)\)/g)) cib.add("location", at, id!);
+  for (const { heading, text, at } of lines) {
+    const relation = /^(colocation|order)\w* (set )?constraints$/.exec(heading.toLowerCase())?.[1];
+    if (relation) cib.add(relation, at, ...tokenizeLine(text).map((word) => word.replace(/,$/, "")));
+  }
   addResources(cib, under("Resources", "Stonith Devices"));
+  addMemberships(cib, source);
   addQuorum(cib, under("Quorum"));
   return cib;
 }
@@ -58,6 +63,18 @@ function addResources(cib: PacemakerCib, lines: readonly SourceLine[]): void {
     if (operation) target = resource?.add("op", at, operation);
     else if (/^[A-Z][\w ]*:/.test(text)) target = resource;
     addNameValuePairsToCibBlock(target, tokenizeLine(text), at);
+  }
+}
+
+/** Adds the members of groups and clones, which only their indentation shows. */
+function addMemberships(cib: PacemakerCib, { text }: ImportedTextFile): void {
+  let parent: { key: string; indent: number } | undefined;
+  for (const [, spaces = "", kind, id = ""] of text.matchAll(
+    /^([ \t]*)(Resource|Group|Clone|Master|Bundle): (\S+)/gm,
+  )) {
+    if (parent && spaces.length <= parent.indent) parent = undefined;
+    if (kind !== "Resource") parent ??= { key: kind === "Group" ? "group" : "clone", indent: spaces.length };
+    else if (parent) cib.add(parent.key, cib.at, id);
   }
 }
 

@@ -34,6 +34,31 @@ export const findLongestMonitorInterval = (
     .sort((a, b) => b.value - a.value)
     .map((monitor) => ({ ...monitor, origin: "interval of the slowest monitor" }))[0];
 
+const ADDRESS_AGENT = /^(IPaddr2?|IPv6addr|aws-vpc-move-ip|aws[ev]ip|gcp-vpc-move-(vip|route))$/;
+/** Agents that neither serve on a floating address nor use a file system that moves with them. */
+const INDEPENDENT_AGENT =
+  /^(pingd?|controld|clvm|lvmlockd|o2cb|ClusterMon|SysInfo|Health\w+|MailTo|remote|VirtualDomain|Xen)$/;
+
+/** Finds the addresses and file systems that nothing ties to a service, if there is one. */
+function findUnrelatedResources(
+  cib: PacemakerCib,
+  resources: readonly ConfigFileDirective[],
+): Record<"unplaced" | "unordered", ConfigFileDirective[]> {
+  const listIds = (...keys: string[]) => new Set(keys.flatMap((key) => cib.findAll(key)).flatMap(({ args }) => args));
+  const [contained, colocated, ordered] = [listIds("group", "clone"), listIds("colocation"), listIds("order")];
+  const isFileSystem = ({ args }: ConfigFileDirective) => args[2] === "Filesystem";
+  const isSupport = (block: ConfigFileDirective) => isFileSystem(block) || ADDRESS_AGENT.test(block.args[2] ?? "");
+  const hasService = resources.some((block) => !isSupport(block) && !INDEPENDENT_AGENT.test(block.args[2] ?? ""));
+  const loose = resources.filter((block) => hasService && isSupport(block) && !contained.has(block.text));
+  // A constraint on a template applies to all its resources.
+  const isIn = (ids: ReadonlySet<string>, block: ConfigFileDirective) =>
+    ids.has(block.text) || ids.has(block.get("@template")?.text ?? block.text);
+  return {
+    unplaced: loose.filter((block) => !isIn(colocated, block)),
+    unordered: loose.filter((block) => isFileSystem(block) && isIn(colocated, block) && !isIn(ordered, block)),
+  };
+}
+
 /** Lists the findings for resources, nodes and constraints, one for all that have the same weakness. */
 export function listCibResourceFindings(cib: PacemakerCib, notes: ImportDiagnostics): ConfigFinding[] {
   const report = (
@@ -51,7 +76,20 @@ export function listCibResourceFindings(cib: PacemakerCib, notes: ImportDiagnost
     };
   const resources = listCibResources(cib);
   const ignoresStop = (op: ConfigFileDirective) => op.text === "stop" && op.get("on-fail")?.text === "ignore";
+  const { unplaced, unordered } = findUnrelatedResources(cib, resources);
   return flattenAndDropFalsy(
+    report(
+      unplaced,
+      "resources-not-grouped",
+      "No group or colocation keeps an address or file system on the node of its service. Pacemaker spreads unrelated resources over the nodes, and moves them one by one.",
+      "Put the resources of a service in one group, in the order in which they start: `pcs resource group add GROUP FIRST SECOND`.",
+    ),
+    report(
+      unordered,
+      "resources-not-ordered",
+      "No group or order constraint mounts a file system before its service starts, so the start can fail after a failover.",
+      "Add `pcs constraint order FILESYSTEM then SERVICE`, or put both in one group.",
+    ),
     report(
       resources.filter((block) => !findMonitorInterval(block, notes)),
       "no-monitor",

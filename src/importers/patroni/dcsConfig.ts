@@ -1,4 +1,9 @@
-import { extractHost, isLoopbackOrWildcardHost, type SourceLocation } from "../../input/configFiles/configFileText.js";
+import {
+  extractHost,
+  isLoopbackOrWildcardHost,
+  isTemplatePlaceholder,
+  type SourceLocation,
+} from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { createAssumedValue, type ImportedService, type ImportedValueWithOrigin } from "../shared/importedService.js";
@@ -50,24 +55,30 @@ export function parsePatroniDcs(file: YamlConfigNode, notes: ImportDiagnostics):
 
 /**
  * Builds the DCS as a service that the database depends on. A single local address is an agent, or one member of
- * several.
+ * several. A single remote one is modeled as a server, because its outages are most of the database's.
  */
 export function buildPatroniDcsService({ name, at, hosts, isBuiltIn }: PatroniDcs): ImportedService | undefined {
   if (hosts.length === 0) return undefined;
   const label = isBuiltIn ? "Patroni's built-in Raft" : name;
-  const findings =
-    hosts.length === 1 && isLoopbackOrWildcardHost(hosts[0]!) ? [] : checkVoterCount(hosts.length, at, label, "member");
+  const isUnknown = hosts.length === 1 && (isLoopbackOrWildcardHost(hosts[0]!) || isTemplatePlaceholder(hosts[0]!));
+  const isSingleServer = hosts.length === 1 && !isUnknown && !isBuiltIn;
+  const findings = isUnknown ? [] : checkVoterCount(hosts.length, at, label, "member");
   const origin = `addresses of ${name}`;
   return {
     name,
     at,
     summary: label,
     design: "majorityDecides",
-    fields: { nodes: hosts.length > 1 ? { value: hosts.length, origin, at } : createAssumedValue(1, origin) },
+    fields: {
+      nodes:
+        hosts.length > 1
+          ? { value: hosts.length, origin, at }
+          : createAssumedValue(1, `${name} has one member, because the file lists one address`),
+    },
     hosts,
     stub: {
       formats: [name],
-      isUnmodeled: true,
+      ...(!isSingleServer && { isUnmodeled: true }),
       omission: `Patroni's tolerance of DCS outages shorter than retry_timeout. Every outage of ${name} counts in full.`,
     },
     findings: findings.map((finding) => ({

@@ -23,16 +23,30 @@ import {
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { buildPatroniDcsService, type PatroniDcs, parsePatroniDcs } from "./dcsConfig.js";
 
-const hasKey = (text: string, key: string): boolean =>
-  new RegExp(`(^[ \\t]*|["{] ?)(${key})"?[ \\t]*:`, "m").test(text);
+const OWN_SETTING = /(^[ \t]*|["{,] ?)(loop_wait|maximum_lag_on_failover|use_pg_rewind)"?[ \t]*:/m;
+
+/** Recognizes Patroni by its outermost keys. Helm values and Ansible variables have the same words further down. */
+function isPatroniConfig({ text }: ImportedTextFile): boolean {
+  if (!/postgresql|bootstrap|loop_wait|maximum_lag_on_failover/.test(text)) return false;
+  if (/^\s*\{/.test(text))
+    return (
+      OWN_SETTING.test(text) ||
+      (/"(postgresql|bootstrap)" *: *\{/.test(text) && /"restapi" *:|"scope" *: *"/.test(text))
+    );
+  const keys = [...text.matchAll(/^([ \t]*)"?(\w+)"?[ \t]*:/gm)];
+  const outermost = keys.reduce((min, [, indent]) => Math.min(min, indent!.length), Number.POSITIVE_INFINITY);
+  const has = (pattern: RegExp) => keys.some(([, indent, key]) => indent!.length === outermost && pattern.test(key!));
+  return (
+    has(/^(loop_wait|maximum_lag_on_failover)$/) ||
+    (has(/^(postgresql|bootstrap|dcs)$/) && (has(/^(scope|restapi|retry_timeout|ttl)$/) || OWN_SETTING.test(text)))
+  );
+}
 
 export const patroniImporter: ConfigFileImporter = {
   name: "Patroni",
   files: "`patroni.yml`, `patronictl show-config`, `patroni.dynamic.json`",
   extracts: "ttl, loop_wait, retry_timeout, the DCS, synchronous mode, pause, watchdog",
-  recognizes: ({ text }) =>
-    hasKey(text, "loop_wait|maximum_lag_on_failover|use_pg_rewind") ||
-    (hasKey(text, "postgresql|bootstrap") && hasKey(text, "scope|restapi|retry_timeout")),
+  recognizes: isPatroniConfig,
   parse: parseServices,
 };
 
@@ -70,6 +84,7 @@ function buildServices(
   const mode = dynamic.get("synchronous_mode");
   const isSync = mode.text?.toLowerCase() === "quorum" || notes.parseFlag(mode)?.value === true;
   const pause = notes.parseFlag(dynamic.get("pause"));
+  const isFailsafe = notes.parseFlag(dynamic.get("failsafe_mode"))?.value;
   noteUnmodeledItems(file, dynamic, isSync, notes);
   const service: ImportedService = {
     name: file.get("scope").text ?? "patroni",
@@ -93,7 +108,10 @@ function buildServices(
       }),
     },
     hosts: hosts.map(({ value }) => value),
-    dependsOn: flattenAndDropFalsy(store?.name),
+    engine: "postgres",
+    dependsOn: store
+      ? [{ name: store.name, at: store.at, origin: "Patroni's DCS", isSoft: isFailsafe || undefined }]
+      : [],
     timeoutPath: "platform.settings.ttl",
     findings: flattenAndDropFalsy<ConfigFinding>(
       pause?.value &&
@@ -180,7 +198,7 @@ function noteUnmodeledItems(
     ],
     [
       isOn(file.get("tags", "nofailover")),
-      "This node is never promoted. Pass the number of promotable nodes to run or drill with --nodes.",
+      "This node is never promoted. Pass the number of promotable nodes with --nodes.",
     ],
     [dynamic.get("standby_cluster"), "This cluster replicates from another one, which the file does not describe."],
   ] as const;

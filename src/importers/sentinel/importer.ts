@@ -17,6 +17,7 @@ import {
   createAssumedValue,
   daemonRejectsConfigFinding,
   type ImportedService,
+  type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 
@@ -119,12 +120,13 @@ function buildService(
   const hosts = [values[0] ?? "", ...known(/^known-(replica|slave)$/)];
   const others = known(/^known-sentinel$/);
   const quorum = notes.parseCount({ key: "quorum", text: values[2] ?? "", at }, 1) ?? { value: 1, origin: "quorum" };
-  const usual = Math.max(3, fileCount, 2 * quorum.value - 1);
+  // The usual count is the smallest odd one, from three, that can reach the quorum.
+  const usual = Math.max(3, fileCount, quorum.value + 1 - (quorum.value % 2));
   const sentinels = hasRun
     ? { value: others.length + 1, origin: "this sentinel plus each known-sentinel", at }
     : createAssumedValue(
         usual,
-        `${usual} sentinels, because the file has no known-sentinel lines (override with --set sentinels=N in drill)`,
+        `${usual} sentinels, because the file has no known-sentinel lines (override with --set sentinels=N)`,
       );
   const downAfter = time("down-after-milliseconds", 30_000);
   const shared = detectNodesOnSameHost(hosts, at);
@@ -133,10 +135,7 @@ function buildService(
   const oneOnMaster = others.includes(hosts[0]!)
     ? { value: true, origin: "a known-sentinel has the master's address", at }
     : sentinels.value < 3
-      ? createAssumedValue(
-          false,
-          "no sentinel runs on the master's host (override with --set oneOnMaster=true in drill)",
-        )
+      ? createAssumedValue(false, "no sentinel runs on the master's host (override with --set oneOnMaster=true)")
       : undefined;
   return {
     name: master,
@@ -157,10 +156,11 @@ function buildService(
       }),
     },
     hosts,
+    engine: "redis",
     domains: shared.domains,
     timeoutPath: "platform.settings.downAfter",
     findings: flattenAndDropFalsy(
-      checkSentinelCount(sentinels.value, quorum.value, at),
+      checkSentinelCount(sentinels, quorum.value, at),
       shared.findings,
       hasRun && hosts.length === 1 && reportNoReplica(at),
     ),
@@ -171,7 +171,11 @@ function buildService(
  * Reports too few sentinels. A failover needs the quorum to declare the master down, and a majority of all sentinels to
  * elect the leader that performs it.
  */
-function checkSentinelCount(sentinels: number, quorum: number, at: SourceLocation): ConfigFinding | undefined {
+export function checkSentinelCount(
+  { value: sentinels, isAssumed }: ImportedValueWithOrigin<number>,
+  quorum: number,
+  at: SourceLocation,
+): ConfigFinding | undefined {
   const needed = Math.max(quorum, majoritySize(sentinels));
   if (needed < sentinels) return undefined;
   const enough = Math.max(3, sentinels);
@@ -198,7 +202,7 @@ function checkSentinelCount(sentinels: number, quorum: number, at: SourceLocatio
   return {
     code: "no-spare-sentinel",
     severity: "warning",
-    text: `A failover needs ${subject}. If a sentinel fails together with the master, no failover happens.`,
+    text: `A failover needs ${subject}. If a sentinel fails together with the master, no failover happens.${isAssumed ? ` This assumes that there are only ${sentinels}.` : ""}`,
     ...fix,
   };
 }

@@ -1,7 +1,35 @@
+/** The images of each product that stores data, by name without registry, owner, tag and processor architecture. */
+const PRODUCT_IMAGES = {
+  patroni: /(patroni|spilo)(?!.*(exporter|operator))/,
+  repmgr: /^postgres(ql)?-repmgr$/,
+  postgres:
+    /^(postgres(ql)?(-\d+)?|postgis|pgvector|pgvecto-rs|timescaledb(-ha)?|paradedb|pgautoupgrade|pg_auto_failover)$/,
+  galera: /^((.*-)?galera|percona-xtradb-cluster)$/,
+  mysql: /^(mysql(-server|-\d+)?|mariadb(-\d+)?|percona(-server)?)$/,
+  mongodb: /^(mongo(db)?|mongodb-(community|enterprise)-server|percona-server-mongodb)$/,
+  redis: /^((redis|valkey)(-cluster)?|keydb|redis-stack(-server)?)$/,
+  kafka: /^((cp-|kubernetes-|k8s)?kafka|kafka-native|cp-server)$/,
+  zookeeper: /^(cp-|kubernetes-|k8s)?(zookeeper|zk)$/,
+  etcd: /^etcd$/,
+  consul: /^consul(-enterprise)?$/,
+  cockroachdb: /^cockroach(db)?$/,
+  rabbitmq: /^rabbitmq$/,
+  elasticsearch: /^(elasticsearch(-oss)?|opensearch)$/,
+  cassandra: /^cassandra$/,
+  minio: /^minio$/,
+  nats: /^nats(-server)?$/,
+  vault: /^(vault(-enterprise)?|openbao)$/,
+  other: /^(influxdb|couchdb|neo4j|clickhouse-server)$/,
+} as const;
+
+export type DataProduct = keyof typeof PRODUCT_IMAGES;
+
 /** What the name of a container image implies about its replicas. */
 export interface ContainerImageTraits {
   /** The image name without registry, owner and tag. */
   readonly name: string;
+  /** The database, cache or message broker that it runs. */
+  readonly product: DataProduct | undefined;
   /** Whether a majority of its members must be up. */
   readonly needsQuorum: boolean;
   /** Whether it stores data. A second replica then has its own data, unless configured to follow the first. */
@@ -11,18 +39,23 @@ export interface ContainerImageTraits {
   readonly isPatroni: boolean;
 }
 
-const VOTING =
-  /^((cp-|kubernetes-|k8s)?(zookeeper|zk|kafka)|etcd|cockroach(db)?|consul|(.*-)?galera|percona-xtradb-cluster)(-(arm|amd)\w*)?$/;
-const CACHES = /^(redis|valkey|keydb|redis-stack(-server)?)$/;
-const STORES =
-  /^(postgres(ql)?(-repmgr)?|postgis|pgvector|timescaledb|mysql(-server)?|mariadb|percona(-server)?|mongo(db)?|rabbitmq|cassandra|elasticsearch|opensearch|influxdb|minio|couchdb|neo4j|clickhouse-server)$/;
+const PRODUCTS = Object.keys(PRODUCT_IMAGES) as DataProduct[];
+const VOTING = /^(zookeeper|kafka|etcd|cockroachdb|consul|galera)$/;
+/** These store data only in some configurations. */
+const OPTIONAL_DATA = /^(nats|vault)$/;
+/** The limit of the OCI distribution specification. */
+const IMAGE_NAME = /^[\w.-]{0,255}/;
 
 export function classifyContainerImage(image = ""): ContainerImageTraits {
-  const name = /^[\w.-]*/.exec(image.split(/\s/)[0]!.split("/").at(-1)!)![0].toLowerCase();
-  const [needsQuorum, isCache, isPatroni] = [
-    VOTING.test(name),
-    CACHES.test(name),
-    /(patroni|spilo)(?!.*exporter)/.test(name),
-  ];
-  return { name, needsQuorum, isCache, isPatroni, hasData: needsQuorum || isCache || isPatroni || STORES.test(name) };
+  const name = IMAGE_NAME.exec(image.split(/\s/)[0]!.split("/").at(-1)!)![0].toLowerCase();
+  const portable = name.replace(/-(arm|amd)\w*$/, "");
+  const product = PRODUCTS.find((candidate) => PRODUCT_IMAGES[candidate].test(portable));
+  return {
+    name,
+    product,
+    needsQuorum: VOTING.test(product ?? ""),
+    hasData: product !== undefined && !OPTIONAL_DATA.test(product),
+    isCache: product === "redis",
+    isPatroni: product === "patroni",
+  };
 }

@@ -5,10 +5,14 @@ import {
 } from "../../input/configFiles/configFileText.js";
 import type { ConfigFinding, ImportedFailureDomain, ImportedService } from "./importedService.js";
 
-/** Detects nodes that share an address and so fail together. Returns their hosts as failure domains, and a finding. */
+/**
+ * Detects nodes that share an address and so fail together. Returns their hosts as failure domains, and a finding.
+ * @param needsAll whether the loss of any node is an outage. More hosts then only add failures, until that is fixed.
+ */
 export function detectNodesOnSameHost(
   hosts: readonly string[],
   at: SourceLocation,
+  needsAll = false,
 ): Pick<ImportedService, "domains"> & { findings: ConfigFinding[] } {
   const names = hosts.map((host) => (isLoopbackOrWildcardHost(host) ? "localhost" : host));
   const domains = [...new Set(names)].map(
@@ -22,8 +26,10 @@ export function detectNodesOnSameHost(
     severity: "warning",
     at,
     text: `${fullest!.nodes} of the ${hosts.length} nodes run on ${fullest!.name}. If that host fails, they fail together.`,
-    change: "Run each node on its own host.",
-    effect: { metric: "downtime", fixed: { domains: separate } },
+    change: needsAll
+      ? "First make the service survive the loss of one node. Then run each node on its own host."
+      : "Run each node on its own host.",
+    effect: needsAll ? undefined : { metric: "downtime", fixed: { domains: separate } },
   };
   return { domains, findings: [finding] };
 }

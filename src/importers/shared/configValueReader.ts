@@ -24,6 +24,11 @@ export class ImportDiagnostics {
     this.omissions.push({ at, text });
   }
 
+  addAll({ problems, omissions }: ImportDiagnostics): void {
+    for (const problem of problems) this.problems.push(problem);
+    for (const omission of omissions) this.omissions.push(omission);
+  }
+
   /** Records an invalid value. Only its first word is quoted, because a line that ran into it may contain secrets. */
   reject({ key, text = "", at }: LocatedConfigEntry, expected: string): undefined {
     const [word = "", more] = maskSecrets(text.trim()).split(/\s+/);

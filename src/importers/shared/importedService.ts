@@ -26,9 +26,67 @@ export interface ImportedFailureDomain {
   readonly kind: "region" | "zone" | "site" | "host";
   /** The number of this service's nodes in the domain; 0 if only its witness is there. */
   readonly nodes: number;
+  /** The region of a zone, if the files name it. */
+  readonly region?: string | undefined;
 }
 
-/** A cluster described by config files. */
+/** Why hasim infers something: a line, and what it is, such as "DB_HOST" or "Ingress shop". Never a secret value. */
+export interface ImportEvidence {
+  readonly at: SourceLocation;
+  readonly origin: string;
+}
+
+/** An edge of the dependency graph. */
+export interface ImportedDependency extends ImportEvidence {
+  /** The name of the service that is needed. */
+  readonly name: string;
+  /** Set if the caller keeps serving without it, as without a trace collector. It then adds no downtime. */
+  readonly isSoft?: boolean | undefined;
+  /** Services that take over while `name` is down. One of them all is enough. */
+  readonly fallbacks?: readonly string[] | undefined;
+  /** Identifies the ConfigMap, Secret or env file, if the caller imports all of it and so may not use this address. */
+  readonly importedFrom?: string | undefined;
+}
+
+/** An address in a service's configuration. `graph/addresses.ts` finds them. */
+export interface CalledAddress extends Omit<ImportedDependency, "name" | "fallbacks"> {
+  /** The host name in lower case. Absent if the files do not hold the value, as for a Secret that is created elsewhere. */
+  readonly host?: string | undefined;
+  readonly port?: number | undefined;
+  /** What answers there, if the scheme, port or variable shows it: "PostgreSQL", "Redis", "database". */
+  readonly store?: string | undefined;
+  /** Set if the value may not be an address at all. It then counts only if it names a service in the files. */
+  readonly isUncertain?: boolean | undefined;
+}
+
+/** Hosts that several services share, such as the nodes of a Kubernetes cluster. */
+export interface ImportedPool {
+  readonly name: string;
+  readonly at: SourceLocation;
+  /** A short description: "3 Kubernetes nodes in 3 zones". */
+  readonly summary: string;
+  /** The keys of its entry in `stack.pools`, other than `in`. */
+  readonly fields: ImportedScenarioFields;
+  readonly domains?: readonly ImportedFailureDomain[] | undefined;
+  /** The nodes in infrastructure code that it stands for. Their service is then not listed. */
+  readonly replaces?: ImportedKubernetesNodes | undefined;
+  /** How many patches have changed it. */
+  readonly revision?: number | undefined;
+}
+
+/** The nodes of a Kubernetes cluster, as infrastructure code describes them. */
+export interface ImportedKubernetesNodes {
+  /** The zone of each node. */
+  readonly zones: readonly string[];
+  /** The instance type of the largest node group, with its cores and memory, if they are known. */
+  readonly size?: string | undefined;
+  readonly cores?: number | undefined;
+  readonly gigabytes?: number | undefined;
+  /** The number of nodes to which the cluster can scale. */
+  readonly maxNodes?: number | undefined;
+}
+
+/** A cluster, a workload on a pool or a managed service, as config files describe it. */
 export interface ImportedService {
   readonly name: string;
   /** Where its definition starts. */
@@ -42,8 +100,30 @@ export interface ImportedService {
   readonly design?: keyof ArchitectureTraits | undefined;
   readonly fields: ImportedScenarioFields;
   readonly domains?: readonly ImportedFailureDomain[] | undefined;
-  /** The names of the services, of the same format, that it depends on. */
-  readonly dependsOn?: readonly string[] | undefined;
+  /** The pool that it runs on. Services on the same pool share this object. See `pooledServices.ts`. */
+  readonly pool?: ImportedPool | undefined;
+  /** For a managed service, the cluster that commands for a single cluster use in its place. */
+  readonly standalone?:
+    | Pick<ImportedService, "design" | "fields" | "domains" | "timeoutPath" | "othersServe">
+    | undefined;
+  /** Set if it stands for the nodes of a Kubernetes cluster, which become the pool of the system's manifests. */
+  readonly kubernetesNodes?: ImportedKubernetesNodes | undefined;
+  /** What had to be assumed about it, beyond the values of `fields`. Each is a sentence without a final period. */
+  readonly assumptions?: readonly string[] | undefined;
+  /** The services that it depends on. An importer names only services of its own format. */
+  readonly dependsOn?: readonly ImportedDependency[] | undefined;
+  /** The addresses that it calls, beyond `dependsOn`. Each becomes an edge to a service of any format, or to an unknown one. */
+  readonly calls?: readonly CalledAddress[] | undefined;
+  /** The host names, besides its own name, under which others call it: a container name, an RDS identifier. */
+  readonly aliases?: readonly string[] | undefined;
+  /** The product, if it stores data and is not a `managed` service that shows this: an image name or an engine. */
+  readonly engine?: string | undefined;
+  /** Set if nothing can send it requests, as for a Kubernetes workload without a Service. */
+  readonly isBackground?: boolean | undefined;
+  /** Set if the files show that users reach it directly, as through an Ingress or a public load balancer. */
+  readonly exposedBy?: ImportEvidence | undefined;
+  /** What it is, if it does not serve the application's users: "monitoring", "a load generator", "a bastion host". */
+  readonly auxiliaryRole?: string | undefined;
   /** The names and addresses of its machines, by which other files refer to it. */
   readonly hosts?: readonly string[] | undefined;
   /**
@@ -57,8 +137,6 @@ export interface ImportedService {
   /** Whether other replicas keep serving, so that for users a failover ends once the failure is detected. */
   readonly othersServe?: boolean;
   readonly findings?: readonly ConfigFinding[] | undefined;
-  /** Findings shared with another service and reported there, unless this service is queried alone. */
-  readonly reportedElsewhere?: readonly ConfigFinding[] | undefined;
 }
 
 /**
@@ -110,6 +188,8 @@ export interface FindingBeforeAfterSpec {
 export interface ImportedServicePatch extends Pick<ImportedService, "design" | "domains"> {
   /** New values in scenario notation. Undefined removes a field or block. */
   readonly fields?: Readonly<Record<string, unknown>>;
+  /** A change to the service's pool, and so to all services on it. */
+  readonly pool?: { readonly hosts?: number | undefined; readonly domains?: ImportedPool["domains"] } | undefined;
 }
 
 /** Creates a value that the file cannot determine, marked as assumed. */
@@ -119,9 +199,18 @@ export const createAssumedValue = <T>(value: T, origin: string): ImportedValueWi
   isAssumed: true,
 });
 
+/** Creates a service that the files name but that cannot be modeled. Results name it if an entry point needs it. */
+export const createUnmodeledService = (name: string, at: SourceLocation, summary: string): ImportedService => ({
+  name,
+  at,
+  summary,
+  fields: {},
+  stub: { formats: [], isUnmodeled: true },
+});
+
 /** Creates an assumed node count, with the reason for it and the way to override it. */
 export const assumeNodeCount = (count: number, reason: string): ImportedValueWithOrigin<number> =>
-  createAssumedValue(count, `${formatCountWithNoun(count, "node")}, ${reason} (override with --nodes in run or drill)`);
+  createAssumedValue(count, `${formatCountWithNoun(count, "node")}, ${reason} (override with --nodes)`);
 
 /** Builds the fields for a platform with these settings. Undefined settings keep their presets. */
 export const buildPlatformScenarioFields = (

@@ -11,6 +11,9 @@ import {
   type ImportedValueWithOrigin,
 } from "./importedService.js";
 
+/** The part of a service that follows from its settings, wherever these are written. */
+export type ImportedCluster = Pick<ImportedService, "summary" | "design" | "fields" | "timeoutPath" | "findings">;
+
 /** A majority-quorum cluster as a config file describes it. */
 interface QuorumCluster extends Pick<ImportedService, "name" | "at" | "summary" | "findings"> {
   readonly voters: ImportedValueWithOrigin<number>;
@@ -34,7 +37,7 @@ export function buildImportedQuorumService({
   findings = [],
   ...rest
 }: QuorumCluster): ImportedService {
-  const shared = detectNodesOnSameHost(rest.hosts, rest.at);
+  const shared = detectNodesOnSameHost(rest.hosts, rest.at, voters.value < 3);
   return {
     ...rest,
     design: "majorityDecides",

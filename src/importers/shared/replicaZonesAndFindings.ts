@@ -6,7 +6,6 @@ import {
   createAssumedValue,
   type ImportedFailureDomain,
   type ImportedScenarioFields,
-  type ImportedService,
   type ImportedServicePatch,
   type ImportedValueWithOrigin,
 } from "./importedService.js";
@@ -94,32 +93,6 @@ export function checkAllNodesInOneZone(
       fixed: { domains: buildZoneFailureDomains(assignZonesRoundRobin(zone.nodes, PLACEHOLDER_ZONES)) },
     },
   };
-}
-
-/**
- * Reports findings with one of these codes and the same severity and change only once, on the first service, naming the
- * others.
- */
-export function dedupeFindingsAcrossServices(
-  services: readonly ImportedService[],
-  codes: readonly string[],
-): ImportedService[] {
-  const items = services.flatMap(({ name, findings = [] }) => findings.map((finding) => ({ name, finding })));
-  const groups = groupByKey(items, ({ finding }) =>
-    codes.includes(finding.code) ? finding.code + finding.severity + finding.change : finding,
-  );
-  const merged = new Map(
-    groups.map(([{ finding }, ...others]) => {
-      const likewise =
-        others.length > 0 ? ` The same applies to ${formatDistinctNames(others.map(({ name }) => name))}.` : "";
-      return [finding, { ...finding, text: finding.text + likewise }];
-    }),
-  );
-  return services.map((item) => ({
-    ...item,
-    findings: item.findings?.flatMap((finding) => merged.get(finding) ?? []),
-    reportedElsewhere: item.findings?.filter((finding) => !merged.has(finding)),
-  }));
 }
 
 /** The unmodeled item to report for services that a scheduler places on the same nodes. */

@@ -1,77 +1,39 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { createImportedDuration, type ImportDiagnostics } from "../shared/configValueReader.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { type ConfigFinding, createAssumedValue } from "../shared/importedService.js";
 import {
-  buildPlatformScenarioFields,
-  type ConfigFinding,
-  type ImportedScenarioFields,
-} from "../shared/importedService.js";
+  createSize,
+  formatSettings,
+  getAttribute,
+  getResourceName,
+  listAssumptions,
+  listKnownNames,
+  readChoice,
+  readCount,
+  readInstanceType,
+  readNodeCount,
+} from "./attributes.js";
 import {
-  createSingleMachineGroup,
-  readFirstKnownNodeCount,
-  type TerraformMachineGroup,
-  type TerraformResourceReaders,
-} from "./machineGroup.js";
-import {
-  getNestedTerraformAttribute,
-  listStringValues,
-  type TerraformInventory,
-  type TerraformResource,
-} from "./parseResources.js";
+  AWS_BALANCER,
+  buildDetectionFields,
+  buildReplacementFields,
+  findInstanceZones,
+  findSubnetZones,
+} from "./awsNetwork.js";
+import { createSingleMachineGroup, type TerraformMachineGroup, type TerraformResourceReaders } from "./machineGroup.js";
+import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";
 
-const SUBNET = /^aws_(default_)?subnet$/;
-const BALANCER = /^aws_(a?lb_target_group|elb)$/;
+const SPREAD_FIX = "Give it subnets in two or three zones.";
 
-export const getAwsAvailabilityZones = ({ values }: TerraformResource): string[] =>
-  listStringValues(values.get("availability_zone"));
+const formatScaleFix = (resource: TerraformResource, ...keys: string[]): string =>
+  `Set ${formatSettings(resource, Object.fromEntries(keys.map((key) => [key, 2])))}, with subnets in two zones.`;
 
-/** Returns the zones of the subnets that an attribute refers to. Each subnet is in one zone. */
-function findSubnetZones(
-  inventory: TerraformInventory,
-  resource: TerraformResource,
-  ...path: string[]
-): TerraformMachineGroup["zones"] {
-  const subnets = findReferencedResources(inventory, resource, SUBNET, ...path);
-  const ids = listStringValues(getNestedTerraformAttribute(resource.values, ...path));
-  const zones = subnets.flatMap(getAwsAvailabilityZones);
-  if (zones.length > 0 && zones.length >= Math.max(subnets.length, ids.length)) return zones;
-  return (ids.length || subnets.length) === 1 ? 1 : [];
-}
-
-/** Builds the fields for a load balancer's health check when the group replaces instances that fail it. */
-function buildReplacementFields(
-  balancer: TerraformResource | undefined,
-  notes: ImportDiagnostics,
-): ImportedScenarioFields | undefined {
-  if (!balancer) return undefined;
-  const check = (key: string) => getNestedTerraformAttribute(balancer.values, "health_check", key);
-  const interval = notes.parseTime(check("interval"), "s") ?? createImportedDuration("interval", 30, "s");
-  // A network load balancer's timeout may be as long as the interval.
-  const isHttp = balancer.values.get("protocol").text?.startsWith("HTTP");
-  const timeout = isHttp ? notes.parseTime(check("timeout"), "s") : undefined;
-  return buildPlatformScenarioFields("aws-alb", {
-    interval,
-    timeout: timeout?.value
-      ? timeout
-      : createImportedDuration("timeout", Math.max(2, Math.min(5, interval.value - 1)), "s"),
-    unhealthy: notes.parseCount(check("unhealthy_threshold")),
-    healthy: notes.parseCount(check("healthy_threshold")),
-  });
-}
-
-/** Builds the fields for a load balancer's health check when it only routes around instances that fail it. */
-function buildDetectionFields(
-  balancer: TerraformResource | undefined,
-  notes: ImportDiagnostics,
-): ImportedScenarioFields | undefined {
-  const [every, misses] = ["interval", "unhealthy_threshold"].map((key) =>
-    notes.parseCount(balancer && getNestedTerraformAttribute(balancer.values, "health_check", key), 1),
-  );
-  return (
-    every &&
-    misses && { detection: { ...every, value: { heartbeat: { every: `${every.value}s`, misses: misses.value } } } }
-  );
-}
+/** Returns the instance type in a resource's launch template or launch configuration. */
+const findLaunchedType = (inventory: TerraformInventory, resource: TerraformResource) =>
+  ["launch_template", "launch_configuration", "mixed_instances_policy"]
+    .flatMap((key) => findReferencedResources(inventory, resource, /^aws_launch_(template|configuration)$/, key))[0]
+    ?.values.get("instance_type");
 
 function readInstance(
   resource: TerraformResource,
@@ -80,103 +42,158 @@ function readInstance(
 ): TerraformMachineGroup {
   const [balancer] = [
     ...findReferringResources(inventory, resource, /^aws_a?lb_target_group_attachment$/, "target_id").flatMap(
-      (resource) => findReferencedResources(inventory, resource, BALANCER, "target_group_arn"),
+      (attachment) => findReferencedResources(inventory, attachment, AWS_BALANCER, "target_group_arn"),
     ),
     ...findReferringResources(inventory, resource, /^aws_elb$/, "instances"),
   ];
-  const base = createSingleMachineGroup(
-    resource,
-    balancer ? "EC2 behind a load balancer" : "EC2",
-    getAwsAvailabilityZones(resource),
-  );
+  const label = balancer ? "EC2 behind a load balancer" : "EC2";
+  const base = createSingleMachineGroup(resource, label, findInstanceZones(inventory, resource));
   return {
     ...base,
-    partOf: balancer?.address ?? base.partOf,
-    zones:
-      getAwsAvailabilityZones(resource).length > 0
-        ? base.zones
-        : findReferencedResources(inventory, resource, SUBNET, "subnet_id").flatMap(getAwsAvailabilityZones),
+    ...(balancer && { partOf: balancer.address, assumed: [], fix: "Run a second instance in another zone." }),
+    size:
+      readInstanceType(resource.values.get("instance_type")) ?? readInstanceType(findLaunchedType(inventory, resource)),
     failover: buildDetectionFields(balancer, notes),
     isSpot:
       resource.type.includes("spot") ||
-      getNestedTerraformAttribute(resource.values, "instance_market_options", "market_type").text === "spot",
+      getAttribute(resource.values, "instance_market_options", "market_type").text === "spot",
   };
 }
+
+/** Finds the EKS cluster whose self-managed nodes an Auto Scaling group holds. */
+const findTaggedCluster = (inventory: TerraformInventory, group: TerraformResource): TerraformResource | undefined =>
+  group.values.get("tag").items.some((tag) => tag.get("key").text?.startsWith("kubernetes.io/cluster/"))
+    ? (findReferencedResources(inventory, group, "aws_eks_cluster", "tag")[0] ??
+      inventory.resources.find(({ type, isData }) => type === "aws_eks_cluster" && !isData))
+    : undefined;
 
 function readAutoScalingGroup(
   resource: TerraformResource,
   inventory: TerraformInventory,
   notes: ImportDiagnostics,
 ): TerraformMachineGroup {
-  const { values, address } = resource;
+  const { values } = resource;
   const keys = ["target_group_arns", "load_balancers", "lb_target_group_arn", "alb_target_group_arn", "elb"];
   const [balancer] = [
     resource,
     ...findReferringResources(inventory, resource, /^aws_autoscaling_attachment$/, "autoscaling_group_name"),
-  ].flatMap((resource) => keys.flatMap((key) => findReferencedResources(inventory, resource, BALANCER, key)));
-  const checkType = values.get("health_check_type");
-  const usesElbCheck = checkType.text?.includes("ELB");
-  const zones = listStringValues(values.get("availability_zones"));
+  ].flatMap((from) => keys.flatMap((key) => findReferencedResources(inventory, from, AWS_BALANCER, key)));
+  const checkType = readChoice(values.get("health_check_type"), "EC2");
+  const usesElbCheck = checkType.value.includes("ELB");
+  const zones = listKnownNames(values.get("availability_zones"));
+  const cluster = findTaggedCluster(inventory, resource);
+  const hasDesiredCapacity = values.get("desired_capacity").exists;
   return {
-    label: balancer ? "Auto Scaling group behind a load balancer" : "Auto Scaling group",
-    role: "machines",
-    nodes: readFirstKnownNodeCount(notes, values.get("desired_capacity"), values.get("min_size")),
+    label: cluster ? "EKS" : balancer ? "Auto Scaling group behind a load balancer" : "Auto Scaling group",
+    role: cluster ? "kubernetes" : "machines",
+    partOf: cluster?.address,
+    nodes: readNodeCount(values.get("desired_capacity"), values.get("min_size")),
+    maxNodes: readCount(0, values.get("max_size"))?.value,
     zones: zones.length > 0 ? zones : findSubnetZones(inventory, resource, "vpc_zone_identifier"),
-    fix: "Set `min_size = 2`, with subnets in two zones.",
+    size: readInstanceType(findLaunchedType(inventory, resource)),
+    isReplaced: true,
+    fix: formatScaleFix(resource, "min_size", ...(hasDesiredCapacity ? ["desired_capacity"] : [])),
+    spreadFix: SPREAD_FIX,
     failover: (usesElbCheck ? buildReplacementFields : buildDetectionFields)(balancer, notes),
+    assumed: balancer ? listAssumptions(checkType) : [],
     findings: flattenAndDropFalsy<ConfigFinding>(
       balancer &&
-        !usesElbCheck && {
+        !cluster &&
+        !usesElbCheck &&
+        checkType.at && {
           code: "health-check-unheeded",
           severity: "warning",
           at: checkType.at,
-          text: `${address} uses only EC2 status checks, so it never replaces an instance whose application has failed.`,
-          change: 'Set `health_check_type = "ELB"`.',
+          text: `${getResourceName(resource)} uses only EC2 status checks, so it never replaces an instance whose application has failed.`,
+          change: `Set ${formatSettings(resource, { health_check_type: "ELB" })}.`,
         },
     ),
   };
+}
+
+/** Reads an ECS service. One that scales runs its minimum number of tasks for most of the time. */
+function readEcsService(
+  resource: TerraformResource,
+  inventory: TerraformInventory,
+  notes: ImportDiagnostics,
+): TerraformMachineGroup {
+  const { values } = resource;
+  const [task] = findReferencedResources(inventory, resource, "aws_ecs_task_definition", "task_definition");
+  const [balancer] = findReferencedResources(inventory, resource, AWS_BALANCER, "load_balancer", "target_group_arn");
+  const [scaler] = findReferringResources(inventory, resource, /^aws_appautoscaling_target$/, "resource_id");
+  const minimum = scaler && readCount(2, scaler.values.get("min_capacity"));
+  const count = minimum?.value ? minimum : readNodeCount(values.get("desired_count"));
+  const provider = getAttribute(values, "capacity_provider_strategy", "capacity_provider").text;
+  const launchType = provider ?? listKnownNames(values.get("launch_type"))[0];
+  const isForFargate = task && listStringValues(task.values.get("requires_compatibilities")).includes("FARGATE");
+  const isFargate =
+    launchType?.startsWith("FARGATE") ?? (isForFargate || !inventory.resources.some(isAutoScalingGroup));
+  // CPU units and MiB, or "1 vCPU" and "2 GB".
+  const readAmount = (key: string, { text = "" } = task!.values.get(key)): number =>
+    /vcpu|gb/i.test(text) ? Number.parseFloat(text) : Number(text) / 1024;
+  return {
+    label: isFargate ? "ECS on Fargate" : "ECS on EC2",
+    role: "containers",
+    nodes:
+      count.value === 0 && balancer
+        ? createAssumedValue(1, `1 task, because ${count.origin} is 0 although a load balancer sends it traffic`)
+        : count,
+    zones: findSubnetZones(inventory, resource, "network_configuration", "subnets"),
+    size: isFargate && task ? createSize(task.values.get("cpu"), readAmount("cpu"), readAmount("memory")) : undefined,
+    managed: { zonal: isFargate ? "aws-ecs-fargate" : "aws-ecs", unit: "task" },
+    isReplaced: true,
+    isSpot: provider === "FARGATE_SPOT",
+    fix: count === minimum ? formatScaleFix(scaler!, "min_capacity") : formatScaleFix(resource, "desired_count"),
+    spreadFix: SPREAD_FIX,
+    failover: buildReplacementFields(balancer, notes),
+  };
+}
+
+const isAutoScalingGroup = ({ type }: TerraformResource): boolean => type === "aws_autoscaling_group";
+
+function readEksNodeGroup(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
+  const scaling = (key: string) => getAttribute(resource.values, "scaling_config", key);
+  return {
+    label: "EKS",
+    role: "kubernetes",
+    partOf: findReferencedResources(inventory, resource, "aws_eks_cluster", "cluster_name")[0]?.address,
+    nodes: readNodeCount(scaling("desired_size"), scaling("min_size")),
+    maxNodes: readCount(0, scaling("max_size"))?.value,
+    zones: findSubnetZones(inventory, resource, "subnet_ids"),
+    size: readInstanceType(resource.values.get("instance_types")) ??
+      readInstanceType(findLaunchedType(inventory, resource)) ?? {
+        value: "t3.medium",
+        origin: "the default for instance_types",
+      },
+    isReplaced: true,
+    fix: formatScaleFix(resource, "desired_size"),
+    spreadFix: SPREAD_FIX,
+    isSpot: resource.values.get("capacity_type").text === "SPOT",
+  };
+}
+
+/** Reads a cluster whose nodes are not in the files, as with Auto Mode, Fargate or Karpenter. */
+function readEksCluster(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup[] {
+  const hasNodes =
+    findReferringResources(inventory, resource, /^aws_eks_node_group$/, "cluster_name").length > 0 ||
+    inventory.resources.some((other) => isAutoScalingGroup(other) && findTaggedCluster(inventory, other) === resource);
+  if (hasNodes) return [];
+  return [
+    {
+      label: "EKS",
+      role: "kubernetes",
+      nodes: createAssumedValue(3, "3 nodes, because the files have no node group for the cluster"),
+      zones: findSubnetZones(inventory, resource, "vpc_config", "subnet_ids"),
+      fix: SPREAD_FIX,
+    },
+  ];
 }
 
 export const AWS_COMPUTE_TERRAFORM_READERS: TerraformResourceReaders = {
   aws_instance: readInstance,
   aws_spot_instance_request: readInstance,
   aws_autoscaling_group: readAutoScalingGroup,
-  aws_ecs_service: (resource, inventory, notes) => ({
-    label: "ECS service",
-    role: "machines",
-    nodes: readFirstKnownNodeCount(notes, resource.values.get("desired_count")),
-    zones: findSubnetZones(inventory, resource, "network_configuration", "subnets"),
-    fix: "Set `desired_count = 2`, with subnets in two zones.",
-    failover: buildReplacementFields(
-      findReferencedResources(inventory, resource, BALANCER, "load_balancer", "target_group_arn")[0],
-      notes,
-    ),
-  }),
-  aws_eks_node_group: (resource, inventory, notes) => ({
-    label: "EKS",
-    role: "kubernetes",
-    partOf: findReferencedResources(inventory, resource, /^aws_eks_cluster$/, "cluster_name")[0]?.address,
-    nodes: readFirstKnownNodeCount(
-      notes,
-      getNestedTerraformAttribute(resource.values, "scaling_config", "desired_size"),
-    ),
-    zones: findSubnetZones(inventory, resource, "subnet_ids"),
-    fix: "Set `desired_size = 2`, with subnets in two zones.",
-    isSpot: resource.values.get("capacity_type").text === "SPOT",
-  }),
+  aws_ecs_service: readEcsService,
+  aws_eks_node_group: readEksNodeGroup,
+  aws_eks_cluster: readEksCluster,
 };
-
-/** Reports a single NAT gateway in a deployment that has a service in several zones. */
-export function checkSingleNatGateway({ resources }: TerraformInventory): ConfigFinding | undefined {
-  const [gateway, second] = resources.filter(({ type, isData }) => type === "aws_nat_gateway" && !isData);
-  const zones = new Set(resources.filter(({ type }) => SUBNET.test(type)).flatMap(getAwsAvailabilityZones));
-  if (!gateway || second || zones.size < 2 || gateway.values.get("availability_mode").text === "regional")
-    return undefined;
-  return {
-    code: "one-gateway",
-    severity: "warning",
-    at: gateway.at,
-    text: `${gateway.address} is the only NAT gateway. If its zone fails, private subnets in the other zones lose outbound access.`,
-    change: "Create a NAT gateway and a route table in each zone.",
-  };
-}

@@ -1,98 +1,208 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { createAssumedValue } from "../shared/importedService.js";
 import {
+  createProviderDefault,
+  createSize,
+  explainUnknownAttribute,
+  formatSettings,
+  getAttribute,
+  type ImportedSize,
+  listAssumptions,
+  listKnownNames,
+  readChoice,
+  readCount,
+  readInstanceType,
+  readNodeCount,
+} from "./attributes.js";
+import {
+  ASYNC_REPLICATION_FIELDS,
+  countAutoscaledInstances,
   countNodesWithStandby,
   createSingleMachineGroup,
-  readFirstKnownNodeCount,
+  READ_REPLICA,
   SYNC_REPLICATION_FIELDS,
   type TerraformMachineGroup,
   type TerraformResourceReaders,
 } from "./machineGroup.js";
-import {
-  getNestedTerraformAttribute,
-  listStringValues,
-  type TerraformInventory,
-  type TerraformResource,
-} from "./parseResources.js";
+import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferencedResources } from "./references.js";
+import { findRegion } from "./regions.js";
 
 /**
  * Returns a resource's zones, which are numbered within a location. A resource that names none may be entirely in one.
  */
-function getZones(block: YamlConfigNode, { values }: TerraformResource): TerraformMachineGroup["zones"] {
-  const numbers = ["zone", "zones", "availability_zones"].flatMap((key) =>
-    listStringValues(getNestedTerraformAttribute(block, key)),
-  );
-  return numbers.length > 0 ? numbers.map((number) => `${values.get("location").text ?? "zone"}-${number}`) : 1;
+function getZones(block: YamlConfigNode, resource: TerraformResource): TerraformMachineGroup["zones"] {
+  const lists = ["zone", "zones", "availability_zones"].map((key) => getAttribute(block, key));
+  if (lists.flatMap((list) => [list, ...list.items]).some(explainUnknownAttribute)) return [];
+  const numbers = lists.flatMap(listKnownNames);
+  return numbers.length > 0 ? numbers.map((number) => `${findRegion(resource) ?? "zone"}-${number}`) : 1;
+}
+
+/** Returns the zones of a service with a switch for zone redundancy. */
+function readZoneRedundancy(flag: YamlConfigNode): Pick<TerraformMachineGroup, "zones" | "spreadFix"> {
+  const { value, isAssumed } = readChoice(flag, "false");
+  return { zones: isAssumed ? [] : value === "true" ? 3 : 1, spreadFix: `Set \`${flag.key} = true\`.` };
 }
 
 const isSpot = ({ values }: TerraformResource): boolean => values.get("priority").text === "Spot";
 
 function readVirtualMachine(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
+  const { values } = resource;
   const base = createSingleMachineGroup(resource, "Azure VM", []);
   return {
     ...base,
     partOf:
-      findReferencedResources(inventory, resource, /^azurerm_availability_set$/, "availability_set_id")[0]?.address ??
+      findReferencedResources(inventory, resource, "azurerm_availability_set", "availability_set_id")[0]?.address ??
       base.partOf,
-    zones: resource.values.exists ? getZones(resource.values, resource) : [],
+    zones: values.exists ? getZones(values, resource) : [],
+    size: readInstanceType(firstExistingConfigNode(values.get("size"), values.get("vm_size"))),
     isSpot: isSpot(resource),
   };
 }
 
-const readScaleSet = (
-  resource: TerraformResource,
-  _: TerraformInventory,
-  notes: ImportDiagnostics,
-): TerraformMachineGroup => ({
+const readScaleSet = (resource: TerraformResource): TerraformMachineGroup => ({
   label: "Azure scale set",
   role: "machines",
-  nodes: readFirstKnownNodeCount(
-    notes,
-    resource.values.get("instances"),
-    getNestedTerraformAttribute(resource.values, "sku", "capacity"),
-  ),
+  nodes: readNodeCount(resource.values.get("instances"), getAttribute(resource.values, "sku", "capacity")),
   zones: getZones(resource.values, resource),
+  size: readInstanceType(
+    firstExistingConfigNode(
+      resource.values.get("sku_name"),
+      getAttribute(resource.values, "sku", "name"),
+      resource.values.get("sku"),
+    ),
+  ),
+  isReplaced: true,
   fix: 'Set `instances = 2` and `zones = ["1", "2"]`.',
+  spreadFix: 'Set `zones = ["1", "2", "3"]`.',
   isSpot: isSpot(resource),
 });
 
 function readFlexibleServer(resource: TerraformResource): TerraformMachineGroup | string {
-  if (resource.values.get("create_mode").text === "Replica") return "read replica, promoted only manually";
-  const mode = getNestedTerraformAttribute(resource.values, "high_availability", "mode");
+  const { values, type } = resource;
+  if (values.get("create_mode").text === "Replica") return READ_REPLICA;
+  const engine = type.includes("mysql") ? "mysql" : "postgresql";
+  const mode = readChoice(getAttribute(values, "high_availability", "mode"), "Disabled");
   return {
     label: "Azure flexible server",
     role: "database",
-    nodes: countNodesWithStandby(mode, mode.exists),
-    zones: mode.text === "ZoneRedundant" ? 2 : getZones(resource.values, resource),
+    engine,
+    nodes: countNodesWithStandby(mode, mode.value !== "Disabled"),
+    zones: mode.value === "ZoneRedundant" ? 2 : getZones(values, resource),
+    size: readInstanceType(values.get("sku_name")),
+    managed: { zonal: `azure-${engine}`, redundant: `azure-${engine}-ha` },
     fix: 'Add `high_availability { mode = "ZoneRedundant" }`.',
     failover: SYNC_REPLICATION_FIELDS,
   };
 }
 
-function readNodePool(
-  resource: TerraformResource,
-  inventory: TerraformInventory,
-  notes: ImportDiagnostics,
-): TerraformMachineGroup {
-  const pool = firstExistingConfigNode(resource.values.get("default_node_pool"), resource.values);
-  const [cluster = resource] = findReferencedResources(
-    inventory,
-    resource,
-    /^azurerm_kubernetes_cluster$/,
-    "kubernetes_cluster_id",
+/** Reads an Azure SQL database. It always has a spare node, which is not charged for. */
+function readSqlDatabase({ values, at }: TerraformResource): TerraformMachineGroup | string {
+  if (values.get("create_mode").text?.endsWith("Secondary")) return READ_REPLICA;
+  const sku = values.get("sku_name");
+  // The DTU tiers, Basic and S0 to S3, cost a fraction of a vCore.
+  const dtuCores = { Basic: 0.03, S0: 0.08, S1: 0.16, S2: 0.4, S3: 0.8 };
+  const cores = Number(
+    /_Gen\d_(\d+)$/.exec(sku.text ?? "")?.[1] ?? Object.entries(dtuCores).find(([name]) => name === sku.text)?.[1],
   );
+  return {
+    label: "Azure SQL Database",
+    role: "database",
+    engine: "sqlserver",
+    nodes: { value: 2, origin: "a primary and its spare", at },
+    ...readZoneRedundancy(values.get("zone_redundant")),
+    size: sku.exists ? createSize(sku, cores, cores * 5) : undefined,
+    managed: { zonal: "azure-sql", redundant: "azure-sql-zone-redundant", instances: { value: 1, origin: "" } },
+    fix: "",
+    failover: SYNC_REPLICATION_FIELDS,
+  };
+}
+
+/** The memory in GB of the sizes C0 to C6. */
+const REDIS_GIGABYTES = [0.25, 1, 2.5, 6, 13, 26, 53];
+
+function readRedisCache(resource: TerraformResource): TerraformMachineGroup {
+  const { values } = resource;
+  const [sku, capacity] = [readChoice(values.get("sku_name"), "Standard"), values.get("capacity")];
+  const gigabytes = REDIS_GIGABYTES[Number(capacity.text) + (sku.value === "Premium" ? 2 : 0)] ?? Number.NaN;
+  const hasReplica = sku.value !== "Basic";
+  return {
+    label: "Azure Cache for Redis",
+    role: "cache",
+    engine: "redis",
+    nodes: countNodesWithStandby(sku, hasReplica),
+    zones: hasReplica && !values.get("zones").items[0] ? [] : getZones(values, resource),
+    size: createSize(capacity, gigabytes / 2, gigabytes),
+    managed: { zonal: "azure-redis", redundant: "azure-redis-zone-redundant", unit: "node" },
+    fix: 'Set `sku_name = "Standard"`.',
+    spreadFix: 'Set `zones = ["1", "2"]`.',
+    failover: ASYNC_REPLICATION_FIELDS,
+  };
+}
+
+/** Reads the size from a plan's SKU, such as B1 or P2v3. Each step doubles it. */
+function readPlanSize(sku: YamlConfigNode): ImportedSize {
+  const [, step, isLarge] = /^[BSPI](\d)(m?v[3-9])?/i.exec(sku.text ?? "") ?? [];
+  const cores = (isLarge ? [1, 2, 4, 8] : [1, 1, 2, 4])[Number(step)] ?? Number.NaN;
+  return createSize(sku, cores, cores * (isLarge ? 4 : 1.75));
+}
+
+function readWebApp(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
+  const [plan] = ["service_plan_id", "app_service_plan_id"].flatMap((key) =>
+    findReferencedResources(inventory, resource, /^azurerm_(app_)?service_plan$/, key).filter(({ isData }) => !isData),
+  );
+  const base = {
+    label: "App Service",
+    role: "containers",
+    managed: { zonal: "azure-app-service" },
+    isReplaced: true,
+    fix: "Set `worker_count = 2` and `zone_balancing_enabled = true` on its plan, which must be a Premium one.",
+  } as const;
+  if (!plan)
+    return { ...base, nodes: createAssumedValue(2, "2 instances, because its plan is not in the files"), zones: [] };
+  const workers = plan.values.get("worker_count");
+  return {
+    ...base,
+    ...readZoneRedundancy(plan.values.get("zone_balancing_enabled")),
+    nodes: readCount(2, workers, getAttribute(plan.values, "sku", "capacity")) ?? createProviderDefault(workers, 1),
+    size: readPlanSize(firstExistingConfigNode(plan.values.get("sku_name"), getAttribute(plan.values, "sku", "size"))),
+  };
+}
+
+function readContainerApp(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
+  const template = (...path: string[]) => getAttribute(resource.values, "template", ...path);
+  const [min, max] = [readCount(2, template("min_replicas")), readCount(2, template("max_replicas"))];
+  const cpu = template("container", "cpu");
+  const key = "container_app_environment_id";
+  const [environment] = findReferencedResources(inventory, resource, "azurerm_container_app_environment", key);
+  return {
+    label: "Container Apps",
+    role: "containers",
+    nodes: min?.value === 1 ? min : countAutoscaledInstances(min, max),
+    zones: [],
+    ...(environment && !environment.isData && readZoneRedundancy(environment.values.get("zone_redundancy_enabled"))),
+    size: createSize(cpu, Number(cpu.text), Number.parseFloat(template("container", "memory").text ?? "")),
+    managed: { zonal: "azure-container-apps", unit: "replica" },
+    isReplaced: true,
+    assumed: listAssumptions(min, max),
+    fix: "Set `min_replicas = 2`, in an environment with `zone_redundancy_enabled = true`.",
+  };
+}
+
+function readNodePool(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
+  const pool = firstExistingConfigNode(resource.values.get("default_node_pool"), resource.values);
+  const key = "kubernetes_cluster_id";
+  const [cluster = resource] = findReferencedResources(inventory, resource, "azurerm_kubernetes_cluster", key);
   return {
     label: "AKS",
     role: "kubernetes",
     partOf: cluster.address,
-    nodes: readFirstKnownNodeCount(
-      notes,
-      getNestedTerraformAttribute(pool, "node_count"),
-      getNestedTerraformAttribute(pool, "min_count"),
-    ),
+    nodes: readNodeCount(getAttribute(pool, "node_count"), getAttribute(pool, "min_count")),
+    maxNodes: readCount(0, getAttribute(pool, "max_count"))?.value,
     zones: getZones(pool, cluster),
-    fix: 'Set `node_count = 2` and `zones = ["1", "2"]`.',
+    size: readInstanceType(getAttribute(pool, "vm_size")),
+    fix: `Set ${formatSettings(resource, { node_count: 2, zones: ["1", "2"] })}.`,
+    spreadFix: `Set ${formatSettings(resource, { zones: ["1", "2", "3"] })}.`,
     isSpot: isSpot(resource),
   };
 }
@@ -107,6 +217,13 @@ export const AZURE_TERRAFORM_READERS: TerraformResourceReaders = {
   azurerm_orchestrated_virtual_machine_scale_set: readScaleSet,
   azurerm_postgresql_flexible_server: readFlexibleServer,
   azurerm_mysql_flexible_server: readFlexibleServer,
+  azurerm_mssql_database: readSqlDatabase,
+  azurerm_sql_database: readSqlDatabase,
+  azurerm_redis_cache: readRedisCache,
+  azurerm_app_service: readWebApp,
+  azurerm_linux_web_app: readWebApp,
+  azurerm_windows_web_app: readWebApp,
+  azurerm_container_app: readContainerApp,
   azurerm_kubernetes_cluster: readNodePool,
   azurerm_kubernetes_cluster_node_pool: readNodePool,
 };

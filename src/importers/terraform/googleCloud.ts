@@ -1,87 +1,104 @@
-import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { unique } from "../../kernel/collections.js";
 import { type ConfigFinding, createAssumedValue } from "../shared/importedService.js";
 import {
+  createSize,
+  dropUnknown,
+  formatSettings,
+  getAttribute,
+  isAttributeTrue,
+  listKnownNames,
+  readChoice,
+  readCount,
+  readInstanceType,
+  readNodeCount,
+} from "./attributes.js";
+import {
+  ASYNC_REPLICATION_FIELDS,
+  countAutoscaledInstances,
   countNodesWithStandby,
   createSingleMachineGroup,
-  isTerraformAttributeTrue,
   noBackupsFinding,
-  readFirstKnownNodeCount,
+  READ_REPLICA,
   SYNC_REPLICATION_FIELDS,
   type TerraformMachineGroup,
   type TerraformResourceReaders,
 } from "./machineGroup.js";
-import {
-  getNestedTerraformAttribute,
-  listStringValues,
-  type TerraformInventory,
-  type TerraformResource,
-} from "./parseResources.js";
+import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";
 
 /** The default number of zones of a regional resource. */
 const ZONES_PER_REGION = 3;
 
 const isSpot = (block: YamlConfigNode): boolean =>
-  isTerraformAttributeTrue(getNestedTerraformAttribute(block, "preemptible")) ||
-  isTerraformAttributeTrue(getNestedTerraformAttribute(block, "spot"));
+  isAttributeTrue(getAttribute(block, "preemptible")) || isAttributeTrue(getAttribute(block, "spot"));
 
 const readInstance = (resource: TerraformResource): TerraformMachineGroup => ({
-  ...createSingleMachineGroup(resource, "Compute Engine", listStringValues(resource.values.get("zone"))),
+  ...createSingleMachineGroup(resource, "Compute Engine", listKnownNames(resource.values.get("zone"))),
+  size: readInstanceType(resource.values.get("machine_type")),
   isSpot: isSpot(resource.values.get("scheduling")),
 });
 
-function readInstanceGroup(
-  resource: TerraformResource,
-  inventory: TerraformInventory,
-  notes: ImportDiagnostics,
-): TerraformMachineGroup {
+function readInstanceGroup(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
   const { values, type } = resource;
-  const zones = [...listStringValues(values.get("zone")), ...listStringValues(values.get("distribution_policy_zones"))];
+  const isRegional = type.includes("region");
+  const zones = listKnownNames(values.get(isRegional ? "distribution_policy_zones" : "zone"));
   const scalers = findReferringResources(inventory, resource, /^google_compute_(region_)?autoscaler$/, "target");
+  const [template] = findReferencedResources(
+    inventory,
+    resource,
+    /_instance_template$/,
+    "version",
+    "instance_template",
+  );
   return {
     label: "managed instance group",
     role: "machines",
-    nodes: readFirstKnownNodeCount(
-      notes,
-      ...scalers.map((resource) => getNestedTerraformAttribute(resource.values, "autoscaling_policy", "min_replicas")),
+    nodes: readNodeCount(
+      ...scalers.map((scaler) => getAttribute(scaler.values, "autoscaling_policy", "min_replicas")),
       values.get("target_size"),
     ),
-    zones: zones.length > 0 ? zones : type.includes("region") ? ZONES_PER_REGION : 1,
-    fix: "Use a regional instance group with `target_size = 2`.",
+    zones: zones.length > 0 ? zones : isRegional ? ZONES_PER_REGION : 1,
+    size: readInstanceType(template?.values.get("machine_type")),
+    isReplaced: true,
+    fix: `Use a regional instance group with \`${scalers[0] ? "min_replicas" : "target_size"} = 2\`.`,
+    spreadFix: "Use a regional instance group over two or three zones.",
   };
 }
 
-/** Reads a GKE node pool. All its node counts are per zone. */
-function readNodePool(
-  pool: YamlConfigNode,
-  cluster: TerraformResource,
-  notes: ImportDiagnostics,
-): TerraformMachineGroup {
-  const zonal = listStringValues(cluster.values.get("location")).filter((name) => /-[a-z]$/.test(name));
-  const poolZones = pool === cluster.values ? [] : listStringValues(pool.get("node_locations"));
+/** Reads a GKE node pool. Its node counts are per zone, except those that begin with `total_`. */
+function readNodePool(pool: YamlConfigNode, cluster: TerraformResource): TerraformMachineGroup {
+  const location = firstExistingConfigNode(cluster.values.get("location"), cluster.values.get("zone"));
+  const zonal = listKnownNames(location).filter((name) => /-[a-z]$/.test(name));
+  const poolZones = pool === cluster.values ? [] : listKnownNames(pool.get("node_locations"));
   const zones =
-    poolZones.length > 0
-      ? poolZones
-      : [...new Set([...zonal, ...listStringValues(cluster.values.get("node_locations"))])];
-  const perZone = readFirstKnownNodeCount(
-    notes,
-    pool.get("node_count"),
-    pool.get("initial_node_count"),
-    getNestedTerraformAttribute(pool, "autoscaling", "min_node_count"),
-  );
-  const nodes = perZone.value * (zones.length || ZONES_PER_REGION);
+    poolZones.length > 0 ? poolZones : unique([...zonal, ...listKnownNames(cluster.values.get("node_locations"))]);
+  const zoneCount = zones.length || ZONES_PER_REGION;
+  const scaling = (key: string) => getAttribute(pool, "autoscaling", key);
+  const total = readCount(2, scaling("total_min_node_count"));
+  const perZone = readNodeCount(pool.get("node_count"), pool.get("initial_node_count"), scaling("min_node_count"));
+  const value = perZone.value * zoneCount;
+  const inAllZones =
+    zones.length > 0 || perZone.isAssumed
+      ? { ...perZone, value, origin: `${perZone.origin}, in each zone` }
+      : createAssumedValue(value, "a regional GKE cluster has nodes in each of 3 zones");
+  const readMax = (key: string): number => readCount(0, scaling(key))?.value ?? 0;
   return {
     label: "GKE",
     role: "kubernetes",
     partOf: cluster.address,
-    nodes:
-      zones.length > 0
-        ? { ...perZone, value: nodes, origin: `${perZone.origin}, in each zone` }
-        : createAssumedValue(nodes, "a regional GKE cluster has nodes in each of 3 zones"),
+    nodes: total?.value ? total : inAllZones,
+    maxNodes: readMax("total_max_node_count") || readMax("max_node_count") * zoneCount,
     zones: zones.length > 0 ? zones : ZONES_PER_REGION,
-    fix: "Set `location` to a region instead of a zone.",
+    size: readInstanceType(getAttribute(pool, "node_config", "machine_type")) ?? {
+      value: "e2-medium",
+      origin: "the default for machine_type",
+    },
+    fix: total?.value
+      ? "Set `total_min_node_count = 2`, in a regional cluster."
+      : "Set `location` to a region instead of a zone.",
+    spreadFix: "Set `location` to a region instead of a zone, or add zones to `node_locations`.",
     isSpot: isSpot(pool.get("node_config")),
   };
 }
@@ -90,38 +107,94 @@ function readNodePool(
  * Reads a cluster's inline node pools. A state lists all pools in the cluster, including those that are separate
  * resources.
  */
-function readClusterPools(
-  cluster: TerraformResource,
-  inventory: TerraformInventory,
-  notes: ImportDiagnostics,
-): TerraformMachineGroup[] | string {
+function readClusterPools(cluster: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup[] {
   const { values } = cluster;
-  if (isTerraformAttributeTrue(values.get("enable_autopilot")))
-    return "GKE Autopilot, so pass the workload manifests instead";
+  if (isAttributeTrue(values.get("enable_autopilot"))) {
+    const nodes = createAssumedValue(ZONES_PER_REGION, "one node in each zone, because Autopilot sizes the cluster");
+    return [{ label: "GKE Autopilot", role: "kubernetes", nodes, zones: ZONES_PER_REGION, fix: "" }];
+  }
   const separate = findReferringResources(inventory, cluster, /^google_container_node_pool$/, "cluster").map(
     (resource) => resource.values.get("name").text,
   );
   const listed = values.get("node_pool").items;
   const pools = listed.length > 0 ? listed.filter((tree) => !separate.includes(tree.get("name").text)) : [values];
-  return isTerraformAttributeTrue(values.get("remove_default_node_pool"))
+  return isAttributeTrue(values.get("remove_default_node_pool"))
     ? []
-    : pools.map((pool) => readNodePool(pool, cluster, notes));
+    : pools.map((pool) => readNodePool(pool, cluster));
 }
 
-function readCloudSql(resource: TerraformResource): TerraformMachineGroup | string {
-  if (resource.values.get("master_instance_name").text) return "read replica, promoted only manually";
-  const setting = (...path: string[]) => getNestedTerraformAttribute(resource.values, "settings", ...path);
-  const [type, backups] = [setting("availability_type"), setting("backup_configuration", "enabled")];
+function readCloudSql(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup | string {
+  const { values, type } = resource;
+  const key = "master_instance_name";
+  if (values.get(key).text || findReferencedResources(inventory, resource, type, key)[0]) return READ_REPLICA;
+  const setting = (...path: string[]) => getAttribute(values, "settings", ...path);
+  const availability = readChoice(setting("availability_type"), "ZONAL");
+  const isRegional = availability.value === "REGIONAL";
+  const backups = setting("backup_configuration", "enabled");
+  const configuration = setting("backup_configuration");
   return {
     label: "Cloud SQL",
     role: "database",
-    nodes: countNodesWithStandby(type, type.text === "REGIONAL"),
-    zones: type.text === "REGIONAL" ? 2 : listStringValues(setting("location_preference", "zone")),
-    fix: 'Set `availability_type = "REGIONAL"`.',
+    engine: listKnownNames(values.get("database_version"))[0]?.split("_")[0]?.toLowerCase() ?? "database",
+    nodes: countNodesWithStandby(availability, isRegional),
+    zones: isRegional ? 2 : listKnownNames(setting("location_preference", "zone")),
+    size: readInstanceType(setting("tier")),
+    managed: { zonal: "gcp-cloud-sql", redundant: "gcp-cloud-sql-ha" },
+    fix: `Set ${formatSettings(resource, { availability_type: "REGIONAL" })}.`,
     failover: SYNC_REPLICATION_FIELDS,
     findings: flattenAndDropFalsy<ConfigFinding>(
-      backups.text === "false" && noBackupsFinding(resource, backups, "Set `backup_configuration { enabled = true }`."),
+      !isRegional &&
+        (backups.text ?? "false") === "false" &&
+        noBackupsFinding(
+          resource,
+          configuration.items[0] ? backups : configuration,
+          "Set `backup_configuration { enabled = true }`.",
+        ),
     ),
+  };
+}
+
+function readMemorystore(resource: TerraformResource): TerraformMachineGroup {
+  const { values } = resource;
+  const [tier, memory] = [readChoice(values.get("tier"), "BASIC"), values.get("memory_size_gb")];
+  const hasReplica = tier.value === "STANDARD_HA";
+  return {
+    label: "Memorystore",
+    role: "cache",
+    engine: "redis",
+    nodes: countNodesWithStandby(tier, hasReplica),
+    zones: hasReplica ? 2 : listKnownNames(values.get("location_id")),
+    size: memory.exists ? createSize(memory, Number(memory.text) / 2, Number(memory.text)) : undefined,
+    managed: { zonal: "gcp-memorystore", redundant: "gcp-memorystore-ha", unit: "node" },
+    fix: `Set ${formatSettings(resource, { tier: "STANDARD_HA" })}.`,
+    failover: ASYNC_REPLICATION_FIELDS,
+  };
+}
+
+/** Reads a Cloud Run service of either API version. */
+function readCloudRun({ values, type }: TerraformResource): TerraformMachineGroup {
+  const template = (...path: string[]) => getAttribute(values, "template", ...path);
+  const isV2 = type.includes("v2");
+  const [min, max] = ["min", "max"].map((bound) =>
+    isV2
+      ? template("scaling", `${bound}_instance_count`)
+      : template("metadata", "annotations", `autoscaling.knative.dev/${bound}Scale`),
+  ) as [YamlConfigNode, YamlConfigNode];
+  const limit = (key: string) => template(...(isV2 ? [] : ["spec"]), "containers", "resources", "limits", key);
+  const [cpu = "1", memory = "512Mi"] = [limit("cpu").text, limit("memory").text];
+  return {
+    label: "Cloud Run",
+    role: "containers",
+    nodes: countAutoscaledInstances(readCount(2, min), dropUnknown(max) && readCount(2, max)),
+    zones: ZONES_PER_REGION,
+    size: createSize(
+      limit("cpu"),
+      Number.parseFloat(cpu) / (cpu.endsWith("m") ? 1000 : 1),
+      Number.parseFloat(memory) / (memory.includes("M") ? 1024 : 1),
+    ),
+    managed: { zonal: "gcp-cloud-run" },
+    isReplaced: true,
+    fix: `Raise \`${max.key}\` to 2 or more.`,
   };
 }
 
@@ -131,19 +204,13 @@ export const GCP_TERRAFORM_READERS: TerraformResourceReaders = {
   google_compute_instance_group_manager: readInstanceGroup,
   google_compute_region_instance_group_manager: readInstanceGroup,
   google_container_cluster: readClusterPools,
-  google_container_node_pool: (resource, inventory, notes) =>
+  google_container_node_pool: (resource, inventory) =>
     readNodePool(
       resource.values,
-      findReferencedResources(inventory, resource, /^google_container_cluster$/, "cluster")[0] ?? resource,
-      notes,
+      findReferencedResources(inventory, resource, "google_container_cluster", "cluster")[0] ?? resource,
     ),
   google_sql_database_instance: readCloudSql,
-  google_redis_instance: ({ values }) => ({
-    label: "Memorystore",
-    role: "database",
-    nodes: countNodesWithStandby(values.get("tier"), values.get("tier").text === "STANDARD_HA"),
-    zones: 2,
-    fix: 'Set `tier = "STANDARD_HA"`.',
-    failover: { "replication.mode": { value: "async", origin: "" } },
-  }),
+  google_redis_instance: readMemorystore,
+  google_cloud_run_service: readCloudRun,
+  google_cloud_run_v2_service: readCloudRun,
 };

@@ -1,21 +1,15 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
-import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
+import type { ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import { dedupeFindingsAcrossServices, formatDistinctNames, groupByKey } from "../shared/replicaZonesAndFindings.js";
-import { AWS_COMPUTE_TERRAFORM_READERS, checkSingleNatGateway } from "./awsCompute.js";
-import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
-import { AZURE_TERRAFORM_READERS } from "./azure.js";
-import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
-import { buildServiceFromMachineGroups, type TerraformMachineGroup } from "./machineGroup.js";
-import {
-  listStringValues,
-  parseTerraformInventory,
-  TERRAFORM_SHOW_COMMAND,
-  type TerraformInventory,
-  type TerraformResource,
-} from "./parseResources.js";
+import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
+import { translateName } from "./attributes.js";
+import { checkSingleNatGateway } from "./awsNetwork.js";
+import { type CloudComponent, MACHINE_GROUP_READERS, readComponents, type TerraformRoot } from "./components.js";
+import { connectComponents } from "./links/connectComponents.js";
+import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND } from "./parseResources.js";
+import { findServiceType } from "./serviceTypes.js";
 
 /** Terraform files that do not state what will exist, each with the command that produces one that does. */
 const UNSUPPORTED_FORMS = [
@@ -26,8 +20,8 @@ const UNSUPPORTED_FORMS = [
   ],
   [
     /^((resource|data) +"?[\w-]+"? +"?[\w-]+"?|(module|provider|variable|output) +"[\w-]+"|terraform) *\{/m,
-    "is Terraform source code, but counts and zones are known only from a plan",
-    TERRAFORM_SHOW_COMMAND,
+    "is Terraform source code, which is read from .tf files or their folder",
+    "hasim check .",
   ],
   [
     /^\S{0,20}(Terraform|OpenTofu) will perform the following actions/m,
@@ -43,147 +37,124 @@ export const terraformImporter: ConfigFileImporter = {
   name: "Terraform",
   files: "`terraform show -json` of a plan or a state, `terraform.tfstate`, `terraform plan -json`",
   extracts:
-    "instances, instance groups, node pools and databases on AWS, Azure and Google Cloud, with their zones; health checks of AWS load balancers",
+    "load balancers, CDNs, gateways, machines, containers, functions, node pools, databases, caches and queues on AWS, Azure and Google Cloud, with their sizes and zones; the references between them",
   recognizes: ({ text }) =>
     (TERRAFORM_JSON.test(text) &&
       /^\s*((\/\/|#).*\n\s*)*[{[]/.test(text) &&
       !/^\s*\{\s*"(apiVersion|kind)"/.test(text)) ||
     UNSUPPORTED_FORMS.some(([pattern]) => pattern.test(text)),
-  parse: (sources, notes) => sources.flatMap((source) => parseServices(source, notes)),
+  parse: parseServices,
 };
 
 /** The unmodeled item reported for a plan unless its scenario has a cloud environment. */
 export const REGION_LOSS_UNMODELED_NOTE = "The loss of a whole region.";
 
-const READERS = new Map(
-  Object.entries({
-    ...AWS_COMPUTE_TERRAFORM_READERS,
-    ...AWS_DATABASE_TERRAFORM_READERS,
-    ...AZURE_TERRAFORM_READERS,
-    ...GCP_TERRAFORM_READERS,
-  }),
-);
-const ROLES: readonly TerraformMachineGroup["role"][] = ["database", "kubernetes", "machines"];
+function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
+  const roots = sources.map(parseRoot);
+  const { kept, leftOut } = connectComponents(roots, readComponents(roots, notes));
+  const byRoot = groupBy(kept, ({ root }) => root);
+  for (const [i, root] of roots.entries()) noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, notes);
+  noteUnmodeledItems(kept, leftOut, notes);
+  return withGatewayFindings(roots, kept);
+}
 
-type ResourceMachineGroup = TerraformMachineGroup & TerraformResource;
-
-function parseServices(source: ImportedTextFile, notes: ImportDiagnostics): ImportedService[] {
-  for (const [pattern, message, suggestion] of UNSUPPORTED_FORMS)
+function parseRoot(source: ImportedTextFile): TerraformRoot {
+  const isSource = "inventory" in source;
+  for (const [pattern, message, suggestion] of isSource ? [] : UNSUPPORTED_FORMS)
     if (pattern.test(source.text)) throw new UnparsableFileError(source, message, suggestion);
-  const inventory = parseTerraformInventory(source);
-  const managed = inventory.resources.filter(({ isData }) => !isData);
-  const machineGroups = readMachineGroups(managed, inventory, notes).sort(
-    (a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role),
+  return { file: source.file, inventory: parseTerraformInventory(source), isSource };
+}
+
+/** Adds the finding about a root's NAT gateway to the first application that spans zones, preferably one of that root. */
+function withGatewayFindings(
+  roots: readonly TerraformRoot[],
+  components: readonly CloudComponent[],
+): ImportedService[] {
+  const spread = components.filter(
+    ({ kind, service: { domains = [], fields, auxiliaryRole } }) =>
+      kind === "application" &&
+      !auxiliaryRole &&
+      /^aws|^$/.test(String(fields.managed?.value ?? "")) &&
+      (domains.length > 1 || domains[0]?.kind === "region"),
   );
-  if (managed.length > 0 && managed.every(({ values }) => !values.exists)) {
-    if (machineGroups.length === 0)
+  const byRoot = groupBy(spread, ({ root }) => root);
+  const found = roots.flatMap((root) => {
+    const component = (byRoot.get(root) ?? spread)[0];
+    const finding = component && checkSingleNatGateway(root.inventory, component.service);
+    return finding ? [{ component, finding }] : [];
+  });
+  const byComponent = groupBy(found, ({ component }) => component);
+  return components.map((component) => ({
+    ...component.service,
+    findings: [
+      ...(component.service.findings ?? []),
+      ...(byComponent.get(component) ?? []).map(({ finding }) => finding),
+    ],
+  }));
+}
+
+/** Matches resource types that serve traffic, unlike networks, rules and roles. */
+const SERVING_TYPE =
+  /_(lb|(nat|application)_gateway|accelerator|cluster|instance(_v\d)?|server|virtual_machine|domain|broker|cache|function|app|api|release|deployment|state_machine|user_pool)$/;
+/** Types that match, but are parts of a service that is read. */
+const PART_TYPE = /^(aws_(ecs|docdb)_cluster|aws_api_gateway_deployment|aws_codedeploy_app|azurerm_mssql_server)$/;
+
+/**
+ * Says what a root holds that is not modeled. Source code without any service is normal, as for a network or IAM.
+ * @throws UnparsableFileError for such a plan or state, unless other files have services.
+ */
+function noteRootLimits(
+  source: ImportedTextFile,
+  { inventory, isSource }: TerraformRoot,
+  own: readonly CloudComponent[],
+  all: readonly CloudComponent[],
+  notes: ImportDiagnostics,
+): void {
+  const managed = inventory.resources.filter(({ isData }) => !isData);
+  const listTypes = (resources: typeof managed) => resources.map((resource) => translateName(resource, resource.type));
+  if (!isSource && managed.length > 0 && managed.every(({ values }) => !values.exists)) {
+    if (own.length === 0)
       throw new UnparsableFileError(source, "lists resource names but no attribute values", TERRAFORM_SHOW_COMMAND);
     notes.omit(
       managed[0]!.at,
       `Zones, sizes and settings, because this log has only resource names. To cover them, check the result of \`${TERRAFORM_SHOW_COMMAND}\`.`,
     );
   }
-  if (machineGroups.length === 0) {
-    const contents = formatDistinctNames(managed.map(({ type }) => type)) || "no resources";
-    throw new UnparsableFileError(
-      source,
-      `has no supported instance, instance group, node pool or database on AWS, Azure or Google Cloud (it contains ${contents})`,
-    );
+  if (all.every(({ service }) => service.stub)) {
+    const contents = formatDistinctNames(listTypes(managed)) || "no resources";
+    const message = `has no supported instance, container, function, node pool or database on AWS, Azure or Google Cloud (it contains ${contents})`;
+    if (!isSource) throw new UnparsableFileError(source, message);
+    if (own.length === 0)
+      notes.omit(managed[0]?.at ?? { file: source.file, line: 1 }, `This configuration ${message}.`);
+    return;
   }
-  noteUnmodeledItems(managed, machineGroups, notes);
-  const namedZones = [...new Set(machineGroups.flatMap(({ zones }) => (typeof zones === "number" ? [] : zones)))];
-
-  const groups = groupByKey(machineGroups, ({ partOf, address }) => partOf ?? address);
-  const names = shortenAddresses(groups.map(([{ partOf, address }]) => partOf ?? address));
-  const services = groups.map((group, i) => buildServiceFromMachineGroups(names[i]!, group, namedZones));
-  const spread = services.find(({ domains = [] }) => domains.length > 1);
-  return dedupeFindingsAcrossServices(
-    services.map((service) =>
-      service === spread
-        ? {
-            ...service,
-            findings: flattenAndDropFalsy<ConfigFinding>(service.findings, checkSingleNatGateway(inventory)),
-          }
-        : service,
-    ),
-    ["single-replica"],
+  const others = managed.filter(
+    (resource) =>
+      SERVING_TYPE.test(resource.type) &&
+      !PART_TYPE.test(resource.type) &&
+      !MACHINE_GROUP_READERS.has(resource.type) &&
+      !findServiceType(resource),
   );
+  if (others[0]) notes.omit(others[0].at, `Outages and cost of ${unique(listTypes(others)).join(", ")}.`);
 }
-
-/** Shortens addresses to service names: `module.db.aws_db_instance.this[0]` becomes `db`, unless that is ambiguous. */
-function shortenAddresses(addresses: readonly string[]): string[] {
-  const short = addresses.map((address) =>
-    address.replace(/\bmodule\.|\[0\]|\.(aws|azurerm|google)_\w+(\.this(?![\w-]))?/g, ""),
-  );
-  return short.map((name, i) => (short.indexOf(name) === short.lastIndexOf(name) ? name : addresses[i]!));
-}
-
-function readMachineGroups(
-  managed: readonly TerraformResource[],
-  inventory: TerraformInventory,
-  notes: ImportDiagnostics,
-): ResourceMachineGroup[] {
-  return managed.flatMap((resource) =>
-    [READERS.get(resource.type)?.(resource, inventory, notes) ?? []].flat().flatMap((machineGroup) => {
-      const reason = typeof machineGroup === "string" ? machineGroup : findSkipReason(machineGroup, resource);
-      if (reason) notes.omit(resource.at, `${resource.address} (${reason}).`);
-      if (reason || typeof machineGroup === "string") return [];
-      return {
-        ...resource,
-        ...machineGroup,
-        findings: flattenAndDropFalsy<ConfigFinding>(
-          machineGroup.findings,
-          machineGroup.role === "database" && checkDatabaseReplaced(resource, inventory),
-        ),
-      };
-    }),
-  );
-}
-
-function findSkipReason({ nodes, role }: TerraformMachineGroup, { values }: TerraformResource): string | false {
-  if (!values.exists && (role !== "machines" || nodes.isAssumed)) return "the file has only its name";
-  return nodes.value === 0 && "scaled to 0";
-}
-
-/** Reports a plan that destroys a database. Cluster instances are exempt, because they hold no data of their own. */
-function checkDatabaseReplaced(
-  { address, type }: TerraformResource,
-  { changes }: TerraformInventory,
-): ConfigFinding | false {
-  const actions = changes.find((tree) => tree.get("address").text === address)?.get("change", "actions");
-  return (
-    actions !== undefined &&
-    listStringValues(actions).includes("delete") &&
-    !type.endsWith("cluster_instance") && {
-      code: "database-replaced",
-      severity: "error",
-      at: actions.at,
-      text: `Applying this plan destroys and recreates ${address}, which deletes its data.`,
-      change:
-        "Revert the change that forces the replacement. Add `lifecycle { prevent_destroy = true }` to block such plans.",
-    }
-  );
-}
-
-/** Matches resource types that serve traffic, unlike networks, rules and roles. */
-const SERVING_TYPE =
-  /_([ae]?lb|(nat|application)_gateway|forwarding_rule|cluster|instance(_v\d)?|server|droplet|virtual_machine|database|domain|broker|cache|function|app|service|dynamodb_table|bucket|queue|file_system|distribution|api|(storage|cosmosdb)_account|release|deployment|environment)$/;
 
 function noteUnmodeledItems(
-  managed: readonly TerraformResource[],
-  machineGroups: readonly ResourceMachineGroup[],
+  kept: readonly CloudComponent[],
+  leftOut: readonly CloudComponent[],
   notes: ImportDiagnostics,
 ): void {
-  const others = managed.filter(
-    ({ type, address }) =>
-      SERVING_TYPE.test(type) && !READERS.has(type) && !machineGroups.some(({ partOf }) => partOf === address),
-  );
-  if (others[0]) notes.omit(others[0].at, `Outages of ${[...new Set(others.map(({ type }) => type))].join(", ")}.`);
-  const spot = machineGroups.filter(({ isSpot }) => isSpot);
-  if (spot[0])
+  const listNames = (components: readonly CloudComponent[]): string =>
+    formatDistinctNames(components.map(({ service }) => service.name));
+  const unused = leftOut.filter(({ resources }) => !resources[0]!.isData);
+  if (unused[0] && kept[0])
     notes.omit(
-      spot[0].at,
-      `Interruptions of spot or preemptible instances (${formatDistinctNames(spot.map(({ address }) => address))}).`,
+      unused[0].service.at,
+      `${listNames(unused)}, because nothing shows that requests need ${unused[1] ? "them" : "it"}.`,
     );
-  notes.omit(machineGroups[0]!.at, REGION_LOSS_UNMODELED_NOTE);
+  const spot = kept.filter(({ isSpot }) => isSpot);
+  if (spot[0]) notes.omit(spot[0].service.at, `Interruptions of spot or preemptible instances (${listNames(spot)}).`);
+  // With a managed service, the stack has a region.
+  const [first] = kept.filter(({ service }) => !service.stub);
+  if (first && !kept.some(({ service }) => service.fields.managed))
+    notes.omit(first.service.at, REGION_LOSS_UNMODELED_NOTE);
 }

@@ -1,29 +1,19 @@
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import { buildDefaultZoneSpreadFields, buildOnePodPerNodeFields } from "../kubernetes/nodes.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedScenarioFields,
-  type ImportedService,
   type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
-import {
-  assignZonesRoundRobin,
-  buildZoneFailureDomains,
-  CLOUD_VM_SCENARIO_FIELDS,
-  checkAllNodesInOneZone,
-  PLACEHOLDER_ZONES,
-  singleReplicaFinding,
-} from "../shared/replicaZonesAndFindings.js";
+import { getResourceName, type ImportedSize } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 
-/** The machines that a resource stands for, in provider-neutral terms. */
+/** The machines, containers or database instances that a resource stands for, in provider-neutral terms. */
 export interface TerraformMachineGroup {
   /** A short description, such as "RDS database". */
   readonly label: string;
-  readonly role: "machines" | "database" | "kubernetes";
+  readonly role: "machines" | "containers" | "database" | "cache" | "kubernetes";
   /** Machine groups with the same value form one service. Defaults to the resource's address. */
   readonly partOf?: string | undefined;
   readonly nodes: ImportedValueWithOrigin<number>;
@@ -32,13 +22,37 @@ export interface TerraformMachineGroup {
    * is unknown.
    */
   readonly zones: readonly string[] | number;
+  readonly size?: ImportedSize | undefined;
   /** What to write to get a second node in another zone. */
   readonly fix: string;
-  /** The fields that apply once there is a second node. */
+  /** What to write to spread several nodes over zones, if that is something else. */
+  readonly spreadFix?: string | undefined;
+  /** The fields of its cluster that apply once there is a second node. */
   readonly failover?: ImportedScenarioFields | undefined;
+  /** Set if the provider runs it. The cluster is then only its standalone form. */
+  readonly managed?: ManagedChoice | undefined;
+  /** The product of a database or cache, such as "postgres". */
+  readonly engine?: string | undefined;
   /** Whether the provider may reclaim the machines at any time. */
   readonly isSpot?: boolean;
+  /** Whether a lost machine is replaced in any of the zones, as by an Auto Scaling group. */
+  readonly isReplaced?: boolean;
+  readonly maxNodes?: number | undefined;
+  readonly assumed?: readonly string[];
   readonly findings?: readonly ConfigFinding[];
+}
+
+/** The managed services that a resource can be. Its nodes and zones decide which one it is. */
+interface ManagedChoice {
+  /** The service when it is in one zone. */
+  readonly zonal: string;
+  /** The service when it spans zones. Default: the same. */
+  readonly redundant?: string;
+  /** The number of instances that are charged for, if it is not that of the nodes. */
+  readonly instances?: ImportedValueWithOrigin<number> | undefined;
+  readonly takeover?: ImportedValueWithOrigin | undefined;
+  /** The word for one of its nodes. Default: instance. */
+  readonly unit?: string;
 }
 
 /** Readers by Terraform resource type. A reader returns a string to say why a resource is omitted. */
@@ -53,148 +67,73 @@ export type TerraformResourceReaders = Readonly<
   >
 >;
 
-export const isTerraformAttributeTrue = ({ text }: YamlConfigNode): boolean => text === "true";
+export const READ_REPLICA = "read replica, promoted only manually";
 
-/** Creates the group of one machine. Machines created by the same `count` are treated as replicas. */
-export const createSingleMachineGroup = (
-  { address, at }: TerraformResource,
+/** The end of a `for_each` key that only numbers a machine or names its zone: `web-1`, `b`, `us-east-1a`. */
+const REPLICA_SUFFIX =
+  /(?:^|[-_. ])(?:[a-z]{2}-[a-z]{4,9}-\d[a-z]|[a-z]{2,15}-[a-z]{4,9}\d{1,2}-[a-z]|(?:az|zone)?[-_]?\d?[a-f])$|[-_. ]?\d{1,4}$/;
+
+/** Returns the address without the indexes of `count`, and without what only numbers the keys of `for_each`. */
+const findTierAddress = (address: string): string =>
+  address.replace(/\[\d+\]/g, "").replace(/\["([^"]{0,100})"\]/g, (_, key: string) => {
+    const stem = key.replace(REPLICA_SUFFIX, "");
+    return stem && `["${stem}"]`;
+  });
+
+/** Creates the group of one machine. Machines created by the same `count`, or by numbered keys, are treated as replicas. */
+export function createSingleMachineGroup(
+  { address, at, assumptions = [] }: TerraformResource,
   label: string,
   zones: readonly string[],
-): TerraformMachineGroup => ({
-  label,
-  role: "machines",
-  partOf: address.replace(/\[\d+\]/g, ""),
-  nodes: { value: 1, origin: "one instance", at },
-  zones,
-  fix: "Run a second instance in another zone, behind a load balancer.",
-});
-
-/** Returns the first of these sizes that is set, or assumes 2. */
-export const readFirstKnownNodeCount = (
-  notes: ImportDiagnostics,
-  ...sizes: readonly YamlConfigNode[]
-): ImportedValueWithOrigin<number> =>
-  notes.parseCount(sizes.find(({ text }) => text)) ??
-  createAssumedValue(2, "2 nodes in a group whose size is not in the file");
+): TerraformMachineGroup {
+  const unknownCount = assumptions.find((text) => /\b(?:count|for_each)\b/.test(text));
+  return {
+    label,
+    role: "machines",
+    partOf: findTierAddress(address),
+    nodes: unknownCount ? createAssumedValue(1, unknownCount) : { value: 1, origin: "one instance", at },
+    zones,
+    fix: "Run a second instance in another zone, behind a load balancer.",
+    assumed: address.includes('["')
+      ? [
+          "machines of one for_each are replicas if their keys differ only in a number or zone, and separate services otherwise",
+        ]
+      : [],
+  };
+}
 
 /** Returns a node count of 1, or 2 if the setting enables a standby. */
 export const countNodesWithStandby = (
-  { key, at }: YamlConfigNode,
+  setting: ImportedValueWithOrigin,
   hasStandby: boolean,
-): ImportedValueWithOrigin<number> => ({
-  value: hasStandby ? 2 : 1,
-  origin: key,
-  at,
-});
+): ImportedValueWithOrigin<number> => ({ ...setting, value: hasStandby ? 2 : 1 });
+
+/** Returns the instance count of a service that scales with its requests, of which at least `min` instances run. */
+export function countAutoscaledInstances(
+  min: ImportedValueWithOrigin<number> | undefined,
+  max: ImportedValueWithOrigin<number> | undefined,
+): ImportedValueWithOrigin<number> {
+  if (max?.value === 1) return max;
+  return min && min.value > 1
+    ? min
+    : createAssumedValue(2, "2 instances on average, because it scales with its requests");
+}
 
 export const SYNC_REPLICATION_FIELDS: ImportedScenarioFields = {
   "replication.mode": { value: "sync", origin: "the provider replicates synchronously to the standby" },
 };
 
+export const ASYNC_REPLICATION_FIELDS: ImportedScenarioFields = { "replication.mode": { value: "async", origin: "" } };
+
+/** Creates the finding that a setting, or its default if it is absent, turns backups off. */
 export const noBackupsFinding = (
-  { address }: TerraformResource,
-  { at }: YamlConfigNode,
+  resource: TerraformResource,
+  { at, key, exists }: YamlConfigNode,
   change: string,
 ): ConfigFinding => ({
   code: "no-backups",
   severity: "error",
   at,
-  text: `${address} has no automatic backups, so deleted or corrupted data cannot be restored.`,
+  text: `${getResourceName(resource)} has no automatic backups${exists ? "" : ` (${key} is not set, and they are off by default)`}, so deleted or corrupted data cannot be restored.`,
   change,
 });
-
-/**
- * Builds one service from its machine groups.
- * @param namedZones the zones named anywhere in the file. Unnamed zones are assumed to be these.
- */
-export function buildServiceFromMachineGroups(
-  name: string,
-  groups: readonly (TerraformMachineGroup & TerraformResource)[],
-  namedZones: readonly string[],
-): ImportedService {
-  const first = groups[0]!;
-  const { label, role, at, fix, failover } = first;
-  const defaultZones = [...namedZones, ...PLACEHOLDER_ZONES].slice(0, PLACEHOLDER_ZONES.length);
-  const zones = assignZones(groups, defaultZones);
-  const domains = buildZoneFailureDomains(zones);
-  const isKnown = groups.every((group) => typeof group.zones === "number" || group.zones.length > 0);
-  const summed = groups.length > 1 ? { value: zones.length, origin: `${groups.length} resources`, at } : first.nodes;
-  const assumption =
-    groups.find((group) => group.nodes.isAssumed)?.nodes.origin ?? (isKnown ? undefined : UNKNOWN_ZONES);
-  const nodes = assumption ? createAssumedValue(summed.value, assumption) : summed;
-  const shape = role === "kubernetes" ? buildOnePodPerNodeFields(nodes) : buildDesign(first, nodes);
-  const pair = {
-    domains: buildZoneFailureDomains(PLACEHOLDER_ZONES.slice(0, 2)),
-    fields: {
-      nodes: 2,
-      ...Object.fromEntries(
-        Object.entries(role === "database" ? { ...failover } : {}).map(([path, field]) => [path, field?.value]),
-      ),
-    },
-  };
-  const single = singleReplicaFinding(
-    summed.at ?? at,
-    `${name} runs on a single node, so it is down whenever that instance or its zone fails.`,
-    fix,
-    pair,
-  );
-  return {
-    ...shape,
-    name,
-    at,
-    summary: isKnown ? `${label} in ${formatCountWithNoun(domains.length, "zone")}` : label,
-    fields: {
-      ...shape.fields,
-      ...(role === "kubernetes" && buildDefaultZoneSpreadFields(zones)),
-      ...CLOUD_VM_SCENARIO_FIELDS,
-    },
-    domains,
-    hosts: groups.flatMap(({ values }) => values.get("private_ip").text || []),
-    findings: flattenAndDropFalsy<ConfigFinding>(
-      nodes.value === 1 && (role === "database" ? { ...single, code: "no-standby" } : single),
-      isKnown &&
-        checkAllNodesInOneZone(
-          at,
-          name,
-          domains,
-          role === "database" ? fix : "Spread the nodes over two or three zones.",
-        ),
-      groups.flatMap(({ findings = [] }) => findings),
-    ),
-  };
-}
-
-const UNKNOWN_ZONES = "where the file gives no zones, single instances share one zone and multi-node services span two";
-
-function assignZones(groups: readonly TerraformMachineGroup[], defaultZones: readonly string[]): string[] {
-  const all: string[] = [];
-  for (const { zones, nodes } of groups) {
-    const names =
-      typeof zones === "number" ? defaultZones.slice(0, zones) : zones.length > 0 ? zones : defaultZones.slice(0, 2);
-    all.push(...assignZonesRoundRobin(all.length + nodes.value, [...new Set(names)]).slice(all.length));
-  }
-  return all;
-}
-
-function buildDesign(
-  { role, failover }: TerraformMachineGroup,
-  nodes: ImportedValueWithOrigin<number>,
-): Pick<ImportedService, "design" | "fields" | "timeoutPath" | "othersServe"> {
-  const design = role === "database" ? "standbysFollow" : "sharesLoad";
-  if (nodes.value === 1) return { design, fields: { nodes } };
-  if (role === "database") return { design, fields: { nodes, ...failover } };
-  const need = createAssumedValue(
-    Math.floor(nodes.value / 2),
-    "half of a service's instances, rounded down, can carry its full load",
-  );
-  const state = createAssumedValue(
-    "stateless",
-    "instances that share a scaling group, a counted resource or a load balancer are stateless replicas",
-  );
-  return {
-    design,
-    fields: { nodes, state, "service.need": need, ...failover },
-    timeoutPath: "platform.settings.interval",
-    othersServe: true,
-  };
-}

@@ -9,6 +9,16 @@ import {
   type YamlConfigNode,
 } from "../../input/configFiles/yamlConfigTree.js";
 
+/** A use of one resource's attribute in the source code of another, directly or through variables, locals and modules. */
+export interface TerraformReference {
+  /** The keys and list indexes that lead to the value that uses it, or `depends_on`. */
+  readonly path: readonly string[];
+  /** The full address of the resource instance that is referred to. */
+  readonly address: string;
+  readonly attribute: string;
+  readonly at: SourceLocation;
+}
+
 /** One instance of a resource, existing or planned. */
 export interface TerraformResource {
   /** The full address, such as `module.db.aws_db_instance.this[0]`. */
@@ -19,6 +29,21 @@ export interface TerraformResource {
   readonly values: YamlConfigNode;
   /** Whether it is a data source, which is only looked up and is managed elsewhere. */
   readonly isData: boolean;
+  /** What had to be assumed to evaluate it, such as a `count` that is unknown. */
+  readonly assumptions?: readonly string[];
+  /** For source code: the resources that its values come from, whether or not those values are known. */
+  readonly references?: readonly TerraformReference[];
+  /**
+   * For a resource that stands for a CloudFormation resource or a registry module: its service's name, and the user's
+   * words for its attributes, which fixes must use (`multi_az` is `MultiAZ`).
+   */
+  readonly translatedFrom?: {
+    readonly name: string;
+    readonly syntax: "hcl" | "yaml";
+    readonly attributeNames: Readonly<Record<string, string>>;
+    /** Fixes that are more than one attribute in the user's syntax, by the code of their finding. */
+    readonly fixes?: Readonly<Record<string, string>> | undefined;
+  };
 }
 
 /** The resources of a Terraform plan or state. */
@@ -27,6 +52,16 @@ export interface TerraformInventory {
   /** For a plan: the root module's configuration, and the planned change to each resource. */
   readonly configuration: YamlConfigNode;
   readonly changes: readonly YamlConfigNode[];
+  /** For source code: the root module's outputs, by name. */
+  readonly outputs?: YamlConfigNode;
+}
+
+/**
+ * Resources that were evaluated from source code or translated from another format. They have the shape of a plan's,
+ * without provider defaults. Their strings may contain the markers of `valueMarkers.ts`.
+ */
+export interface EvaluatedTerraformFile extends ImportedTextFile {
+  readonly inventory: TerraformInventory;
 }
 
 export const TERRAFORM_SHOW_COMMAND = "terraform plan -out tfplan && terraform show -json tfplan > tfplan.json";
@@ -36,6 +71,7 @@ export const TERRAFORM_SHOW_COMMAND = "terraform plan -out tfplan && terraform s
  * @throws UnparsableFileError
  */
 export function parseTerraformInventory(source: ImportedTextFile): TerraformInventory {
+  if ("inventory" in source) return (source as EvaluatedTerraformFile).inventory;
   // The wrapper of the setup-terraform GitHub action writes its own lines around the JSON.
   const trees = parseYamlConfigDocuments({ ...source, text: source.text.replace(/^(\[command\]|::).*/gm, "") });
   const [root] = trees;

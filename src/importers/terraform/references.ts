@@ -1,4 +1,6 @@
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { unique } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import {
   getNestedTerraformAttribute,
@@ -6,14 +8,24 @@ import {
   type TerraformInventory,
   type TerraformResource,
 } from "./parseResources.js";
+import { listResourceReferences } from "./valueMarkers.js";
 
 const INDEX = /\[[^\]]*\]/g;
 const ID_KEYS = ["id", "arn", "name", "cluster_identifier"];
 const MODULE = /^(?:module\.[\w-]+(?:\[[^\]]*\])?\.)*/;
 
+/** A reference in the configuration of a resource. */
+export interface DeclaredReference {
+  /** The keys that lead to the attribute that holds it, with or without list indexes. */
+  readonly path: readonly string[];
+  readonly to: TerraformResource;
+  readonly attribute?: string;
+  readonly at: SourceLocation;
+}
+
 /**
- * Finds the resources that an attribute refers to. Uses their ids or, if a plan does not know these yet, the
- * configuration's references through module variables and outputs. Locals do not appear in plans.
+ * Finds the resources that an attribute refers to. Uses their ids or, if these are not known yet, the references in the
+ * source code or in a plan's configuration.
  */
 export function findReferencedResources(
   inventory: TerraformInventory,
@@ -21,35 +33,81 @@ export function findReferencedResources(
   type: RegExp | string,
   ...path: string[]
 ): TerraformResource[] {
-  const { byId, byAddress, byBlock, position } = indexResources(inventory);
+  const { byId, byAddress, position } = indexResources(inventory);
   const select = (matches: readonly TerraformResource[]): TerraformResource[] =>
-    [...new Set(matches)]
-      .filter((text) => (typeof type === "string" ? text.type === type : type.test(text.type)))
+    unique(matches)
+      .filter((to) => to !== from && (typeof type === "string" ? to.type === type : type.test(to.type)))
       .sort((a, b) => position.get(a)! - position.get(b)!);
   const byIds = select(
-    listStringValues(getNestedTerraformAttribute(from.values, ...path)).flatMap((id) => byId.get(id) ?? []),
+    listNestedStrings(getNestedTerraformAttribute(from.values, ...path)).flatMap((id) => [
+      ...(byId.get(id) ?? []),
+      ...listResourceReferences(id).flatMap(({ address }) => byAddress.get(address) ?? []),
+      // The target of an autoscaler, as in service/CLUSTER/NAME.
+      ...(id.startsWith("service/") ? (byId.get(id.slice(id.lastIndexOf("/") + 1)) ?? []) : []),
+    ]),
   );
   if (byIds.length > 0) return byIds;
+  const isAtPath = (reference: DeclaredReference): boolean => {
+    const keys = reference.path.filter((key) => !/^\d+$/.test(key));
+    return path.every((key, i) => key === (keys[i] ?? key));
+  };
+  return select(
+    listDeclaredReferences(inventory, from)
+      .filter(isAtPath)
+      .map(({ to }) => to),
+  );
+}
+
+const listNestedStrings = (node: YamlConfigNode): string[] =>
+  node.text ? [node.text] : [...node.items, ...node.entries].flatMap(listNestedStrings);
+
+export const findResourceByAddress = (inventory: TerraformInventory, address: string): TerraformResource | undefined =>
+  indexResources(inventory).byAddress.get(address)?.[0];
+
+const declaredReferences = new WeakMap<TerraformResource, readonly DeclaredReference[]>();
+
+/**
+ * Lists the references of a resource in the source code or in a plan's configuration, through module variables and
+ * outputs. Locals do not appear in plans.
+ */
+export const listDeclaredReferences = (
+  inventory: TerraformInventory,
+  from: TerraformResource,
+): readonly DeclaredReference[] =>
+  getOrCompute(declaredReferences, from, () => [
+    ...(from.references ?? []).flatMap(({ address, ...reference }) => {
+      const to = findResourceByAddress(inventory, address);
+      return to ? [{ ...reference, to }] : [];
+    }),
+    ...listPlannedReferences(inventory, from),
+  ]);
+
+const indexDeclarations = memoize(
+  (resources: YamlConfigNode) => new Map(resources.items.map((tree) => [tree.get("address").text, tree])),
+  new WeakMap(),
+);
+
+function listPlannedReferences(inventory: TerraformInventory, from: TerraformResource): DeclaredReference[] {
+  if (!inventory.configuration.exists) return [];
+  const { byAddress, byBlock } = indexResources(inventory);
   const prefix = MODULE.exec(from.address)![0];
   const modules = prefix.match(/module\.[\w-]+(\[[^\]]*\])?/g) ?? [];
   const localAddress = from.address.slice(prefix.length).replace(INDEX, "");
-  const declaration = getModule(inventory, modules)
-    .get("resources")
-    .items.find((text) => text.get("address").text === localAddress);
-  const addresses = declaration
-    ? resolveReferences(
-        inventory,
-        modules,
-        getNestedTerraformAttribute(declaration.get("expressions"), ...path),
-        new Set(),
-      )
-    : [];
-  return select(
-    addresses.flatMap((address) => [
-      ...listPrefixes(`${address}.`, /\./g).flatMap((text) => byAddress.get(text) ?? []),
-      ...(byBlock.get(address) ?? []),
-    ]),
-  );
+  const declaration = indexDeclarations(getModule(inventory, modules).get("resources")).get(localAddress);
+  const visit = (node: YamlConfigNode, path: readonly string[]): DeclaredReference[] => {
+    if (!node.get("references").exists)
+      return [
+        ...node.items.flatMap((block) => visit(block, path)),
+        ...node.entries.flatMap((child) => (child.key === "constant_value" ? [] : visit(child, [...path, child.key]))),
+      ];
+    return resolveReferences(inventory, modules, node, new Set())
+      .flatMap((address) => [
+        ...listPrefixes(`${address}.`, /\./g).flatMap((text) => byAddress.get(text) ?? []),
+        ...(byBlock.get(address) ?? []),
+      ])
+      .map((to) => ({ path, to, at: node.at }));
+  };
+  return declaration ? visit(declaration.get("expressions"), []) : [];
 }
 
 type Lookup = ReadonlyMap<string, readonly TerraformResource[]>;
@@ -120,8 +178,8 @@ function resolveReferences(
 }
 
 /** A cache, because hundreds of machines may each be looked up among as many attachments. */
-const referenceCache = memoize(
-  (_: TerraformInventory) => new Map<string, (readonly [from: TerraformResource, to: TerraformResource])[]>(),
+const referrerCache = memoize(
+  (_: TerraformInventory) => new Map<string, Map<TerraformResource, TerraformResource[]>>(),
   new WeakMap(),
 );
 
@@ -132,14 +190,12 @@ export function findReferringResources(
   type: RegExp,
   attribute: string,
 ): TerraformResource[] {
-  const cache = referenceCache(inventory);
-  const key = [type, attribute, to.type].join();
-  const pairs = getOrCompute(cache, key, () =>
-    inventory.resources
-      .filter((text) => !text.isData && type.test(text.type))
-      .flatMap((from) =>
-        findReferencedResources(inventory, from, to.type, attribute).map((text) => [from, text] as const),
-      ),
-  );
-  return pairs.filter(([, text]) => text === to).map(([from]) => from);
+  const referrers = getOrCompute(referrerCache(inventory), [type, attribute, to.type].join(), () => {
+    const byTarget = new Map<TerraformResource, TerraformResource[]>();
+    for (const from of inventory.resources.filter((other) => !other.isData && type.test(other.type)))
+      for (const target of findReferencedResources(inventory, from, to.type, attribute))
+        getOrCompute(byTarget, target, () => []).push(from);
+    return byTarget;
+  });
+  return referrers.get(to) ?? [];
 }

@@ -13,6 +13,8 @@ export interface ImportedTextFile {
    * word, `$‹name›`.
    */
   readonly text: string;
+  /** The name of the importer that reads it, if it was rendered from other files and so needs no recognizing. */
+  readonly importer?: string;
 }
 
 /** A file and a line number, counted from 1. */
@@ -43,6 +45,19 @@ export class UnparsableFileError extends Error {
   constructor(at: SourceLocation | { readonly file: string }, message: string, suggestion?: string) {
     super(message);
     this.problem = { file: at.file, line: "line" in at ? at.line : undefined, path: "", message, suggestion };
+  }
+}
+
+/** Thrown if the files are valid, but none of them describes a service. */
+export class NoServicesError extends UnparsableFileError {}
+
+/** Returns the result of `read`, or the error that it throws because of a file's content. */
+export function catchUnparsable<Result>(read: () => Result): Result | UnparsableFileError {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof UnparsableFileError) return error;
+    throw error;
   }
 }
 

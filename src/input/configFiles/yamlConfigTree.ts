@@ -1,4 +1,5 @@
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type YAMLError } from "yaml";
+import { getOrCompute } from "../../kernel/memoize.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { stripJsonComments } from "../yaml/cleanPastedText.js";
 import { repairYamlWhitespace } from "../yaml/invalidWhitespace.js";
@@ -35,6 +36,14 @@ export class YamlConfigNode implements LocatedConfigEntry {
     return typeof this.content === "string" ? this.content : undefined;
   }
 
+  get isMapping(): boolean {
+    return this.content instanceof Map;
+  }
+
+  get isList(): boolean {
+    return Array.isArray(this.content);
+  }
+
   /** The items of a list. */
   get items(): readonly YamlConfigNode[] {
     return Array.isArray(this.content) ? this.content : [];
@@ -45,12 +54,27 @@ export class YamlConfigNode implements LocatedConfigEntry {
     return this.content instanceof Map ? [...this.content.values()] : [];
   }
 
+  /** The children of a mapping by the key that looks them up. In a translated tree, their own key is the user's word. */
+  get keyedEntries(): readonly (readonly [key: string, child: YamlConfigNode])[] {
+    return this.content instanceof Map ? [...this.content] : [];
+  }
+
   get(...path: readonly string[]): YamlConfigNode {
     return path.reduce<YamlConfigNode>(
       ({ content, at }, key) => (content instanceof Map && content.get(key)) || new YamlConfigNode(key, at, undefined),
       this,
     );
   }
+
+  /** Returns the same content under another key. */
+  withKey(key: string): YamlConfigNode {
+    return key === this.key ? this : new YamlConfigNode(key, this.at, this.content);
+  }
+}
+
+/** The output of a tool such as Kustomize. Its nodes keep the locations in the files that they came from. */
+export interface RenderedYamlFile extends ImportedTextFile {
+  readonly documents: readonly YamlConfigNode[];
 }
 
 /** Returns the first node that exists, for a setting that has had several spellings. */
@@ -63,9 +87,29 @@ export const firstExistingConfigNode = (first: YamlConfigNode, ...others: readon
  * @throws UnparsableFileError
  */
 export function parseYamlConfigDocuments(source: ImportedTextFile): YamlConfigNode[] {
+  if ("documents" in source) return [...(source as RenderedYamlFile).documents];
+  return [...getOrCompute(parsedFiles, source, parseDocuments)];
+}
+
+/** A repository's importer runs again after each file that it cannot parse, and must not parse the others again. */
+const parsedFiles = new WeakMap<ImportedTextFile, YamlConfigNode[]>();
+
+/** Returns the key for a YAML tag, given without its `!`. */
+type TagExpander = (tag: string) => string;
+
+/**
+ * Parses a file whose tags abbreviate mappings of one key, as in CloudFormation: `!Ref Vpc` is `{ Ref: Vpc }`.
+ * @throws UnparsableFileError
+ */
+export const parseTaggedYamlDocuments = (source: ImportedTextFile, expandTag: TagExpander): YamlConfigNode[] =>
+  getOrCompute(parsedTaggedFiles, source, () => parseDocuments(source, expandTag));
+
+const parsedTaggedFiles = new WeakMap<ImportedTextFile, YamlConfigNode[]>();
+
+function parseDocuments(source: ImportedTextFile, expandTag?: TagExpander): YamlConfigNode[] {
   const text = stripJsonComments(source.text);
   const isJson = isValidJson(text) || text.split("\n").every((line) => line.trim() === "" || isValidJson(line));
-  return isJson ? parseJsonTrees({ ...source, text }) : parseYamlTrees({ ...source, text });
+  return isJson ? parseJsonTrees({ ...source, text }) : parseYamlTrees({ ...source, text }, expandTag);
 }
 
 const isValidJson = (json: string): boolean => typeof undefinedIfThrows(() => JSON.parse(json)) === "object";
@@ -106,7 +150,7 @@ function tokenToContent(token: string): Content {
 
 const UNLIMITED = Number.POSITIVE_INFINITY;
 
-function parseYamlTrees(source: ImportedTextFile): YamlConfigNode[] {
+function parseYamlTrees(source: ImportedTextFile, expandTag?: TagExpander): YamlConfigNode[] {
   const { file, text } = source;
   const limitViolation = checkYamlSizeLimits(text, { length: UNLIMITED, aliases: UNLIMITED, tokens: UNLIMITED });
   if (limitViolation)
@@ -117,10 +161,10 @@ function parseYamlTrees(source: ImportedTextFile): YamlConfigNode[] {
   const locate = (offset: number): SourceLocation => ({ file, line: lines.linePos(offset).line });
   const [error] = documents.flatMap(({ errors }) => errors);
   if (error === undefined)
-    return documents.map(({ contents }) => buildTree(contents, locate)).filter((tree) => tree.exists);
+    return documents.map(({ contents }) => buildTree(contents, locate, expandTag)).filter((tree) => tree.exists);
   assertTemplateRendered(source);
   const repaired = repairYamlWhitespace(text) ?? indentFlowCollections(text);
-  if (repaired !== text) return parseYamlTrees({ file, text: repaired });
+  if (repaired !== text) return parseYamlTrees({ file, text: repaired }, expandTag);
   throw new UnparsableFileError(
     locate(error.pos[0]),
     `cannot be read as YAML or JSON: ${describeYamlError(error, text)}`,
@@ -157,7 +201,7 @@ function describeYamlError({ code, pos: [offset] }: YAMLError, text: string): st
 }
 
 /** Converts a YAML node to a tree. An alias shares its anchor's content, so nested aliases use no extra memory. */
-function buildTree(root: unknown, locate: (offset: number) => SourceLocation): YamlConfigNode {
+function buildTree(root: unknown, locate: (offset: number) => SourceLocation, expandTag?: TagExpander): YamlConfigNode {
   const anchors = new Map<string, Content>();
   const at = (node: unknown): SourceLocation => locate((node as { range?: number[] } | null)?.range?.[0] ?? 0);
   const toContent = (node: unknown): Content => {
@@ -173,6 +217,10 @@ function buildTree(root: unknown, locate: (offset: number) => SourceLocation): Y
       const all = [...merged.flatMap(({ entries }) => entries), ...own.filter(({ key }) => key !== "<<")];
       content = new Map(all.map((tree) => [tree.key, tree]));
     } else return undefined;
+    if (expandTag && node.tag?.startsWith("!")) {
+      const call = new YamlConfigNode(expandTag(node.tag.slice(1)), at(node), content);
+      content = new Map([[call.key, call]]);
+    }
     if (node.anchor) anchors.set(node.anchor, content);
     return content;
   };

@@ -1,3 +1,4 @@
+import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatYearlyRate } from "../../input/format/numbers.js";
@@ -42,8 +43,9 @@ const formatSeverity = (severity: Severity): Span =>
   ({ error: fail, warning, note: strong })[severity](severity.toUpperCase());
 
 /** Formats downtime per year. Less than a second is shown as a bound, because its digits would claim too much. */
-export const formatDowntime = (seconds: Estimate): string =>
-  formatPointEstimate(seconds, (value) => (value < 1 ? "<1s" : formatRoughDuration(value)));
+export const formatSeconds = (seconds: number): string => (seconds < 1 ? "<1s" : formatRoughDuration(seconds));
+
+export const formatDowntime = (seconds: Estimate): string => formatPointEstimate(seconds, formatSeconds);
 
 export const formatFailoverTime = (seconds: Estimate): string =>
   Number.isFinite(seconds.mean) ? formatPointEstimate(seconds, formatRoughDuration) : "needs an operator";
@@ -67,8 +69,16 @@ export function describeFindingEffect({ of, now, mended }: Effect): string {
   return `${label} ${format(now)} → ${format(mended)}${isInconclusive ? " (inconclusive)" : ""}`;
 }
 
-/** Builds a finding: its title, its location, what happens, the fix, and the effect of the fix. */
-export function buildFindingSection(finding: ConfigReviewFinding, style: TerminalStyle): Section {
+/**
+ * Builds a finding: its title, its location, what happens, the fix, and the effect of the fix. Other services with the
+ * same finding follow in a line each.
+ * @param maxOthers how many of those to list.
+ */
+export function buildFindingSection(
+  [finding, ...others]: readonly [ConfigReviewFinding, ...ConfigReviewFinding[]],
+  style: TerminalStyle,
+  maxOthers: number,
+): Section {
   const { severity, text, code: rule, effect, change } = finding;
   const { title } = describeConfigReviewRule(rule);
   const location = formatSourceLocation(finding);
@@ -76,6 +86,18 @@ export function buildFindingSection(finding: ConfigReviewFinding, style: Termina
   const rows = flattenAndDropFalsy<{ label: string; value: Span[] }>(
     { label: "Fix", value: markCodeSpans(change, style) },
     effect && { label: "Effect", value: [{ text: describeFindingEffect(effect) }] },
+    others.slice(0, maxOthers).map((other, i) => ({
+      label: i === 0 || style.markdown ? "Also" : "",
+      value: [{ text: `${other.service} (` }, code(formatSourceLocation(other)), { text: ")" }],
+    })),
+    others.length > maxOthers && {
+      label: maxOthers === 0 || style.markdown ? "Also" : "",
+      value: [
+        {
+          text: `${maxOthers > 0 ? "and " : ""}${formatDistinctNames(others.slice(maxOthers).map(({ service }) => service))}`,
+        },
+      ],
+    },
   );
   if (style.markdown) {
     return [

@@ -7,6 +7,7 @@ import { quoteShellWord } from "../format/assumptionsAndProvenance.js";
 import { code, headline, list, paragraph, table } from "../format/document.js";
 import { renderDocument, type TerminalStyle } from "../format/renderDocument.js";
 import { countFindings, markCodeSpans } from "./findingText.js";
+import { buildRepositoryFileSections } from "./repositoryFilesText.js";
 import { buildImportLimitSections, describeImportedSystem, listAssumptions, nameConfigFiles } from "./reviewText.js";
 import { describeConfigReviewRule } from "./ruleDescriptions.js";
 
@@ -20,6 +21,7 @@ function describeFirstError(findings: readonly ConfigFinding[]): string | undefi
  * Formats the few lines that precede a command's output when its input is config files.
  * @param others the services in the files that the output does not cover.
  * @param overrides the settings given with `--set`.
+ * @param unmodeled the needed services that could not be modeled.
  * @param isPlan whether the output is a plan for one of the services.
  */
 export function formatConfigImportHeader(
@@ -29,10 +31,13 @@ export function formatConfigImportHeader(
     others,
     overrides,
     isPlan,
-  }: Readonly<Record<"others" | "overrides", readonly string[]>> & { readonly isPlan?: boolean },
+    unmodeled,
+  }: Readonly<Record<"others" | "overrides" | "unmodeled", readonly string[]>> & { readonly isPlan?: boolean },
   style: TerminalStyle,
 ): string {
   const assumptions = listAssumptions(imported);
+  const { environment, unreadable = [], unsupported = [] } = imported.repository ?? {};
+  const unread = [...unreadable, ...unsupported];
   const isOnlyAssumption = assumptions.length === 1;
   const details = flattenAndDropFalsy(
     findings.length > 0 && formatCountWithNoun(findings.length, "finding"),
@@ -40,6 +45,9 @@ export function formatConfigImportHeader(
     imported.leftOut.length > 0 && "what is not modeled",
   );
   const notes = flattenAndDropFalsy(
+    environment && `Environment: ${environment.name}, because ${environment.why}.`,
+    unmodeled.length > 0 && `Needed, but not modeled: ${formatDistinctNames(unmodeled)}.`,
+    unread.length > 0 && `Not read: ${formatDistinctNames(unread.map(({ file }) => file))}.`,
     overrides.length > 0 && `Overridden with --set: ${overrides.join(", ")}.`,
     describeFirstError(findings),
     others.length > 0 &&
@@ -69,6 +77,7 @@ export function formatImportSummary(
 ): string {
   const rows = [
     ["Imported", describeImportedSystem(imported)],
+    ...(imported.repository?.environment ? [["Files of", imported.repository.environment.name]] : []),
     ["Environment", environment],
   ];
   const check = `The files have ${countFindings(findings)}. Run \`hasim check\` on them for details.`;
@@ -77,6 +86,7 @@ export function formatImportSummary(
       [headline(`Wrote ${file} from ${nameConfigFiles(imported)}.`), table(rows)],
       findings.length > 0 ? [paragraph(markCodeSpans(check, style))] : [],
       ...buildImportLimitSections(imported, style),
+      ...buildRepositoryFileSections(imported, style),
       [paragraph(["Next: ", code(`hasim run ${quoteShellWord(file)}`)])],
     ],
     style,

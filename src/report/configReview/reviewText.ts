@@ -1,10 +1,13 @@
+import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { unique } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import type { ConfigImportSummary, ConfigReview } from "../../results/configImportAndReviewSchemas.js";
+import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
 import { code, headline, list, muted, paragraph, type Section, table, titledSection } from "../format/document.js";
 import type { TerminalStyle } from "../format/renderDocument.js";
 import { buildBaselineDiffSection } from "./baselineDiff.js";
+import { buildDependencySections, buildEndToEndFacts, describeEndToEnd } from "./endToEndText.js";
 import {
   buildFindingSection,
   countFindings,
@@ -12,10 +15,13 @@ import {
   formatFailoverTime,
   markCodeSpans,
 } from "./findingText.js";
+import { buildRepositoryFileSections } from "./repositoryFilesText.js";
 
 /** Names the config files, or counts them if there are many. */
 export const nameConfigFiles = ({ files }: ConfigImportSummary): string =>
-  files.length > 3 ? formatCountWithNoun(files.length, "file") : joinWithAnd(files.map(({ file }) => file));
+  files.length > 3 || files.length === 0
+    ? formatCountWithNoun(files.length, "file")
+    : joinWithAnd(files.map(({ file }) => file));
 
 /** Describes the only service, or names the formats and counts the services. */
 export const describeImportedSystem = ({ files, services }: ConfigImportSummary): string =>
@@ -26,10 +32,21 @@ export const describeImportedSystem = ({ files, services }: ConfigImportSummary)
 export const listAssumptions = ({ services }: ConfigImportSummary): string[] =>
   unique(services.flatMap(({ assumed }) => assumed));
 
+/** The number of assumptions, and of unmodeled items, in the short form. */
+const MAX_LIMITS = 12;
+
 /** Builds the lists of what the files do not say, and of what they say that the model leaves out. */
-export function buildImportLimitSections(imported: ConfigImportSummary, style: TerminalStyle): Section[] {
+export function buildImportLimitSections(
+  imported: ConfigImportSummary,
+  style: TerminalStyle,
+  isShort = false,
+): Section[] {
+  const abridge = <T>(items: readonly T[]): (T | string)[] =>
+    isShort && items.length > MAX_LIMITS + 1
+      ? [...items.slice(0, MAX_LIMITS), `and ${items.length - MAX_LIMITS} more (--details lists them)`]
+      : [...items];
   const assumed = [
-    ...listAssumptions(imported),
+    ...abridge(listAssumptions(imported)),
     "default failure rates and repair times (`hasim run --details` lists them)",
   ];
   const omitted = imported.leftOut.map((item) => [
@@ -39,11 +56,24 @@ export function buildImportLimitSections(imported: ConfigImportSummary, style: T
   ]);
   return [
     titledSection("Assumed", list(assumed.map((text) => markCodeSpans(text, style)))),
-    titledSection("Not modeled", list(omitted)),
+    titledSection("Not modeled", list(abridge(omitted))),
   ];
 }
 
-function buildServiceSections({ services }: ConfigReview): Section[] {
+/** Lists what the services are, with those that are alike in one item. */
+const buildServiceListSection = ({ services }: ConfigReview): Section =>
+  titledSection(
+    "Services",
+    list(
+      [...groupBy(services, ({ understood }) => understood)].map(
+        ([text, group]) =>
+          `${group.length > 12 ? formatDistinctNames(group.map(({ name }) => name)) : group.map(({ name }) => name).join(", ")}: ${text}`,
+      ),
+    ),
+  );
+
+function buildServiceSections(review: ConfigReview): Section[] {
+  const { services } = review;
   if (services.length === 0) return [];
   const hasFailover = services.some(({ failover }) => failover);
   const rows = services.map(({ name, understood, downtimePerYear, failover }) => [
@@ -58,27 +88,64 @@ function buildServiceSections({ services }: ConfigReview): Section[] {
     ...(hasFailover ? ["Failover time"] : []),
     ...(services.length > 1 ? ["Configuration"] : []),
   ];
-  const legend = `Downtime is for each cluster alone. It excludes the services it depends on and site, network and release outages.${
+  const legend = `Downtime is for each ${review.endToEnd ? "service" : "cluster"} alone. It excludes the services it depends on${review.endToEnd ? "" : " and site, network and release outages"}.${
     hasFailover ? " Failover time is the mean after a host failure." : ""
   }`;
   return [titledSection("Estimates", table(rows, { header })), [paragraph(muted(legend), { indent: 2 })]];
 }
 
+/** Without `--details`, a system's output has at most this many kinds of finding, and other services for each. */
+const MAX_FINDING_GROUPS = 12;
+const MAX_ALIKE_FINDINGS = 5;
+
+/** Builds the findings. In the short form, those about services that do not serve users are only counted. */
+function buildFindingSections({ findings, endToEnd }: ConfigReview, style: TerminalStyle, isShort: boolean): Section[] {
+  const auxiliary = new Set(endToEnd?.services.flatMap(({ name, role, isNeeded }) => (role && !isNeeded ? name : [])));
+  const groups = groupAlikeFindings(isShort ? findings.filter(({ service }) => !auxiliary.has(service)) : findings);
+  const shown = isShort ? groups.filter(([{ severity }], i) => i < MAX_FINDING_GROUPS || severity === "error") : groups;
+  const listed = new Set(shown.flat());
+  const hidden = findings.filter((finding) => !listed.has(finding));
+  const about = formatDistinctNames(hidden.map(({ service, file }) => service || file));
+  return [
+    ...shown.map((group) => buildFindingSection(group, style, isShort ? MAX_ALIKE_FINDINGS : findings.length)),
+    hidden.length > 0
+      ? [paragraph([`Not shown: ${countFindings(hidden)} about ${about}. To see them: `, code("--details")])]
+      : [],
+  ];
+}
+
 /**
- * Builds the output of `check` for config files.
+ * Builds the output of `check` for config files or a repository.
  * @param changes the changes since the baseline, if there is one.
+ * @param isDetailed whether to list every finding, service and file of a repository.
  */
-export const buildConfigReviewSections = (
+export function buildConfigReviewSections(
   review: ConfigReview,
   changes: readonly string[] | undefined,
   style: TerminalStyle,
-): Section[] => [
-  [
-    headline(`Found ${countFindings(review.findings) || "no problems"} in ${nameConfigFiles(review)}.`),
-    paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 }),
-  ],
-  changes ? buildBaselineDiffSection(changes) : [],
-  ...review.findings.map((finding) => buildFindingSection(finding, style)),
-  ...buildServiceSections(review),
-  ...buildImportLimitSections(review, style),
-];
+  isDetailed = false,
+): Section[] {
+  const { endToEnd, repository } = review;
+  const found = `Found ${countFindings(review.findings) || "no problems"} in ${nameConfigFiles(review)}.`;
+  const checked = paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 });
+  const scope = `This counts failures of processes, hosts, zones and managed services. For bad releases and network outages too, see the forecast of \`hasim run\`.`;
+  const isShort = repository !== undefined && !isDetailed;
+  const opening = endToEnd
+    ? [
+        repository
+          ? [headline(describeEndToEnd(endToEnd)), paragraph(found), checked]
+          : [headline(found), checked, paragraph(describeEndToEnd(endToEnd))],
+        buildEndToEndFacts(review),
+        ...buildDependencySections(endToEnd, review.services),
+      ]
+    : [[headline(found), checked]];
+  return [
+    ...opening,
+    changes ? buildBaselineDiffSection(changes) : [],
+    ...buildFindingSections(review, style, isShort),
+    ...(isShort ? [buildServiceListSection(review)] : buildServiceSections(review)),
+    ...buildImportLimitSections(review, style, isShort),
+    ...buildRepositoryFileSections(review, style, isDetailed),
+    endToEnd ? [paragraph(markCodeSpans(scope, style))] : [],
+  ];
+}

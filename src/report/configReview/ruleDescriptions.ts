@@ -292,6 +292,31 @@ const RULES: Readonly<Record<string, readonly [title: string, description: strin
     "The service is not restarted after max_attempts.",
     "Remove max_attempts.",
   ],
+  "requests-not-retried": [
+    "Failed requests are not retried",
+    "A request to a failed server is not passed to another server.",
+    "Allow retries on the next server.",
+  ],
+  "resources-not-grouped": [
+    "Related resources can run on different nodes",
+    "Nothing keeps an address or file system on the node of its service.",
+    "Put them in one group.",
+  ],
+  "resources-not-ordered": [
+    "Resources can start in the wrong order",
+    "A service can start before its file system is mounted.",
+    "Add an order constraint.",
+  ],
+  "restart-only-on-failure": [
+    "Containers are restarted only after an error",
+    "With on-failure, a container stays down after a clean exit, and may stay down after a reboot.",
+    "Use unless-stopped.",
+  ],
+  "slow-connect-timeout": [
+    "Requests to a lost host wait too long",
+    "The proxy waits for a long connect timeout before it tries another server.",
+    "Shorten the connect timeout.",
+  ],
   "sessions-not-cut": [
     "Sessions stay on a failed primary",
     "Sessions stay on a failed primary until they time out.",
@@ -334,6 +359,21 @@ const RULES: Readonly<Record<string, readonly [title: string, description: strin
     "The database has no backups",
     "The database has no automatic backups.",
     "Set a backup retention period.",
+  ],
+  "unclean-election": [
+    "A stale replica can become the leader",
+    "A replica that is out of sync can take over, which loses acknowledged messages.",
+    "Disable unclean leader election.",
+  ],
+  "unreplicated-topics": [
+    "Topics have only one replica",
+    "A partition with one replica is unavailable while its broker is down.",
+    "Use a replication factor of 3.",
+  ],
+  "two-copies": [
+    "Data has only two copies",
+    "While one copy is down, writes go to a single disk.",
+    "Keep three copies.",
   ],
   "volume-stays-behind": [
     "A local volume does not follow its service",

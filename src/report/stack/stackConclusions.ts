@@ -24,6 +24,7 @@ export function listStackConclusions(result: StackResult): string[] {
       describeServiceVerdicts(result),
       describeApplications(result),
       describeCostliest(result),
+      result.unmodeled && `This does not count ${formatNames(result.unmodeled)} (needed, but not modeled).`,
     );
   const { forecast, unavailability, objectives } = result;
   const modeled = POINT_FORMATTERS.upTime(unavailability);
@@ -32,7 +33,7 @@ export function listStackConclusions(result: StackResult): string[] {
       ? `${modeled} counting only failures of its services, and about ${formatDowntimeAsAvailability(forecast.downtimePerYear.mean)} in production`
       : `${modeled}${forecast ? " in production" : ""}`;
   return flattenAndDropFalsy(
-    `End-to-end availability is ${availability}.`,
+    `End-to-end availability is ${availability}${result.unmodeled ? `, not counting ${formatNames(result.unmodeled)} (needed, but not modeled)` : ""}.`,
     describeTargetVerdict({
       ...result,
       objectives: objectives.filter(isOfStack),

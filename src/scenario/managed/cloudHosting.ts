@@ -72,7 +72,7 @@ function placeAtHome(stack: RawServiceStack, { home, hasClusters }: CloudHosting
   };
   const services = Object.fromEntries(entries.map(([name, service]) => [name, place(service)]));
   const isHome = (name: string) => name === DEFAULT_REGION.name;
-  if (!isHome(home[0]!.name)) return { ...stack, services };
+  if (!isHome(home[0]!.name) || home[0]!.inside) return { ...stack, services };
   const others = (stack.sites ?? []).filter(({ name }) => !isHome(name));
   const isUsed = Object.values(services).some((service) => Array.isArray(service.in) && service.in.some(isHome));
   const sites = isUsed ? [home[0]!, ...others] : others;

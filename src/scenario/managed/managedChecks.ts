@@ -108,6 +108,8 @@ function checkScope(
   if (scope === "zonal")
     return innermost.length === 1 ? [] : reject(`must be one zone, because ${name} is zonal`, `in: [${innermost[0]}]`);
   const [first] = named as [RawFailureDomain];
+  // Containers can be confined to one zone, by giving them only its subnets.
+  if (product.instances?.isRescheduled) return [];
   const hasDefaultZones = first.kind === "region" && !first.inside;
   const siblings = domains.find(({ inside }) => inside?.includes(first))?.inside ?? sites;
   const hasStandbyZone = first.kind === "zone" && siblings.filter(({ kind }) => kind === "zone").length > 1;

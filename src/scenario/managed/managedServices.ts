@@ -24,6 +24,8 @@ interface ManagedInstances {
   readonly pricing: InstancePricing;
   readonly defaultSize: { readonly cores: number; readonly gigabytes: number };
   readonly hasStorage?: boolean;
+  /** Set for stateless containers, which the provider restarts in any of the service's zones. */
+  readonly isRescheduled?: boolean;
 }
 
 /** The size of the instance in the cloud price list, so that managed and self-run services compare like for like. */
@@ -41,7 +43,7 @@ const byUse = (title: string, kind: string, scope: ManagedScope = "regional"): M
 });
 
 const defineKind =
-  (kind: string, instances: Pick<ManagedInstances, "defaultSize" | "hasStorage">) =>
+  (kind: string, instances: Pick<ManagedInstances, "defaultSize" | "hasStorage" | "isRescheduled">) =>
   (title: string, scope: ManagedScope, count: number, pricing: InstancePricing): ManagedProduct => ({
     title,
     kind,
@@ -52,8 +54,13 @@ const defineKind =
 const database = (kind = "relational database") => defineKind(kind, { defaultSize: SERVER_SIZE, hasStorage: true });
 const [relational, sqlServer, mysql] = [database(), database("SQL Server database"), database("MySQL database")];
 const cache = defineKind("cache", { defaultSize: SERVER_SIZE });
-const containers = (title: string, kind = "containers"): ManagedProduct =>
-  defineKind(kind, { defaultSize: { cores: 1, gigabytes: 2 } })(title, "regional", 2, byRate("container"));
+const containers = (title: string, kind = "containers", rate = "container"): ManagedProduct =>
+  defineKind(kind, { defaultSize: { cores: 1, gigabytes: 2 }, isRescheduled: true })(
+    title,
+    "regional",
+    2,
+    byRate(rate),
+  );
 const kubernetes = (title: string): ManagedProduct =>
   defineKind("Kubernetes", { defaultSize: SERVER_SIZE })(title, "regional", 3, {
     families: "instance",
@@ -70,17 +77,23 @@ export const MANAGED_PRODUCTS: ReadonlyMap<string, ManagedProduct> = new Map(
     "aws-cloudfront": byUse("CloudFront", "CDN", "global"),
     "aws-s3": byUse("S3", "object storage"),
     "aws-sqs": byUse("SQS", "queue"),
+    "aws-sns": byUse("SNS", "topic"),
+    "aws-kinesis": byUse("Kinesis Data Streams", "stream"),
+    "aws-efs": byUse("EFS", "file system"),
+    "aws-ecs": containers("ECS on EC2", "containers on your instances", "own-instances"),
     "aws-ecs-fargate": containers("ECS on Fargate"),
     "aws-eks": kubernetes("EKS"),
     "aws-lambda": byUse("Lambda", "functions"),
     "aws-rds": relational("RDS Single-AZ", "zonal", 1, RDS),
     "aws-rds-multi-az": relational("RDS Multi-AZ", "multi-zone", 2, RDS),
     "aws-aurora": relational("Aurora", "multi-zone", 2, AURORA),
+    "aws-documentdb": database("document database")("DocumentDB", "multi-zone", 2, AURORA),
     "aws-elasticache": cache("ElastiCache Single-AZ", "zonal", 1, ELASTICACHE),
     "aws-elasticache-multi-az": cache("ElastiCache Multi-AZ", "multi-zone", 2, ELASTICACHE),
     "aws-dynamodb": byUse("DynamoDB", "key-value store"),
     "azure-load-balancer": byUse("Azure Load Balancer", "load balancer"),
     "azure-application-gateway": byUse("Application Gateway", "HTTP load balancer"),
+    "azure-api-management": byUse("API Management", "API gateway"),
     "azure-dns": byUse("Azure DNS", "DNS", "global"),
     "azure-front-door": byUse("Front Door", "CDN", "global"),
     "azure-cdn": byUse("Azure CDN", "CDN", "global"),
@@ -136,9 +149,13 @@ export function listManagedAlternatives(name: string): string[] {
   );
 }
 
-/** Returns where a service runs. A single instance is in one zone, whatever the product could do with more. */
+/**
+ * Returns where a service runs. A single instance is in one zone, whatever the product could do with more. A single
+ * container is restarted in another zone.
+ */
 export function getManagedScope({ scope, instances }: ManagedProduct, nodes: number | undefined): ManagedScope {
-  return nodes === 1 && instances && instances.count > 1 ? "zonal" : scope;
+  if (nodes !== 1 || !instances || instances.count === 1) return scope;
+  return instances.isRescheduled ? "multi-zone" : "zonal";
 }
 
 const PROVIDERS: readonly string[] = ["aws", "azure", "gcp"];

@@ -11,8 +11,14 @@ import { getOrCompute } from "../../kernel/memoize.js";
 import { type PricedInstance, priceInstance } from "../prices/instanceSizes.js";
 import { convertCurrency, type PriceListNameOrOverrides, resolvePriceList } from "../prices/priceLists.js";
 import type { ExternalService, ManagedServiceFacts, Purchase } from "../resolvedScenarioTypes.js";
-import type { RawStackService } from "../stack/stackSchema.js";
-import { getManagedProvider, getManagedScope, MANAGED_PRODUCTS, type ManagedScope } from "./managedServices.js";
+import type { RawServiceStack, RawStackService } from "../stack/stackSchema.js";
+import {
+  getManagedProvider,
+  getManagedScope,
+  MANAGED_PRODUCTS,
+  type ManagedProduct,
+  type ManagedScope,
+} from "./managedServices.js";
 
 /** A managed service, with the defaults that it relies on. */
 interface ResolvedManagedService {
@@ -39,18 +45,55 @@ export const STATED_STAFF_HOURS = "additional staffHour";
 export function createManagedServiceResolver(
   prices: PriceListNameOrOverrides,
   catalog: PresetCatalog,
-): (raw: RawStackService, sites: FailureDomainList) => ResolvedManagedService {
+): (raw: RawStackService, sites: FailureDomainList, stack: RawServiceStack["services"]) => ResolvedManagedService {
   const resolved = new Map<string, ResolvedManagedService>();
-  return (raw, allSites) => {
+  return (raw, allSites, stack) => {
     const { managed, size, nodes, takeover, availability, outage, staffHours } = raw;
-    const scope = getManagedScope(MANAGED_PRODUCTS.get(managed!)!, nodes);
-    const sites = Array.isArray(raw.in) ? findManagedSites(scope, raw.in, allSites) : undefined;
-    const key = JSON.stringify([managed, size, nodes, takeover, availability, outage, staffHours, sites]);
+    const product = MANAGED_PRODUCTS.get(managed!)!;
+    const sites = Array.isArray(raw.in) ? findManagedSites(product, nodes, raw.in, allSites) : undefined;
+    const sharesIncidents = dependsOnSameProduct(raw, stack, allSites);
+    const key = JSON.stringify([
+      managed,
+      size,
+      nodes,
+      takeover,
+      availability,
+      outage,
+      staffHours,
+      sites,
+      sharesIncidents,
+    ]);
     return getOrCompute(resolved, key, () => {
-      const { service, assumptions } = resolveManagedService(raw, prices, catalog);
+      const isInOneZone = sites?.length === 1 && allSites[sites[0]!]!.kind === "zone";
+      const { service, assumptions } = resolveManagedService(raw, { isInOneZone, sharesIncidents }, prices, catalog);
       return { service: { ...service, ...(sites && { sites }) }, assumptions };
     });
   };
+}
+
+/**
+ * Whether a multi-tenant service cannot work without another one of the same product and region. Their incidents are
+ * then the same events, which count once, with that one.
+ */
+function dependsOnSameProduct(
+  raw: RawStackService,
+  stack: RawServiceStack["services"],
+  sites: FailureDomainList,
+): boolean {
+  const { scope } = MANAGED_PRODUCTS.get(raw.managed!)!;
+  const findRegion = ({ in: placement }: RawStackService): number => {
+    const index = sites.findIndex(({ name }) => Array.isArray(placement) && name === placement[0]);
+    return sites[index]?.kind === "zone" ? sites[index].within : index;
+  };
+  const isSameProduct = (other: RawStackService | undefined): boolean =>
+    other !== undefined &&
+    other.managed === raw.managed &&
+    other.availability === undefined &&
+    findRegion(other) === findRegion(raw);
+  return (
+    (scope === "regional" || scope === "global") &&
+    (raw.dependsOn ?? []).some((entry) => typeof entry === "string" && isSameProduct(stack[entry]))
+  );
 }
 
 /**
@@ -59,6 +102,7 @@ export function createManagedServiceResolver(
  */
 function resolveManagedService(
   raw: RawStackService,
+  { isInOneZone, sharesIncidents }: { readonly isInOneZone: boolean; readonly sharesIncidents: boolean },
   prices: PriceListNameOrOverrides,
   catalog: PresetCatalog,
 ): ResolvedManagedService {
@@ -68,23 +112,32 @@ function resolveManagedService(
   const scope = getManagedScope(product, raw.nodes);
   // A single instance of a redundant product has neither its SLA nor its failover.
   const isAsSold = scope === product.scope;
-  const slaPreset = isAsSold ? catalog.presets.get(`managed.${name}.sla`) : undefined;
+  const isRescheduled = product.instances?.isRescheduled === true;
+  const slaPreset = isAsSold || isRescheduled ? catalog.presets.get(`managed.${name}.sla`) : undefined;
   const sla = slaPreset ? fractionSchema.parse(slaPreset.value) : null;
-  const hasActiveInstance = scope === "zonal" || scope === "multi-zone";
+  // A single container has the outages of its platform, as several do, and its own restarts besides.
+  const isMultiTenant = isRescheduled || scope === "regional" || scope === "global";
   const failsOver = scope === "multi-zone" || (scope === "zonal" && raw.availability === undefined);
-  const failover = failsOver ? resolveFailoverTime(raw, isAsSold, defaults) : undefined;
+  const failover = failsOver ? resolveFailoverTime(raw, product, isAsSold, defaults) : undefined;
   // No records of Azure's incidents were counted. An SLA of 100% is no estimate, so the others' records replace it.
-  const usesSla = !hasActiveInstance && getManagedProvider(name) === "azure" && sla !== null && sla < 1;
+  const usesSla = isMultiTenant && getManagedProvider(name) === "azure" && sla !== null && sla < 1;
   const basis = raw.availability !== undefined ? "given" : usesSla ? "sla" : "records";
-  const causes = basis === "records" ? listOutageCauses(failover, defaults) : [];
+  const modes = isRescheduled ? [...HOST_FAILURE_MODES, "application"] : HOST_FAILURE_MODES;
+  const causes = [
+    ...(basis !== "given" && failover?.mean ? [createInstanceFailureCause(modes, failover, defaults)] : []),
+    ...(basis === "records" && !sharesIncidents
+      ? [createIncidentCause(isMultiTenant ? "shared" : "instances", defaults)]
+      : []),
+  ];
   const load = sumBy(causes, ({ rate, duration }) => rate * duration.mean);
   const unavailability = {
     given: () => 1 - raw.availability!,
-    sla: () => excludeRegionOutages(1 - defaults.fraction(`managed.${name}.sla`), scope, catalog),
+    sla: () =>
+      (sharesIncidents ? 0 : excludeRegionOutages(1 - defaults.fraction(`managed.${name}.sla`), scope, catalog)) + load,
     records: () => load / (1 + load),
   }[basis]();
   const outage =
-    raw.outage === undefined && causes.length > 0
+    raw.outage === undefined && causes.length > 0 && (basis === "records" || sharesIncidents)
       ? mixCauses(causes)
       : buildLifetimeDistribution(raw.outage ?? defaults.life("external.outage"));
   const { instances } = product;
@@ -93,7 +146,7 @@ function resolveManagedService(
   const managed: ManagedServiceFacts = {
     name,
     title: product.title,
-    scope,
+    scope: isRescheduled && isInOneZone ? "zonal" : scope,
     basis,
     sla,
     slaSource: slaPreset?.source ?? null,
@@ -102,7 +155,7 @@ function resolveManagedService(
     size: instance?.size ?? null,
   };
   const purchases = listPurchases(raw, managed, instance, prices, catalog);
-  const siteFailover = scope === "multi-zone" ? failover : undefined;
+  const siteFailover = managed.scope === "multi-zone" ? failover : undefined;
   return {
     service: { kind: "external", unavailability, outage, managed, purchases, ...(siteFailover && { siteFailover }) },
     assumptions: defaults.assumptions,
@@ -110,7 +163,13 @@ function resolveManagedService(
 }
 
 /** Returns the time to fail over. Without a standby, it is the time to replace the instance, as for a self-run one. */
-function resolveFailoverTime(raw: RawStackService, isAsSold: boolean, defaults: PresetDefaultsTracker): Distribution {
+function resolveFailoverTime(
+  raw: RawStackService,
+  { instances }: ManagedProduct,
+  isAsSold: boolean,
+  defaults: PresetDefaultsTracker,
+): Distribution {
+  if (instances?.isRescheduled) return buildDistribution(raw.takeover ?? defaults.law("managed.containers.restart"));
   const preset = `managed.${raw.managed}.failover`;
   const hasStandby = isAsSold && defaults.has(preset);
   return buildDistribution(
@@ -118,18 +177,24 @@ function resolveFailoverTime(raw: RawStackService, isAsSold: boolean, defaults: 
   );
 }
 
-/** Lists the provider's recorded incidents and, for a service with one active instance, the failures of its host. */
-function listOutageCauses(failover: Distribution | undefined, defaults: PresetDefaultsTracker): OutageCause[] {
-  const getRate = (preset: string) => 1 / buildLifetimeDistribution(defaults.life(preset)).mean;
-  const incidents = `managed.incidents.${failover ? "instances" : "shared"}`;
-  const recorded = {
-    rate: getRate(`${incidents}.every`),
-    duration: buildDistribution(defaults.law(`${incidents}.outage`)),
-  };
-  if (!failover || failover.mean === 0) return [recorded];
-  const rate = sumBy(HOST_FAILURE_MODES, (mode) => getRate(`failures.${mode}.life`));
-  return [{ rate, duration: failover }, recorded];
-}
+const getFailureRate = (preset: string, defaults: PresetDefaultsTracker): number =>
+  1 / buildLifetimeDistribution(defaults.life(preset)).mean;
+
+/** Creates the cause for the failures of a service's one active instance, each of which lasts for a failover. */
+const createInstanceFailureCause = (
+  modes: readonly string[],
+  failover: Distribution,
+  defaults: PresetDefaultsTracker,
+): OutageCause => ({
+  rate: sumBy(modes, (mode) => getFailureRate(`failures.${mode}.life`, defaults)),
+  duration: failover,
+});
+
+/** Creates the cause for the incidents that providers recorded for a group of services. */
+const createIncidentCause = (group: "instances" | "shared", defaults: PresetDefaultsTracker): OutageCause => ({
+  rate: getFailureRate(`managed.incidents.${group}.every`, defaults),
+  duration: buildDistribution(defaults.law(`managed.incidents.${group}.outage`)),
+});
 
 const mixCauses = (causes: readonly OutageCause[]): Distribution =>
   causes.length === 1
@@ -171,16 +236,24 @@ function listPurchases(
 
 /**
  * Returns the indices of the domains that host a managed service, the active one first. A zonal service in a region is
- * in its first zone. A multi-zone service in a region or in one zone has standbys in all other zones of that region.
+ * in its first zone. A multi-zone service in a region or in one zone has standbys in all other zones of that region,
+ * but containers stay in the zone that is named.
  */
-function findManagedSites(scope: ManagedScope, names: readonly string[], sites: FailureDomainList): number[] {
+function findManagedSites(
+  product: ManagedProduct,
+  nodes: number | undefined,
+  names: readonly string[],
+  sites: FailureDomainList,
+): number[] {
+  const scope = getManagedScope(product, nodes);
   const named = names.map((name) => sites.findIndex((site) => site.name === name));
   const [first] = named as [number];
   if (scope === "regional" || named.length > 1) return named;
   const listInside = (outer: number) => sites.flatMap(({ within }, index) => (within === outer ? [index] : []));
   const inside = listInside(first);
   if (scope === "zonal") return [inside[0] ?? first];
-  if (sites[first]!.kind !== "zone") return inside;
+  if (sites[first]!.kind !== "zone") return inside.length > 0 ? inside : named;
+  if (product.instances?.isRescheduled) return named;
   const siblings = listInside(sites[first]!.within).filter((index) => sites[index]!.kind === "zone");
   return [first, ...siblings.filter((index) => index !== first)];
 }

@@ -25,6 +25,16 @@ interface InstanceShape {
 
 /** The cores that the AWS sizes below xlarge are priced as. */
 const AWS_SMALL_SIZES = new Map(Object.entries({ nano: 0.125, micro: 0.25, small: 0.5, medium: 1, large: 2 }));
+/** Google Cloud's shared-core types, with the cores that they are priced as. */
+const SHARED_CORE_SHAPES: ReadonlyMap<string, InstanceShape> = new Map(
+  Object.entries({
+    "f1-micro": { cores: 0.2, gigabytes: 0.6 },
+    "g1-small": { cores: 0.5, gigabytes: 1.7 },
+    "e2-micro": { cores: 0.25, gigabytes: 1 },
+    "e2-small": { cores: 0.5, gigabytes: 2 },
+    "e2-medium": { cores: 1, gigabytes: 4 },
+  }),
+);
 /** Gigabytes per core, by the part of a name that says so. */
 const MEMORY_PER_CORE = new Map(
   Object.entries({ c: 2, m: 4, t: 4, r: 8, b: 4, d: 4, e: 8, f: 2, highcpu: 1, standard: 4, highmem: 8 }),
@@ -40,11 +50,13 @@ export function parseInstanceName(name: string): InstanceShape | undefined {
     const found = shape(aws[4] ? AWS_SMALL_SIZES.get(aws[4]) : 4 * Number(aws[3] || 1), aws[2]!);
     return found && { ...found, family: aws[1]! };
   }
+  const shared = SHARED_CORE_SHAPES.get(text.replace(/^db-/, ""));
+  if (shared) return shared;
   const custom = /^(?:db-|[a-z]\d[a-z]?-)?custom-([1-9]\d{0,2})-(\d{3,7})$/.exec(text);
   if (custom) return { cores: Number(custom[1]), gigabytes: Number(custom[2]) / 1024 };
   const google = /^(?:db-)?[cent]\d[a-z]?-(standard|highmem|highcpu)-(\d{1,3})$/.exec(text);
   if (google) return shape(Number(google[2]), google[1]!);
-  const azure = /^(?:(?:gp|mo|b)_)?(?:standard_)?([bdef])(\d{1,3})[a-z]*(?:_v\d)?$/.exec(text);
+  const azure = /^(?:(?:gp|mo|b)_)?(?:standard_)?([bdef])s?(\d{1,3})[a-z]*(?:_v\d)?$/.exec(text);
   if (azure) return shape(Number(azure[2]), azure[1]!);
   return shape(Number(/^gp_gen5_(\d{1,3})$/.exec(text)?.[1]), "m");
 }

@@ -69,6 +69,7 @@ function listSizeNames({ size, stack, needs }: RawScenario): unknown[] {
   return [
     size,
     ...[stack?.services, ...upgrades].flatMap((services = {}) => Object.values(services).map(({ size }) => size)),
+    ...Object.values(stack?.pools ?? {}).map(({ size }) => size),
   ];
 }
 

@@ -10,9 +10,10 @@ import { range, sumBy } from "../../kernel/collections.js";
 import type { RawFailureMode } from "../clusterSchema.js";
 import type { RawScenario } from "../schema.js";
 import { checkPlacedSites } from "./placementChecks.js";
-import { MAX_POOL_HOSTS, POOL_HOST_KEYS, POOL_WORKLOAD_KEYS, type RawPool } from "./poolSchema.js";
-import { buildHostPool, extractHostScenario } from "./resolvePools.js";
+import { MAX_POOL_HOSTS, POOL_HOST_KEYS, POOL_WORKLOAD_KEYS, type RawPool, RECOVERY_KEYS } from "./poolSchema.js";
+import { buildHostPool, extractHostScenario, withOwnRecovery } from "./resolvePools.js";
 import { type RawServiceStack, type RawStackService, SERVICE_ROLE_KEYS } from "./stackSchema.js";
+import { isPoolWorkload } from "./stackSpec.js";
 
 const MAX_POOL_REPLICAS = 20_000;
 const RESOURCES = ["cores", "memory"] as const;
@@ -20,7 +21,9 @@ const RESOURCES = ["cores", "memory"] as const;
 const HOST_MEMORY = { min: 1e6, max: 1e15 } as const;
 
 /** The keys that a service on a pool can have. */
-const WORKLOAD_KEYS: readonly string[] = [...POOL_WORKLOAD_KEYS, ...SERVICE_ROLE_KEYS, "price"];
+const WORKLOAD_KEYS: readonly string[] = [...POOL_WORKLOAD_KEYS, ...SERVICE_ROLE_KEYS, ...RECOVERY_KEYS, "price"];
+/** The keys of a workload that a cluster on a pool has no use for. */
+const REPLICA_KEYS = ["replicas", "need", "perHost", "pinnedTo"] as const;
 
 /**
  * Finds errors in a stack's pools and in the services on them.
@@ -43,7 +46,8 @@ export function checkPools(
         ...checkHostSize(path, pool),
         ...checkHostFailures(raw, name, pool, check),
       ];
-      return findings.length + inServices.length > 0 ? findings : checkRoom(stack, name, pool);
+      if (findings.length + inServices.length > 0) return findings;
+      return [...checkOwnRecoveries(raw, name, pool, check), ...checkRoom(stack, name, pool)];
     }),
   ];
 }
@@ -66,6 +70,13 @@ function checkWorkload(stack: RawServiceStack, name: string, service: RawStackSe
   );
   if (unknown.length > 0)
     return unknown.map((finding) => ({ ...finding, dependsOn: ["stack.pools", `stack.pools.${service.pool}`] }));
+  const pool = pools[service.pool]!;
+  if (!isPoolWorkload(service)) {
+    const useless = REPLICA_KEYS.filter((key) => service[key] !== undefined);
+    const message = "does not apply to a cluster on a pool, which has nodes; remove this key, or remove architecture";
+    return [...useless.map((key) => reject(key, message)), ...checkWorkloadSize(path, service, pool)];
+  }
+  const moveToPool = `move it to stack.pools.${service.pool}`;
   const stray = Object.keys(service).filter((key) => !WORKLOAD_KEYS.includes(key));
   const { replicas = 1, need = 1 } = service;
   const tooMany = `${need} replicas must be up, but the service has only ${replicas}`;
@@ -74,7 +85,13 @@ function checkWorkload(stack: RawServiceStack, name: string, service: RawStackSe
       reject(key, `does not apply to a service on a pool; ${suggestForWorkload(key, service.pool!)}`),
     ),
     ...(need > replicas ? [{ path: [...path, "need"], message: tooMany, suggestion: `${replicas}` }] : []),
-    ...checkWorkloadSize(path, service, pools[service.pool]!),
+    ...(service.platform && service.platform.name !== pool.platform?.name
+      ? [reject("platform", `must be the platform of its pool; ${moveToPool}, or add an architecture for a cluster`)]
+      : []),
+    ...(service.takeover !== undefined && pool.platform
+      ? [reject("takeover", "has no effect, because the pool's platform sets it; use platform.settings instead")]
+      : []),
+    ...checkWorkloadSize(path, service, pool),
   ];
 }
 
@@ -150,6 +167,23 @@ function checkHostFailures(
   });
 }
 
+/** Checks the restart settings of each workload on a valid pool. */
+function checkOwnRecoveries(
+  raw: RawScenario,
+  name: string,
+  pool: RawPool,
+  check: (raw: RawScenario) => ValidationFinding[],
+): ValidationFinding[] {
+  return Object.entries(raw.stack!.services)
+    .filter(([, service]) => service.pool === name && isPoolWorkload(service) && service.platform)
+    .flatMap(([workload, service]) =>
+      check(extractHostScenario(raw, name, withOwnRecovery(pool, service))).map((finding) => ({
+        ...finding,
+        path: ["stack", "services", workload, ...finding.path],
+      })),
+    );
+}
+
 /** Checks that a pool is used, and that its hosts can hold its workloads. */
 function checkRoom(stack: RawServiceStack, name: string, given: RawPool): ValidationFinding[] {
   const path = ["stack", "pools", name];
@@ -173,7 +207,7 @@ function checkRoom(stack: RawServiceStack, name: string, given: RawPool): Valida
     const message = `needs ${needed} hosts, but the limit is ${MAX_POOL_HOSTS} with spares; split it into several pools`;
     return [{ path, message, at: "key" }];
   }
-  const widest = Math.max(...pool.workloads.map((workload) => workload.replicas));
+  const widest = Math.max(...pool.workloads.map(({ replicas, perHost }) => (perHost ? 0 : replicas)));
   const tooFew = (reason: string, count: number): ValidationFinding[] => {
     const message = `${formatCountWithNoun(hosts, "host")} cannot ${reason}`;
     return [{ path: [...path, "hosts"], message, suggestion: `${count}`, dependsOn: [`${path.join(".")}.overcommit`] }];

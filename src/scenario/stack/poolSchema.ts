@@ -21,7 +21,9 @@ const cores = positiveNumberSchema.max(10_000);
 export const poolWorkloadFields = {
   pool: nameSchema
     .optional()
-    .describe("The pool in stack.pools that runs this service. Use it instead of describing a cluster. Optional."),
+    .describe(
+      "The pool in stack.pools that runs this service. Use it instead of describing a cluster, or with an architecture for a cluster whose nodes take room on the pool. Optional.",
+    ),
   cores: cores
     .optional()
     .describe("The CPU cores that each replica reserves on a pool, such as 8 or 0.5. Default: none."),
@@ -37,7 +39,18 @@ export const poolWorkloadFields = {
   replicas: positiveIntegerSchema
     .max(MAX_POOL_HOSTS)
     .optional()
-    .describe("Number of replicas on a pool. Each runs on a different host, spread over the pool's sites. Default: 1."),
+    .describe("Number of replicas on a pool. They are spread over the pool's hosts and sites. Default: 1."),
+  perHost: positiveIntegerSchema
+    .optional()
+    .describe(
+      "Number of replicas on a pool that run together on the fullest host, if nothing keeps them apart. Default: 1, so that no two ever share a host.",
+    ),
+  pinnedTo: z
+    .enum(["host", "site"])
+    .optional()
+    .describe(
+      "What a replica on a pool cannot leave, such as its host with a local disk or its site with a zonal one. It waits for that to come back. Default: it can move anywhere.",
+    ),
   need: positiveIntegerSchema
     .optional()
     .describe("Number of replicas that must be running for the service to be up. Default: 1."),
@@ -45,12 +58,15 @@ export const poolWorkloadFields = {
 
 export const POOL_WORKLOAD_KEYS = Object.keys(poolWorkloadFields) as (keyof typeof poolWorkloadFields)[];
 
-const { mtbf, node, detection, coverage, manualRecovery, takeoverFailed, repair, repairContract, crews } =
+/** The keys of a pool that a workload can override, to restart faster or more slowly than the others. */
+export const RECOVERY_KEYS = ["platform", "takeover"] as const;
+
+const { size, mtbf, node, detection, coverage, manualRecovery, takeoverFailed, repair, repairContract, crews } =
   clusterSchemaFields;
 
 /** The keys of a cluster that describe a pool's hosts. */
 const hostFields = {
-  ...{ mtbf, node, detection },
+  ...{ size, mtbf, node, detection },
   takeover: clusterSchemaFields.takeover.describe(
     "Time to restart a failed host's workloads on other hosts, such as 3min. Default: {operations.takeover}.",
   ),

@@ -1,15 +1,21 @@
-import { listArchitectureNames } from "../../architectures/registry.js";
+import { findArchitecture, listArchitectureNames } from "../../architectures/registry.js";
 import type { FailureDomainList } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { countHostsNeeded } from "../../cluster/stack/pools/homePlacement.js";
 import type { HostPool, PoolWorkload } from "../../cluster/stack/pools/hostPool.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { range } from "../../kernel/collections.js";
+import { range, sum } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
-import type { ClusterService, PooledService, ServiceStackSpec, StackPoolSpec } from "../resolvedScenarioTypes.js";
+import type {
+  ClusterService,
+  PooledService,
+  Scenario,
+  ServiceStackSpec,
+  StackPoolSpec,
+} from "../resolvedScenarioTypes.js";
 import type { RawScenario } from "../schema.js";
 import { NAMED_PRIORITIES, POOL_HOST_KEYS, type RawPool } from "./poolSchema.js";
 import type { RawServiceStack, RawStackService } from "./stackSchema.js";
-import { extractServiceScenario } from "./stackSpec.js";
+import { extractServiceScenario, findNeededServices, isPoolWorkload } from "./stackSpec.js";
 
 /** Returns the number of hosts that a pool's workloads need while no host is down: the N of N+1. */
 export const countMinimumHosts = ({ pools = [] }: ServiceStackSpec, pool: string): number =>
@@ -22,10 +28,43 @@ export function extractHostScenario(raw: RawScenario, name: string, pool: RawPoo
   return extractServiceScenario(raw, name, { architecture, ...Object.fromEntries(given) });
 }
 
-const toWorkload = ({ cores, memory, priority = 0, replicas = 1, need = 1 }: RawStackService): PoolWorkload => ({
-  ...{ cores, memory, replicas, need },
-  priority: typeof priority === "number" ? priority : NAMED_PRIORITIES[priority],
-});
+/** Returns a pool with the restart settings of one of its workloads. Platform settings are merged one by one. */
+export function withOwnRecovery(pool: RawPool, { platform, takeover = pool.takeover }: RawStackService): RawPool {
+  if (!platform) return { ...pool, takeover };
+  const settings = { ...pool.platform?.settings, ...platform.settings };
+  return { ...pool, takeover, platform: { ...pool.platform, ...platform, settings } as RawPool["platform"] };
+}
+
+function toWorkload(service: RawStackService, isNeeded: boolean): PoolWorkload {
+  const { cores, memory, priority = 0, replicas = 1, need = 1, perHost = 1, pinnedTo, platform, takeover } = service;
+  const size = { cores, memory, priority: typeof priority === "number" ? priority : NAMED_PRIORITIES[priority] };
+  if (!isPoolWorkload(service)) {
+    const nodes = countClusterNodes(service);
+    return { ...size, replicas: nodes, need: nodes, perHost: nodes, isPlacedLast: true };
+  }
+  return {
+    ...{ ...size, replicas, need, pinnedTo },
+    perHost: Math.min(perHost, replicas) > 1 ? Math.min(perHost, replicas) : undefined,
+    recovery: (platform ?? takeover) === undefined ? undefined : JSON.stringify([platform, takeover]),
+    isPlacedLast: isNeeded ? undefined : true,
+  };
+}
+
+const countClusterNodes = ({ nodes, in: placement, architecture = "" }: RawStackService): number =>
+  nodes ??
+  (placement && !Array.isArray(placement)
+    ? sum(Object.values(placement))
+    : findArchitecture(architecture)?.defaultNodes) ??
+  1;
+
+/** Lists the services on a pool with their workloads. Clusters come last. */
+function listTenants(stack: RawServiceStack, pool: string) {
+  const needed = findNeededServices(stack);
+  return Object.entries(stack.services)
+    .filter(([, service]) => service.pool === pool)
+    .sort(([, a], [, b]) => Number(isPoolWorkload(b)) - Number(isPoolWorkload(a)))
+    .map(([name, service]) => ({ name, service, workload: toWorkload(service, needed.has(name)) }));
+}
 
 /** Returns a pool with one workload for each copy of each service on it. Without `hosts`, it is sized to N+1. */
 export function buildHostPool(
@@ -36,9 +75,7 @@ export function buildHostPool(
 ): HostPool {
   const { cores, memory, overcommit = 1, preemption = false } = stack.pools![name]!;
   const distinct = new Map<string, PoolWorkload>();
-  const workloads = Object.values(stack.services).flatMap((service) => {
-    if (service.pool !== name) return [];
-    const workload = toWorkload(service);
+  const workloads = listTenants(stack, name).flatMap(({ service, workload }) => {
     const shared = getOrCompute(distinct, JSON.stringify(workload), () => workload);
     return range(service.count ?? 1).map(() => shared);
   });
@@ -74,27 +111,33 @@ export function createPoolResolver(
   return (stack, sites) => {
     const services = new Map<string, PooledService>();
     const pools = Object.entries(stack.pools ?? {}).map(([name, given], index): StackPoolSpec => {
-      const entries = Object.entries(stack.services).filter(([, { pool }]) => pool === name);
+      const tenants = listTenants(stack, name);
       const placed = (given.in ?? []).map((site) => sites.findIndex((other) => other.name === site));
       const { hosts, cores, memory, overcommit, preemption } = given;
-      const sizes = entries.map(([, service]) => [toWorkload(service), service.count]);
+      const sizes = tenants.map(({ service, workload }) => [workload, service.count]);
       const key = JSON.stringify([hosts, cores, memory, overcommit, preemption, placed, sizes]);
       const pool = getOrCompute(known, key, () => buildHostPool(stack, name, placed, hosts));
       const identical = new Map<PoolWorkload, PooledService>();
+      const recoveries: Record<string, Scenario> = {};
       let first = 0;
-      for (const [service, { count = 1 }] of entries) {
+      for (const { name: tenant, service } of tenants) {
         const workload = pool.workloads[first]!;
+        if (workload.recovery !== undefined)
+          recoveries[workload.recovery] ??= build(
+            extractHostScenario(raw, name, withOwnRecovery(given, service)),
+          ).scenario;
         services.set(
-          service,
+          tenant,
           getOrCompute(identical, workload, () => ({ kind: "pooled", pool: index, workload })),
         );
-        first += count;
+        first += service.count ?? 1;
       }
       return {
         name,
         pool,
         isSized: hosts !== undefined,
         ignoredKeys,
+        recoveries,
         scenario: build(extractHostScenario(raw, name, given)).scenario,
         ...(given.price && { pricePerHost: given.price.perSecond * YEAR }),
       };
@@ -109,3 +152,9 @@ export const listPoolMembers = ({ members }: ServiceStackSpec, pool: number): nu
     const { own } = members[member]!;
     return own?.kind === "pooled" && own.pool === pool;
   });
+
+/** Lists the indices of the services on a pool and then of the clusters on it, one for each of its workloads. */
+export const listPoolResidents = (stack: ServiceStackSpec, pool: number): number[] => [
+  ...listPoolMembers(stack, pool),
+  ...stack.members.flatMap(({ own }, member) => (own?.kind === "cluster" && own.pool === pool ? [member] : [])),
+];

@@ -22,6 +22,7 @@ import type { RawServiceDependency, RawServiceStack, RawStackService } from "./s
 import { extractSitesScenario, listSiteAssumptions } from "./stackSites.js";
 import {
   extractServiceScenario,
+  isPoolWorkload,
   listDependencyNames,
   listUserFacingServices,
   serviceDefinesCluster,
@@ -58,14 +59,15 @@ export function createStackResolver(
     const managedAssumptions: ServiceStackSpec["assumptions"][number][] = [];
     const resolveOwn = (name: string, service: RawStackService): StackServiceSpec["own"] => {
       if (service.managed !== undefined) {
-        const managed = resolveManaged(service, sites);
+        const managed = resolveManaged(service, sites, stack.services);
         managedAssumptions.push(...managed.assumptions.map((item) => ({ ...item, service: name })));
         return managed.service;
       }
-      if (service.pool !== undefined) return pooled.get(name)!;
+      if (isPoolWorkload(service)) return pooled.get(name)!;
       if (!serviceDefinesCluster(service)) return resolveExternalService(name, service, sites, defaults);
       const cluster = build(extractServiceScenario({ ...raw, stack }, name, service));
-      return { kind: "cluster", ...cluster, sharesSites: service.in !== undefined };
+      const pool = pools.findIndex((other) => other.name === service.pool);
+      return { kind: "cluster", ...cluster, sharesSites: service.in !== undefined, ...(pool >= 0 && { pool }) };
     };
     const members: StackServiceSpec[] = [];
     const indexes = new Map<string, number[]>();
@@ -90,6 +92,7 @@ export function createStackResolver(
         return range(service.count ?? 1).map(() => dependencies);
       }),
       seen: listUserFacingServices(stack).flatMap((name) => indexes.get(name)!),
+      ...(stack.unmodeled?.length && { unmodeled: stack.unmodeled }),
       assumptions: [
         ...defaults.assumptions,
         ...managedAssumptions,

@@ -15,7 +15,12 @@ import {
   type RawServiceStack,
   type RawStackService,
 } from "./stackSchema.js";
-import { extractServiceScenario, STACK_WIDE_CLUSTER_DEFAULT_KEYS, serviceDefinesCluster } from "./stackSpec.js";
+import {
+  extractServiceScenario,
+  isPoolWorkload,
+  STACK_WIDE_CLUSTER_DEFAULT_KEYS,
+  serviceDefinesCluster,
+} from "./stackSpec.js";
 
 /** The top-level keys allowed in a scenario with a stack. All other keys describe one cluster. */
 export const STACK_SCENARIO_TOP_LEVEL_KEYS: readonly string[] = [
@@ -62,7 +67,7 @@ export function validateServiceStack(
       ...checkService(raw, name, service, checkOnce),
       ...checkServiceObjectives(name, service),
     ]),
-    ...checkPools(raw, stack, checkCluster),
+    ...checkPools(raw, stack, checkOnce),
     ...checkDependencyGraph(stack),
   ];
 }
@@ -98,7 +103,7 @@ function checkService(
   const path = ["stack", "services", name];
   const { availability, outage } = service;
   if (service.managed !== undefined) return checkManagedService(path, service, raw);
-  if (service.pool !== undefined) return [];
+  if (isPoolWorkload(service)) return [];
   if (availability !== undefined && serviceDefinesCluster(service)) {
     const message =
       "is only for external services; hasim computes the availability of a cluster, so remove this key or the cluster's keys";

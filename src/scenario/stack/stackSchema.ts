@@ -170,6 +170,13 @@ export const stackSectionSchema = strictObjectSchema({
     .describe(
       "The user-facing service, or a list of services that must all be up. Default: the services that no other service depends on.",
     ),
+  unmodeled: z
+    .array(nameSchema)
+    .max(MAX_STACK_SERVICES)
+    .optional()
+    .describe(
+      "The names of services that users need but that this stack does not describe, such as [sso]. Results name them beside the availability. Optional.",
+    ),
 }).describe("Several services with dependencies between them, used instead of a single cluster. Optional.");
 
 export type RawServiceStack = z.output<typeof stackSectionSchema>;

@@ -112,9 +112,13 @@ interface OrderedDomain {
 
 const getDomain = ({ domain }: OrderedDomain): RawFailureDomain => domain;
 
+/** Checks whether a service is replicas that a pool restarts, rather than a cluster that only takes room on it. */
+export const isPoolWorkload = ({ pool, architecture }: RawStackService): boolean =>
+  pool !== undefined && architecture === undefined;
+
 /** Checks whether a service of a stack describes a cluster of its own. */
 export const serviceDefinesCluster = (service: RawStackService): boolean =>
-  service.managed === undefined && Object.keys(pickClusterFields(service)).length > 0;
+  service.managed === undefined && !isPoolWorkload(service) && Object.keys(pickClusterFields(service)).length > 0;
 
 /** Lists the service names in a dependency. */
 export const listDependencyNames = (dependency: RawServiceDependency): readonly string[] =>
@@ -127,4 +131,14 @@ export function listUserFacingServices({ services, usersSee }: RawServiceStack):
     Object.values(services).flatMap(({ dependsOn = [] }) => dependsOn.flatMap(listDependencyNames)),
   );
   return Object.keys(services).filter((name) => !needed.has(name));
+}
+
+/** Returns the user-facing services and all whose outage can take one of them down. */
+export function findNeededServices(stack: RawServiceStack): Set<string> {
+  const needed = new Set(listUserFacingServices(stack));
+  for (const name of needed)
+    for (const entry of stack.services[name]?.dependsOn ?? [])
+      if (typeof entry === "string" || entry.hard !== false || entry.takesDown)
+        for (const other of listDependencyNames(entry)) needed.add(other);
+  return needed;
 }

@@ -1,4 +1,5 @@
 import { getImportedPlatformSettings } from "../../importers/daemonSettingLimits.js";
+import { isImportedWorkload, toStandaloneService } from "../../importers/pooledServices.js";
 import type { ImportedService } from "../../importers/shared/importedService.js";
 import { serviceToScenarioValues } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
@@ -12,6 +13,7 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { simulatePlatformDrill } from "../drill/simulatePlatformDrill.js";
 import { buildDesignFromScenario, evaluateDesign } from "../evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../method/solverRunOptions.js";
+import { createStackServiceEstimator } from "./stackServiceEstimator.js";
 
 /** Rough run options: a finding needs only two digits, and there may be dozens of findings. */
 const QUICK_OPTIONS: SolverRunOptions = { ...DEFAULT_RUN_OPTIONS, precision: 0.1, maxEvents: 250_000, mttfEvents: 1 };
@@ -32,16 +34,21 @@ export interface ImportedServiceEvaluator {
 }
 
 /**
- * With more services than this, they share the event budget and use plain Monte Carlo: choosing a method would take
+ * With more clusters than this, they share the event budget and use plain Monte Carlo: choosing a method would take
  * longer.
  */
 const MANY_SERVICES = 8;
 
-export function createImportedServiceEvaluator(catalog: PresetCatalog, services: number): ImportedServiceEvaluator {
+export function createImportedServiceEvaluator(
+  catalog: PresetCatalog,
+  system: readonly ImportedService[] | number,
+): ImportedServiceEvaluator {
+  const services = typeof system === "number" ? [] : system;
+  const clusters = services.filter((service) => service.design && !isImportedWorkload(service)).length;
   const shared: SolverRunOptions = {
     ...QUICK_OPTIONS,
     method: "crude",
-    maxEvents: (QUICK_OPTIONS.maxEvents * MANY_SERVICES) / services,
+    maxEvents: (QUICK_OPTIONS.maxEvents * MANY_SERVICES) / Math.max(MANY_SERVICES, clusters),
   };
   const cached = <T>(find: (scenario: Scenario) => T | undefined) => {
     const evaluate = memoize((text: string) => {
@@ -58,7 +65,7 @@ export function createImportedServiceEvaluator(catalog: PresetCatalog, services:
   // Rare-event simulation favors only what leads to downtime, so split-brain incidents are counted at their natural
   // rate.
   const split = createEvaluation({ ...shared, maxEvents: 100_000 });
-  const down = createEvaluation(services > MANY_SERVICES ? shared : QUICK_OPTIONS);
+  const down = createEvaluation(clusters > MANY_SERVICES ? shared : QUICK_OPTIONS);
   const drill = cached((scenario) => {
     try {
       return simulatePlatformDrill(scenario, scenario.drill!);
@@ -67,10 +74,15 @@ export function createImportedServiceEvaluator(catalog: PresetCatalog, services:
       throw error;
     }
   });
+  const estimateInStack = createStackServiceEstimator(catalog, services);
   return {
-    downtime: (service) => down(serviceToScenarioValues(service))?.downtimePerYear,
+    downtime: (service) =>
+      isImportedWorkload(service) || service.fields.managed
+        ? estimateInStack(service)
+        : down(serviceToScenarioValues(service))?.downtimePerYear,
     splitBrains: (service) => split(serviceToScenarioValues(service))?.splitBrain.incidentsPerYear,
-    failover(service, fault = "hostLoss") {
+    failover(given, fault = "hostLoss") {
+      const service = toStandaloneService(given);
       const { fields, othersServe } = service;
       if (fields.coverage?.value === "0%") return NO_AUTOMATIC_FAILOVER;
       const result = drill({

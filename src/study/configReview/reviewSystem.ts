@@ -1,4 +1,5 @@
 import { applyDaemonSettingLimits } from "../../importers/daemonSettingLimits.js";
+import { listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
 import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/shared/importedService.js";
 import {
@@ -9,53 +10,84 @@ import {
 } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
-import {
-  type ConfigReview,
-  type ConfigReviewFinding,
-  FINDING_SEVERITIES,
-} from "../../results/configImportAndReviewSchemas.js";
+import type { ConfigReview, ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import type { Estimate } from "../../results/runResult.js";
+import type { RepositoryReview } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { ROUND_NUMBER_TIMEOUTS } from "../suggestShorterTimeout.js";
 import { createImportedServiceEvaluator, type ImportedServiceEvaluator } from "./cachedServiceEvaluator.js";
+import { mergeAlikeFindings, rankFindings } from "./rankFindings.js";
+import { reviewEndToEnd } from "./reviewEndToEnd.js";
+import { createSystemEstimator, type SystemEstimator } from "./systemEstimator.js";
 import { summarizeImportedSystem } from "./systemToScenario.js";
 
 /**
- * Reviews an imported system: its findings, each with its effect, and the metrics of each service.
+ * Reviews an imported system: its findings, each with its effect, the metrics of each service, and the end-to-end ones.
  * @param rto the recovery time objective in seconds, if there is one.
  */
-export function reviewImportedSystem(
+export const reviewImportedSystem = (
   system: ImportedSystem,
   catalog: PresetCatalog,
   rto?: number,
-  progress: ProgressCallback = () => {},
-): ConfigReview {
-  const evaluator = createImportedServiceEvaluator(catalog, system.services.length);
-  const services = [...system.services, ...system.unmodeled];
-  const findings = services.flatMap((service, i) => {
-    progress(i, services.length);
+  progress?: ProgressCallback,
+): ConfigReview => createSystemReviewer(system, catalog, rto).review(system, progress);
+
+/** Reviews versions of one system. What they have in common is evaluated once, and so gets the same figures in each. */
+export interface SystemReviewer {
+  review(system: ImportedSystem, progress?: ProgressCallback): ConfigReview;
+  readonly estimateSystem: SystemEstimator;
+}
+
+/** @param typical the version whose size sets the effort for each service. */
+export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCatalog, rto?: number): SystemReviewer {
+  const evaluator = createImportedServiceEvaluator(catalog, typical.services);
+  const estimateSystem = createSystemEstimator(catalog);
+  const listFindings = (service: ImportedService): ConfigReviewFinding[] => {
     const late =
       rto === undefined || getServiceNodeCount(service) < 2
         ? []
         : checkFailoverAgainstRto(service, rto, evaluator, catalog);
-    return [...(service.findings ?? []), ...late].map(
-      ({ code, severity, at, text, change, effect }): ConfigReviewFinding => {
-        const computed = effect ? computeEffect(service, effect, evaluator) : null;
-        return { code, severity, service: service.name, ...at, text, change, effect: computed };
-      },
-    );
-  });
-  const summary = summarizeImportedSystem(system);
-  return {
-    ...summary,
-    services: system.services.map((service, i) => ({
-      ...summary.services[i]!,
-      downtimePerYear: evaluateMetric(service, { metric: "downtime" }, evaluator),
-      failover: getServiceNodeCount(service) < 2 ? null : evaluateMetric(service, { metric: "failover" }, evaluator),
-    })),
-    findings: findings.sort((a, b) => FINDING_SEVERITIES.indexOf(a.severity) - FINDING_SEVERITIES.indexOf(b.severity)),
+    return [...(service.findings ?? []), ...late].map(({ code, severity, at, text, change, effect }) => {
+      const computed = effect ? computeEffect(service, effect, evaluator) : null;
+      return { code, severity, service: service.name, ...at, text, change, effect: computed };
+    });
   };
+  function review(system: ImportedSystem, progress: ProgressCallback = () => {}): ConfigReview {
+    const services = [...system.services, ...system.unmodeled];
+    const findings = services.flatMap((service, i) => {
+      progress(i, services.length);
+      return listFindings(service);
+    });
+    const summary = summarizeImportedSystem(system);
+    const isWhole = summary.repository || system.services.length > 1 || listNeededUnmodeledServices(system).length > 0;
+    const endToEnd = isWhole ? reviewEndToEnd(system, estimateSystem) : undefined;
+    const unreadable = (summary.repository?.unreadable ?? []).map(reportUnreadableFile);
+    const ranked = rankFindings([...findings, ...unreadable], endToEnd);
+    return {
+      ...summary,
+      services: system.services.map((service, i) => ({
+        ...summary.services[i]!,
+        downtimePerYear: evaluateMetric(service, { metric: "downtime" }, evaluator),
+        failover: getServiceNodeCount(service) < 2 ? null : evaluateMetric(service, { metric: "failover" }, evaluator),
+      })),
+      // A comparison of revisions needs a finding for each service of a repository.
+      findings: summary.repository ? ranked : mergeAlikeFindings(ranked),
+      ...(endToEnd && { endToEnd }),
+    };
+  }
+  return { review, estimateSystem };
 }
+
+const reportUnreadableFile = ({ file, line, reason }: RepositoryReview["unreadable"][number]): ConfigReviewFinding => ({
+  code: "cannot-be-read",
+  severity: "warning",
+  service: "",
+  file,
+  line,
+  text: `${reason}. The estimates do not include what it describes.`,
+  change: "Correct it or, if it is not deployed, list the file under `ignore` in hasim.yaml.",
+  effect: null,
+});
 
 function computeEffect(
   service: ImportedService,

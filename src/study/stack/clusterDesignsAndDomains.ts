@@ -16,7 +16,7 @@ import type { Scenario, ServiceStackSpec, StackServiceSpec } from "../../scenari
 import { listPoolMembers } from "../../scenario/stack/resolvePools.js";
 import { buildDesignFromScenario, type ScenarioWithDesign } from "../evaluateDesign.js";
 import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
-import { getPoolFailures } from "./pools/poolAnalysis.js";
+import { getPoolFailures, listWorkloadFailures } from "./pools/poolAnalysis.js";
 
 /** A stack's scenario, with the scenario and design of each cluster in it. */
 export interface ServiceStackWithDesigns {
@@ -62,10 +62,12 @@ export const buildWholeStackModel = defineReplayableFactory(
         return buildExternalServiceModel(own.unavailability, own.outage, getExternalHosting(stack, member));
       return clusters[member]?.design.model ?? null;
     });
-    for (const [index, { pool, scenario }] of (stack.pools ?? []).entries()) {
+    for (const [index, spec] of (stack.pools ?? []).entries()) {
       const members = listPoolMembers(stack, index);
+      if (members.length === 0) continue;
+      const [failures, byWorkload] = [getPoolFailures(spec.scenario), listWorkloadFailures(spec)];
       const observed = stack.seen.length === 1 ? members.indexOf(stack.seen[0]!) : undefined;
-      models[members[0]!] = buildPoolModel(pool, getPoolFailures(scenario), members, stack.sites, observed);
+      models[members[0]!] = buildPoolModel(spec.pool, failures, byWorkload, members, stack.sites, observed);
     }
     return buildMultiServiceModel(models, stack, listCrossServiceFailureDomains(query), perService);
   },

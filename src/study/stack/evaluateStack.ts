@@ -88,6 +88,7 @@ export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRun
       ? 1 - diagram.shareIfPerfect(diagram.whole.down, isOwn)
       : null,
     singlePoints: single.points,
+    ...(stack.unmodeled && { unmodeled: stack.unmodeled }),
     seen: listUserFacingServices(query),
     services,
     ...(stack.pools && { pools }),

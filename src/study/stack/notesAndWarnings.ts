@@ -36,8 +36,11 @@ import {
   listUnmodeledPoolEffects,
 } from "./pools/poolNotes.js";
 
-export const countStackNodes = ({ clusters }: ServiceStackWithDesigns): number =>
-  clusters.reduce((sum, cluster) => sum + (cluster?.scenario.spec.nodes ?? 0), 0);
+const isClusterOnPool = ({ own }: StackServiceSpec): boolean => own?.kind === "cluster" && own.pool !== undefined;
+
+/** Counts the machines of the clusters that have their own. */
+export const countStackNodes = ({ stack, clusters }: ServiceStackWithDesigns): number =>
+  sumBy(stack.members, (member, s) => (isClusterOnPool(member) ? 0 : (clusters[s]?.scenario.spec.nodes ?? 0)));
 
 export const countPoolHosts = ({ stack }: ServiceStackWithDesigns): number =>
   sumBy(stack.pools ?? [], ({ pool }) => pool.hosts);
@@ -49,11 +52,12 @@ export function formatStackSizeSummary(query: ServiceStackWithDesigns): string {
   const members = query.stack.members.filter((member) => !isEnvironment(member));
   const ofKind = (kind: string) => members.filter(({ own }) => own?.kind === kind).length;
   const managed = members.filter(getManagedFacts).length;
-  const [clusters, external] = [ofKind("cluster"), ofKind("external") - managed];
+  const guests = members.filter(isClusterOnPool).length;
+  const [clusters, external] = [ofKind("cluster") - guests, ofKind("external") - managed];
   if (managed === members.length)
     return `${formatCountWithNoun(managed, "managed service")}${managed > 1 ? describeDefaultRegion(query.stack) : ""}`;
   const nodes = countStackNodes(query);
-  const pooled = ofKind("pooled");
+  const pooled = ofKind("pooled") + guests;
   const hosts = formatCountWithNoun(countPoolHosts(query), "shared host");
   if (pooled === members.length) return `${formatCountWithNoun(pooled, "service")} on ${hosts}`;
   const parts = [

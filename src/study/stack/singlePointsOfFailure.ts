@@ -17,7 +17,7 @@ import {
   type ServiceStackWithDesigns,
   withFailuresDisabledInDomains,
 } from "./clusterDesignsAndDomains.js";
-import { listPoolSiteLosses } from "./pools/poolCauses.js";
+import { isHeldOnLostHost, listPoolSiteLosses } from "./pools/poolCauses.js";
 
 /**
  * The node faults and the stack's sites that each take a service down alone; null if the service is too large to
@@ -32,7 +32,8 @@ const ALWAYS_SEARCHED = 10;
  * Finds the single points of failure of the user-facing services: external services without an alternative, single
  * faults of clusters without an alternative, and sites that take down external services or several mutually redundant
  * services at once. An entry with `count` is listed once. `unchecked` lists the clusters too large to analyze.
- * @param pools by name. A service on a pool depends on a single host if there may be no room to restart it.
+ * @param pools by name. A service on a pool depends on a single host if there may be no room to restart it,
+ * or if it is not restarted as soon as the loss is detected.
  */
 export function findSinglePointsOfFailure(
   query: ServiceStackWithDesigns,
@@ -49,10 +50,10 @@ export function findSinglePointsOfFailure(
   };
   const inSharedSites = memoize((cluster: ScenarioWithDesign) => search(cluster, true), new Map());
   const standalone = memoize((cluster: ScenarioWithDesign) => search(cluster, false), new Map());
-  const listSitesLeavingNoRoom = memoize(({ pool, workload }: PooledService) => {
+  const listSitesKeepingDown = memoize(({ pool, workload }: PooledService) => {
     const { workloads } = query.stack.pools![pool]!.pool;
     return listPoolSiteLosses(query.stack, pool)
-      .filter(({ leavesWaiting }) => leavesWaiting.some((waits, w) => waits && workloads[w] === workload))
+      .filter(({ keepsDown }) => keepsDown.some((waits, w) => waits && workloads[w] === workload))
       .map(({ domain }) => query.stack.sites[domain.index]!.name);
   });
   const unchecked = new Set<string>();
@@ -61,8 +62,9 @@ export function findSinglePointsOfFailure(
     const cluster = query.clusters[service];
     if (own?.kind === "pooled") {
       const { toleratedFailures, firstToWait = [] } = pools[query.stack.pools![own.pool]!.name] ?? {};
-      const faults = toleratedFailures === 0 && firstToWait.includes(name) ? ["host"] : [];
-      return { faults, sites: listSitesLeavingNoRoom(own) };
+      const lacksRoom = toleratedFailures === 0 && firstToWait.includes(name);
+      const faults = lacksRoom || isHeldOnLostHost(query.stack, own) ? ["host"] : [];
+      return { faults, sites: listSitesKeepingDown(own) };
     }
     if (!cluster) return { faults: [], sites: listSitesHostingAll(query, service) };
     const found = (own?.kind === "cluster" && own.sharesSites ? inSharedSites : standalone)(cluster);

@@ -68,7 +68,16 @@ function listServicePurchases(
     return [atStatedPrice("price", 1, price), ...purchases.filter(({ name }) => name === STATED_STAFF_HOURS)];
   if (own?.kind === "external") return purchases;
   if (own?.kind !== "cluster" || !cluster) return [];
-  return getOrCompute(clusterPurchases, own.scenario, () => listInfrastructureItems(cluster.scenario, cluster.design));
+  const items = getOrCompute(clusterPurchases, own.scenario, () =>
+    listInfrastructureItems(cluster.scenario, cluster.design),
+  );
+  return own.pool === undefined ? items : items.filter((item) => !isProvidedByPool(item));
 }
+
+/** Checks whether an item is a machine, its upkeep or its network. A cluster on a pool buys none of these. */
+const isProvidedByPool = ({ name, price }: Purchase): boolean =>
+  ["loadBalancer", "witness", "rack", "siteLine"].includes(name) ||
+  name.startsWith("repair contract") ||
+  (price.per === "node" && !name.endsWith("Licence"));
 
 const clusterPurchases = new WeakMap<Scenario, readonly Purchase[]>();

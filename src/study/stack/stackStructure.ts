@@ -20,7 +20,7 @@ export function describeServiceStructure(
   const { own } = stack.members[first]!;
   return {
     kind: own ? (own.kind === "external" ? "external" : "cluster") : "group",
-    ...(own?.kind === "pooled" && { pool: stack.pools![own.pool]!.name }),
+    ...(own && own.kind !== "external" && own.pool !== undefined && { pool: stack.pools![own.pool]!.name }),
     ...buildManagedResult(stack, first),
     understood: describeStackService(query, first),
     ...(members.length > 1 && { count: members.length }),
@@ -81,7 +81,7 @@ export function describeFailureDomains(
     in: pool.sites.map((site) => sites[site]!.name),
     services: listServices((member) => {
       const { own } = members[member]!;
-      return own?.kind === "pooled" && own.pool === index;
+      return own?.kind !== "external" && own?.pool === index;
     }),
     wouldSave: measureImpact((cause) => cause.pool === index),
   }));

@@ -1,4 +1,4 @@
-import { range, sum } from "../../../kernel/collections.js";
+import { groupBy, range, sum } from "../../../kernel/collections.js";
 import { bisectFirstTrueInteger } from "../../../kernel/math/bisection.js";
 import { BoundedCache, getOrCompute, memoize } from "../../../kernel/memoize.js";
 import { findFailureTolerance } from "./failureSequences.js";
@@ -32,7 +32,7 @@ function packTightly(compiled: CompiledPool): TightestPacking {
   const lowerBound = Math.max(
     Math.ceil(sum(cores) / hostCores),
     Math.ceil(sum(memory) / hostMemory),
-    ...pool.workloads.map(({ replicas }) => replicas),
+    ...pool.workloads.map(({ replicas, perHost = 1 }) => Math.ceil(replicas / perHost)),
   );
   const pack = memoize(
     (hosts: number) => packDecreasing(compiled, hosts, "emptiest") ?? packDecreasing(compiled, hosts, "first"),
@@ -49,30 +49,41 @@ const SITE_WEIGHT = 4;
 
 /**
  * Places the replicas from the largest to the smallest, each on the emptiest or the first host with room (worst-fit or
- * first-fit decreasing), in the site with the fewest replicas of its workload. Returns undefined if one does not fit.
+ * first-fit decreasing), in the site with the fewest replicas of its workload. The first `perHost` replicas of a
+ * workload stay together. Returns undefined if one does not fit.
  */
-function packDecreasing(compiled: CompiledPool, hosts: number, prefer: "emptiest" | "first"): Int32Array | undefined {
-  const { cores, memory, hostCores, hostMemory, workloadOf, sizeOrder, pool } = compiled;
-  const home = new Int32Array(sizeOrder.length).fill(WAITING);
+function packDecreasing(
+  compiled: CompiledPool,
+  hosts: number,
+  prefer: "emptiest" | "first",
+  order = compiled.sizeOrder,
+): Int32Array | undefined {
+  const { cores, memory, hostCores, hostMemory, workloadOf, firstReplica, pool } = compiled;
+  const home = new Int32Array(order.length).fill(WAITING);
   const [usedCores, usedMemory] = [new Int32Array(hosts), new Int32Array(hosts)];
   // A workload's replicas are adjacent in the order, so it is enough to remember the last workload on each host.
   const lastWorkload = new Int32Array(hosts).fill(-1);
+  const siblings = new Int32Array(hosts);
   const inSite = new Int32Array(Math.max(1, pool.sites.length));
-  for (const [i, replica] of sizeOrder.entries()) {
+  for (const [i, replica] of order.entries()) {
     const workload = workloadOf[replica]!;
-    if (i > 0 && workloadOf[sizeOrder[i - 1]!] !== workload) inSite.fill(0);
+    const { perHost = 1 } = pool.workloads[workload]!;
+    if (i > 0 && workloadOf[order[i - 1]!] !== workload) inSite.fill(0);
+    const together = replica - firstReplica[workload]! < perHost ? home[firstReplica[workload]!]! : WAITING;
     let [best, bestCost] = [-1, Number.POSITIVE_INFINITY];
     for (let host = 0; host < hosts; host++) {
-      if (lastWorkload[host] === workload || usedCores[host]! + cores[replica]! > hostCores) continue;
+      const here = lastWorkload[host] === workload ? siblings[host]! : 0;
+      if (here >= perHost || usedCores[host]! + cores[replica]! > hostCores) continue;
       if (usedMemory[host]! + memory[replica]! > hostMemory) continue;
       const load = prefer === "first" ? 0 : usedCores[host]! / hostCores + usedMemory[host]! / hostMemory;
-      const cost = SITE_WEIGHT * inSite[host % inSite.length]! + load;
+      const cost = host === together ? -1 : SITE_WEIGHT * (inSite[host % inSite.length]! + here) + load;
       if (cost >= bestCost) continue;
       best = host;
       bestCost = cost;
     }
     if (best < 0) return undefined;
     home[replica] = best;
+    siblings[best] = lastWorkload[best] === workload ? siblings[best]! + 1 : 1;
     lastWorkload[best] = workload;
     usedCores[best]! += cores[replica]!;
     usedMemory[best]! += memory[replica]!;
@@ -92,14 +103,32 @@ export const getPoolScheduler: (pool: HostPool) => ReplicaScheduler = memoize((p
   const compiled = compilePool(pool);
   const tightest = getTightestPacking(pool);
   const spares = Math.min(CHECKED_FAILURES, pool.hosts - tightest.hosts);
-  const even = packDecreasing(compiled, pool.hosts, "emptiest");
-  const scheduler = even && new ReplicaScheduler(compiled, even);
-  const isSafe = scheduler && (spares === 0 || findFailureTolerance(scheduler, spares).failures === spares);
-  return isSafe ? scheduler : new ReplicaScheduler(compiled, tightest.home);
+  const isLast = (replica: number) => Number(pool.workloads[compiled.workloadOf[replica]!]!.isPlacedLast === true);
+  const { sizeOrder } = compiled;
+  const neededFirst = sizeOrder.some(isLast) ? [sizeOrder.toSorted((a, b) => isLast(a) - isLast(b))] : [];
+  for (const order of [...neededFirst, sizeOrder]) {
+    const even = packDecreasing(compiled, pool.hosts, "emptiest", order);
+    const scheduler = even && new ReplicaScheduler(compiled, even);
+    if (scheduler && (spares === 0 || findFailureTolerance(scheduler, spares).failures === spares)) return scheduler;
+  }
+  return new ReplicaScheduler(compiled, tightest.home);
 }, new WeakMap());
 
 /** Lists the home hosts of a workload's replicas. */
 export function listHomeHosts({ compiled, home }: ReplicaScheduler, workload: number): number[] {
   const { replicas } = compiled.pool.workloads[workload]!;
   return range(replicas, compiled.firstReplica[workload]).map((replica) => home[replica]!);
+}
+
+/** Counts the replicas of a workload on each of its home hosts. */
+export const countReplicasByHost = (
+  scheduler: ReplicaScheduler,
+  workload: number,
+): [host: number, replicas: number][] =>
+  [...groupBy(listHomeHosts(scheduler, workload), (host) => host)].map(([host, { length }]) => [host, length]);
+
+/** Lists the hosts whose loss alone leaves a workload with too few replicas. */
+export function listVitalHosts(scheduler: ReplicaScheduler, workload: number): number[] {
+  const { replicas, need } = scheduler.compiled.pool.workloads[workload]!;
+  return countReplicasByHost(scheduler, workload).flatMap(([host, count]) => (count > replicas - need ? [host] : []));
 }

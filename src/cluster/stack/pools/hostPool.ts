@@ -11,10 +11,17 @@ export interface Resources {
 export interface PoolWorkload extends Resources {
   /** Workloads with a higher priority get free capacity first. */
   readonly priority: number;
-  /** The number of replicas. No two of them run on one host. */
   readonly replicas: number;
+  /** How many replicas run on the fullest host. If absent, no two of them ever share a host. */
+  readonly perHost?: number | undefined;
   /** The number of replicas that must run for the service to be up. */
   readonly need: number;
+  /** What its replicas cannot leave, as with a local or a zonal disk. They wait for it to come back. */
+  readonly pinnedTo?: "host" | "site" | undefined;
+  /** Identifies its own restart settings. Absent if it restarts as the pool says. */
+  readonly recovery?: string | undefined;
+  /** True if users do not depend on it. It is placed last, so that it does not move the others. */
+  readonly isPlacedLast?: boolean | undefined;
 }
 
 /** Identical hosts and the workloads that share them. */
@@ -26,7 +33,7 @@ export interface HostPool {
   readonly sites: readonly number[];
   /** True if a replica that finds no room evicts replicas of lower priority. */
   readonly preemption: boolean;
-  /** One entry per service. Identical workloads share one object. */
+  /** One entry per service, followed by the room that clusters reserve. Identical workloads share one object. */
   readonly workloads: readonly PoolWorkload[];
 }
 

@@ -3,8 +3,9 @@ import { sumDistributions } from "../../../kernel/distributions/composite/convol
 import { mixture } from "../../../kernel/distributions/composite/mixture.js";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
-import type { ClusterSpec, FailureModeSpec, TakeoverSpec } from "../../clusterSpec.js";
+import type { ClusterSpec, FailoverTimingVariant, FailureModeSpec, TakeoverSpec } from "../../clusterSpec.js";
 import type { DisruptionClass } from "../../disruption/disruptionClass.js";
+import type { PoolWorkload } from "./hostPool.js";
 
 /** One way in which a pool responds to the loss of a host. Its phases follow one another. */
 export interface RestartTiming {
@@ -60,14 +61,37 @@ export function mixDistributions(all: readonly { weight: number; distribution: D
   return mixture({ parts: parts.map(({ weight, distribution }) => ({ weight: weight / total, distribution })) });
 }
 
-/** Divides the failure modes of a cluster's node between the hosts of a pool and the replicas on them. */
-export function describePoolFailures({ classes, takeover, crews, byPlatform }: ClusterSpec): PoolFailures {
-  const all = classes[0]!.modes;
-  const modes = all.filter(({ life }) => life.mean < Number.POSITIVE_INFINITY);
-  const crashes = modes.filter(isReplicaCrash);
-  const siteResponse = byPlatform?.hostLoss ??
-    all.find(({ recovery }) => recovery === "failover") ??
-    all[0] ?? { detection: immediate() };
+type LossResponse = Pick<FailureModeSpec, "detection" | "incidents">;
+
+const findSiteResponse = ({ classes, byPlatform }: ClusterSpec): LossResponse => {
+  const { modes } = classes[0]!;
+  return (
+    byPlatform?.hostLoss ??
+    modes.find(({ recovery }) => recovery === "failover") ??
+    modes[0] ?? { detection: immediate() }
+  );
+};
+
+/**
+ * Divides the failure modes of a cluster's node between the hosts of a pool and the replicas on them.
+ * @param own the same cluster with the restart settings of one workload. The result then differs from the pool's only in
+ * how long replicas are held and take to start.
+ */
+export function describePoolFailures(
+  spec: ClusterSpec,
+  own: ClusterSpec = spec,
+  pinnedTo?: PoolWorkload["pinnedTo"],
+): PoolFailures {
+  const modes = spec.classes[0]!.modes.filter(({ life }) => life.mean < Number.POSITIVE_INFINITY);
+  const getOwn = (mode: FailureModeSpec) => own.classes[0]!.modes.find(({ name }) => name === mode.name) ?? mode;
+  const crashes = modes.filter(isReplicaCrash).map(getOwn);
+  const listTimings = (response: LossResponse, ownResponse: LossResponse, isPinned: boolean): RestartTiming[] => {
+    const phases = own === spec ? undefined : mixIncidents(listIncidents(ownResponse, own.takeover));
+    const incidents = listIncidents(response, spec.takeover).map((incident) => ({ ...incident, ...phases }));
+    const timings = listRestartTimings(incidents, spec.takeover);
+    return isPinned ? timings.map((timing) => ({ ...timing, ...waitInPlace })) : timings;
+  };
+  const waitInPlace = { held: null, endsWithRepair: true, start: own.takeover.law };
   return {
     hostModes: modes
       .filter((mode) => !isReplicaCrash(mode))
@@ -78,8 +102,8 @@ export function describePoolFailures({ classes, takeover, crews, byPlatform }: C
         disruption: mode.disruption ?? "node",
         timings:
           mode.recovery === "failover"
-            ? listRestartTimings(mode, takeover)
-            : [{ share: 1, detection: mode.detection, held: null, endsWithRepair: true, start: takeover.law }],
+            ? listTimings(mode, getOwn(mode), pinnedTo === "host")
+            : [{ share: 1, detection: mode.detection, ...waitInPlace }],
       })),
     crashes: crashes[0]
       ? {
@@ -93,18 +117,34 @@ export function describePoolFailures({ classes, takeover, crews, byPlatform }: C
           disruption: crashes[0].disruption ?? "node",
         }
       : null,
-    siteTimings: listRestartTimings(siteResponse, takeover),
-    resume: takeover.law,
-    crews,
+    siteTimings: listTimings(findSiteResponse(spec), findSiteResponse(own), pinnedTo !== undefined),
+    resume: own.takeover.law,
+    crews: spec.crews,
   };
 }
 
-function listRestartTimings(
-  { detection, incidents }: Pick<FailureModeSpec, "detection" | "incidents">,
-  { law, coverage, manual, waitsForPerson }: TakeoverSpec,
-): RestartTiming[] {
-  return (incidents ?? [{ share: 1, detection, held: undefined, recovery: law }])
-    .flatMap(({ share, detection, held = immediate(), recovery: start }): RestartTiming[] => [
+type Incident = FailoverTimingVariant & { readonly held: Distribution };
+
+/** Lists the courses of a loss. Replicas that only an operator can move are held until then, or until their host is back. */
+const listIncidents = ({ detection, incidents }: LossResponse, { law, manual }: TakeoverSpec): Incident[] =>
+  (incidents ?? [{ share: 1, detection, recovery: law }]).map((incident: FailoverTimingVariant) =>
+    incident.recovery === manual
+      ? { ...incident, held: manual, recovery: law }
+      : { ...incident, held: incident.held ?? immediate() },
+  );
+
+function mixIncidents(incidents: readonly Incident[]): Pick<Incident, "held" | "recovery"> {
+  const mix = (phase: "held" | "recovery") =>
+    mixDistributions(incidents.map((incident) => ({ weight: incident.share, distribution: incident[phase] })));
+  return { held: mix("held"), recovery: mix("recovery") };
+}
+
+const listRestartTimings = (
+  incidents: readonly Incident[],
+  { coverage, manual, waitsForPerson }: TakeoverSpec,
+): RestartTiming[] =>
+  incidents
+    .flatMap(({ share, detection, held, recovery: start }): RestartTiming[] => [
       { share: share * coverage, detection, held, endsWithRepair: true, start },
       {
         share: share * (1 - coverage),
@@ -115,4 +155,3 @@ function listRestartTimings(
       },
     ])
     .filter(({ share }) => share > 0);
-}

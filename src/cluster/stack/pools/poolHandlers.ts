@@ -23,17 +23,21 @@ export const PoolActivity = {
   REPLICA_RESTARTS: 9,
 } as const;
 
-/** The state of a pool. A unit is what fails at once: a host, or a domain, which is numbered after the hosts. */
+/**
+ * The state of a pool. A unit is what fails at once: a host, or a domain, which is numbered after the hosts.
+ * A batch is the replicas on a unit that have the same restart settings. Those with the pool's have the unit's number.
+ */
 export interface PoolWorld extends WorldState, PlacementState {
   readonly unitsDown: Int32Array;
   readonly busyCrews: Int32Array;
   readonly queueLength: Int32Array;
   readonly rotation: Int32Array;
-  /** Per unit: whether it is down, its `Phase`, the index of its response, and its place in the queue for a crew. */
+  /** Per unit: whether it is down, the index of its response, and its place in the queue for a crew. */
   readonly isDown: Int32Array;
-  readonly phase: Int32Array;
   readonly response: Int32Array;
   readonly queued: Int32Array;
+  /** Per batch: its `Phase`. */
+  readonly phase: Int32Array;
   /** Per replica: 0 if it has started, otherwise what it waits for (`toEvent`, `CAPACITY`); whether it has crashed. */
   readonly awaits: Int32Array;
   readonly crashed: Int32Array;
@@ -45,7 +49,7 @@ export interface PoolWorld extends WorldState, PlacementState {
 const { DETECTED, RELEASED, STARTED, RETURNED, RESUMED } = PoolActivity;
 const Phase = { SETTLED: 0, UNDETECTED: 1, HELD: 2 } as const;
 const [NOTHING, CAPACITY] = [0, -1];
-const toEvent = (activity: number, unit: number): number => unit * (RESUMED + 1) + activity;
+const toEvent = (activity: number, batch: number): number => batch * (RESUMED + 1) + activity;
 
 const toIncidentMark = (effect: number, disruption: DisruptionClass): number =>
   ObserverEventKind.DISRUPTED + effectAndDisruptionClassIndex(effect, disruptionClassIndex(disruption));
@@ -53,11 +57,12 @@ const toIncidentMark = (effect: number, disruption: DisruptionClass): number =>
 /** The course of one failure of a unit. A domain has no mode. */
 interface Response {
   readonly mode: HostFailureMode | null;
-  readonly timing: RestartTiming;
+  /** By profile. They share the detection. */
+  readonly timings: readonly RestartTiming[];
 }
 
 /**
- * The handlers of a pool. The replicas of a failed unit are released together and start together, so that one failure
+ * The handlers of a pool. The replicas of a batch are released together and start together, so that one failure
  * is one outage for everything on it. Once all hosts are up again, replicas move home without downtime.
  */
 export class PoolHandlers implements PlacementListener {
@@ -69,23 +74,36 @@ export class PoolHandlers implements PlacementListener {
   private readonly hosts: number;
   private world!: PoolWorld;
   private activities!: ActivityScheduler;
-  /** The event that replicas wait for once they are placed, and whether any does. */
-  private startEvent = NOTHING;
-  private isStarting = false;
+  /** The activity and unit that replicas wait for once they are placed, and by profile whether any does. */
+  private startActivity: number = STARTED;
+  private startUnit = 0;
+  private readonly isStarting: Uint8Array;
+  private readonly failures: PoolFailures;
   /** Whether the current activity has taken a service down. */
   private causesOutage = false;
 
+  /**
+   * @param profiles the distinct restart settings, the pool's first.
+   * @param profileOf the index of each workload's profile.
+   */
   constructor(
     private readonly scheduler: ReplicaScheduler,
-    private readonly failures: PoolFailures,
+    private readonly profiles: readonly PoolFailures[],
+    private readonly profileOf: readonly number[],
+    private readonly units: number,
     domains: readonly PoolDomain[],
     private readonly lives: { readonly host: Distribution | null; readonly replica: Distribution | null },
   ) {
-    const { hostModes, siteTimings } = failures;
+    this.failures = profiles[0]!;
+    this.isStarting = new Uint8Array(profiles.length);
+    const { hostModes, siteTimings } = this.failures;
     const rate = sumBy(hostModes, (mode) => mode.rate);
-    const ofHosts = hostModes.flatMap((mode) => mode.timings.map((timing) => ({ mode, timing })));
-    this.responses = [...ofHosts, ...siteTimings.map((timing) => ({ mode: null, timing }))];
-    this.hostWeights = ofHosts.map(({ mode, timing }) => (mode.rate / rate) * timing.share);
+    const ofHosts = hostModes.flatMap((mode, m) =>
+      mode.timings.map((_, t) => ({ mode, timings: profiles.map((own) => own.hostModes[m]!.timings[t]!) })),
+    );
+    const ofSites = siteTimings.map((_, t) => ({ mode: null, timings: profiles.map((own) => own.siteTimings[t]!) }));
+    this.responses = [...ofHosts, ...ofSites];
+    this.hostWeights = ofHosts.map(({ mode, timings }) => (mode.rate / rate) * timings[0]!.share);
     this.siteWeights = siteTimings.map(({ share }) => share);
     this.hosts = scheduler.compiled.pool.hosts;
     this.hostsOf = range(this.hosts).map((host) => [host]);
@@ -111,12 +129,21 @@ export class PoolHandlers implements PlacementListener {
   }
 
   onPlaced(replica: number): void {
-    this.isStarting = true;
-    this.setReplica(replica, this.startEvent, this.world.crashed[replica]!);
+    this.isStarting[this.getProfile(replica)] = 1;
+    this.setReplica(replica, this.getEvent(this.startActivity, this.startUnit, replica), this.world.crashed[replica]!);
   }
 
   onEvicted(replica: number): void {
     this.setReplica(replica, CAPACITY, this.world.crashed[replica]!);
+  }
+
+  private getProfile(replica: number): number {
+    return this.profileOf[this.scheduler.compiled.workloadOf[replica]!]!;
+  }
+
+  /** Returns the event of an activity for the batch that a replica has in a unit. */
+  private getEvent(activity: number, unit: number, replica: number): number {
+    return toEvent(activity, this.getProfile(replica) * this.units + unit);
   }
 
   private choose(unit: number, weights: readonly number[]): number {
@@ -124,7 +151,7 @@ export class PoolHandlers implements PlacementListener {
   }
 
   private crash(replica: number): void {
-    const { outage, disruption } = this.failures.crashes!;
+    const { outage, disruption } = this.profiles[this.getProfile(replica)]!.crashes!;
     this.setReplica(replica, this.world.awaits[replica]!, 1);
     this.activities.start(PoolActivity.REPLICA_RESTARTS, replica, outage);
     this.markOutage(disruption);
@@ -154,25 +181,32 @@ export class PoolHandlers implements PlacementListener {
     const hosts = this.hostsOf[unit]!;
     world.isDown[unit] = 1;
     world.unitsDown[0]!++;
-    world.phase[unit] = Phase.UNDETECTED;
     world.response[unit] = response;
     for (let i = 0; i < hosts.length; i++) failures[hosts[i]!]!++;
     // Replicas on a host that was already down stay with the earlier failure.
     for (let replica = 0; replica < hostOf.length; replica++) {
       const host = hostOf[replica]!;
       if (host !== WAITING && failures[host] === 1 && (host === unit || (unit >= this.hosts && hosts.includes(host))))
-        this.setReplica(replica, toEvent(RELEASED, unit), crashed[replica]!);
+        this.setReplica(replica, this.getEvent(RELEASED, unit, replica), crashed[replica]!);
     }
-    activities.cancel(RELEASED, unit);
-    activities.start(DETECTED, unit, this.responses[response]!.timing.detection);
+    for (let batch = unit; batch < world.phase.length; batch += this.units) {
+      const isUsed = batch === unit || world.awaits.includes(toEvent(RELEASED, batch));
+      world.phase[batch] = isUsed ? Phase.UNDETECTED : Phase.SETTLED;
+      activities.cancel(RELEASED, batch);
+    }
+    activities.start(DETECTED, unit, this.responses[response]!.timings[0]!.detection);
     this.markOutage(this.getDisruption(unit));
   }
 
   private detect(unit: number): void {
     const { world } = this;
-    const { mode, timing } = this.responses[world.response[unit]!]!;
-    world.phase[unit] = Phase.HELD;
-    if (timing.held) this.activities.start(RELEASED, unit, timing.held);
+    const { mode, timings } = this.responses[world.response[unit]!]!;
+    for (let p = 0, batch = unit; p < timings.length; p++, batch += this.units) {
+      if (world.phase[batch] === Phase.SETTLED) continue;
+      const { held } = timings[p]!;
+      world.phase[batch] = Phase.HELD;
+      if (held) this.activities.start(RELEASED, batch, held);
+    }
     if (!mode) return;
     if (mode.needsCrew && world.busyCrews[0]! >= this.failures.crews) world.queued[unit] = ++world.queueLength[0]!;
     else this.startRepair(unit);
@@ -184,50 +218,51 @@ export class PoolHandlers implements PlacementListener {
     this.activities.start(RETURNED, host, repair);
   }
 
-  private release(unit: number): void {
+  private release(batch: number): void {
     const { world } = this;
-    const event = toEvent(RELEASED, unit);
-    world.phase[unit] = Phase.SETTLED;
+    const unit = batch % this.units;
+    const event = toEvent(RELEASED, batch);
+    world.phase[batch] = Phase.SETTLED;
     for (let replica = 0; replica < world.awaits.length; replica++) {
       if (world.awaits[replica] !== event) continue;
       this.scheduler.release(world, replica);
       world.awaits[replica] = CAPACITY;
     }
-    this.isStarting = false;
-    this.placeWaiting(STARTED, unit, this.responses[world.response[unit]!]!.timing.start);
+    this.placeWaiting(STARTED, unit);
     this.markOutage(this.getDisruption(unit));
     this.settle(unit);
   }
 
   private bringBack(unit: number): void {
     const { world, activities } = this;
-    const { mode, timing } = this.responses[world.response[unit]!]!;
+    const { mode, timings } = this.responses[world.response[unit]!]!;
     const hosts = this.hostsOf[unit]!;
     world.isDown[unit] = 0;
     world.unitsDown[0]!--;
     for (let i = 0; i < hosts.length; i++) world.failures[hosts[i]!]!--;
     if (mode) activities.start(PoolActivity.HOST_FAILS, unit, this.lives.host!);
     if (mode?.needsCrew) this.freeCrew();
-    this.isStarting = false;
-    if (world.phase[unit] === Phase.UNDETECTED || (world.phase[unit] === Phase.HELD && timing.endsWithRepair)) {
-      world.phase[unit] = Phase.SETTLED;
-      activities.cancel(DETECTED, unit);
-      activities.cancel(RELEASED, unit);
-      this.resumeInPlace(unit);
+    if (world.phase[unit] === Phase.UNDETECTED) activities.cancel(DETECTED, unit);
+    for (let p = 0, batch = unit; p < timings.length; p++, batch += this.units) {
+      const phase = world.phase[batch];
+      if (phase === Phase.SETTLED || (phase === Phase.HELD && !timings[p]!.endsWithRepair)) continue;
+      world.phase[batch] = Phase.SETTLED;
+      activities.cancel(RELEASED, batch);
+      this.resumeInPlace(batch);
     }
-    this.placeWaiting(RESUMED, unit, this.failures.resume);
+    this.placeWaiting(RESUMED, unit);
     this.settle(unit);
   }
 
-  /** Starts a unit's replicas where they are. Those whose host is still down for another reason need a new one. */
-  private resumeInPlace(unit: number): void {
+  /** Starts a batch's replicas where they are. Those whose host is still down for another reason need a new one. */
+  private resumeInPlace(batch: number): void {
     const { world } = this;
     for (let replica = 0; replica < world.awaits.length; replica++) {
-      if (world.awaits[replica] !== toEvent(RELEASED, unit)) continue;
+      if (world.awaits[replica] !== toEvent(RELEASED, batch)) continue;
       const isBack = world.failures[world.hostOf[replica]!] === 0;
-      if (isBack) this.isStarting = true;
+      if (isBack) this.isStarting[this.getProfile(replica)] = 1;
       else this.scheduler.release(world, replica);
-      world.awaits[replica] = isBack ? toEvent(RESUMED, unit) : CAPACITY;
+      world.awaits[replica] = isBack ? toEvent(RESUMED, batch) : CAPACITY;
     }
   }
 
@@ -240,25 +275,39 @@ export class PoolHandlers implements PlacementListener {
       if (queued[host]! > 0 && --queued[host]! === 0) this.startRepair(host);
   }
 
-  private placeWaiting(activity: number, unit: number, start: Distribution): void {
-    this.startEvent = toEvent(activity, unit);
+  private placeWaiting(activity: number, unit: number): void {
+    this.startActivity = activity;
+    this.startUnit = unit;
     this.scheduler.placeWaiting(this.world, this);
-    if (!this.isStarting) return;
-    this.activities.cancel(activity, unit);
-    this.activities.start(activity, unit, start);
+    this.startBatches(activity, unit);
+  }
+
+  /** Starts the batches of a unit in which replicas have just been placed. */
+  private startBatches(activity: number, unit: number): void {
+    const { timings } = this.responses[this.world.response[unit]!]!;
+    for (let p = 0, batch = unit; p < timings.length; p++, batch += this.units) {
+      if (this.isStarting[p] === 0) continue;
+      this.isStarting[p] = 0;
+      this.activities.cancel(activity, batch);
+      this.activities.start(activity, batch, activity === STARTED ? timings[p]!.start : this.profiles[p]!.resume);
+    }
   }
 
   /** Forgets a failure that is over, so that equal situations are equal worlds. */
   private settle(unit: number): void {
     const { world } = this;
-    if (world.isDown[unit] === 0 && world.phase[unit] === Phase.SETTLED) world.response[unit] = 0;
+    let isOver = world.isDown[unit] === 0;
+    for (let batch = unit; batch < world.phase.length; batch += this.units)
+      isOver &&= world.phase[batch] === Phase.SETTLED;
+    if (isOver) world.response[unit] = 0;
     if (world.unitsDown[0]! > 0) return;
     this.scheduler.moveAllHome(world);
-    if (!world.awaits.includes(CAPACITY)) return;
     // Moving home has made room for replicas that did not fit into the gaps.
-    this.redirect(CAPACITY, toEvent(RESUMED, unit));
-    this.activities.cancel(RESUMED, unit);
-    this.activities.start(RESUMED, unit, this.failures.resume);
+    this.startActivity = RESUMED;
+    this.startUnit = unit;
+    for (let replica = 0; replica < world.awaits.length; replica++)
+      if (world.awaits[replica] === CAPACITY) this.onPlaced(replica);
+    this.startBatches(RESUMED, unit);
   }
 
   private redirect(from: number, to: number): void {

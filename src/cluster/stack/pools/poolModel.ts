@@ -1,4 +1,4 @@
-import { range, sumBy } from "../../../kernel/collections.js";
+import { range, sumBy, unique } from "../../../kernel/collections.js";
 import { exponential } from "../../../kernel/distributions/exponential.js";
 import type { ActivityOrChoiceKind } from "../../../kernel/stochasticModel.js";
 import { createWorldStateLayout, getStateFieldView } from "../../../kernel/worldStateLayout.js";
@@ -29,6 +29,7 @@ const ACTIVITIES: readonly ActivityOrChoiceKind[] = [
 
 /**
  * Builds the model of a pool and the services on it.
+ * @param byWorkload the failures with each workload's own restart settings. Equal ones share one object.
  * @param members the index in the stack of each workload's service.
  * @param domains all failure domains of the stack.
  * @param observed the one workload whose outages are measured, if any. The scheduler favors the first of several
@@ -37,12 +38,15 @@ const ACTIVITIES: readonly ActivityOrChoiceKind[] = [
 export function buildPoolModel(
   pool: HostPool,
   failures: PoolFailures,
+  byWorkload: readonly PoolFailures[],
   members: readonly number[],
   domains: FailureDomainList,
   observed?: number,
 ): ServiceGroupModel<PoolWorld> {
   const scheduler = getPoolScheduler(pool);
   const replicas = scheduler.home.length;
+  const profiles = unique([failures, ...byWorkload]);
+  const units = pool.hosts + domains.length;
   const distinct = (name: string, size: number) => ({ name, size, classes: range(size) });
   const layout = createWorldStateLayout([
     {
@@ -53,11 +57,11 @@ export function buildPoolModel(
     { ...distinct("host", pool.hosts), fields: { usedCores: "label", usedMemory: "label", failures: "label" } },
     { ...distinct("domain", domains.length), fields: {} },
     {
-      ...distinct("unit", pool.hosts + domains.length),
+      ...distinct("unit", units * profiles.length),
       fields: { isDown: "value", phase: "value", response: "value", queued: "value" },
     },
     { ...distinct("replica", replicas), fields: { hostOf: "value", awaits: "value", crashed: "value" } },
-    { ...distinct("workload", members.length), fields: { missing: "label", health: "label" } },
+    { ...distinct("workload", pool.workloads.length), fields: { missing: "label", health: "label" } },
   ]);
   const poolDomains = listPoolDomains(pool, domains);
   const hostRate = sumBy(failures.hostModes, ({ rate }) => rate);
@@ -65,12 +69,13 @@ export function buildPoolModel(
     host: hostRate > 0 ? exponential({ mean: 1 / hostRate }) : null,
     replica: failures.crashes && exponential({ mean: 1 / failures.crashes.rate }),
   };
-  const handlers = new PoolHandlers(scheduler, failures, poolDomains, lives);
+  const profileOf = byWorkload.map((own) => profiles.indexOf(own));
+  const handlers = new PoolHandlers(scheduler, profiles, profileOf, units, poolDomains, lives);
   const alike = range(members.length).filter(
     (w) => JSON.stringify(pool.workloads[w]) === JSON.stringify(pool.workloads[observed ?? -1]),
   );
   const rotations = alike.map(() => 1 / alike.length);
-  const isContiguous = members.at(-1)! - members[0]! === members.length - 1;
+  const isContiguous = members.length === pool.workloads.length && members.at(-1)! - members[0]! === members.length - 1;
   return {
     layout,
     activities: ACTIVITIES,
@@ -111,7 +116,7 @@ export function buildPoolModel(
         own[members[alike[i]!]!] = health[alike[(i + rotation[0]!) % alike.length]!]!;
     },
     measure({ health }, rewards) {
-      rewards.fill(health.includes(ServiceHealthState.DOWN) ? 1 : 0);
+      rewards.fill(health.lastIndexOf(ServiceHealthState.DOWN, members.length - 1) >= 0 ? 1 : 0);
     },
     attribute() {},
   };

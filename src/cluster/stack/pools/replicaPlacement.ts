@@ -88,8 +88,9 @@ export class ReplicaScheduler {
   }
 
   private markSiblingHosts({ hostOf }: PlacementState, replica: number, mark: number): void {
-    const { firstReplica, workloadOf } = this.compiled;
+    const { firstReplica, workloadOf, pool } = this.compiled;
     const workload = workloadOf[replica]!;
+    if (pool.workloads[workload]!.perHost !== undefined) return;
     for (let sibling = firstReplica[workload]!; sibling < firstReplica[workload + 1]!; sibling++)
       if (hostOf[sibling] !== WAITING) this.hasSibling[hostOf[sibling]!] = mark;
   }

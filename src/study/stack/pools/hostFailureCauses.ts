@@ -1,7 +1,10 @@
-import { getPoolScheduler, listHomeHosts } from "../../../cluster/stack/pools/homePlacement.js";
-import { range, sum, sumBy, unique } from "../../../kernel/collections.js";
+import { getPoolScheduler, listHomeHosts, listVitalHosts } from "../../../cluster/stack/pools/homePlacement.js";
+import { maxBy, range, sum, sumBy, unique } from "../../../kernel/collections.js";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
+import { bisect } from "../../../kernel/math/bisection.js";
 import { expm1, log1p } from "../../../kernel/math/deterministicMath.js";
+import { memoize } from "../../../kernel/memoize.js";
+import { getOutageLengths } from "../faultTree/outageLengths.js";
 import {
   type CauseResponse,
   createOutageSource,
@@ -88,8 +91,8 @@ function computeWaits({ pool, failures, hostsDown, shortages }: PoolAnalysis): r
 /** Returns, by class, the outages that begin with a wait for capacity, and the time that their restarts add to it. */
 export function listRestartsOfWaits(analysis: PoolAnalysis): Downtime[] {
   const waits = computeWaits(analysis);
-  const groups = groupHostFailures(analysis.failures);
-  return listWorkloadClasses(analysis.pool).map((_, c) => {
+  return listWorkloadClasses(analysis.pool).map(({ copies }, c) => {
+    const groups = groupHostFailures(analysis.byWorkload[copies[0]!]!);
     const rates = waits.map(({ each, meanSeconds }) => (meanSeconds > 0 ? each[c]! / meanSeconds : 0));
     return { rate: sum(rates), share: sumBy(groups, ({ restart }, group) => rates[group]! * restart.mean) };
   });
@@ -110,7 +113,7 @@ function distributeWaits({ pool }: PoolAnalysis, waits: Waits, unit: number, bas
   for (const [c, { copies }] of listWorkloadClasses(pool).entries()) {
     const length = Math.min(pool.hosts, waits.each[c]! / unit);
     if (!(waits.each[c]! > NEGLIGIBLE * baseline[c]!)) continue;
-    const homes = copies.map((workload) => listHomeHosts(scheduler, workload));
+    const homes = copies.map((workload) => unique(listHomeHosts(scheduler, workload)));
     const width = Math.min(1, Math.max(length / pool.hosts, waits.any[c]! / unit / new Set(homes.flat()).size));
     const turns = new Map<number, number>();
     for (const [copy, workload] of copies.entries()) {
@@ -135,46 +138,68 @@ function distributeWaits({ pool }: PoolAnalysis, waits: Waits, unit: number, bas
 export const restartAfter = (seconds: number, probability = 1): CauseResponse[] =>
   seconds > 0 && probability > 0 ? [{ probability, restart: seconds, limit: seconds }] : [];
 
+/** Bisection steps that find a limit to well below a millisecond. */
+const LIMIT_STEPS = 32;
+
+/**
+ * Returns the response that makes an outage last `seconds` on average: it is extended, or cut short. The workloads on a
+ * host then come back in the order of their restart times, and the slowest one ends the outage.
+ */
+function adjustOutage(outage: Distribution, seconds: number): readonly CauseResponse[] {
+  if (seconds === outage.mean) return WAITS_FOR_CAUSE;
+  if (seconds > outage.mean)
+    return [{ probability: 1, restart: seconds - outage.mean, limit: Number.POSITIVE_INFINITY }];
+  if (seconds === 0) return [];
+  const { limitedMean } = getOutageLengths(outage);
+  const longest = outage.mean + outage.variance / (outage.mean - seconds);
+  const { high } = bisect([seconds, longest], (limit) => limitedMean(limit) >= seconds, { maxSteps: LIMIT_STEPS });
+  return [{ probability: 1, restart: 0, limit: high }];
+}
+
 /**
  * Describes the failures of each host as causes for the fault tree, with workloads in place of services. The failures
  * of a host are divided by who has to wait after them, so each is one outage for everything that it takes down.
  * @param baseline by class, a workload's share of time down for other reasons than waiting.
  */
 export function listHostFailureCauses(analysis: PoolAnalysis, baseline: readonly number[]): SharedCause[] {
-  const { pool, failures } = analysis;
+  const { pool, failures, byWorkload } = analysis;
   const scheduler = getPoolScheduler(pool);
   /** Per host: the workloads that need their replica on it. */
   const dependents: number[][] = range(pool.hosts).map(() => []);
-  for (const [workload, { replicas, need }] of pool.workloads.entries())
-    if (need === replicas) for (const host of listHomeHosts(scheduler, workload)) dependents[host]!.push(workload);
+  for (const workload of pool.workloads.keys())
+    for (const host of listVitalHosts(scheduler, workload)) dependents[host]!.push(workload);
   const waits = computeWaits(analysis);
   return groupHostFailures(failures).flatMap(({ rate, repair, restart, disruption }, group) => {
     if (rate === 0) return [];
     const { meanSeconds } = waits[group]!;
     const spans = meanSeconds > 0 ? distributeWaits(analysis, waits[group]!, log1p(rate * meanSeconds), baseline) : [];
     const wait = meanSeconds > 0 ? delayBy(withMean(repair, meanSeconds), restart.mean) : restart;
-    const restarts = restartAfter(restart.mean);
-    const createCause = (share: number, outage: Distribution, down: number[], restarting: number[]): SharedCause => ({
+    const restarts = byWorkload.map((own) => groupHostFailures(own)[group]!.restart);
+    const usual = restart.mean > 0 ? restart : maxBy(restarts, ({ mean }) => mean);
+    const adjust = memoize((seconds: number) => adjustOutage(usual, seconds));
+    const createCause = (
+      share: number,
+      outage: Distribution,
+      affected: readonly number[],
+      respond: (workload: number) => readonly CauseResponse[],
+    ): SharedCause => ({
       ...createOutageSource(-expm1(-share * log1p(rate * outage.mean)), outage, disruption),
-      exposures: [
-        ...down.map((service) => ({ service, responses: WAITS_FOR_CAUSE })),
-        ...(restarts.length > 0 ? restarting : []).map((service) => ({ service, responses: restarts })),
-      ],
+      exposures: affected
+        .map((service) => ({ service, responses: respond(service) }))
+        .filter(({ responses }) => responses.length > 0),
     });
     return dependents.flatMap((residents, host) => {
       const pieces = cutIntoPieces(spans[host] ?? []);
       const rest = 1 - sumBy(pieces, ({ length }) => length);
-      const hasRest = rest > ROUNDING && restart.mean > 0 && residents.length > 0;
+      const hasRest = rest > ROUNDING && usual.mean > 0 && residents.length > 0;
       return [
-        ...(hasRest ? [createCause(rest, restart, residents, [])] : []),
-        ...pieces.map(({ length, workloads }) =>
-          createCause(
-            length,
-            wait,
-            workloads,
-            residents.filter((workload) => !workloads.includes(workload)),
-          ),
-        ),
+        ...(hasRest ? [createCause(rest, usual, residents, (workload) => adjust(restarts[workload]!.mean))] : []),
+        ...pieces.map(({ length, workloads }) => {
+          const waiting = new Set(workloads);
+          return createCause(length, wait, unique([...workloads, ...residents]), (workload) =>
+            waiting.has(workload) ? WAITS_FOR_CAUSE : restartAfter(restarts[workload]!.mean),
+          );
+        }),
       ];
     });
   });

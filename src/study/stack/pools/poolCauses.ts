@@ -1,6 +1,7 @@
 import type { FailureDomainList } from "../../../cluster/failureDomains/failureDomainSpec.js";
-import { getPoolScheduler, listHomeHosts } from "../../../cluster/stack/pools/homePlacement.js";
+import { getPoolScheduler, listHomeHosts, listVitalHosts } from "../../../cluster/stack/pools/homePlacement.js";
 import type { PoolWorkload } from "../../../cluster/stack/pools/hostPool.js";
+import type { PoolFailures } from "../../../cluster/stack/pools/poolFailures.js";
 import { listPoolDomains } from "../../../cluster/stack/pools/poolSites.js";
 import { groupBy, maxBy, sumBy } from "../../../kernel/collections.js";
 import { exponential } from "../../../kernel/distributions/exponential.js";
@@ -33,7 +34,7 @@ const NEVER: OutageSource = { unavailability: exactEstimate(0), outagesPerYear: 
 /** An overlap of several outages ends with the first of them, so its length is taken to be exponential. */
 const toOverlapLength = ({ share, rate }: Downtime) => exponential({ mean: share / rate });
 
-function describeCrashes({ failures }: PoolAnalysis, { replicas, need }: PoolWorkload, overlaps: ReplicaOverlaps) {
+function describeCrashes(failures: PoolFailures, { replicas, need }: PoolWorkload, overlaps: ReplicaOverlaps) {
   const { byCrashes, degraded } = overlaps;
   if (!failures.crashes || byCrashes.share * byCrashes.rate === 0)
     return { ...NEVER, degraded: exactEstimate(degraded) };
@@ -53,7 +54,7 @@ function listOverlapCauses(analysis: PoolAnalysis, overlaps: readonly ReplicaOve
   const scheduler = getPoolScheduler(pool);
   const redundant = listWorkloadClasses(pool).flatMap(({ workload: { replicas, need }, copies }, c) => {
     // The overlaps that end in a wait for capacity are already among the causes of each host.
-    const { share, rate } = overlaps[c]!.byHosts;
+    const { share, rate } = overlaps[c]!.bySeveralHosts;
     const downtime = { share: Math.max(0, share - counted[c]!.share), rate: Math.max(0, rate - counted[c]!.rate) };
     if (need === replicas || downtime.share * downtime.rate === 0) return [];
     return copies.map((workload) => {
@@ -76,14 +77,19 @@ function buildPoolEvents(analysis: PoolAnalysis, sites: FailureDomainList): Pool
   const siteLosses = listSiteLosses(analysis, listPoolDomains(pool, sites));
   const partial = siteLosses.filter(({ domain }) => domain.hosts.length < pool.hosts);
   const getRate = ({ domain }: SiteLoss) => domain.hosts.length / pool.hosts / domain.fails.life.mean;
-  const overlaps = computeReplicaOverlaps(analysis, {
+  const overlaps = computeReplicaOverlaps(analysis, (workload) => ({
     rate: sumBy(partial, getRate),
-    load: sumBy(partial, (loss) => getRate(loss) * loss.restartSeconds),
-  });
+    load: sumBy(partial, (loss) => getRate(loss) * loss.restartSeconds[workload]!),
+  }));
   const baseline = overlaps.map(({ byHosts, byCrashes }) => byHosts.share + byCrashes.share);
   const classes = listWorkloadClasses(pool);
   return {
-    own: new Map(classes.map(({ workload }, c) => [workload, describeCrashes(analysis, workload, overlaps[c]!)])),
+    own: new Map(
+      classes.map(({ workload, copies }, c) => [
+        workload,
+        describeCrashes(analysis.byWorkload[copies[0]!]!, workload, overlaps[c]!),
+      ]),
+    ),
     causes: [...listHostFailureCauses(analysis, baseline), ...listOverlapCauses(analysis, overlaps)],
     siteLosses,
   };
@@ -106,13 +112,23 @@ export const getWorkloadFailures = (stack: ServiceStackSpec, { pool, workload }:
 export const listPoolCauses = (stack: ServiceStackSpec): SharedCause[] =>
   (stack.pools ?? []).flatMap((_, pool) => {
     const members = listPoolMembers(stack, pool);
-    return getPoolEvents(stack, pool).causes.map((cause) => ({
-      ...cause,
-      pool,
-      exposures: cause.exposures.map(({ service, responses }) => ({ service: members[service]!, responses })),
-    }));
+    return getPoolEvents(stack, pool).causes.flatMap((cause) => {
+      // The room that a cluster reserves is no service.
+      const exposures = cause.exposures
+        .filter(({ service }) => service < members.length)
+        .map(({ service, responses }) => ({ service: members[service]!, responses }));
+      return exposures.length > 0 ? [{ ...cause, pool, exposures }] : [];
+    });
   });
 
 /** Lists what the loss of each failure domain does to the workloads of a pool. */
 export const listPoolSiteLosses = (stack: ServiceStackSpec, pool: number): readonly SiteLoss[] =>
   getPoolEvents(stack, pool).siteLosses;
+
+/** Checks whether the loss of one host takes a workload down and leaves it there, until an eviction or a repair. */
+export function isHeldOnLostHost({ pools }: ServiceStackSpec, { pool: index, workload }: PooledService): boolean {
+  const { pool, byWorkload } = analyzePool(pools![index]!);
+  const w = pool.workloads.indexOf(workload);
+  const isHeld = byWorkload[w]!.hostModes.some(({ timings: [usual] }) => usual!.held?.mean !== 0);
+  return isHeld && listVitalHosts(getPoolScheduler(pool), w).length > 0;
+}

@@ -40,10 +40,12 @@ export function formatPriority(priority: number): string {
 /** Describes a service on a pool in one line. */
 export function describeWorkload({ pools }: ServiceStackSpec, { pool, workload }: PooledService): string {
   const { name, pool: hosts } = pools![pool]!;
-  const { replicas, need, priority } = workload;
+  const { replicas, need, priority, perHost, pinnedTo } = workload;
   const hasPriorities = hosts.workloads.some((other) => other.priority !== priority);
   return flattenAndDropFalsy(
     replicas > 1 ? `${formatCountWithNoun(replicas, "replica")} (${need} must be up) on ${name}` : `on ${name}`,
+    perHost !== undefined && `up to ${perHost} on one host`,
+    pinnedTo && `pinned to its ${pinnedTo}`,
     describeResources(workload),
     hasPriorities && formatPriority(priority),
   ).join(", ");
@@ -63,8 +65,8 @@ export function listPoolAssumptions({ scenario, pricePerHost }: StackPoolSpec): 
 }
 
 /** States how each pool of a stack is modeled. */
-export const listPoolNotes = ({ pools = [] }: ServiceStackSpec): string[] =>
-  pools.flatMap(({ name, pool, scenario }) => {
+export const listPoolNotes = ({ pools = [], members }: ServiceStackSpec): string[] =>
+  pools.flatMap(({ name, pool, scenario }, index) => {
     const { spec, platform } = getHostScenario(scenario);
     const { modes } = spec.classes[0]!;
     const listModes = (ofReplicas: boolean) =>
@@ -80,6 +82,8 @@ export const listPoolNotes = ({ pools = [] }: ServiceStackSpec): string[] =>
           ? "A replica that finds no room evicts replicas of lower priority."
           : "Replicas restart by priority in the free room, and running ones stay.",
         "Replicas move back without downtime once all hosts are up.",
+        members.some(({ own }) => own?.kind === "cluster" && own.pool === index) &&
+          "A cluster on the pool takes room on its hosts, but its nodes fail independently of them.",
       ).join(" "),
       modes.some(({ life }) => life.kind !== "exponential") &&
         "Failures occur at a constant rate, the inverse of the MTBF.",

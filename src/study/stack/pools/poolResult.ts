@@ -7,7 +7,7 @@ import { sum, sumBy, unique } from "../../../kernel/collections.js";
 import { formatPlatformName } from "../../../platforms/productNames.js";
 import type { PoolHeadroom, PoolResult } from "../../../results/poolResultSchema.js";
 import type { ServiceStackSpec, StackPoolSpec } from "../../../scenario/resolvedScenarioTypes.js";
-import { listPoolMembers } from "../../../scenario/stack/resolvePools.js";
+import { listPoolResidents } from "../../../scenario/stack/resolvePools.js";
 import { annualizeItems } from "../../annualCost.js";
 import { getPoolCost } from "../stackCost.js";
 import { groupHostFailures } from "./hostsDown.js";
@@ -24,7 +24,7 @@ function computeUtilization({ hosts, capacity, workloads }: HostPool, resource: 
 /** Computes how full a pool is, how many host failures it tolerates, and who waits after one more. */
 export function computePoolHeadroom(stack: ServiceStackSpec, index: number): PoolHeadroom {
   const { pool } = stack.pools![index]!;
-  const members = listPoolMembers(stack, index);
+  const members = listPoolResidents(stack, index);
   const { failures, firstToWait } = findFailureTolerance(getPoolScheduler(pool), pool.hosts);
   const isAffected = new Set([...firstToWait].map((workload) => pool.workloads[workload]));
   // Identical workloads share their chances, whichever of them the scheduler happened to leave out.

@@ -1,0 +1,1 @@
+resources: [web.yml, api.yml, search.yml, grafana.yml]

@@ -1,0 +1,75 @@
+import type { HelmRenderer } from "../importers/helm/renderer.js";
+import type { ImportedRepository, RepositoryImportOptions } from "../importers/repository/importRepository.js";
+import { listProjectFormats } from "../importers/repository/projectFormats.js";
+import {
+  importRepositoryWithSettings,
+  readRepositorySettings,
+  type SettingsTolerance,
+} from "../importers/repository/repositorySettings.js";
+import { type FileTree, openRepository, RepositoryLimitError } from "../importers/repository/walkTree.js";
+import { isTerraformSourceFile } from "../importers/terraform/source/terraformFormat.js";
+import { UnparsableFileError } from "../input/configFiles/configFileText.js";
+import type { InvalidInputResult, Problem } from "../input/diagnostics/inputProblem.js";
+import { loadHclParser } from "./hclParser.js";
+import { loadPresetCatalog } from "./presetCatalog.js";
+
+export interface FileTreeImportOptions extends Pick<RepositoryImportOptions, "environment" | "otherFiles"> {
+  readonly helmRenderer?: HelmRenderer | undefined;
+  /** Which errors in hasim.yaml to go past. Default: none. */
+  readonly tolerance?: SettingsTolerance;
+  /** Writes how the caller selects an environment, for a message's suggestion. */
+  formatEnvironmentOption(name: string): string;
+}
+
+/** Imports the system in folders, or returns why it cannot. The system may have no services. */
+export async function importFileTrees(
+  trees: readonly FileTree[],
+  { helmRenderer, tolerance = "none", formatEnvironmentOption, ...options }: FileTreeImportOptions,
+): Promise<ImportedRepository | InvalidInputResult> {
+  try {
+    const parsed = readRepositorySettings(trees);
+    if (parsed && "problems" in parsed && tolerance !== "all") return parsed;
+    const settings = parsed && "problems" in parsed ? undefined : parsed;
+    const repository = openRepository(trees, settings?.values.ignore);
+    const hclParser = repository.files.paths.some(isTerraformSourceFile) ? await loadHclParser() : undefined;
+    const formats = listProjectFormats({ hclParser, helmRenderer });
+    const imported = importRepositoryWithSettings(
+      repository,
+      loadPresetCatalog(),
+      { ...options, settings, formats },
+      tolerance,
+    );
+    if (!("message" in imported)) return imported;
+    const suggestion = imported.suggestion && formatEnvironmentOption(imported.suggestion);
+    return { problems: [{ file: repository.roots.join(", "), path: "", message: imported.message, suggestion }] };
+  } catch (error) {
+    if (error instanceof RepositoryLimitError)
+      return { problems: [{ file: error.root, path: "", message: error.message }] };
+    if (error instanceof UnparsableFileError) return { problems: [error.problem] };
+    throw error;
+  }
+}
+
+/** The maximum number of files that an error lists. */
+const MAX_LISTED_FILES = 5;
+
+/** Explains why a repository has no service, and says what it holds instead. */
+export function explainEmptyRepository({ repository, files, omissions }: ImportedRepository): Problem[] {
+  const { roots, scenarios, unsupported, unreadable, environment } = repository;
+  const folder = { file: roots.join(", "), path: "" };
+  if (scenarios[0] && files.length === 0)
+    return [{ ...folder, message: "is a folder of scenarios; pass one of them", suggestion: scenarios[0] }];
+  const causes = [
+    ...unreadable,
+    ...new Map(unsupported.map(({ file, reason }) => [reason, { file, path: "", message: reason }])).values(),
+    ...omissions.map(({ at, text }) => ({ ...at, path: "", message: `not modeled: ${text}` })),
+  ].slice(0, MAX_LISTED_FILES);
+  const where = environment?.others[0]
+    ? ` in the environment ${environment.name} (others: ${environment.others.join(", ")})`
+    : "";
+  const message =
+    causes.length + files.length > 0
+      ? `has no service that hasim can model${where}`
+      : "has no Terraform, Kubernetes, CloudFormation, Compose or cluster config files";
+  return [{ ...folder, message }, ...causes];
+}

@@ -1,0 +1,42 @@
+import { dirname } from "node:path";
+import { importFileTrees } from "../../api/importFileTrees.js";
+import { unwrapOrThrowInputError } from "../../api/inputError.js";
+import type { ImportedRepository } from "../../importers/repository/importRepository.js";
+import type { SettingsTolerance } from "../../importers/repository/repositorySettings.js";
+import type { FileTree } from "../../importers/repository/walkTree.js";
+import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
+import type { Flags } from "../flags/flagHelpers.js";
+import { isFolder, readThirdPartyFile } from "../inputFiles.js";
+import { openDiskTree } from "./diskTree.js";
+import { renderWithHelm } from "./helmRenderer.js";
+
+/** Matches the files that stand for the folder that they are in. */
+const FOLDER_MARKER = /(^|[\\/])(kustomization\.ya?ml|Chart\.yaml)$/;
+
+/** Returns the folders among a command's paths. */
+export const listFolders = (paths: readonly string[]): string[] =>
+  paths.flatMap((path) =>
+    isFolder(path) ? path : paths.length === 1 && FOLDER_MARKER.test(path) ? dirname(path) : [],
+  );
+
+/**
+ * Reads the system in the folders among `paths`, together with the other files. It may have no services.
+ * @param open opens a folder. Default: as it is on disk.
+ * @param tolerance which errors in hasim.yaml to go past.
+ * @throws InputError
+ */
+export async function readRepository(
+  paths: readonly string[],
+  flags: Flags,
+  open: (root: string) => FileTree = openDiskTree,
+  tolerance: SettingsTolerance = "none",
+): Promise<ImportedRepository> {
+  const imported = await importFileTrees(listFolders(paths).map(open), {
+    tolerance,
+    helmRenderer: flags.render ? renderWithHelm : undefined,
+    environment: flags.env === undefined ? undefined : { name: String(flags.env), by: "--env" },
+    otherFiles: paths.filter((path) => listFolders([path]).length === 0).map(readThirdPartyFile),
+    formatEnvironmentOption: (name) => `--env ${quoteShellWord(name)}`,
+  });
+  return unwrapOrThrowInputError(imported);
+}

@@ -1,0 +1,73 @@
+import { explainEmptyRepository } from "../api/importFileTrees.js";
+import { createInputError, InputError } from "../api/inputError.js";
+import { loadPresetCatalog } from "../api/presetCatalog.js";
+import type { ImportedSystem } from "../importers/importSystem.js";
+import { parseDuration } from "../input/units/duration.js";
+import type { ConfigReview, RevisionComparison } from "../results/configImportAndReviewSchemas.js";
+import { compareRevisions } from "../study/configReview/compareRevisions.js";
+import { reviewImportedSystem } from "../study/configReview/reviewSystem.js";
+import { readSystemFromConfigFiles, restrictToService } from "./configImport.js";
+import type { Flags } from "./flags/flagHelpers.js";
+import { applyOverridesToSystem } from "./importOverrides.js";
+import { resolveBaseCommit } from "./repository/gitTree.js";
+import { readBaseRevision } from "./repository/readBaseRevision.js";
+import { listFolders, readRepository } from "./repository/readRepository.js";
+import { clearProgressLine, createProgressLine } from "./terminal/progressLine.js";
+
+/** The review of a system and, with `--base`, its differences from that revision. */
+export interface SystemReview {
+  readonly review: ConfigReview;
+  readonly comparison?: RevisionComparison;
+}
+
+/**
+ * Reviews the system that folders and config files describe together. If the folders hold only scenarios, it returns
+ * their paths instead.
+ * @throws InputError
+ */
+export async function reviewConfigFiles(
+  paths: readonly string[],
+  flags: Flags,
+): Promise<SystemReview | { readonly scenarios: readonly string[] }> {
+  const [catalog, rto, progress] = [loadPresetCatalog(), parseRtoFlag(flags), createProgressLine("services")];
+  const [folder] = listFolders(paths);
+  const review = (system: ImportedSystem): SystemReview => ({
+    review: reviewImportedSystem(applyOverridesToSystem(system, flags), catalog, rto, progress),
+  });
+  try {
+    if (folder === undefined) return review(await readSystemFromConfigFiles(paths, flags));
+    const commit = flags.base === undefined ? undefined : resolveBaseCommit(folder, String(flags.base));
+    const system = await readRepository(paths, flags, undefined, commit ? "names" : "none");
+    const isEmpty = system.services.length === 0;
+    if (isEmpty && !commit && system.files.length === 0 && system.repository.scenarios.length > 0)
+      return system.repository;
+    const before = commit === undefined ? undefined : await readBaseRevision(paths, flags, commit, system);
+    if (isEmpty && !before?.services.length) throw new InputError(explainEmptyRepository(system));
+    if (!before) return review(restrictToService(system, flags.service));
+    const unusable = ["service", "nodes", "set"].find((flag) => flags[flag] !== undefined);
+    if (unusable)
+      throw createInputError(
+        `--${unusable}`,
+        "cannot be used with --base, which compares whole systems; put corrections in hasim.yaml",
+      );
+    return compareRevisions(
+      { name: nameRevision(String(flags.base)), commit: commit!, system: before },
+      system,
+      catalog,
+      rto,
+      progress,
+    );
+  } finally {
+    clearProgressLine();
+  }
+}
+
+/** Shortens a full commit id, as CI systems pass it. */
+const nameRevision = (revision: string): string => revision.replace(/^([\da-f]{7})[\da-f]{33,57}$/, "$1");
+
+function parseRtoFlag({ rto }: Flags): number | undefined {
+  if (rto === undefined) return undefined;
+  const parsed = parseDuration(String(rto));
+  if ("value" in parsed) return parsed.value;
+  throw createInputError("--rto", parsed.message, parsed.suggestion);
+}

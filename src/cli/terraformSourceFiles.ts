@@ -1,0 +1,49 @@
+import { loadHclParser } from "../api/hclParser.js";
+import { createInputError, InputError } from "../api/inputError.js";
+import { joinPath } from "../importers/repository/paths.js";
+import type { RepositoryFiles } from "../importers/repository/project.js";
+import type { ImportDiagnostics } from "../importers/shared/configValueReader.js";
+import { isModuleFile } from "../importers/terraform/source/moduleSource.js";
+import { createTerraformFormat } from "../importers/terraform/source/terraformFormat.js";
+import { isVariableFile } from "../importers/terraform/source/variableFiles.js";
+import { type ImportedTextFile, normalizeLineEnds, UnparsableFileError } from "../input/configFiles/configFileText.js";
+import { decodeLeniently } from "../input/configFiles/decodeText.js";
+import { joinWithAnd } from "../input/format/wordingHelpers.js";
+import { groupBy } from "../kernel/collections.js";
+import { readInputBytes, readThirdPartyFile } from "./inputFiles.js";
+
+/**
+ * Reads the files on a command line. Terraform source files among them are evaluated together, and no others are read
+ * for them.
+ * @throws InputError
+ */
+export async function readNamedFiles(paths: readonly string[], notes: ImportDiagnostics): Promise<ImportedTextFile[]> {
+  const isTerraform = (path: string): boolean => isModuleFile(path) || isVariableFile(path);
+  const others = paths.filter((path) => !isTerraform(path)).map(readThirdPartyFile);
+  const named = paths.filter(isTerraform);
+  if (named.length === 0) return others;
+  const bytes = new Map(named.map((path) => [joinPath(".", path.replaceAll("\\", "/")), readInputBytes(path)]));
+  const files: RepositoryFiles = {
+    paths: [...bytes.keys()].sort(),
+    has: (path) => bytes.has(path),
+    read: (path) => (bytes.has(path) ? normalizeLineEnds(decodeLeniently(bytes.get(path)!)) : undefined),
+    readBytes: (path) => bytes.get(path),
+  };
+  const { projects } = createTerraformFormat(await loadHclParser()).find(files);
+  if (projects.length === 0 && others.length === 0)
+    throw createInputError(
+      named.join(", "),
+      "declares no Terraform resource or module; pass the folder of the root module",
+    );
+  const selected = [...groupBy(projects, ({ path }) => path).values()].map((group) => {
+    const variants = group.flatMap(({ variant }) => variant ?? []);
+    if (variants.length > 1)
+      throw createInputError(joinWithAnd(variants), "are for different environments; pass only one");
+    return group.at(-1)!;
+  });
+  try {
+    return [...selected.flatMap((project) => project.render(files, notes)), ...others];
+  } catch (error) {
+    throw error instanceof UnparsableFileError ? new InputError([error.problem]) : error;
+  }
+}

@@ -1,0 +1,94 @@
+import { createImportedTextFile, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
+import { parseYamlConfigDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { createYamlMapping } from "../../input/configFiles/yamlTreeEdits.js";
+import { groupBy, maxBy, minBy } from "../../kernel/collections.js";
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
+import { inferEnvironment } from "../repository/environments.js";
+import { getFileName } from "../repository/paths.js";
+import type { Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
+import { cloudFormationImporter } from "./importer.js";
+import { isCloudFormationTemplate, type ParameterizedTemplateFile, parseTemplate } from "./template.js";
+
+interface TemplateFile {
+  readonly source: ImportedTextFile;
+  readonly declared: YamlConfigNode;
+}
+
+interface ParameterFile {
+  readonly file: string;
+  readonly parameters: YamlConfigNode;
+}
+
+/** Templates that have parameter files, such as `params/prod.json`. Any other template is read on its own. */
+export const cloudFormationProjectFormat: ProjectFormat = {
+  name: cloudFormationImporter.name,
+  find(files) {
+    const texts = files.paths
+      .filter((file) => /\.(json|ya?ml|template)$/.test(file))
+      .map((file) => ({ file, text: undefinedIfThrows(() => files.read(file)) ?? "" }));
+    const parameterFiles = texts.flatMap(parseParameterFile);
+    if (parameterFiles.length === 0) return { projects: [], claimed: [] };
+    const findTemplate = indexByParameter(texts.filter(({ text }) => isCloudFormationTemplate(text)));
+    const groups = [...groupBy(parameterFiles, findTemplate)].flatMap(([template, variants]) =>
+      template ? [{ source: template.source, variants }] : [],
+    );
+    return {
+      projects: groups.flatMap(({ source, variants }) => listProjects(source, variants)),
+      claimed: groups.flatMap(({ source, variants }) => [source.file, ...variants.map(({ file }) => file)]),
+    };
+  },
+};
+
+/** Parses the AWS CLI's list of `ParameterKey` and `ParameterValue`, or CodePipeline's `Parameters` object. */
+function parseParameterFile({ file, text }: ImportedTextFile): ParameterFile[] {
+  if (!/\bParameterKey\b|"Parameters"/.test(text) || isCloudFormationTemplate(text)) return [];
+  const [root] = undefinedIfThrows(() => parseYamlConfigDocuments(createImportedTextFile(file, text))) ?? [];
+  if (!root) return [];
+  const entries = [
+    ...root.items.map((item) => item.get("ParameterValue").withKey(item.get("ParameterKey").text ?? "")),
+    ...root.get("Parameters").entries,
+  ].filter((entry) => entry.text !== undefined);
+  return entries.length > 0 ? [{ file, parameters: createYamlMapping(root, entries) }] : [];
+}
+
+const getStem = (path: string): string => getFileName(path).split(".")[0]!;
+
+/** Finds a parameter file's template: of those that declare all its parameters, the one named in its path, or the nearest. */
+function indexByParameter(texts: readonly ImportedTextFile[]): (values: ParameterFile) => TemplateFile | undefined {
+  const templates = texts.flatMap(({ file, text }): TemplateFile[] => {
+    const source = createImportedTextFile(file, text);
+    const declared = undefinedIfThrows(() => parseTemplate(source).root.get("Parameters"));
+    return declared ? [{ source, declared }] : [];
+  });
+  const declarations = templates.flatMap((template) => template.declared.entries.map(({ key }) => ({ key, template })));
+  const byKey = groupBy(declarations, ({ key }) => key);
+  return ({ file, parameters: { entries } }) => {
+    const rarest = minBy(entries, ({ key }) => byKey.get(key)?.length ?? 0);
+    const candidates = (byKey.get(rarest.key) ?? [])
+      .map(({ template }) => template)
+      .filter(({ declared }) => entries.every(({ key }) => declared.get(key).exists));
+    const folders = file.split("/");
+    const score = ({ source }: TemplateFile): number =>
+      2 * source.file.split("/").findIndex((folder, i) => folder !== folders[i]) +
+      Number(file.includes(getStem(source.file)));
+    return candidates.length > 0 ? maxBy(candidates, score) : undefined;
+  };
+}
+
+function listProjects(source: ImportedTextFile, variants: readonly ParameterFile[]): Project[] {
+  const path = source.file;
+  const render = (values?: ParameterFile) => (files: RepositoryFiles) => {
+    for (const file of [path, values?.file ?? path]) files.read(file);
+    const rendered: ParameterizedTemplateFile = { ...source, parameters: values?.parameters };
+    return [rendered];
+  };
+  const projects = variants.map((values): Project => {
+    // `network-prod.json` and `app-prod.json` belong to one environment.
+    const name = getFileName(values.file).replace(getStem(path), "");
+    const folders = values.file.split("/").slice(0, -1);
+    const environment = inferEnvironment(folders, name, variants.length > 1 ? name : undefined);
+    return { path, render: render(values), ...(environment && { variant: values.file, environment }) };
+  });
+  const shared = projects.find(({ variant }) => !variant) ?? { path, render: render() };
+  return [shared, ...projects.filter(({ variant }) => variant)];
+}

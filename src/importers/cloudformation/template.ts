@@ -1,0 +1,45 @@
+import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { parseTaggedYamlDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+
+import { stripJsonComments } from "../../input/yaml/cleanPastedText.js";
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
+
+/** A parsed CloudFormation template. Its short tags are written out: `!Ref Vpc` is `{ Ref: Vpc }`. */
+export interface Template {
+  readonly file: string;
+  readonly root: YamlConfigNode;
+  /** The values from a parameter file, by parameter name. */
+  readonly parameters?: YamlConfigNode | undefined;
+}
+
+/** A template together with the values of one of its parameter files. */
+export interface ParameterizedTemplateFile extends ImportedTextFile {
+  readonly parameters: YamlConfigNode | undefined;
+}
+
+const RESOURCE_TYPE = /\bType["']?[ \t]{0,40}:\s{0,40}["']?AWS::\w{1,40}::\w/;
+/** A manifest or a Serverless Framework file may embed resources, but indents the section. */
+const RESOURCES_SECTION = /^["']?Resources["']?[ \t]*:/m;
+
+export const isCloudFormationTemplate = (text: string): boolean =>
+  RESOURCE_TYPE.test(text) && (RESOURCES_SECTION.test(text) || hasResourcesKey(stripJsonComments(text)));
+
+/** A broken file counts, so that it is rejected with its syntax error. */
+function hasResourcesKey(json: string): boolean {
+  if (!/^\s*\{/.test(json)) return false;
+  const root = undefinedIfThrows(() => JSON.parse(json));
+  return root === undefined ? /"Resources"\s*:\s*\{/.test(json) : root.Resources !== undefined;
+}
+
+const expandShortTag = (name: string): string => (name === "Ref" || name === "Condition" ? name : `Fn::${name}`);
+
+/** @throws UnparsableFileError */
+export function parseTemplate(source: ImportedTextFile): Template {
+  const root = parseTaggedYamlDocuments(source, expandShortTag).find((tree) => tree.get("Resources").isMapping);
+  if (!root)
+    throw new UnparsableFileError(
+      source,
+      "looks like a CloudFormation template, but has no top-level Resources section; check its indentation",
+    );
+  return { file: source.file, root, parameters: (source as Partial<ParameterizedTemplateFile>).parameters };
+}

@@ -1,0 +1,162 @@
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import {
+  createYamlList,
+  createYamlMapping,
+  createYamlScalar,
+  withYamlEntries,
+} from "../../input/configFiles/yamlTreeEdits.js";
+import { unique } from "../../kernel/collections.js";
+import { getFileName } from "../repository/paths.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import type { TerraformResource } from "../terraform/parseResources.js";
+import { buildConfigNode, createTranslatedResource } from "../terraform/translatedResource.js";
+import { formatResourceReference, listResourceReferences } from "../terraform/valueMarkers.js";
+import { listImpliedResources } from "./impliedResources.js";
+import { isNestedStack } from "./linkStacks.js";
+import { type PropertyReader, RESOURCE_TYPES } from "./resourceTypes.js";
+import type { Stack } from "./stack.js";
+
+/** The CloudFormation types that a fix may tell the user to add. */
+const TYPE_NAMES = {
+  aws_rds_cluster_instance: "AWS::RDS::DBInstance",
+  aws_docdb_cluster_instance: "AWS::DocDB::DBInstance",
+  aws_elasticache_replication_group: "AWS::ElastiCache::ReplicationGroup",
+};
+
+/**
+ * Translates the resources that a stack creates.
+ * @throws UnparsableFileError beyond the limits on expansion.
+ */
+export function translateStack(stack: Stack, notes: ImportDiagnostics): TerraformResource[] {
+  const declarations = stack.template.root.get("Resources").entries;
+  const resources = declarations.flatMap((declaration) => {
+    const { key, at } = declaration;
+    const condition = stack.checkCondition(declaration);
+    if (key.startsWith("Fn::")) notes.omit(at, `The resources that ${key} adds, because hasim does not expand it.`);
+    if (!condition.holds || key.startsWith("Fn::") || stack.children.has(key)) {
+      if (!condition.holds && condition.assumptions[0] && MAIN_TYPE.test(declaration.get("Type").text ?? ""))
+        notes.omit(at, `${key}. ${condition.assumptions[0]}.`);
+      return [];
+    }
+    if (isNestedStack(declaration))
+      notes.omit(at, `The nested stack ${key}, because its template is not in the files.`);
+    return translateResource(stack, declaration, condition.assumptions);
+  });
+  return dropDeploymentHelpers([...new Map(resources.map((resource) => [resource.address, resource])).values()]);
+}
+
+/** Matches the types that are worth a note if an assumption leaves them out. */
+const MAIN_TYPE =
+  /(Instance|Cluster|Service|LoadBalancer|ScalingGroup|ReplicationGroup|Distribution|NatGateway|Stack)$/;
+
+/** Properties whose references are no dependencies of requests, or that `listImpliedResources` translates. */
+const INCIDENTAL_PROPERTY =
+  /^(Notification|LifecycleHook|LoadBalancerAttributes|AccessLog|DeadLetter|EventInvoke|Events$|Policies$|Targets$)|(Uri|S3Location)$(?<!IntegrationUri)/;
+
+function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: readonly string[]): TerraformResource[] {
+  const { key: id, at } = declaration;
+  const type = declaration.get("Type").text?.replace(/^AWS::/, "") ?? "";
+  const name = getReadableName(declaration);
+  const common = { address: stack.getAddress(id), at, name, syntax: "yaml" } as const;
+  const evaluated = listProperties(stack, declaration, type).map((property) => stack.evaluate(property));
+  const byKey = new Map(evaluated.map((value) => [value.node.key, value]));
+  const properties = createYamlMapping(
+    declaration,
+    evaluated.map(({ node }) => node),
+  );
+  const [assumptions, translated] = [[...assumed], new Set<string>()];
+  const get: PropertyReader = (path, defaultValue) => {
+    const keys = path.split(".");
+    const node = properties.get(...keys);
+    translated.add(keys[0]!);
+    assumptions.push(...(byKey.get(keys[0]!)?.assumptions ?? []));
+    return node.exists || defaultValue === undefined ? node : buildConfigNode(node.key, at, defaultValue);
+  };
+  const entry = RESOURCE_TYPES.get(type);
+  const { type: terraformType, ...attributes } = typeof entry === "function" ? entry(get) : { type: entry };
+  const refer = (other: string): string => formatResourceReference(stack.getAddress(other), "id");
+  const ownType = terraformType ?? toTerraformType(type);
+  const kept = properties.entries
+    .filter(({ key }) => key === "Tags" || !(translated.has(key) || INCIDENTAL_PROPERTY.test(key)))
+    .map((property) => [toSnakeCase(property.key), property]);
+  return [
+    createTranslatedResource({
+      ...common,
+      type: ownType,
+      otherNames: { ...TYPE_NAMES, [ownType]: declaration.get("Type").text ?? "" },
+      attributes: {
+        ...(ownType === "module" && { source: `stack/${id} ${getFileName(properties.get("TemplateURL").text ?? "")}` }),
+        ...(type === "Serverless::Function" && { role: refer(`${id}Role`) }),
+        ...Object.fromEntries(kept),
+        ...attributes,
+      },
+      assumptions: unique(assumptions),
+    }),
+    ...listImpliedResources(id, type, properties, refer).map(({ id: impliedId, ...implied }) =>
+      createTranslatedResource({ ...common, ...implied, address: stack.getAddress(impliedId), name: impliedId }),
+    ),
+  ].map((resource) => ({ ...resource, values: normalizeValues(resource.values) }));
+}
+
+/** Lists a resource's properties, with those that SAM's `Globals` section adds to a function. */
+function listProperties({ template }: Stack, declaration: YamlConfigNode, type: string): readonly YamlConfigNode[] {
+  const own = declaration.get("Properties");
+  // The files and commands of cfn-init are part of a machine's user data.
+  const init = declaration.get("Metadata", "AWS::CloudFormation::Init").withKey("UserDataInit");
+  if (type !== "Serverless::Function") return [...own.entries, init];
+  const globals = template.root.get("Globals", "Function");
+  const [shared, added] = [globals.get("Environment", "Variables"), own.get("Environment", "Variables")];
+  const environment = createYamlMapping(own.get("Environment"), [withYamlEntries(shared, added.entries)]);
+  return withYamlEntries(globals, [...own.entries, environment]).entries;
+}
+
+/** CDK appends a hash to each logical ID, and keeps the construct's path: `Shop/Api/Service/Resource` is `Api.Service`. */
+function getReadableName(declaration: YamlConfigNode): string {
+  const path = declaration.get("Metadata", "aws:cdk:path").text?.split("/").slice(1) ?? [];
+  const parts = path.filter((part, i) => part !== "Resource" && part !== "Default" && part !== path[i - 1]);
+  const isSynthesized = declaration.at.file.endsWith(".template.json");
+  return parts.join(".") || (isSynthesized ? declaration.key.replace(/(?<=.)[A-F\d]{8}$/, "") : declaration.key);
+}
+
+/** Converts `VPCZoneIdentifier` to `vpc_zone_identifier`, and `TargetGroupARNs` to `target_group_arns`. */
+const toSnakeCase = (name: string): string =>
+  name.replace(/(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})/g, "_").toLowerCase();
+
+function toTerraformType(type: string): string {
+  const [service = "", kind = ""] = type.split("::");
+  return service === "Custom"
+    ? "aws_cloudformation_custom_resource"
+    : `aws_${service === "ApiGateway" ? "api_gateway" : service.toLowerCase()}_${toSnakeCase(kind)}`;
+}
+
+/** Gives nested blocks Terraform's spelling. The names of environment variables and tags are the user's, and stay. */
+function normalizeValues(node: YamlConfigNode): YamlConfigNode {
+  const position = { key: toSnakeCase(node.key), at: node.at };
+  if (position.key === "variables") return node.withKey(position.key);
+  if (position.key === "user_data_init") return createYamlList(position, listScalars(node));
+  if (position.key === "tags") {
+    const tags = node.items.map((tag) => tag.get("Value").withKey(tag.get("Key").text ?? ""));
+    return createYamlMapping(position, [...tags, ...node.entries]);
+  }
+  if (node.isList) return createYamlList(position, node.items.map(normalizeValues));
+  if (node.isMapping) return createYamlMapping(position, node.entries.map(normalizeValues));
+  // CloudFormation reads YAML 1.1, where `yes` is true.
+  const isFlag = /^(yes|no)$/i.test(node.text ?? "");
+  return isFlag ? createYamlScalar(position, String(/^y/i.test(node.text!))) : node.withKey(position.key);
+}
+
+const listScalars = (node: YamlConfigNode): YamlConfigNode[] =>
+  node.text === undefined ? [...node.entries, ...node.items].flatMap(listScalars) : [node];
+
+/** Removes the functions behind custom resources, which run only during a deployment. */
+function dropDeploymentHelpers(resources: readonly TerraformResource[]): TerraformResource[] {
+  const listAddresses = (nodes: readonly YamlConfigNode[]): string[] =>
+    nodes.flatMap(({ text = "" }) => listResourceReferences(text).map(({ address }) => address));
+  const providers = new Set(listAddresses(resources.map(({ values }) => values.get("service_token"))));
+  // CDK's provider framework calls the user's handlers, which its environment names.
+  const handlers = resources
+    .filter(({ address }) => providers.has(address))
+    .flatMap(({ values }) => listAddresses(values.get("environment").items[0]?.get("variables").entries ?? []));
+  const helpers = new Set([...providers, ...handlers]);
+  return resources.filter(({ type, address }) => type !== "aws_lambda_function" || !helpers.has(address));
+}

@@ -1,0 +1,32 @@
+import { isApplication, isWorker } from "../graph/serviceTraits.js";
+import { anyWord, toWords } from "../graph/words.js";
+import type { ImportedService } from "../shared/importedService.js";
+
+const PROXY = anyWord("nginx haproxy caddy envoy traefik httpd router proxy gateway lb (?:load-?)?balancer");
+
+const listTargets = ({ dependsOn = [], calls = [] }: ImportedService): string[] => [
+  ...dependsOn.map(({ name }) => name.toLowerCase()),
+  ...calls.flatMap(({ host }) => host ?? []),
+];
+
+/**
+ * If an application's only entry is a proxy whose routes are built into its image, assumes that it routes to the
+ * services that nothing else calls. Otherwise the end-to-end figures would cover only the proxy.
+ */
+export function assumeProxyRoutes(services: readonly ImportedService[]): ImportedService[] {
+  const applications = services.filter((service) => isApplication({ ...service, format: "Compose" }));
+  const names = new Set(applications.map(({ name }) => name.toLowerCase()));
+  const [proxy, other] = services.filter(({ exposedBy, auxiliaryRole }) => exposedBy && !auxiliaryRole);
+  if (!proxy || other || !PROXY.test(toWords(proxy.name)) || listTargets(proxy).some((name) => names.has(name)))
+    return [...services];
+  const called = new Set(
+    applications.filter((service) => !listTargets(service).includes(proxy.name)).flatMap(listTargets),
+  );
+  const routes = applications
+    .filter((service) => service !== proxy && !called.has(service.name.toLowerCase()))
+    .filter((service) => !isWorker(service) && !listTargets(service).includes(proxy.name))
+    .map(({ name, at }) => ({ name, at, origin: `assumed: no file shows where ${proxy.name} sends requests` }));
+  return services.map((service) =>
+    service === proxy ? { ...proxy, dependsOn: [...proxy.dependsOn!, ...routes] } : service,
+  );
+}

@@ -1,0 +1,153 @@
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { groupBy, unique } from "../../kernel/collections.js";
+import { findAddressesInCommand, findAddressesInVariable } from "../graph/addresses.js";
+import { findStoreKindByPort } from "../graph/storeKinds.js";
+import type { CalledAddress, ImportEvidence, ImportedDependency, ImportedService } from "../shared/importedService.js";
+import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
+import type { ComposeContainer, ComposeDeployment } from "./containers.js";
+import type { ComposeReplicaGroup } from "./replicaGroups.js";
+
+/** How a service is connected to users and to other services. */
+type Connections = Pick<ImportedService, "calls" | "aliases" | "exposedBy"> & {
+  readonly dependsOn: ImportedDependency[];
+};
+
+/** Lists the names under which other containers reach one. */
+const listHostNames = ({ name, get }: ComposeContainer): string[] =>
+  [
+    get("container_name"),
+    get("hostname"),
+    ...get("networks").entries.flatMap((network) => network.get("aliases").items),
+  ]
+    .flatMap(({ text }) => extractLeadingIdentifier(text) ?? [])
+    .concat(name)
+    .map((host) => host.toLowerCase());
+
+/** An application keeps serving while its mail waits. */
+const MAIL_RELAY = /^(smtp|mailer|mail-?relay)$/;
+
+/** Lists the services that a container's own keys say that it needs. */
+const listDeclaredDependencies = ({ get }: ComposeContainer): ImportedDependency[] =>
+  flattenAndDropFalsy<ImportedDependency>(
+    get("depends_on").entries.map((entry) => ({
+      name: entry.key,
+      at: entry.at,
+      origin: "depends_on",
+      isSoft: entry.get("required").text === "false" || MAIL_RELAY.test(entry.key) || undefined,
+    })),
+    get("links").items.map(({ text = "", at }) => ({ name: text.split(":")[0]!, at, origin: "links" })),
+    get("network_mode").text?.startsWith("service:") && {
+      name: get("network_mode").text!.slice("service:".length),
+      at: get("network_mode").at,
+      origin: "network_mode",
+    },
+  );
+
+/** The proxies that find their routes in other containers, each with the label or variable that asks for a route. */
+const ROUTING_PROXIES: readonly (readonly [image: RegExp, key: RegExp, origin: string])[] = [
+  [/^traefik$/, /^traefik\.(enable|(http|tcp)\.routers\..*\.rule|frontend\.rule)$/, "Traefik label"],
+  [/^nginx-proxy$/, /^VIRTUAL_HOST$/, "VIRTUAL_HOST"],
+  [/^caddy-docker-proxy$/, /^caddy(_\d+)?$/, "Caddy label"],
+];
+
+/** Finds the setting by which a container asks a proxy to send it users' requests. */
+function findRoute({ get }: ComposeContainer): (ImportEvidence & { readonly proxy: RegExp }) | undefined {
+  const settings = [get("labels"), get("deploy", "labels"), get("environment")].flatMap(({ entries }) => entries);
+  if (settings.some(({ key, text }) => key === "traefik.enable" && text === "false")) return undefined;
+  return ROUTING_PROXIES.flatMap(([proxy, pattern, origin]) => {
+    const setting = settings.find(({ key }) => pattern.test(key));
+    return setting ? [{ at: setting.at, origin, proxy }] : [];
+  })[0];
+}
+
+const listWords = (node: YamlConfigNode): readonly YamlConfigNode[] => (node.isList ? node.items : [node]);
+
+/**
+ * Works out the edges, entry points and host names of an application's services.
+ * @param getName gives the name of the service that stands for a group.
+ * @param listConfigCalls gives the addresses in a group's config files.
+ */
+export function connectComposeGroups(
+  { containers, jobs, inactive }: ComposeDeployment,
+  groups: readonly ComposeReplicaGroup[],
+  getName: (group: ComposeReplicaGroup) => string,
+  listConfigCalls: (group: ComposeReplicaGroup) => readonly CalledAddress[],
+): Map<ComposeReplicaGroup, Connections> {
+  const byHost = new Map(groups.flatMap((group) => group.members.flatMap(listHostNames).map((host) => [host, group])));
+  const jobsByName = new Map(jobs.map((job) => [job.name, job]));
+  const notRunning = new Set([...jobs, ...inactive].flatMap(listHostNames));
+  const routes = new Map(groups.map((group) => [group, findRoute(group.members[0])]));
+  const proxies = new Map(
+    ROUTING_PROXIES.map(([image]) => [image, groups.find(({ members }) => image.test(members[0].software.name))]),
+  );
+  const getProxy = (group: ComposeReplicaGroup) => {
+    const proxy = routes.get(group) && proxies.get(routes.get(group)!.proxy);
+    return proxy === group ? undefined : proxy;
+  };
+  const routingProxies = new Set(groups.map(getProxy));
+  // A line that several containers have comes from an env file or an anchor, and not all of them use it.
+  const lines = groupBy(
+    containers.flatMap(({ environment }) => [...environment.values()]),
+    ({ key, at }) => `${at.file}:${at.line} ${key}`,
+  );
+
+  const listCalls = (group: ComposeReplicaGroup): CalledAddress[] =>
+    group.members
+      .flatMap(({ environment, get }) => [
+        ...[...environment.values()].flatMap((entry) => {
+          const isShared = lines.get(`${entry.at.file}:${entry.at.line} ${entry.key}`)!.length > group.members.length;
+          return findAddressesInVariable(entry).map((call) =>
+            isShared ? { ...call, importedFrom: entry.at.file } : call,
+          );
+        }),
+        ...findAddressesInCommand([...listWords(get("entrypoint")), ...listWords(get("command"))]),
+      ])
+      .concat(listConfigCalls(group))
+      .flatMap((call) => {
+        const callee = byHost.get(call.host?.replace(/^tasks\./, "") ?? "");
+        if (!callee) return notRunning.has(call.host ?? "") ? [] : [call];
+        return getName(callee) === getName(group) ? [] : [{ ...call, host: getName(callee).toLowerCase() }];
+      });
+
+  /** A container that waits for a job, such as a migration, needs what that job needs. */
+  const listEdges = (group: ComposeReplicaGroup): ImportedDependency[] => {
+    const declared = groupBy(group.members.flatMap(listDeclaredDependencies), ({ name }) => name);
+    const edges = new Map([...declared].map(([name, [first]]) => [name, first]));
+    for (const name of edges.keys())
+      for (const edge of jobsByName.has(name) ? listDeclaredDependencies(jobsByName.get(name)!) : [])
+        if (!edges.has(edge.name)) edges.set(edge.name, edge);
+    const [route, proxy] = [routes.get(group), getProxy(group)];
+    return flattenAndDropFalsy<ImportedDependency>(
+      [...edges.values()].flatMap((edge) => {
+        const needed = byHost.get(edge.name.toLowerCase());
+        return needed && getName(needed) !== getName(group) && getProxy(needed) !== group
+          ? [{ ...edge, name: getName(needed) }]
+          : [];
+      }),
+      route && proxy && { name: getName(proxy), at: route.at, origin: route.origin },
+    );
+  };
+
+  const findExposure = (group: ComposeReplicaGroup): ImportEvidence | undefined => {
+    const route = routes.get(group);
+    if (routingProxies.has(group) || group.role === "sentinels" || group.members[0].software.product) return undefined;
+    if (route) return { at: route.at, origin: route.origin };
+    const [port] = group.members
+      .flatMap(({ get }) => get("ports").entries)
+      .filter(({ key }) => !findStoreKindByPort(Number(key.split(":").at(-1))));
+    return port && { at: port.at, origin: "published port" };
+  };
+
+  return new Map(
+    groups.map((group) => [
+      group,
+      {
+        dependsOn: listEdges(group),
+        calls: listCalls(group),
+        exposedBy: findExposure(group),
+        aliases: unique([getName(group).toLowerCase(), ...group.members.flatMap(listHostNames)]),
+      },
+    ]),
+  );
+}

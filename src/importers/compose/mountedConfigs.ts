@@ -1,0 +1,112 @@
+import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { unique } from "../../kernel/collections.js";
+import { elasticsearchImporter } from "../elasticsearch/importer.js";
+import { etcdImporter } from "../etcd/importer.js";
+import { galeraImporter } from "../galera/importer.js";
+import { findAddressesInFile } from "../graph/addresses.js";
+import { haproxyImporter } from "../haproxy/importer.js";
+import { kafkaImporter } from "../kafka/importer.js";
+import { listNginxTargets, nginxImporter } from "../nginx/importer.js";
+import { patroniImporter } from "../patroni/importer.js";
+import { rabbitmqImporter } from "../rabbitmq/importer.js";
+import { getFileName, getFolder, joinPath } from "../repository/paths.js";
+import { sentinelImporter } from "../sentinel/importer.js";
+import { ImportDiagnostics } from "../shared/configValueReader.js";
+import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
+import type { CalledAddress, ImportedService } from "../shared/importedService.js";
+import type { ConfigFileImporter } from "../shared/importerInterface.js";
+import { groupByKey } from "../shared/replicaZonesAndFindings.js";
+import { zookeeperImporter } from "../zookeeper/importer.js";
+import type { ComposeApplication, ComposeFolder } from "./loadApplication.js";
+
+const DAEMON_IMPORTERS: readonly ConfigFileImporter[] = [
+  haproxyImporter,
+  patroniImporter,
+  zookeeperImporter,
+  etcdImporter,
+  sentinelImporter,
+  galeraImporter,
+  rabbitmqImporter,
+  nginxImporter,
+  kafkaImporter,
+  elasticsearchImporter,
+];
+
+/** Finds the importer of a daemon that may run in a container. */
+export const findDaemonImporter = (source: ImportedTextFile): ConfigFileImporter | undefined =>
+  DAEMON_IMPORTERS.find((importer) => importer.recognizes(source));
+
+const CONFIG_FILE = /(\.(conf|cfg|cnf|properties|template|ya?ml|toml|ini)|Caddyfile)$/;
+/** What is taken from a whole folder, which may be an application's source code. */
+const DAEMON_FILE =
+  /(\.(conf|cfg|cnf)(\.template)?|(^|\/)(Caddyfile|server\.properties|(patroni|elasticsearch|opensearch)\.ya?ml))$/;
+const MAX_MOUNTED_FILES = 50;
+
+/** Lists the config files of each service: its bind mounts and `configs`, and those beside its Dockerfile. */
+export function listMountedConfigs(
+  { services, documents }: ComposeApplication,
+  folder: ComposeFolder,
+): Map<string, ImportedTextFile[]> {
+  const configs = new Map(
+    documents
+      .flatMap((document) => document.get("configs").entries)
+      .map((config) => [config.key, joinPath(getFolder(config.at.file), config.get("file").text ?? "-")]),
+  );
+  const listPaths = (service: YamlConfigNode): string[] => {
+    const [context, dockerfile = "Dockerfile"] = ["context", "dockerfile"].map((key) => service.get("build", key).text);
+    const mounts = service
+      .get("volumes")
+      .entries.flatMap(({ text = "" }) => (text.includes("/") ? joinPath(".", text) : []));
+    const named = service
+      .get("configs")
+      .items.flatMap((item) => configs.get(item.text ?? item.get("source").text ?? "") ?? []);
+    // The project's own folder holds the files of all services.
+    const folders = [...mounts, ...(context ? [getFolder(joinPath(context, dockerfile))] : [])].filter(
+      (path) => path !== getFolder(service.at.file),
+    );
+    const inFolders = folders.flatMap((path) => [...folder.list(path), ...folder.list(`${path}/conf.d`)]);
+    return unique([
+      ...[...mounts, ...named].filter((path) => CONFIG_FILE.test(path)),
+      ...inFolders.filter((path) => DAEMON_FILE.test(path)),
+    ]);
+  };
+  return new Map(
+    services.map((service) => [
+      service.key,
+      listPaths(service)
+        .slice(0, MAX_MOUNTED_FILES)
+        .flatMap((path) => ignoreUnparsable(() => folder.open(path)) ?? []),
+    ]),
+  );
+}
+
+/** What the config files of a service's containers say. */
+export interface MountedConfig {
+  readonly calls: readonly CalledAddress[];
+  /** The services that the daemons' importers make of them. */
+  readonly daemons: readonly ImportedService[];
+}
+
+/** Reads a service's config files. Many are templates that an entrypoint fills in, so one that is invalid is passed over. */
+export function readMountedConfigs(sources: readonly ImportedTextFile[]): MountedConfig {
+  const parts = groupByKey(sources, findDaemonImporter).map((group): MountedConfig => {
+    const importer = findDaemonImporter(group[0]);
+    if (importer === nginxImporter)
+      return { calls: ignoreUnparsable(() => listNginxTargets(group)) ?? [], daemons: [] };
+    if (!importer) return { calls: group.flatMap(listPossibleAddresses), daemons: [] };
+    const daemons = ignoreUnparsable(() => importer.parse(group, new ImportDiagnostics())) ?? [];
+    const origin = importer === haproxyImporter ? "backend" : importer.name;
+    const calls = daemons.flatMap(({ stub, hosts = [], at }) =>
+      stub ? hosts.map((host) => ({ host, at, origin, isUncertain: true })) : [],
+    );
+    return { calls, daemons };
+  });
+  return { calls: parts.flatMap(({ calls }) => calls), daemons: parts.flatMap(({ daemons }) => daemons) };
+}
+
+const listPossibleAddresses = ({ file, text }: ImportedTextFile): CalledAddress[] =>
+  findAddressesInFile({ key: getFileName(file), text, at: { file, line: 1 } }).map((call) => ({
+    ...call,
+    isUncertain: true,
+  }));

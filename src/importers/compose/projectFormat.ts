@@ -1,0 +1,164 @@
+import { createImportedTextFile, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { groupBy } from "../../kernel/collections.js";
+import { getOrCompute } from "../../kernel/memoize.js";
+import { recognizeUnsupportedFile } from "../recognized/unsupportedFiles.js";
+import { getFileName, getFolder, joinPath } from "../repository/paths.js";
+import type { Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
+import { ImportDiagnostics } from "../shared/configValueReader.js";
+import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
+import type { RenderedComposeFile } from "./containers.js";
+import { composeImporter } from "./importer.js";
+import { type ComposeApplication, type ComposeFolder, loadComposeApplication, readEnvFile } from "./loadApplication.js";
+import { findDaemonImporter, listMountedConfigs } from "./mountedConfigs.js";
+
+/** In the order in which Compose looks for them. */
+const BASE_NAMES = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
+const OVERRIDE_NAME = /^(docker-)?compose\.override\.ya?ml$/;
+/** Beside a base file, these are what runs in production. */
+const DEPLOYMENT_NAME = /(^|[-_.])(stack|swarm|deploy|release|live)\.ya?ml$/;
+const PRODUCTION_NAME = /(^|[-_.])(prod|production|prd)[-_.]/;
+/** Matches a top-level key that no Compose file has, as in a CI pipeline with `services:`. */
+const FOREIGN_KEY =
+  /^(?!(version|name|services|networks|volumes|configs|secrets|include|models) *:|x-)[a-z][\w-]* *:/im;
+
+/** Finds each folder's Compose file with its override, and the files beside it as variants. */
+export const composeProjectFormat: ProjectFormat = {
+  name: composeImporter.name,
+  find(files) {
+    const openFolder = createFolderOpener(files);
+    const folder = openFolder(files);
+    const recognized = files.paths.filter(
+      (path) => /\.ya?ml$/.test(path) && isComposeFile(ignoreUnparsable(() => folder.open(path))),
+    );
+    const own = recognized.filter(
+      (path) => BASE_NAMES.includes(getFileName(path)) || !FOREIGN_KEY.test(folder.open(path)!.text),
+    );
+    const claimed = new Set(recognized);
+    const parts = new Map<string, string[]>();
+    const applications = new Map(
+      own.map((path) => {
+        const opened = new Set<string>();
+        const open = (other: string) => {
+          opened.add(other);
+          return folder.open(other);
+        };
+        const application = ignoreUnparsable(() => loadFiles([path], { ...folder, open }, new ImportDiagnostics()));
+        const mounted = application ? [...listMountedConfigs(application, folder).values()].flat() : [];
+        for (const source of mounted) if (findDaemonImporter(source)) claimed.add(source.file);
+        // A base file that its variant extends or includes is still a deployment.
+        const isBase = (other: string) =>
+          getFolder(other) === getFolder(path) && BASE_NAMES.includes(getFileName(other));
+        parts.set(
+          path,
+          [...opened].filter((other) => other !== path && !isBase(other)),
+        );
+        return [path, application];
+      }),
+    );
+    const projects = [...groupBy(findRoots(parts), getFolder).values()]
+      .flatMap((paths) => planProjects(paths, applications))
+      .map(
+        ({ merged, ...project }): Project => ({
+          ...project,
+          render: (tracked, notes) => [renderProject(merged, openFolder(tracked), notes)],
+        }),
+      );
+    return { projects, claimed: [...claimed] };
+  },
+};
+
+/** Finds the files that are not part of another. Of files that refer to each other, that is the outermost. */
+function findRoots(parts: ReadonlyMap<string, readonly string[]>): string[] {
+  const isPartOf = (path: string, whole: string) => parts.get(whole)?.includes(path) ?? false;
+  const inner = new Set(
+    [...parts].flatMap(([whole, paths]) =>
+      paths.filter((path) => !isPartOf(whole, path) || path.length > whole.length),
+    ),
+  );
+  return [...parts.keys()].filter((path) => !inner.has(path));
+}
+
+const isComposeFile = (source: ImportedTextFile | undefined): boolean =>
+  source !== undefined && composeImporter.recognizes(source) && !recognizeUnsupportedFile(source);
+
+/** Returns a function that opens a repository's files through a reader. Each file is still parsed only once. */
+function createFolderOpener({ paths }: RepositoryFiles): (reader: RepositoryFiles) => ComposeFolder {
+  const sources = new Map<string, ImportedTextFile>();
+  const byFolder = groupBy(paths, getFolder);
+  return (reader) => ({
+    open(path) {
+      const text = reader.read(path);
+      return text === undefined ? undefined : getOrCompute(sources, path, () => createImportedTextFile(path, text));
+    },
+    list: (folder) => byFolder.get(folder) ?? [],
+  });
+}
+
+type ProjectPlan = Omit<Project, "render"> & { readonly merged: readonly string[] };
+
+/** Decides which of a folder's Compose files are used together. */
+function planProjects(
+  paths: readonly string[],
+  applications: ReadonlyMap<string, ComposeApplication | undefined>,
+): ProjectPlan[] {
+  const findNamed = (isMatch: (name: string) => boolean) => paths.find((path) => isMatch(getFileName(path)));
+  const base =
+    BASE_NAMES.map((wanted) => findNamed((name) => name === wanted)).find(Boolean) ??
+    findNamed((name) => /(^|[-_.])(base|common)\.ya?ml$/.test(name));
+  const listServices = (path: string) => applications.get(path)?.services ?? [];
+  if (base === undefined) return paths.map((path) => ({ path, merged: [path] }));
+  const override = findNamed((name) => OVERRIDE_NAME.test(name));
+  const others = paths.filter((path) => path !== base && path !== override && !BASE_NAMES.includes(getFileName(path)));
+  const deployment = findNamed((name) => PRODUCTION_NAME.test(name))
+    ? undefined
+    : findNamed((name) => DEPLOYMENT_NAME.test(name));
+  return [
+    { path: base, merged: override ? [base, override] : [base] },
+    ...others.map((variant) => ({
+      path: base,
+      variant,
+      environment: DEPLOYMENT_NAME.test(getFileName(variant)) ? (variant === deployment ? "prod" : "stack") : undefined,
+      merged: standsAlone(listServices(variant), listServices(base)) ? [variant] : [base, variant],
+    })),
+  ];
+}
+
+/** Whether a variant is complete: it can start all its services, needs no others, and is more than an addition. */
+function standsAlone(services: readonly YamlConfigNode[], base: readonly YamlConfigNode[]): boolean {
+  const names = new Set(services.map(({ key }) => key));
+  const isComplete = (service: YamlConfigNode) =>
+    firstExistingConfigNode(service.get("image"), service.get("build")).exists &&
+    service.get("depends_on").entries.every(({ key }) => names.has(key));
+  const shared = base.filter(({ key }) => names.has(key)).length;
+  return services.every(isComplete) && shared > 0 && 2 * services.length > base.length;
+}
+
+/** Loads files with the variables of `.env`, and of `.env.prod` for `compose.prod.yml`. */
+function loadFiles(paths: readonly string[], folder: ComposeFolder, notes: ImportDiagnostics): ComposeApplication {
+  const directory = getFolder(paths[0]!);
+  const suffix = getFileName(paths.at(-1)!).replace(/^(docker-)?compose[-_.]?|\.?ya?ml$/g, "");
+  const specific = suffix === "prod" ? [".env.production", ".env.prod"] : suffix ? [`.env.${suffix}`] : [];
+  const variables = new Map();
+  for (const name of [".env", ...specific])
+    for (const entry of readEnvFile(joinPath(directory, name), folder, variables, notes) ?? [])
+      variables.set(entry.key, entry);
+  return loadComposeApplication(
+    paths.map((path) => folder.open(path)!),
+    variables,
+    folder,
+    notes,
+  );
+}
+
+function renderProject(paths: readonly string[], folder: ComposeFolder, notes: ImportDiagnostics): RenderedComposeFile {
+  const application = loadFiles(paths, folder, notes);
+  const text = application.sources.at(-1)!.text;
+  return {
+    file: paths.at(-1)!,
+    text,
+    importer: composeImporter.name,
+    application,
+    mounted: listMountedConfigs(application, folder),
+  };
+}

@@ -1,0 +1,49 @@
+import { findEntryPoints } from "./graph/entryPoints.js";
+import type { ServiceWithConfigFormat } from "./graph/serviceTraits.js";
+import { listImportedPools } from "./pooledServices.js";
+import type { ConfigFinding, ImportedPool } from "./shared/importedService.js";
+
+/**
+ * Removes each service for Kubernetes nodes that has become the pool of the system's workloads. The workloads that
+ * receive the traffic take over its edges, and the first of them its findings and assumptions.
+ */
+export function foldNodePools(services: ServiceWithConfigFormat[]): ServiceWithConfigFormat[] {
+  return listImportedPools(services).reduce((all, pool) => {
+    const nodes = pool.replaces && all.find(({ kubernetesNodes }) => kubernetesNodes === pool.replaces);
+    return nodes ? fold(all, pool, nodes) : all;
+  }, services);
+}
+
+function fold(
+  services: readonly ServiceWithConfigFormat[],
+  pool: ImportedPool,
+  nodes: ServiceWithConfigFormat,
+): ServiceWithConfigFormat[] {
+  const workloads = services.filter((service) => service.pool === pool);
+  const front = findEntryPoints(workloads).map(({ name }) => name);
+  const first = front.toSorted()[0] ?? workloads[0]!.name;
+  const others = services.filter((service) => service !== nodes);
+  return others.map((service) => {
+    const redirected = service.dependsOn?.flatMap((edge) =>
+      edge.name !== nodes.name ? edge : service.pool === pool ? [] : front.map((name) => ({ ...edge, name })),
+    );
+    const inherited = service.pool === pool && front.includes(service.name) ? (nodes.dependsOn ?? []) : [];
+    const known = new Set(redirected?.map(({ name }) => name));
+    return {
+      ...service,
+      dependsOn: [...(redirected ?? []), ...inherited.filter(({ name }) => !known.has(name))],
+      ...(service.name === first && {
+        findings: [...(nodes.findings ?? []).map(toPoolFinding), ...(service.findings ?? [])],
+        assumptions: [...(nodes.assumptions ?? []), ...(service.assumptions ?? [])],
+      }),
+    };
+  });
+}
+
+/** Turns the fix of a finding about the nodes into a change of the pool. */
+function toPoolFinding(finding: ConfigFinding): ConfigFinding {
+  const { domains, fields } = finding.effect?.fixed ?? {};
+  const hosts = fields?.nodes as number | undefined;
+  const isKnown = finding.effect?.metric === "downtime" && (domains ?? hosts) !== undefined;
+  return { ...finding, effect: isKnown ? { metric: "downtime", fixed: { pool: { hosts, domains } } } : undefined };
+}

@@ -1,0 +1,175 @@
+import {
+  isLoopbackOrWildcardHost,
+  type LocatedConfigEntry,
+  type SourceLocation,
+} from "../../input/configFiles/configFileText.js";
+import type { CalledAddress } from "../shared/importedService.js";
+import { type Endpoint, parseEndpoints } from "./parseEndpoints.js";
+import { findStoreKind, findStoreKindByPort, isProduct, pickStoreKind } from "./storeKinds.js";
+import { anyWord, toWords } from "./words.js";
+
+/** A longer value, word or line is not searched for addresses. */
+export const MAX_ADDRESS_VALUE_LENGTH = 4096;
+
+/** Keys whose value is an address. */
+const ADDRESS_KEY =
+  /(?:host|hosts|hostname|-?addr|address|addresses|ur[il]s?|dsn|endpoints?|servers?|brokers?|nodes|seeds|upstream|connect|contact-points|conn(?:ection)?-?str(?:ing)?)(?:-(?:\d+|ro|rw|read|write|primary|replica|internal|list))?$|^connection-?strings-/;
+/** Keys whose value is something else, even if it equals the name of a service. */
+const OTHER_VALUE_KEY =
+  /(?:user|username|pass|passwd|password|pwd|secret|token|key|auth|(?<!host|connection)-name|image|tag|version|schema|topic|prefix|label|selector|attributes|description)$/;
+/** Keys for a service's own address, or for one that it only compares or hands to browsers. */
+const NOT_CALLED_KEY =
+  anyWord(`cors origins? allow(?:ed)? trusted whitelist allowlist csrf csp cookie audience referr?er
+  redirects? callback return logout advertised? announce listen listeners? bind no-proxy self virtual letsencrypt
+  (?:front-?end|client|site|ui|web|app|root|home|docs)-(?:base-)?ur[il]s?$ ^(?:base|nextauth)-url$ ^host-?name$`);
+const PUBLIC_KEY = anyWord("public external");
+/** Build tools put these variables into the code that browsers run. */
+const BROWSER_KEY = /^(?:vite|react-app|vue-app|(?:next|nuxt|expo)-public)-/;
+
+const TELEMETRY_OR_MAIL =
+  anyWord(`otel otlp opentelemetry jaeger zipkin (?:dog)?statsd sentry tracing traces? telemetry metrics
+  prometheus pushgateway apm datadog dd newrelic loki logstash fluentd? syslog logging collector smtps? e?mail mailer`);
+const TELEMETRY_OR_MAIL_PORTS = [25, 465, 587, 1025, 4317, 4318, 6831, 8125, 8126, 9411, 14250, 14268];
+
+/** The Kubernetes API, and what a cloud or container runtime provides on every machine. */
+const PLATFORM_HOST = /^(?:kubernetes(?:\.default(?:\.svc.*)?)?|kube-dns\..*|metadata\.google\.internal|169\.254\..*)$/;
+
+/**
+ * Finds the addresses in an environment variable or another named setting. An undefined `text` stands for a value that
+ * the files do not hold, as from a Secret that is created elsewhere.
+ */
+export function findAddressesInVariable({ key, text, at }: LocatedConfigEntry): CalledAddress[] {
+  const words = toWords(key);
+  const value = text?.trim();
+  if (value === "" || Number(value?.length) > MAX_ADDRESS_VALUE_LENGTH) return [];
+  if (value !== undefined && /^-[-D\w]/.test(value)) return findAddressesInCommand([{ text: value, at }]);
+  if (NOT_CALLED_KEY.test(words.replace(BROWSER_KEY, ""))) return [];
+  const endpoints = value === undefined ? [{ host: undefined }] : parseEndpoints(value);
+  return endpoints.flatMap((endpoint) => classifyEndpoint(endpoint, words, at, key.slice(0, 100)));
+}
+
+function classifyEndpoint(
+  { host, port, scheme }: Endpoint,
+  key: string,
+  at: SourceLocation,
+  origin: string,
+): CalledAddress[] {
+  if (host !== undefined && (isLoopbackOrWildcardHost(host) || PLATFORM_HOST.test(host))) return [];
+  const [byScheme, byKey] = [findStoreKind(scheme), findStoreKind(key)];
+  if (OTHER_VALUE_KEY.test(key) && scheme === undefined) return [];
+  const isAddressKey = ADDRESS_KEY.test(key);
+  const isClusterHost = /\.svc(?:\.|$)/.test(host ?? "");
+  const isBareWord = scheme === undefined && port === undefined && !isClusterHost;
+  const isServiceKey =
+    /(?:service|backend|target|master)$/.test(key) || (byKey && isProduct(byKey) && !key.includes("-"));
+  if (isBareWord && !isAddressKey && !(isServiceKey && host)) return [];
+  // A web URL under a key such as DB_API_URL belongs to an application.
+  const isWeb = /^(?:https?|wss?|grpc)$/.test(scheme ?? "") || /-(?:api|service|svc)-/.test(key);
+  const keyKind = byKey && (isProduct(byKey) || !isWeb) ? byKey : undefined;
+  const store = pickStoreKind(byScheme, findStoreKindByPort(port), keyKind)?.name;
+  const isForBrowsers = BROWSER_KEY.test(key);
+  if (!store && (host === undefined || (PUBLIC_KEY.test(key) && !isForBrowsers))) return [];
+  const isSoft =
+    !store &&
+    (TELEMETRY_OR_MAIL.test(key) || scheme?.startsWith("smtp") || TELEMETRY_OR_MAIL_PORTS.includes(port ?? 0));
+  const isCertain =
+    Boolean(byScheme) ||
+    isClusterHost ||
+    (isAddressKey ? Boolean(store) || key.includes("-") : Boolean(findStoreKindByPort(port)));
+  return [
+    {
+      host,
+      port,
+      store,
+      at,
+      origin,
+      isSoft: isSoft || undefined,
+      isUncertain: !isCertain || isForBrowsers || undefined,
+    },
+  ];
+}
+
+/** Programs whose first operand is a host. */
+const HOST_COMMAND = /(?:^|\/)(?:nc|ncat|nslookup|dig|ping|hosts|wait-for(?:-it)?(?:\.sh)?)$/;
+const STORE_CLIENT = /^(?:pg_isready|psql|mysql|mysqladmin|mariadb|redis-cli|mongosh|mongo)$/;
+
+/** Finds the addresses in a command and its arguments, or in a shell script. */
+export function findAddressesInCommand(words: readonly Pick<LocatedConfigEntry, "text" | "at">[]): CalledAddress[] {
+  const tokens = words.flatMap(({ text = "", at }) =>
+    text
+      .split("\n")
+      .filter((line) => line.length <= MAX_ADDRESS_VALUE_LENGTH && !/^\s*#/.test(line))
+      .flatMap((line) => line.match(/(?:\$\(\w+\)|[^\s"'`|&()])+/g) ?? [])
+      .map((token) => ({ text: token.replace(/;$/, ""), at })),
+  );
+  let program = "";
+  return tokens.flatMap(({ text, at }, i): CalledAddress[] => {
+    const previous = tokens[i - 1]?.text ?? "";
+    const scan = (key: string, value: string, origin: string) =>
+      value.startsWith("-")
+        ? []
+        : findAddressesInVariable({ key, text: value, at }).map((call) => ({ ...call, origin }));
+    const [, option, value] = /^((?:--?)?[\w.-]{1,100})=(.*)$/.exec(text) ?? [];
+    if (option !== undefined) return scan(option.replace(/^-D/, ""), value!, option);
+    if (HOST_COMMAND.test(text) || STORE_CLIENT.test(text)) {
+      const isOperand = HOST_COMMAND.test(program) || /^(?:-h|--host)$/.test(previous);
+      if (!isOperand) {
+        program = text.split("/").at(-1)!;
+        return [];
+      }
+    }
+    if (HOST_COMMAND.test(program) && !/^[-\d]/.test(text)) {
+      const port = /^\d+$/.test(tokens[i + 1]?.text ?? "") ? `:${tokens[i + 1]!.text}` : "";
+      program = "";
+      return scan("awaited-host", text + port, "waits for it at startup");
+    }
+    if (STORE_CLIENT.test(program) && /^(?:-h|--host)$/.test(previous)) return scan(`${program}-host`, text, program);
+    // The word before a value may be a password, so only a well-formed option is quoted.
+    const isOption = /^--?[a-z][a-z.-]{2,60}$/.test(previous);
+    return scan(isOption ? previous : "", text, isOption ? previous : "its command");
+  });
+}
+
+const PROXY_DIRECTIVE = /(?:^|[\s{;])((?:proxy|grpc|fastcgi|uwsgi)_pass|reverse_proxy|ProxyPass \S+) +([^\s;]+)/;
+/** A server of an nginx upstream, or of an HAProxy backend, where a name comes first. */
+const SERVER_DIRECTIVE = /(?:^|[{;] ?)(server) +(?:[\w.-]+ +)?([\w.-]+:\d+)/;
+const ASSIGNMENT = /^(?:- |export )?["']?([\w.-]{1,100})["']?\s*(?:=|:(?=\s|$|["'[{]))\s*(.*)$/;
+/** Files whose addresses are not calls: pages, queries, keys and documents. */
+const NOT_CONFIGURATION = /\.(?:html?|css|sql|md|txt|csv|pem|crt|key|svg|py|lua)$/;
+/** The number of enclosing keys that are taken as part of a key's name. */
+const KEY_DEPTH = 3;
+
+/**
+ * Finds the addresses in a config file of any common format: YAML, JSON, properties, INI, TOML, nginx or HAProxy. `key`
+ * is the file's name, and `at` the location of its first line.
+ */
+export function findAddressesInFile({ key: file, text = "", at: start }: LocatedConfigEntry): CalledAddress[] {
+  if (NOT_CONFIGURATION.test(file)) return [];
+  const upstreams = new Set([...text.matchAll(/\bupstream +([\w.-]+)/g)].map(([, name]) => name!.toLowerCase()));
+  const parents: { indent: number; key: string }[] = [];
+  return text.split("\n").flatMap((raw, i): CalledAddress[] => {
+    const line = raw.trim();
+    if (line === "" || line.length > MAX_ADDRESS_VALUE_LENGTH || /^(?:#|;|\/\/)/.test(line)) return [];
+    const at = { file: start.file, line: start.line + i };
+    if (file.endsWith(".sh")) return findAddressesInCommand([{ text: line, at }]);
+    const [, directive, target] = PROXY_DIRECTIVE.exec(line) ?? SERVER_DIRECTIVE.exec(line) ?? [];
+    if (directive)
+      return findAddressesInVariable({ key: "proxy-upstream", text: target!.replace(/(?<=\w)\$.*/, ""), at })
+        .filter(({ host = "", port }) => port !== undefined || !upstreams.has(host))
+        .map((call) => ({ ...call, origin: `${directive.split(" ")[0]} in ${file}` }));
+    const section = /^\[{1,2}([\w.-]{1,100})\]{1,2}$/.exec(line)?.[1];
+    // The items of a YAML list may be indented no deeper than its key.
+    const indent = section ? -1 : raw.search(/\S/) + Number(line.startsWith("- "));
+    while (parents.length > 0 && parents.at(-1)!.indent >= indent) parents.pop();
+    const [, key = section, value = section ? "" : line.replace(/^- /, "")] = ASSIGNMENT.exec(line) ?? [];
+    const path = [...parents.slice(-KEY_DEPTH).map((parent) => parent.key), ...(key ? [key] : [])].join(".");
+    if (key && /^[[{]?$/.test(value)) parents.push({ indent, key });
+    const bare = value.split(" #")[0]!.replace(/^["']|["']?[,;]?$/g, "");
+    // A file lists more than the running program uses, so only a store's or a cluster's address is trusted by itself.
+    return findAddressesInVariable({ key: path, text: bare, at }).map((call) => ({
+      ...call,
+      origin: path ? `${call.origin} in ${file}` : file,
+      isUncertain: call.isUncertain || !(call.store || call.host?.includes(".svc")) || undefined,
+    }));
+  });
+}

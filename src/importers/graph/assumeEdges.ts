@@ -1,0 +1,121 @@
+import { groupBy } from "../../kernel/collections.js";
+import { getOrCompute } from "../../kernel/memoize.js";
+import type { ImportedDependency } from "../shared/importedService.js";
+import { findEntryPoints, listNeededServices } from "./entryPoints.js";
+import {
+  getStoreKind,
+  isApplication,
+  isWorker,
+  listCalledServices,
+  type ServiceWithConfigFormat,
+} from "./serviceTraits.js";
+import { anyWord, listDistinctiveWords, toWords } from "./words.js";
+
+type Service = ServiceWithConfigFormat;
+type AssumedEdge = readonly [caller: Service, target: Service, reason: string];
+
+/**
+ * Adds the edges that the layout implies where addresses are built into the images. Without them, the end-to-end
+ * figures would cover only the front end. The origin of each begins with "assumed".
+ */
+export function assumeHiddenEdges(services: readonly Service[]): Service[] {
+  return [assumeBackends, assumeOwnStores, assumeSoleStores].reduce(
+    (current, assume) => {
+      const added = new Map<Service, ImportedDependency[]>();
+      for (const [caller, { name, at }, reason] of assume(current))
+        getOrCompute(added, caller, () => []).push({ name, at, origin: `assumed: ${reason}` });
+      return current.map((service) =>
+        added.has(service)
+          ? { ...service, dependsOn: [...(service.dependsOn ?? []), ...added.get(service)!] }
+          : service,
+      );
+    },
+    [...services],
+  );
+}
+
+/** The most applications that are each assumed to call the same service. With more, the guess says too little. */
+const MAX_ASSUMED_CALLERS = 3;
+
+const listNeeds = ({ dependsOn = [] }: Service): string[] =>
+  dependsOn.filter(({ isSoft }) => !isSoft).map(({ name }) => name);
+
+const FRONT_END = anyWord("front-?end front ui client (?:api-?)?gateway");
+const BACK_END = anyWord("back-?end api server");
+
+/** If no exposed application is seen to call another, the front ends call those that have a Kubernetes Service. */
+function assumeBackends(services: readonly Service[]): AssumedEdge[] {
+  const applications = services.filter((service) => service.format === "Kubernetes" && isApplication(service));
+  const names = new Set(applications.map(({ name }) => name));
+  const exposed = applications.filter(({ exposedBy }) => exposedBy);
+  const isSilent = (service: Service): boolean =>
+    !BACK_END.test(toWords(service.name).replace(/api-?gateway/, "")) &&
+    listNeeds(service).every((name) => !names.has(name));
+  if (exposed.length > MAX_ASSUMED_CALLERS || !exposed.every(isSilent)) return [];
+  const called = new Set(applications.flatMap(listCalledServices));
+  const backends = applications.filter(
+    (service) =>
+      service.isBackground === false && !service.exposedBy && !called.has(service.name) && !isWorker(service),
+  );
+  return exposed.flatMap((front) => {
+    const isFrontEnd = FRONT_END.test(toWords(front.name));
+    const isOwnBackEnd = ({ name }: Service): boolean =>
+      listNeeds(front).length === 0 && /^(?:back-?end|api)$/.test(listDistinctiveWords(name).at(-1) ?? "");
+    return backends
+      .filter((backend) => (isFrontEnd || isOwnBackEnd(backend)) && !listCalledServices(backend).includes(front.name))
+      .map((backend): AssumedEdge => [front, backend, `no file shows which Services ${front.name} calls`]);
+  });
+}
+
+/** Lists the databases, caches and brokers that only admin tools, exporters or backups are seen to call. */
+function listUnusedStores(services: readonly Service[]): Service[] {
+  const isUser = ({ name, auxiliaryRole = "" }: Service): boolean =>
+    !/admin|backup|bastion/.test(auxiliaryRole) && !/exporter/.test(name);
+  const used = new Set(services.filter(isUser).flatMap(listCalledServices));
+  return services.filter(
+    (service) =>
+      !used.has(service.name) &&
+      !service.auxiliaryRole &&
+      /database|cache|broker/.test(getStoreKind(service)?.family ?? ""),
+  );
+}
+
+/** `orders-db` belongs to `orders`. */
+function assumeOwnStores(services: readonly Service[]): AssumedEdge[] {
+  const toStem = (name: string): string => listDistinctiveWords(name).join("-");
+  const stores = new Set(services.filter(getStoreKind).map(({ name }) => name));
+  const owners = groupBy(
+    services.filter(
+      (service) => isApplication(service) && !listCalledServices(service).some((name) => stores.has(name)),
+    ),
+    ({ name }) => toStem(name),
+  );
+  return listUnusedStores(services).flatMap((store): AssumedEdge[] => {
+    const stem = toStem(store.name).replace(/-(?:postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis|cache)$/, "");
+    const [owner, ...others] = owners.get(stem) ?? [];
+    return owner && stem !== "" && others.length === 0 ? [[owner, store, `it is named after ${owner.name}`]] : [];
+  });
+}
+
+/** If no application is seen to use any store, the last ones on the request path use the only store of each family. */
+function assumeSoleStores(services: readonly Service[]): AssumedEdge[] {
+  const applications = services.filter(isApplication);
+  const stores = new Set(services.filter(getStoreKind).map(({ name }) => name));
+  if (applications.some((service) => listCalledServices(service).some((name) => stores.has(name)))) return [];
+  const needed = listNeededServices(
+    services,
+    findEntryPoints(services).map(({ name }) => name),
+  );
+  const names = new Set(applications.map(({ name }) => name));
+  const last = applications.filter(
+    (service) => needed.has(service.name) && !listCalledServices(service).some((name) => names.has(name)),
+  );
+  const backends = last.filter(({ name }) => !FRONT_END.test(toWords(name)));
+  const callers = backends.length > 0 ? backends : last;
+  if (callers.length > MAX_ASSUMED_CALLERS) return [];
+  return [...groupBy(listUnusedStores(services), (store) => getStoreKind(store)!.family)]
+    .filter(([, { length }]) => length === 1)
+    .flatMap(([family, [store]]) =>
+      callers.map((caller): AssumedEdge => [caller, store, `it is the only ${family}, and no file shows who uses it`]),
+    );
+}

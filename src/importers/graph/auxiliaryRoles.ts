@@ -1,0 +1,99 @@
+import { anyWord, toWords } from "./words.js";
+
+/** What is known about a workload or container when its role is decided. */
+interface RoleClues {
+  readonly name: string;
+  /** The whole reference of its main image, with registry and owner. */
+  readonly image?: string | undefined;
+  readonly namespace?: string | undefined;
+}
+
+/** Products, recognized in the name of a workload or its image. The first match wins. */
+const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
+  [
+    "a load generator",
+    anyWord(`load-?gen(?:erator)? load-?test(?:er|ing|s)? (?:traffic|load)-?(?:generator|simulator) locust k6 jmeter
+      gatling fortio vegeta artillery virtual-(?:customer|worker|user)`),
+  ],
+  [
+    "monitoring",
+    anyWord(`grafana prometheus alertmanager pushgateway thanos mimir victoria-?metrics vm(?:agent|alert) exporter$
+      kube-state-metrics metrics-server cadvisor jaeger(?:tracing)? zipkin tempo pyroscope otel(?:col|collector)?(?!-demo)
+      opentelemetry-?collector (?:dog)?statsd telegraf datadog newrelic netdata zabbix nagios uptime-kuma gatus kiali
+      apm-server wavefront grafana-alloy glitchtip signoz chronograf metricbeat goldilocks kubecost opencost`),
+  ],
+  [
+    "logging",
+    anyWord("loki ^seq$ promtail fluentd fluent-?bit logstash filebeat kibana graylog logspout dozzle syslog"),
+  ],
+  [
+    "an admin tool",
+    anyWord(`pgadmin4? phpmyadmin adminer pgweb cloudbeaver mongo-express redis-?commander redis-?insight kafdrop akhq
+      kafka-(?:ui|manager) kowl redpanda(?:data)?-console control-center opensearch-dashboards cerebro flower$ portainer
+      kubernetes-dashboard dashboard-metrics-scraper headlamp swagger-ui (?:docker|swarm)-visualizer dockersamples-visualizer
+      temporal(?:io)?-(?:ui|admin-tools) netshoot dnsutils`),
+  ],
+  ["a test mail server", anyWord("mailhog mailpit maildev mailcatcher smtp4dev inbucket")],
+  [
+    "a deployment tool",
+    anyWord(
+      "argo-?cd argo-rollouts fluxcd flagger jenkins tekton gitlab-runner actions-runner watchtower renovate atlantis",
+    ),
+  ],
+  ["a backup tool", anyWord("velero backups?$ restic pgbackrest")],
+  ["a bastion host", anyWord("bastion jump-?(?:host|box)")],
+  [
+    "an operator or controller",
+    anyWord(`operator$ operator-controller controller-manager cert-manager certbot external-dns external-secrets sealed-secrets
+      cluster-autoscaler karpenter keda reloader descheduler kyverno opa-gatekeeper chaos-mesh cloudnative-pg cnpg-controller
+      load-balancer-controller csi provisioner$ metallb istiod admission default-?(?:http-)?backend`),
+  ],
+];
+
+const ROLE_BY_NAMESPACE: readonly (readonly [role: string, pattern: RegExp])[] = [
+  ["monitoring", /^(?:monitoring|observability|prometheus|grafana|tracing|telemetry|datadog)$/],
+  ["logging", /^(?:(?:kube-)?logging|loki)$/],
+  ["a deployment tool", /^(?:argocd|argo-rollouts|flux-system|tekton-pipelines|jenkins)$/],
+  [
+    "an operator or controller",
+    /^(?:cert-manager|external-(?:dns|secrets)|keda|kyverno|velero|(?:kube|cnpg|metallb|elastic|longhorn|crossplane)-system)$/,
+  ],
+];
+
+/** Returns the owner and name of an image as words, without registry and tag. */
+function imageToWords(image: string): string {
+  const parts = image.split("@")[0]!.split("/");
+  const name = parts.pop()!.split(":")[0]!;
+  const owner = parts.at(-1) ?? "";
+  return toWords(VENDORS.test(owner) ? `${owner}-${name}` : name);
+}
+
+/** Owners whose name says what their images are for. Any other owner may be a team that is named like a tool. */
+const VENDORS =
+  /^(?:grafana|prometheus|jaegertracing|otel|fluxcd|redpandadata|temporalio|dockersamples|portainer|metallb)$/;
+
+/**
+ * Says what a workload or container is if it does not serve the application's users: "monitoring", "an admin tool".
+ * Returns undefined for all others, and for ingress controllers.
+ */
+export function classifyAuxiliaryRole({ name, image = "", namespace = "" }: RoleClues): string | undefined {
+  if (findIngressControllerKind({ name, image })) return undefined;
+  const clues = [imageToWords(image), toWords(name).replace(/-(?:deployment|deploy|service|svc|\d+)$/, "")];
+  const matches = clues.flatMap((words) => ROLE_BY_WORD.filter(([, pattern]) => pattern.test(words)));
+  return (matches[0] ?? ROLE_BY_NAMESPACE.find(([, pattern]) => pattern.test(namespace)))?.[0];
+}
+
+const INGRESS_CONTROLLERS: readonly (readonly [kind: string, pattern: RegExp])[] = [
+  ["nginx", /ingress-nginx(?:-controller|$)|nginx-ingress(?:-controller|$)|nginx-gateway-fabric/],
+  ["traefik", /(?:^|-)traefik(?:-ingress(?:-controller)?)?$/],
+  ["haproxy", /haproxy-ingress|haproxytech-kubernetes-ingress/],
+  ["istio", /istio-?ingress(?:gateway)?$/],
+  ["kong", /kong-ingress|ingress-kong|kong-kubernetes-ingress/],
+  ["ambassador", /(?:^|-)(?:emissary|emissary-ingress|ambassador)$/],
+];
+
+/** Returns the product if a workload or container is an ingress controller: "nginx", "traefik". */
+export function findIngressControllerKind({ name, image = "" }: RoleClues): string | undefined {
+  const clues = [toWords(image.split("@")[0]!.replace(/:[\w.-]{1,128}$/, "")), toWords(name)];
+  return INGRESS_CONTROLLERS.find(([, pattern]) => clues.some((words) => pattern.test(words)))?.[0];
+}

@@ -1,0 +1,67 @@
+import { groupBy } from "../../kernel/collections.js";
+import type { ImportEvidence, ImportedService } from "../shared/importedService.js";
+import {
+  compareNames,
+  describesDeployment,
+  getStoreKind,
+  isApplication,
+  isIngressController,
+  isWorker,
+  listCalledServices,
+  type ServiceWithConfigFormat,
+} from "./serviceTraits.js";
+
+/** A service that users reach, and how the files show it. */
+export interface ImportedEntryPoint extends ImportEvidence {
+  readonly name: string;
+}
+
+/**
+ * Finds the services that users reach: those that are exposed, and of each format that these do not lead to, those that
+ * no other service calls. Beside an application, a store or a worker is none.
+ */
+export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): ImportedEntryPoint[] {
+  const serving = services.filter(({ auxiliaryRole }) => !auxiliaryRole);
+  const applications = new Set(serving.filter(isApplication).map(({ name }) => name));
+  const leadsToApplication = ({ dependsOn = [] }: ImportedService): boolean =>
+    dependsOn.some(({ name }) => applications.has(name));
+  const exposed = serving
+    .filter(({ exposedBy }) => exposedBy)
+    .filter((service) => applications.size === 0 || !isBackingStore(service))
+    .filter((service) => applications.size === 0 || !isIngressController(service) || leadsToApplication(service));
+  const reached = listNeededServices(
+    services,
+    exposed.map(({ name }) => name),
+  );
+  const answersRequests = serving.some((service) => applications.has(service.name) && !isWorker(service));
+  const mayFaceUsers = (service: ServiceWithConfigFormat): boolean => {
+    if (applications.size === 0) return true;
+    if (applications.has(service.name)) return !answersRequests || !isWorker(service);
+    return describesDeployment(service.format) ? leadsToApplication(service) : !getStoreKind(service);
+  };
+  const candidates = serving.filter(
+    (service) => service.format !== "" && !service.stub?.isUnmodeled && mayFaceUsers(service),
+  );
+  const called = new Set(candidates.flatMap(listCalledServices));
+  const uncalled = [...groupBy(candidates, ({ format }) => format).values()]
+    .filter((group) => !group.some(({ name }) => reached.has(name)))
+    .flatMap((group) => group.filter(({ name }) => !called.has(name)));
+  return [
+    ...exposed.map(({ name, exposedBy }) => ({ name, ...exposedBy! })),
+    ...uncalled.map(({ name, at }) => ({ name, at, origin: "no other service calls it" })),
+  ].sort(compareNames);
+}
+
+/** A store with a published port is open to its administrators. A bucket may serve a website. */
+const isBackingStore = (service: ServiceWithConfigFormat): boolean =>
+  (getStoreKind(service)?.family ?? "cloud API") !== "cloud API" || service.engine === "minio";
+
+/** Returns the names of these services and of all that they cannot work without, nearest first. */
+export function listNeededServices(services: readonly ImportedService[], roots: readonly string[]): Set<string> {
+  const byName = new Map(services.map((service) => [service.name, service]));
+  const needed = new Set(roots);
+  for (const current of needed)
+    for (const { name, fallbacks = [], isSoft } of byName.get(current)?.dependsOn ?? [])
+      if (!isSoft) for (const other of [name, ...fallbacks]) needed.add(other);
+  return needed;
+}

@@ -1,0 +1,61 @@
+import type { LocatedConfigEntry } from "../../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { undefinedIfThrows } from "../../../kernel/undefinedIfThrows.js";
+import type { KubernetesManifest } from "../../kubernetes/manifests.js";
+import { NamespacedIndex } from "./namespacedIndex.js";
+
+/** A key of a ConfigMap or Secret. Its text is undefined if it is encrypted or comes from a secret store. */
+export interface ConfigEntry extends LocatedConfigEntry {
+  /** Whether the lines of the text are not lines of the file, as in base64. */
+  readonly isEncoded?: boolean;
+}
+
+/** A ConfigMap or Secret. */
+export interface ConfigSource {
+  /** Tells it from one of the same name in another namespace. */
+  readonly id: string;
+  readonly entries: ReadonlyMap<string, ConfigEntry>;
+  /** False if a controller adds keys that the files do not list. */
+  readonly isComplete: boolean;
+}
+
+const hide = ({ key, at }: Pick<LocatedConfigEntry, "key" | "at">): ConfigEntry => ({ key, at, text: undefined });
+
+/** An empty value in a Secret is filled in at deployment, and SOPS writes `ENC[…]`. */
+const readPlainSecret = (entry: LocatedConfigEntry): ConfigEntry =>
+  entry.text && !entry.text.startsWith("ENC[") ? entry : hide(entry);
+
+function decodeSecret({ key, at, text = "" }: YamlConfigNode): ConfigEntry {
+  const decoded = undefinedIfThrows(() => atob(text));
+  return decoded && !/[^\t\n\r -~]/.test(decoded.slice(0, 40))
+    ? { key, at, text: decoded, isEncoded: true }
+    : hide({ key, at });
+}
+
+function listEntries({ kind, tree, spec }: KubernetesManifest): readonly ConfigEntry[] | undefined {
+  if (kind === "ConfigMap") return tree.get("data").entries;
+  if (kind === "Secret")
+    return [...tree.get("data").entries.map(decodeSecret), ...tree.get("stringData").entries.map(readPlainSecret)];
+  if (kind === "SealedSecret") return spec.get("encryptedData").entries.map(hide);
+  if (kind !== "ExternalSecret") return undefined;
+  const templated = spec.get("target", "template", "data").entries;
+  const keys = spec.get("data").items.map((item) => item.get("secretKey"));
+  return templated.length > 0 ? templated : keys.map(({ text = "", at }) => hide({ key: text, at }));
+}
+
+/** Indexes ConfigMaps and Secrets under "ConfigMap NAME" and "Secret NAME". Sealed and external Secrets are among them. */
+export function indexConfigSources(manifests: readonly KubernetesManifest[]): NamespacedIndex<ConfigSource> {
+  const index = new NamespacedIndex<ConfigSource>();
+  for (const manifest of manifests) {
+    const entries = listEntries(manifest);
+    if (!entries) continue;
+    const { kind, name, namespace, spec } = manifest;
+    const label = kind === "ConfigMap" ? `ConfigMap ${name}` : `Secret ${spec.get("target", "name").text ?? name}`;
+    index.add(namespace, label, {
+      id: `${namespace ?? ""}/${label}`,
+      entries: new Map(entries.map((entry) => [entry.key, entry])),
+      isComplete: !spec.get("dataFrom").exists,
+    });
+  }
+  return index;
+}

@@ -1,0 +1,143 @@
+import { unique } from "../../../kernel/collections.js";
+import type { KubernetesManifest } from "../../kubernetes/manifests.js";
+import type { ResolvedWorkload } from "../../kubernetes/stateful/dataStore.js";
+import {
+  type CalledAddress,
+  createUnmodeledService,
+  type ImportEvidence,
+  type ImportedDependency,
+  type ImportedService,
+} from "../../shared/importedService.js";
+import { classifyAuxiliaryRole, findIngressControllerKind } from "../auxiliaryRoles.js";
+import { formatIngressHost, getServiceLabel } from "../hostNames.js";
+import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../storeKinds.js";
+import { indexConfigSources } from "./configSources.js";
+import { NamespacedIndex } from "./namespacedIndex.js";
+import { type ConfigReference, PodAddressReader } from "./podAddresses.js";
+import { type ExternalRoute, listExternalRoutes } from "./routes.js";
+import { isService, ServiceDirectory } from "./serviceDirectory.js";
+
+type Exposure = ImportEvidence & Partial<Pick<ExternalRoute, "controller">>;
+
+/**
+ * Adds to Kubernetes services what they call, how users reach them, and their auxiliary roles. An address that leads to
+ * none of them stays in `calls`, because a service of another format may have it.
+ */
+export function connectKubernetesServices(
+  services: readonly ImportedService[],
+  allWorkloads: readonly ResolvedWorkload[],
+  manifests: readonly KubernetesManifest[],
+): ImportedService[] {
+  const names = new Set(services.map(({ name }) => name));
+  const workloads = new Map(allWorkloads.map((workload) => [workload.name, workload]));
+  const unmodeled = services.filter(({ name, stub }) => stub?.isUnmodeled && !workloads.has(name));
+  const directory = new ServiceDirectory(manifests, allWorkloads, unmodeled);
+  const reader = new PodAddressReader(indexConfigSources(manifests));
+  const secretOwners = new NamespacedIndex<string>();
+  for (const { name, manifest, store } of allWorkloads)
+    for (const secret of store?.secretNames ?? []) secretOwners.add(manifest.namespace, `Secret ${secret}`, name);
+  const selected = new Set(manifests.filter(isService).flatMap((service) => directory.select(service)));
+  const exposures = findExposures(manifests, directory, names);
+
+  const connect = (service: ImportedService, workload: ResolvedWorkload): ImportedService => {
+    const clues = { ...workload.manifest, image: workload.container.get("image").text };
+    const controller = findIngressControllerKind(clues);
+    if (controller) return { ...service, aliases: [formatIngressHost(controller), formatIngressHost()] };
+    const { namespace } = workload.manifest;
+    const found = unique([workload, ...(workload.store?.members ?? [])]).map((part) => reader.read(part));
+    const references = found.flatMap(({ references }) => references);
+    const edges: ImportedDependency[] = [];
+    const calls: CalledAddress[] = [];
+    for (const call of found.flatMap(({ calls }) => calls)) {
+      const target = call.host === undefined ? undefined : directory.resolve(call.host, namespace);
+      // A workload that is not a service, such as a DaemonSet, adds no edge and no unknown service.
+      const [name, ...fallbacks] = target?.names.filter((other) => names.has(other)) ?? [];
+      const { at, origin, isSoft, importedFrom } = call;
+      if (name) edges.push({ name, at, origin, isSoft, importedFrom, ...(fallbacks[0] && { fallbacks }) });
+      else if (!target?.names[0])
+        calls.push(target?.service ? throughService(call, target.host, target.service) : call);
+    }
+    for (const { label, at, origin } of references)
+      for (const name of secretOwners.get(namespace, label).filter((owner) => names.has(owner)))
+        edges.push({ name, at, origin });
+    const exposure = exposures.get(service.name);
+    const auxiliaryRole = service.auxiliaryRole ?? classifyAuxiliaryRole(clues);
+    return {
+      ...service,
+      dependsOn: [...(service.dependsOn ?? []), ...edges],
+      calls: [...calls, ...references.flatMap(inferStoreFromName), ...callIngressController(exposure)],
+      exposedBy: exposure && { at: exposure.at, origin: exposure.origin },
+      auxiliaryRole,
+      engine: service.engine ?? (auxiliaryRole ? undefined : inferEngine(workload)),
+      isBackground: selected.size > 0 && !selected.has(service.name),
+    };
+  };
+  const missing = [...exposures]
+    .filter(([name]) => !names.has(name))
+    .map(([name, { at, origin }]) => createUnmodeledService(name, at, `${name}, the backend of ${origin}`));
+  return [...services, ...missing].map((service) => {
+    const workload = workloads.get(service.name);
+    if (workload) return connect(service, workload);
+    if (!service.stub?.isUnmodeled) return service;
+    const exposure = exposures.get(service.name);
+    return {
+      ...service,
+      exposedBy: service.exposedBy ?? (exposure && { at: exposure.at, origin: exposure.origin }),
+      auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole(service),
+    };
+  });
+}
+
+/** Finds how users reach each service. A route's backend that is not in the files is listed under its own name. */
+function findExposures(
+  manifests: readonly KubernetesManifest[],
+  directory: ServiceDirectory,
+  services: ReadonlySet<string>,
+): Map<string, Exposure> {
+  const byOrigin = (a: ImportEvidence, b: ImportEvidence): number =>
+    Number(a.origin > b.origin) - Number(a.origin < b.origin);
+  const pick = (names: readonly string[]): string | undefined => names.find((name) => services.has(name));
+  const routed = listExternalRoutes(manifests).map((route) => {
+    const { names } = directory.resolve(route.host, route.namespace);
+    const label = getServiceLabel(route.host);
+    return { ...route, name: names[0] || services.has(label) ? pick(names) : label };
+  });
+  const published = manifests
+    .filter(
+      (manifest) => isService(manifest) && /^(?:LoadBalancer|NodePort)$/.test(manifest.spec.get("type").text ?? ""),
+    )
+    .map((service) => {
+      const { text, at } = service.spec.get("type");
+      return { name: pick(directory.select(service)), at, origin: `${text} Service ${service.name}` };
+    });
+  const exposures = new Map<string, Exposure>();
+  for (const { name, ...exposure } of [...routed.sort(byOrigin), ...published.sort(byOrigin)])
+    if (name !== undefined && !exposures.has(name)) exposures.set(name, exposure);
+  return exposures;
+}
+
+/** Redirects a call to a Service that leads out of the cluster, or to pods that are not in the files. */
+function throughService(call: CalledAddress, host: string, { name, spec }: KubernetesManifest): CalledAddress {
+  const port = Number(spec.get("ports").items[0]?.get("port").text);
+  const store = pickStoreKind(findStoreKind(call.store), findStoreKindByPort(port))?.name;
+  const origin = host === call.host ? call.origin : `${call.origin}, through ExternalName Service ${name}`;
+  return { ...call, host, store, origin, isUncertain: undefined };
+}
+
+/** Takes a Secret that is named like a store as a sign of that store. If all its keys are imported, one is the address. */
+function inferStoreFromName({ label, source, at, origin, isOptional, isImported }: ConfigReference): CalledAddress[] {
+  const store = label.startsWith("Secret") && !isOptional ? findStoreKind(label)?.name : undefined;
+  return store ? [{ store, at, origin, isUncertain: !isImported || source?.isComplete }] : [];
+}
+
+const callIngressController = (exposure: Exposure | undefined): CalledAddress[] =>
+  exposure?.controller
+    ? [{ host: exposure.controller, at: exposure.at, origin: `serves ${exposure.origin}`, isUncertain: true }]
+    : [];
+
+/** Recognizes a store by its image or, for a custom image, by the port that it listens on or a name such as `orders-db`. */
+function inferEngine({ software, container }: ResolvedWorkload): string | undefined {
+  if (software.hasData || /^(?:memcached|nats)$/.test(software.name)) return software.name;
+  const port = Number(container.get("ports").items[0]?.get("containerPort").text);
+  return findStoreKindByPort(port)?.name ?? (/-db$/.test(software.name) ? "database" : undefined);
+}

@@ -1,0 +1,96 @@
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import type { KubernetesManifest } from "../../kubernetes/manifests.js";
+import type { ImportEvidence } from "../../shared/importedService.js";
+import { formatIngressHost } from "../hostNames.js";
+
+/** A way from outside the cluster to a Service. */
+export interface ExternalRoute extends ImportEvidence {
+  readonly host: string;
+  readonly namespace: string | undefined;
+  /** The name under which the ingress controller that serves it is found. Absent if a cloud provider serves it. */
+  readonly controller: string | undefined;
+}
+
+/** Follows a path through mappings and, at `*`, through every item of a list. */
+const select = (tree: YamlConfigNode, path: string): YamlConfigNode[] =>
+  path
+    .split(".")
+    .reduce((nodes, key) => nodes.flatMap((node) => (key === "*" ? node.items : node.get(key))), [tree])
+    .filter(({ exists }) => exists);
+
+interface RouteKind {
+  readonly kind: RegExp;
+  /** The paths in `spec` of the mappings that name a backend, each with the key of the name. */
+  readonly backends: readonly (readonly [path: string, key: string])[];
+  /** Whether it takes traffic from outside, and not only from a service mesh. */
+  readonly isExternal?: (spec: YamlConfigNode) => boolean;
+  /** Returns its ingress class, or "" for the default one. */
+  readonly getClass: (manifest: KubernetesManifest, gatewayClasses: ReadonlyMap<string, string>) => string;
+}
+
+const ROUTE_KINDS: readonly RouteKind[] = [
+  {
+    kind: /^Ingress$/,
+    backends: ["rules.*.http.paths.*.backend", "defaultBackend", "backend"].flatMap((path) => [
+      [`${path}.service`, "name"] as const,
+      [path, "serviceName"] as const,
+    ]),
+    getClass: ({ spec, metadata }) =>
+      spec.get("ingressClassName").text ?? metadata.get("annotations", "kubernetes.io/ingress.class").text ?? "",
+  },
+  {
+    kind: /^(?:HTTP|GRPC|TCP|TLS|UDP)Route$/,
+    backends: [["rules.*.backendRefs.*", "name"]],
+    isExternal: (spec) => select(spec, "parentRefs.*.kind").every(({ text }) => text !== "Service"),
+    getClass: ({ spec }, classes) => classes.get(select(spec, "parentRefs.*.name")[0]?.text ?? "") ?? "unknown",
+  },
+  {
+    kind: /^VirtualService$/,
+    backends: ["http", "tcp", "tls"].map((protocol) => [`${protocol}.*.route.*.destination`, "host"]),
+    isExternal: (spec) => select(spec, "gateways.*").some(({ text }) => text !== "mesh"),
+    getClass: () => "istio",
+  },
+  { kind: /^IngressRoute(?:TCP|UDP)?$/, backends: [["routes.*.services.*", "name"]], getClass: () => "traefik" },
+  { kind: /^HTTPProxy$/, backends: [["routes.*.services.*", "name"]], getClass: () => "contour" },
+  {
+    kind: /^Route$/,
+    backends: [
+      ["to", "name"],
+      ["alternateBackends.*", "name"],
+    ],
+    getClass: () => "openshift",
+  },
+];
+
+/** Whether a backend is a Service that gets traffic. AWS's controller names redirect actions as backends too. */
+const isServingBackend = (backend: YamlConfigNode): boolean =>
+  (backend.get("kind").text ?? "Service") === "Service" &&
+  backend.get("weight").text !== "0" &&
+  ![backend.get("port", "name").text, backend.get("servicePort").text].includes("use-annotation");
+
+/** Lists the backends of Ingresses, of Gateway API routes, and of Istio's, Traefik's, Contour's and OpenShift's routes. */
+export function listExternalRoutes(manifests: readonly KubernetesManifest[]): ExternalRoute[] {
+  const gatewayClasses = new Map(
+    manifests
+      .filter(({ kind }) => kind === "Gateway")
+      .map(({ name, spec }) => [name, spec.get("gatewayClassName").text ?? "unknown"]),
+  );
+  return manifests.flatMap((manifest) => {
+    const route = ROUTE_KINDS.find(({ kind }) => kind.test(manifest.kind));
+    if (!route || route.isExternal?.(manifest.spec) === false) return [];
+    const className = route.getClass(manifest, gatewayClasses);
+    const product = /nginx|traefik|haproxy|istio|kong|contour|ambassador/.exec(className)?.[0];
+    const controller = product || className === "" ? formatIngressHost(product) : undefined;
+    return route.backends.flatMap(([path, key]) =>
+      select(manifest.spec, path)
+        .filter((backend) => isServingBackend(backend) && /^[a-z\d][a-z\d.-]{0,252}$/.test(backend.get(key).text ?? ""))
+        .map((backend) => ({
+          host: backend.get(key).text!,
+          namespace: backend.get("namespace").text ?? manifest.namespace,
+          at: backend.get(key).at,
+          origin: `${manifest.kind} ${manifest.name}`,
+          controller,
+        })),
+    );
+  });
+}

@@ -1,0 +1,122 @@
+import { minBy, unique } from "../../../kernel/collections.js";
+import { getOrCompute } from "../../../kernel/memoize.js";
+import { hasAllLabels, type KubernetesManifest } from "../../kubernetes/manifests.js";
+import type { ResolvedWorkload } from "../../kubernetes/stateful/dataStore.js";
+import type { KubernetesWorkload } from "../../kubernetes/workloads.js";
+import type { ImportedService } from "../../shared/importedService.js";
+import { listNamePrefixes, parseClusterHostName } from "../hostNames.js";
+import { NamespacedIndex } from "./namespacedIndex.js";
+
+/** Where a host name leads. */
+interface ResolvedHost {
+  /** The services that answer there, the main one first. Empty if none is in the files. */
+  readonly names: readonly string[];
+  /** The host name after following ExternalName Services. */
+  readonly host: string;
+  /** The last Service on the way. */
+  readonly service?: KubernetesManifest | undefined;
+}
+
+const MAX_EXTERNAL_NAME_HOPS = 5;
+const SECONDARY_TRACK = /canary|preview|green|shadow/;
+
+/** Resolves host names as the cluster's DNS and its Services would. */
+export class ServiceDirectory {
+  private readonly services = new NamespacedIndex<KubernetesManifest>();
+  private readonly byLabel = new NamespacedIndex<{
+    readonly owner: ResolvedWorkload;
+    readonly part: KubernetesWorkload;
+  }>();
+  /** Names that lead to a workload although the files have no Service for them. */
+  private readonly byName = new NamespacedIndex<string>();
+  /** Releases and operators' objects, whose Services begin with their name. */
+  private readonly byPrefix = new NamespacedIndex<string>();
+  private readonly selected = new Map<KubernetesManifest, readonly string[]>();
+
+  constructor(
+    manifests: readonly KubernetesManifest[],
+    workloads: readonly ResolvedWorkload[],
+    unmodeled: readonly ImportedService[],
+  ) {
+    for (const manifest of manifests.filter(isService)) this.services.add(manifest.namespace, manifest.name, manifest);
+    for (const owner of workloads) {
+      const { namespace } = owner.manifest;
+      for (const part of unique([owner, ...(owner.store?.members ?? [])])) {
+        for (const { key, text = "" } of part.labels.entries)
+          this.byLabel.add(namespace, `${key}=${text}`, { owner, part });
+        for (const name of [part.manifest.name, part.manifest.spec.get("serviceName").text])
+          if (name) this.byName.add(namespace, name, owner.name);
+      }
+      for (const name of owner.store?.serviceNames ?? []) this.byName.add(namespace, name, owner.name);
+      if (owner.store?.members.length === 0) this.byPrefix.add(namespace, owner.manifest.name, owner.name);
+    }
+    for (const { name, hosts = [name] } of unmodeled) {
+      const qualified = hosts.filter((host) => host.includes("."));
+      for (const [label, namespace] of (qualified[0] ? qualified : hosts).map((host) => host.split(".")))
+        this.byPrefix.add(namespace, label!, name);
+    }
+  }
+
+  /** Resolves a host name as a pod in the given namespace would. */
+  resolve(host: string, from: string | undefined, hops = 0): ResolvedHost {
+    const parsed = parseClusterHostName(host);
+    if (!parsed) return { names: [], host };
+    const namespace = parsed.namespace ?? from;
+    const [service] = this.services.get(namespace, parsed.service);
+    const alias = service?.spec.get("externalName").text?.toLowerCase().replace(/\.$/, "");
+    if (alias && hops < MAX_EXTERNAL_NAME_HOPS) return { service, ...this.resolve(alias, namespace, hops + 1) };
+    const candidates = [
+      service ? this.select(service) : [],
+      this.byName.get(namespace, parsed.service),
+      // A single pod of a StatefulSet.
+      this.byName.get(namespace, parsed.service.replace(/-\d+$/, "")),
+      ...listNamePrefixes(parsed.service).map((prefix) => this.byPrefix.get(namespace, prefix)),
+    ];
+    return {
+      names: unique(candidates.find((names) => names.length > 0) ?? []).slice(0, MAX_ALTERNATIVES),
+      host,
+      ...(service && { service }),
+    };
+  }
+
+  /** Returns the services whose pods a Service selects, the one with the most pods first. */
+  select(service: KubernetesManifest): readonly string[] {
+    return getOrCompute(this.selected, service, () => {
+      const selector = service.spec.get("selector");
+      const lists = selector.entries.map(({ key, text = "" }) => this.byLabel.get(service.namespace, `${key}=${text}`));
+      if (lists.length === 0) return [];
+      const owners = minBy(lists, ({ length }) => length)
+        .filter(({ part }) => hasAllLabels(selector, part.labels))
+        .map(({ owner }) => owner);
+      // Pods that only share the labels, such as a worker's, do not listen on the port.
+      const ports = service.spec
+        .get("ports")
+        .items.flatMap((port) => port.get("targetPort").text ?? port.get("port").text ?? []);
+      const listening = owners.filter((owner) => listPorts(owner).some((port) => ports.includes(port)));
+      return unique(
+        (listening.length > 0 ? listening : owners)
+          .toSorted(
+            (a, b) =>
+              Number(SECONDARY_TRACK.test(a.name)) - Number(SECONDARY_TRACK.test(b.name)) ||
+              b.replicas.value - a.replicas.value ||
+              (a.name < b.name ? -1 : 1),
+          )
+          .map(({ name }) => name),
+      );
+    });
+  }
+}
+
+/** The most workloads that are taken as alternatives behind one name. */
+const MAX_ALTERNATIVES = 10;
+
+/** Knative has a kind of the same name, which has a pod template. */
+export const isService = ({ kind, spec }: KubernetesManifest): boolean =>
+  kind === "Service" && !spec.get("template").exists;
+
+/** Lists the numbers and names of the ports that a workload's containers declare. */
+const listPorts = ({ pod }: KubernetesWorkload): string[] =>
+  pod
+    .get("containers")
+    .items.flatMap((container) => container.get("ports").items)
+    .flatMap((port) => ["containerPort", "name"].flatMap((key) => port.get(key).text ?? []));

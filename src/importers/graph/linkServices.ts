@@ -1,0 +1,78 @@
+import { groupBy, minBy } from "../../kernel/collections.js";
+import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
+import type { RepositorySettings } from "../settings/parseSettings.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import type { ImportedDependency } from "../shared/importedService.js";
+import { assumeHiddenEdges } from "./assumeEdges.js";
+import { breakCycles } from "./breakCycles.js";
+import { findEntryPoints, type ImportedEntryPoint } from "./entryPoints.js";
+import { resolveCalls } from "./resolveCalls.js";
+import { isInfrastructure, listCalledServices, type ServiceWithConfigFormat } from "./serviceTraits.js";
+import { dropUnlikelySharedEdges } from "./sharedSettings.js";
+
+type Service = ServiceWithConfigFormat;
+
+interface LinkedServices {
+  readonly services: readonly Service[];
+  readonly entryPoints: readonly ImportedEntryPoint[];
+  readonly unknownNames: readonly UnknownServiceName[];
+}
+
+/**
+ * Completes the dependency graph of merged services, and corrects it as hasim.yaml says. In the result, each service has
+ * at most one edge to another, there is no cycle, and what is called but not described is an unmodeled service.
+ */
+export function linkServices(
+  merged: readonly Service[],
+  notes: ImportDiagnostics,
+  settings?: RepositorySettings,
+): LinkedServices {
+  const resolved = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged)));
+  const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
+  const tidied = resolved.map((service) => ({ ...service, dependsOn: tidyEdges(service, auxiliary) }));
+  const inferred = assumeHiddenEdges(dropUncalledUnknowns(tidied, []));
+  const corrected = settings && applyRepositorySettings(inferred, settings, notes);
+  const given = corrected?.entryPoints ?? [];
+  const cyclic = dropUncalledUnknowns(corrected?.services ?? inferred, given);
+  const services = breakCycles(cyclic, toNames(given.length > 0 ? given : findEntryPoints(cyclic)), notes);
+  const found = findEntryPoints(services);
+  // Removing the last edge to a service must not make it an entry point.
+  const orphans = new Set(corrected ? listCalled(inferred) : []);
+  for (const name of [...listCalled(cyclic), ...toNames(services.filter(({ exposedBy }) => exposedBy))])
+    orphans.delete(name);
+  const kept = found.filter(({ name }) => !orphans.has(name));
+  const entryPoints = [given, kept].find(({ length }) => length > 0) ?? found;
+  return { services, entryPoints, unknownNames: corrected?.unknownNames ?? [] };
+}
+
+const toNames = (items: readonly { readonly name: string }[]): string[] => items.map(({ name }) => name);
+
+const listCalled = (services: readonly Service[]): string[] =>
+  services.filter(({ auxiliaryRole }) => !auxiliaryRole).flatMap(listCalledServices);
+
+/** In a repository that holds nothing but a monitoring stack or a tool, that is the application. */
+function keepRolesIfNotAlone(services: readonly Service[]): readonly Service[] {
+  const modeled = services.filter((service) => !service.stub?.isUnmodeled && !isInfrastructure(service));
+  if (modeled.some(({ auxiliaryRole }) => !auxiliaryRole)) return services;
+  const promoted = new Set(modeled);
+  return services.map((service) => (promoted.has(service) ? { ...service, auxiliaryRole: undefined } : service));
+}
+
+/** Keeps the strongest edge to each other service. An application keeps serving without its monitoring. */
+function tidyEdges(
+  { name, dependsOn = [], auxiliaryRole }: Service,
+  auxiliary: ReadonlySet<string>,
+): ImportedDependency[] {
+  const weakness = ({ isSoft, fallbacks, importedFrom }: ImportedDependency): number =>
+    4 * Number(Boolean(isSoft)) + 2 * Number(Boolean(fallbacks?.length)) + Number(Boolean(importedFrom));
+  const edges = dependsOn
+    .filter((edge) => edge.name !== name && !edge.fallbacks?.includes(name))
+    .map((edge) => (auxiliary.has(edge.name) && !auxiliaryRole ? { ...edge, isSoft: true } : edge));
+  return [...groupBy(edges, (edge) => edge.name).values()].map((same) => minBy(same, weakness));
+}
+
+/** Removes the services that exist only because of an address, once no edge leads to them. */
+function dropUncalledUnknowns(services: readonly Service[], entryPoints: readonly ImportedEntryPoint[]): Service[] {
+  const called = new Set([...toNames(entryPoints), ...services.flatMap(listCalledServices)]);
+  return services.filter(({ name, format }) => format !== "" || called.has(name));
+}

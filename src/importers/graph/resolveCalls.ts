@@ -1,0 +1,192 @@
+import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
+import { groupBy, unique } from "../../kernel/collections.js";
+import { getOrCompute } from "../../kernel/memoize.js";
+import { type CalledAddress, createUnmodeledService, type ImportedDependency } from "../shared/importedService.js";
+import { findIngressControllerKind } from "./auxiliaryRoles.js";
+import { formatIngressHost, getServiceLabel, isInternalHost, listNamePrefixes } from "./hostNames.js";
+import {
+  compareNames,
+  getManagedName,
+  getStoreKind,
+  runsContainers,
+  type ServiceWithConfigFormat,
+} from "./serviceTraits.js";
+import { areCompatibleKinds, findStoreKind, isProduct, pickStoreKind, type StoreKind } from "./storeKinds.js";
+import { listDistinctiveWords } from "./words.js";
+
+type Service = ServiceWithConfigFormat;
+
+/** The host names of managed stores, with their provider and the kind of store. */
+const CLOUD_HOSTS: readonly (readonly [pattern: RegExp, provider: string, kind: string])[] = [
+  [/\.rds\.amazonaws\.com$/, "aws", "database"],
+  [/\.docdb\.amazonaws\.com$/, "aws", "MongoDB"],
+  [/\.cache\.amazonaws\.com$/, "aws", "cache"],
+  [/\.kafka\.[\w-]+\.amazonaws\.com$/, "aws", "Kafka"],
+  [/\.es\.amazonaws\.com$/, "aws", "Elasticsearch"],
+  [/\.mq\.[\w-]+\.(?:amazonaws\.com|on\.aws)$/, "aws", "message broker"],
+  [/^sqs\.[\w-]+\.amazonaws\.com$/, "aws", "SQS"],
+  [/\.postgres\.database\.azure\.com$/, "azure", "PostgreSQL"],
+  [/\.mysql\.database\.azure\.com$/, "azure", "MySQL"],
+  [/\.database\.windows\.net$/, "azure", "SQL Server"],
+  [/\.redis\.(?:cache\.windows|azure)\.net$/, "azure", "Redis"],
+];
+
+const findCloudHost = (host = "") => CLOUD_HOSTS.find(([pattern]) => pattern.test(host));
+
+const getCalledKind = ({ store, host }: CalledAddress): StoreKind | undefined =>
+  pickStoreKind(findStoreKind(store), findStoreKind(findCloudHost(host)?.[2]));
+
+/** Finds services by the names under which they are called, and stores by their kind. */
+class ServiceIndex {
+  private readonly byHost = new Map<string, Service[]>();
+  private readonly kinds = new Map<string, StoreKind | undefined>();
+  private readonly stores: Service[];
+  private readonly matching = new Map<string, { all: Service[]; byWord: Map<string, Service[]> }>();
+
+  constructor(services: readonly Service[]) {
+    for (const service of services) {
+      const controller = service.stub?.isUnmodeled && findIngressControllerKind(service);
+      const names = [service.name, ...(service.aliases ?? []), ...(service.hosts ?? [])];
+      if (controller) names.push(formatIngressHost(controller), formatIngressHost());
+      for (const name of unique(names.map((text) => text.toLowerCase())))
+        getOrCompute(this.byHost, name, () => []).push(service);
+      this.kinds.set(service.name, getStoreKind(service));
+    }
+    this.stores = services.filter(({ name, auxiliaryRole }) => this.kinds.get(name) && !auxiliaryRole);
+  }
+
+  getKind(name: string): StoreKind | undefined {
+    return this.kinds.get(name);
+  }
+
+  /** Finds the service that has a host name, preferring the caller's own file and format. */
+  findByHost(call: CalledAddress, host: string, caller: Service): Service | undefined {
+    const isIngress = host.startsWith("ingress:");
+    const isCloud = findCloudHost(host) !== undefined;
+    const kind = getCalledKind(call);
+    const isReachable = (target: Service): boolean => {
+      // A cluster's own names are resolved already, and a Compose file beside manifests is another deployment.
+      if (
+        runsContainers(target.format) &&
+        !isIngress &&
+        (isCloud || caller.format !== "Compose" || target.format !== "Compose")
+      )
+        return false;
+      const other = this.kinds.get(target.name);
+      return !kind || target.format === caller.format || !other || areCompatibleKinds(kind, other);
+    };
+    const label = isCloud || isInternalHost(host) ? getServiceLabel(host) : host;
+    for (const name of [host, ...listNamePrefixes(label)]) {
+      const isPrefix = name !== host && name !== label;
+      const found = (this.byHost.get(name) ?? []).filter(
+        (target) => isReachable(target) && (!isPrefix || target.stub?.isUnmodeled),
+      );
+      const best =
+        found.find(({ at }) => at.file === caller.at.file) ??
+        found.find(({ format }) => format === caller.format) ??
+        found[0];
+      if (best) return best;
+    }
+    return undefined;
+  }
+
+  /** Finds the store that a call must mean: the only one of its kind, or the only one that shares a word with it. */
+  findByKind(call: CalledAddress, kind: StoreKind, caller: Service): { store: Service; reason: string } | undefined {
+    const provider = findCloudHost(call.host)?.[1];
+    const isCandidate = (store: Service): boolean =>
+      areCompatibleKinds(kind, this.kinds.get(store.name)!) &&
+      (!runsContainers(store.format) || (call.host === undefined && store.format === caller.format)) &&
+      (!provider || getManagedName(store).startsWith(provider) || Boolean(store.stub?.isUnmodeled));
+    const key = [kind.name, provider, call.host === undefined && caller.format].join();
+    const { all, byWord } = getOrCompute(this.matching, key, () => {
+      const stores = this.stores.filter(isCandidate);
+      const words = new Map<string, Service[]>();
+      for (const store of stores)
+        for (const word of unique(listDistinctiveWords(store.name))) getOrCompute(words, word, () => []).push(store);
+      return { all: stores, byWord: words };
+    });
+    if (all.length === 1) return { store: all[0]!, reason: `the only ${describeKind(kind)} in the files` };
+    for (const clue of [call.host ?? "", call.origin, caller.name]) {
+      const named = unique(
+        listDistinctiveWords(clue).flatMap((word) => (byWord.get(word)?.length === 1 ? byWord.get(word)! : [])),
+      );
+      if (named.length === 1) return { store: named[0]!, reason: `the ${describeKind(kind)} with a similar name` };
+    }
+    return undefined;
+  }
+}
+
+const describeKind = (kind: StoreKind): string =>
+  isProduct(kind) && kind.family !== "cloud API" ? `${kind.name} ${kind.family}` : kind.name;
+
+/** Hosts of providers that Terraform's usual resources do not create. */
+const THIRD_PARTY_HOST =
+  /\.(?:mongodb\.net|upstash\.io|neon\.tech|supabase\.(?:co|com)|redislabs\.com|confluent\.cloud|cloudamqp\.com|aivencloud\.com)$/;
+
+/**
+ * Turns each service's `calls` into edges. A store or an internal service that is nowhere in the files is added as an
+ * unmodeled service. Other hosts, such as a payment provider's, are ignored.
+ */
+export function resolveCalls(services: readonly Service[]): Service[] {
+  const sorted = services.toSorted(compareNames);
+  const index = new ServiceIndex(sorted);
+  const taken = new Set(services.map(({ name }) => name));
+  const unknown = new Map<string, Service>();
+  const addUnknown = ({ host, at, origin }: CalledAddress, kind: StoreKind | undefined): string => {
+    const wanted = host === undefined ? kind!.name : isInternalHost(host) ? getServiceLabel(host) : host.slice(0, 100);
+    const name = taken.has(wanted) ? `${wanted} (external)` : wanted;
+    const what = kind ? `the ${describeKind(kind)}` : "the service";
+    const summary = host === undefined ? `${what} behind ${origin}` : `${what} at ${wanted}`;
+    return getOrCompute(unknown, name, () => ({
+      ...createUnmodeledService(name, at, summary),
+      engine: kind?.name,
+      format: "",
+    })).name;
+  };
+  const resolved = new Map(sorted.map((caller) => [caller, resolveCallsOfService(caller, index, addUnknown)]));
+  return [
+    ...services.map((service) => ({ ...service, calls: undefined, dependsOn: resolved.get(service) })),
+    ...[...unknown.values()].sort(compareNames),
+  ];
+}
+
+function resolveCallsOfService(
+  caller: Service,
+  index: ServiceIndex,
+  addUnknown: (call: CalledAddress, kind: StoreKind | undefined) => string,
+): ImportedDependency[] {
+  const edges = [...(caller.dependsOn ?? [])];
+  const reached = new Set(edges.flatMap(({ name }) => index.getKind(name) ?? []));
+  const ownKind = index.getKind(caller.name);
+  // The hosts of one list of brokers are alternatives. Calls without a host come last, as the weakest evidence.
+  const lists = groupBy(caller.calls ?? [], (call) =>
+    call.store ? `${formatSourceLocation(call.at)} ${call.origin}` : call,
+  );
+  const rank = ([{ host, isUncertain }]: readonly [CalledAddress, ...CalledAddress[]]): number =>
+    host ? 0 : isUncertain ? 2 : 1;
+  for (const list of [...lists.values()].sort((a, b) => rank(a) - rank(b))) {
+    const [call] = list;
+    const { host, at, origin, isSoft, importedFrom, isUncertain } = call;
+    const kind = getCalledKind(call);
+    const add = ([name, ...fallbacks]: readonly string[], evidence = origin): void => {
+      edges.push({ name: name!, at, origin: evidence, isSoft, importedFrom, ...(fallbacks[0] && { fallbacks }) });
+      const found = index.getKind(name!) ?? kind;
+      if (found) reached.add(found);
+    };
+    const targets = list.flatMap((one) => (one.host && index.findByHost(one, one.host, caller)?.name) || []);
+    if (targets.length > 0) {
+      add(unique(targets));
+      continue;
+    }
+    // A store's other addresses are its own or its peers'.
+    const isOwnBusiness = ownKind && (kind?.family !== "coordinator" || ownKind.family === "coordinator");
+    const isCovered = !host && kind && [...reached].some((other) => areCompatibleKinds(kind, other));
+    if (isSoft || caller.auxiliaryRole || isOwnBusiness || isCovered || (host && isUncertain)) continue;
+    const guess = kind && !THIRD_PARTY_HOST.test(host ?? "") ? index.findByKind(call, kind, caller) : undefined;
+    if (guess) add([guess.store.name], `${origin}; assumed to be ${guess.reason}`);
+    else if (isUncertain || (kind?.family === "cloud API" && kind.name !== "SQS" && !isInternalHost(host ?? ".")))
+      continue;
+    else if (kind || isInternalHost(host!) || origin.includes("ExternalName")) add([addUnknown(call, kind)]);
+  }
+  return edges;
+}

@@ -1,0 +1,73 @@
+import type { ImportedDependency, ImportedService } from "../shared/importedService.js";
+import { findIngressControllerKind } from "./auxiliaryRoles.js";
+import { findStoreKind, pickStoreKind, type StoreKind } from "./storeKinds.js";
+import { anyWord, toWords } from "./words.js";
+
+/** An imported service, with the name of the format of its files. One that no file defines has the format "". */
+export interface ServiceWithConfigFormat extends ImportedService {
+  readonly format: string;
+}
+
+/** Whether a format runs containers, which find each other by name. */
+export const runsContainers = (format: string): boolean => format === "Kubernetes" || format === "Compose";
+
+/** Whether a format describes a whole deployment, and not one daemon. */
+export const describesDeployment = (format: string): boolean =>
+  runsContainers(format) || format === "Terraform" || format === "CloudFormation";
+
+export const getManagedName = ({ fields }: ImportedService): string => String(fields.managed?.value ?? "");
+
+const OTHER_STORE: StoreKind = findStoreKind("database")!;
+
+/** Returns what kind of store a service is, or undefined if it is none. */
+export function getStoreKind(service: ServiceWithConfigFormat): StoreKind | undefined {
+  const { engine, format, stub, name } = service;
+  const managed = findStoreKind(getManagedName(service));
+  if (managed?.family === "cloud API") return managed;
+  // Only its name says what a release is.
+  const release = stub?.isUnmodeled && format !== "" && ENDS_AS_STORE.test(name) ? findStoreKind(name) : undefined;
+  const kind = pickStoreKind(
+    findStoreKind(engine),
+    managed,
+    describesDeployment(format) ? release : findStoreKind(format),
+  );
+  return kind ?? (engine ? { ...OTHER_STORE, name: engine } : undefined);
+}
+
+const ENDS_AS_STORE =
+  /(?:postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis|valkey|rabbitmq|kafka|nats|search|db)(?:-(?:ha|cluster))?$/;
+
+export const isIngressController = (service: ImportedService): boolean =>
+  service.aliases?.some((alias) => alias.startsWith("ingress:")) || findIngressControllerKind(service) !== undefined;
+
+const MANAGED_COMPUTE = /lambda|aws-ecs|cloud-run|functions|app-service|container-apps/;
+const INFRASTRUCTURE = /^(?:Docker host|control plane|(?:worker )?nodes)$|\bNAT\b|nat[-_ ]gateway/i;
+
+/** Whether a service only carries others or their traffic: a host, a control plane, a load balancer. */
+export const isInfrastructure = (service: ServiceWithConfigFormat): boolean =>
+  !getStoreKind(service) &&
+  (INFRASTRUCTURE.test(service.name) ||
+    isIngressController(service) ||
+    (getManagedName(service) !== "" && !MANAGED_COMPUTE.test(getManagedName(service))));
+
+/** Whether a service runs the application's own code. */
+export const isApplication = (service: ServiceWithConfigFormat): boolean =>
+  describesDeployment(service.format) &&
+  !service.auxiliaryRole &&
+  !service.stub?.isUnmodeled &&
+  !getStoreKind(service) &&
+  !isInfrastructure(service);
+
+const WORKER = anyWord("workers? consumers? cron(?:job)? scheduler celery sidekiq beat jobs? migrat(?:or|ions?)");
+
+/** Whether a service works in the background, and answers no requests. */
+export const isWorker = ({ name, isBackground, exposedBy }: ImportedService): boolean =>
+  !exposedBy && (isBackground || WORKER.test(toWords(name)));
+
+export const compareNames = (a: { readonly name: string }, b: { readonly name: string }): number =>
+  Number(a.name > b.name) - Number(a.name < b.name);
+
+/** Lists the service that an edge leads to, and its fallbacks. */
+export const listTargets = ({ name, fallbacks = [] }: ImportedDependency): string[] => [name, ...fallbacks];
+
+export const listCalledServices = ({ dependsOn = [] }: ImportedService): string[] => dependsOn.flatMap(listTargets);

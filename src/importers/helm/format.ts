@@ -1,0 +1,53 @@
+import { findSideFolder } from "../repository/environments.js";
+import { countSharedParts } from "../repository/paths.js";
+import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
+import { type Chart, findCharts, getPathInChart } from "./charts.js";
+import { type ChartRelease, renderChart } from "./renderChart.js";
+import type { HelmRenderer } from "./renderer.js";
+import { findValuesFiles, isOwnValuesFile, type ValuesFile } from "./valuesFiles.js";
+
+/** The files that belong to a chart. A chart may be at the top of a repository, so its folder can hold anything else. */
+const CHART_FILE =
+  /^((Chart|requirements)\.(yaml|lock)$|values\.(ya?ml|schema\.json)$|(templates|charts|crds|ci|files|conf|configs?)\/)/;
+
+/** Helm charts. Without a renderer they are only recognized, because rendering one runs its templates. */
+export const createHelmFormat = (renderer?: HelmRenderer): ProjectFormat => ({
+  name: "Helm",
+  find: (files) => findHelmProjects(files, renderer),
+});
+
+function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undefined): FoundProjects {
+  const all = findCharts(files);
+  if (all.length === 0) return { projects: [], claimed: [] };
+  // An example or a test that depends on a chart does not replace it.
+  const subcharts = new Set(
+    all.flatMap(({ folder, subcharts }) =>
+      subcharts.filter((one) => !findSideFolder(folder.split("/").slice(countSharedParts(folder, one.folder)))),
+    ),
+  );
+  // Charts that depend on each other stay, so that the cycle is reported.
+  const isTop = (chart: Chart): boolean =>
+    !subcharts.has(chart) || chart.subcharts.some((one) => one.subcharts.includes(chart));
+  const charts = all.filter((chart) => isTop(chart) && !chart.isLibrary);
+  const own = all.flatMap((chart) =>
+    chart.paths.filter((path) => CHART_FILE.test(getPathInChart(chart, path)) || isOwnValuesFile(chart, path)),
+  );
+  const valuesFiles = findValuesFiles(charts, files, new Set(own));
+  const claimed = [...own, ...valuesFiles.map(({ file }) => file)];
+  if (!renderer) {
+    const reason = "It is a Helm chart. Add --render to read it through your own `helm template`.";
+    const skipped = charts.map((chart) => ({ file: chart.file, reason }));
+    return { projects: [], claimed, skipped };
+  }
+  const toProject = (release: ChartRelease, values?: ValuesFile): Project => ({
+    path: release.chart.folder,
+    variant: values?.file,
+    environment: values?.environment,
+    render: (tracked, notes) => renderChart(release, renderer, tracked, notes),
+  });
+  const projects = [
+    ...charts.map((chart) => toProject({ chart })),
+    ...valuesFiles.map((values) => toProject({ ...values, valuesFile: values.file }, values)),
+  ];
+  return { projects, claimed };
+}

@@ -1,0 +1,109 @@
+import {
+  catchUnparsable,
+  createImportedTextFile,
+  UnparsableFileError,
+} from "../../input/configFiles/configFileText.js";
+import {
+  parseYamlConfigDocuments,
+  type RenderedYamlFile,
+  type YamlConfigNode,
+} from "../../input/configFiles/yamlConfigTree.js";
+import {
+  measureYamlTree,
+  relocateYamlTree,
+  updateYamlPath,
+  withoutYamlKeys,
+} from "../../input/configFiles/yamlTreeEdits.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { groupBy } from "../../kernel/collections.js";
+import { kubernetesImporter } from "../kubernetes/importer.js";
+import type { RepositoryFiles } from "../repository/project.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { copyChart } from "./chartCopy.js";
+import type { Chart } from "./charts.js";
+import { explainHelmError, type HelmRenderer } from "./renderer.js";
+import { getDependencyName, SourceLocator } from "./sourceLocator.js";
+import { createHelmRelease } from "./unmodeledRelease.js";
+
+/** A chart with the values of one environment. */
+export interface ChartRelease {
+  readonly chart: Chart;
+  readonly valuesFile?: string | undefined;
+  readonly releaseName?: string | undefined;
+}
+
+const MAX_RELEASE_NAME_LENGTH = 53;
+
+/**
+ * Renders a chart. Each value is located in the values file that set it if the template shows which that is, and
+ * otherwise in the template.
+ * @throws UnparsableFileError
+ */
+export function renderChart(
+  { chart, valuesFile, releaseName = chart.name }: ChartRelease,
+  renderer: HelmRenderer,
+  files: RepositoryFiles,
+  notes: ImportDiagnostics,
+): RenderedYamlFile[] {
+  const words = releaseName
+    .slice(0, MAX_RELEASE_NAME_LENGTH)
+    .toLowerCase()
+    .match(/[a-z\d]+/g);
+  const release = words?.join("-") ?? "release";
+  const result = renderer({
+    files: copyChart(chart, files),
+    values: valuesFile && files.read(valuesFile),
+    releaseName: release,
+  });
+  const locator = new SourceLocator(chart, valuesFile, files);
+  const absent = locator.listAbsentDependencies();
+  const folder = toShellWord(chart.folder, "CHART");
+  const command = `helm template ${release} ${folder}${valuesFile ? ` -f ${toShellWord(valuesFile, "VALUES")}` : ""}`;
+  if ("failure" in result) throw new UnparsableFileError(chart, `cannot be rendered: ${result.failure}`);
+  if ("helmError" in result) {
+    const { cause, source, line } = explainHelmError(result.helmError);
+    const { file } = locator.findTemplate(source ?? "");
+    const at = file ? { file, line } : chart;
+    if (absent.length === 0 || !cause.includes("dependency"))
+      throw new UnparsableFileError(
+        at,
+        `cannot be rendered: ${cause} (Helm's own message is not shown, because it may quote secrets)`,
+        command,
+      );
+    throw new UnparsableFileError(
+      at,
+      `cannot be rendered without its dependencies (${joinWithAnd(absent.map(getDependencyName))}), which hasim does not fetch. Commit them in charts/, or render the chart yourself`,
+      `helm dependency build ${folder} && ${command} | hasim check -`,
+    );
+  }
+  const rendered = result.output.split(/^---\n# Source: /m).flatMap((part) => {
+    const [source = "", ...lines] = part.split("\n");
+    const text = lines.join("\n");
+    if (/^kind: CustomResourceDefinition\b/m.test(text)) return [];
+    const locate = locator.createLineMapper(source, lines);
+    const trees = catchUnparsable(() => parseYamlConfigDocuments(createImportedTextFile(chart.file, text)));
+    const isSmall = (tree: YamlConfigNode): boolean => measureYamlTree(tree, text.length) <= text.length;
+    if (!(trees instanceof UnparsableFileError) && trees.every(isSmall))
+      return trees.map((tree) => locator.nameReplicaCounts(omitDefaultNamespace(relocateYamlTree(tree, locate))));
+    notes.omit(locate({ file: chart.file, line: 1 }), "The output of this template, which cannot be read as YAML.");
+    return [];
+  });
+  const releases = absent.map((dependency) =>
+    createHelmRelease(dependency.at, { chart: getDependencyName(dependency), release, installer: "Helm" }),
+  );
+  return [...groupBy([...rendered, ...releases], ({ at }) => at.file)].map(([file, documents]) => ({
+    file,
+    text: "",
+    importer: kubernetesImporter.name,
+    documents,
+  }));
+}
+
+/** Returns a path for a suggested command, or a placeholder if a shell would give its characters a meaning. */
+const toShellWord = (path: string, placeholder: string): string => (/^[\w./][\w./-]*$/.test(path) ? path : placeholder);
+
+/** Helm fills in `default` where the real namespace is chosen at installation. */
+const omitDefaultNamespace = (tree: YamlConfigNode): YamlConfigNode =>
+  updateYamlPath(tree, ["metadata"], (metadata) =>
+    metadata.get("namespace").text === "default" ? withoutYamlKeys(metadata, "namespace") : metadata,
+  );

@@ -1,0 +1,45 @@
+/** What `helm template` is given. */
+export interface HelmRenderRequest {
+  /** The chart's files, by their paths inside it. */
+  readonly files: ReadonlyMap<string, Uint8Array | string>;
+  /** The text of a values file that overrides the chart's own. */
+  readonly values: string | undefined;
+  /** A valid name of a release. */
+  readonly releaseName: string;
+}
+
+export type HelmRenderResult =
+  | { readonly output: string }
+  /** What Helm printed when it failed. It may contain secrets. */
+  | { readonly helmError: string }
+  /** Why Helm did not start or finish, as a clause: "helm is not installed". */
+  | { readonly failure: string };
+
+/** Runs `helm template`. Only the command line has one, because nothing below it starts processes. */
+export type HelmRenderer = (request: HelmRenderRequest) => HelmRenderResult;
+
+const MAX_ERROR_LENGTH = 4000;
+
+const ERROR_CAUSES: readonly (readonly [pattern: RegExp, cause: string])[] = [
+  [/unknown flag/, "Helm 3.16 or later is needed"],
+  [/execution error at/, "a template rejects the values, probably because a required one is not set"],
+  [/nil pointer evaluating/, "a template reads a value that is not set"],
+  [/no template "|missing in charts\//, "a template or a dependency is missing"],
+  [/requires kubeVersion/, "it needs another version of Kubernetes"],
+  [/YAML parse error on/, "a template produces invalid YAML"],
+  [/parse error at/, "a template has a syntax error"],
+  [/values\.yaml/, "a values file is not valid YAML"],
+  [/Chart\.yaml|chart\.metadata/, "Chart.yaml is not valid"],
+];
+
+/** Explains Helm's error in our own words, because it may quote values. Only the place is taken from it. */
+export function explainHelmError(error: string): { cause: string; source: string | undefined; line: number } {
+  const text = error.slice(0, MAX_ERROR_LENGTH);
+  const place = text.split(/[\s()"]+/).find((word) => word.includes("/templates/"));
+  const [source, line] = place?.split(":") ?? [];
+  return {
+    cause: ERROR_CAUSES.find(([pattern]) => pattern.test(text))?.[1] ?? "Helm reports an error",
+    source,
+    line: /^\d{1,6}$/.test(line ?? "") ? Number(line) : 1,
+  };
+}

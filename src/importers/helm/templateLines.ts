@@ -1,0 +1,63 @@
+import { countSortedValuesAtMost } from "../../kernel/math/bisection.js";
+import { getOrCompute } from "../../kernel/memoize.js";
+
+/** Matches the indentation and the key of a line. Rendering leaves both as they are in the template. */
+const KEY = /^([ -]*)\w[\w./-]*:(?= |$)/;
+
+/** A line of a template, and the last line of what is nested in it. */
+interface Block {
+  readonly indent: number;
+  readonly line: number;
+  end: number;
+}
+
+/** Finds the lines of a template that produced the lines of its output. */
+export class TemplateLines {
+  readonly lines: readonly string[];
+  /** The blocks that each key opens, and their line numbers in ascending order. */
+  private readonly byKey = new Map<string, { readonly blocks: Block[]; readonly lines: number[] }>();
+  /** The line after which the first document of each kind begins. */
+  private readonly documentStarts = new Map<string, number>();
+
+  constructor(text: string) {
+    this.lines = text.split("\n");
+    const open: Block[] = [];
+    let start = 0;
+    for (const [i, line] of this.lines.entries()) {
+      if (line.startsWith("---")) start = i + 1;
+      if (line.startsWith("kind:")) getOrCompute(this.documentStarts, line.trim(), () => start);
+      const [key, indent] = KEY.exec(line) ?? [];
+      if (key === undefined) continue;
+      while ((open.at(-1)?.indent ?? -1) >= indent!.length) open.pop()!.end = i;
+      open.push({ indent: indent!.length, line: i + 1, end: this.lines.length });
+      const found = getOrCompute(this.byKey, key, () => ({ blocks: [], lines: [] }));
+      found.blocks.push(open.at(-1)!);
+      found.lines.push(i + 1);
+    }
+  }
+
+  /**
+   * Returns the template's line for each line of a rendered document. A line that the template does not spell out, such
+   * as one from `toYaml`, gets that of the nearest key around it.
+   */
+  align(rendered: readonly string[]): number[] {
+    const start = this.documentStarts.get(rendered.find((line) => line.startsWith("kind:"))?.trim() ?? "") ?? 0;
+    const open = [{ indent: -1, line: start + 1, end: this.lines.length, matchedUpTo: start }];
+    return rendered.map((text) => {
+      const [key, indent] = KEY.exec(text) ?? [];
+      if (key === undefined) return open.at(-1)!.line;
+      while (open.at(-1)!.indent >= indent!.length) open.pop();
+      const parent = open.at(-1)!;
+      const { blocks = [], lines = [] } = this.byKey.get(key) ?? {};
+      const next = countSortedValuesAtMost(lines, parent.matchedUpTo);
+      // In a loop, the line that was matched before produces the next item too.
+      const match = [blocks[next], blocks[next - 1]].find(
+        (block) => block && block.line <= parent.end && block.line >= parent.line,
+      );
+      if (match) parent.matchedUpTo = match.line;
+      const { line, end } = match ?? { line: parent.line, end: 0 };
+      open.push({ indent: indent!.length, line, end, matchedUpTo: line });
+      return line;
+    });
+  }
+}

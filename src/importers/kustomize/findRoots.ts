@@ -1,0 +1,182 @@
+import { catchUnparsable } from "../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { groupBy } from "../../kernel/collections.js";
+import { memoize } from "../../kernel/memoize.js";
+import { findSideFolder, inferEnvironment } from "../repository/environments.js";
+import { countSharedParts, getFileName, getFolder, joinPath } from "../repository/paths.js";
+import type { SkippedFile } from "../repository/walkTree.js";
+import { buildKustomization, type EnvironmentBranch } from "./build.js";
+import type { BuildContext } from "./buildContext.js";
+import { type FolderIndex, looksLikeManifest } from "./folderIndex.js";
+import { splitAssignment } from "./generators.js";
+import { listGitOpsSources, mayHaveGitOpsSources } from "./gitOpsSources.js";
+
+/** A kustomization's folder, or a file of GitOps objects, that nothing else includes. */
+export interface BuildRoot {
+  readonly path: string;
+  /** The folders from the top of the repository down to it. */
+  readonly parts: readonly string[];
+  /** The kustomizations and resource files that it deploys. */
+  readonly files: ReadonlySet<string>;
+  readonly branches: readonly EnvironmentBranch[];
+  /** Whether it gives its objects other names. */
+  readonly renames: boolean;
+}
+
+export interface KustomizeLayout {
+  readonly roots: readonly BuildRoot[];
+  readonly claimed: readonly string[];
+  readonly unused: readonly SkippedFile[];
+}
+
+/** Finds out what is deployed, parsing only kustomizations, patches and GitOps objects. */
+export function findBuildRoots(context: BuildContext, index: FolderIndex): KustomizeLayout {
+  const { paths } = context.files;
+  const top = paths.length > 0 ? countSharedParts(getFolder(paths[0]!), getFolder(paths.at(-1)!)) : 0;
+  const split = (path: string): string[] => path.split("/").slice(top);
+  const isExample = (folder: string): boolean => findSideFolder(split(folder)) !== undefined;
+  const hasSources = memoize((path: string) => mayHaveGitOpsSources(context.readText(path) ?? ""));
+  const kustomizations = readKustomizations(context, index);
+  const claimed = new Set(kustomizations.flatMap(({ file, references }) => [file, ...references]));
+  const included = new Set(
+    kustomizations.flatMap(({ folder, bases }) =>
+      bases.filter((base) => (isExample(base) || !isExample(folder)) && !areEnvironmentsOfOneApplication(folder, base)),
+    ),
+  );
+  const extended = new Set(kustomizations.flatMap(({ bases }) => bases).filter((base) => !included.has(base)));
+  const unlisted = listUnlistedManifests(kustomizations, claimed, context, index);
+  const gitOpsFiles = paths.filter(
+    (path) =>
+      /\.ya?ml$/.test(path) &&
+      !claimed.has(path) &&
+      !unlisted.has(path) &&
+      hasSources(path) &&
+      context.readDocuments(path).some((tree) => listGitOpsSources(tree, index).length > 0),
+  );
+  const survey = (path: string, renames: boolean): BuildRoot => {
+    const files = new Set<string>();
+    const branches: EnvironmentBranch[] = [];
+    const admitsFile = (file: string): boolean => files.add(file) && hasSources(file);
+    const admitsBranch = (branch: EnvironmentBranch): boolean => branches.push(branch) > 0;
+    // An error is reported when the root is built in full.
+    catchUnparsable(() => buildKustomization(path, context, index, { admitsFile, admitsBranch }));
+    return { path, parts: split(path), files, branches, renames };
+  };
+  const candidates = [
+    ...kustomizations
+      .filter(({ folder, isComponent }) => !isComponent && !included.has(folder))
+      .map(({ folder, renames }) => survey(folder, renames)),
+    ...gitOpsFiles.map((file) => survey(file, false)),
+  ];
+  // Flux's objects form cycles, so the root is whichever reaches most.
+  const [deployed, reached] = [new Set<string>(), new Set<string>()];
+  const tops = candidates
+    .toSorted((a, b) => b.files.size - a.files.size)
+    .filter(({ path, files }) => {
+      if (deployed.has(index.kustomizations.get(path) ?? path) && !extended.has(path)) return false;
+      for (const file of files) for (const set of isExample(path) ? [reached] : [reached, deployed]) set.add(file);
+      return true;
+    });
+  const usedBaseFolders = new Set(
+    tops.flatMap(({ path, files }) => (isExample(path) || findBaseFolder(path) ? [] : [...files].map(findBaseFolder))),
+  );
+  const unused = new Set(tops.filter(({ path }) => findBaseFolder(path) && usedBaseFolders.has(findBaseFolder(path))));
+  const skipped = [
+    ...[...unused].map(({ path }) => ({ file: index.kustomizations.get(path) ?? path, reason: REASONS.base })),
+    ...kustomizations
+      .filter(({ file }) => !reached.has(file))
+      .map(({ file, isComponent }) => ({ file, reason: isComponent ? REASONS.component : REASONS.unreached })),
+    ...[...unlisted].filter((file) => !reached.has(file)).map((file) => ({ file, reason: REASONS.unlisted })),
+  ];
+  return {
+    roots: tops.filter((root) => !unused.has(root)).sort((a, b) => (a.path < b.path ? -1 : 1)),
+    claimed: [...new Set([...claimed, ...reached, ...unlisted])].sort(),
+    unused: skipped,
+  };
+}
+
+const REASONS = {
+  base: "a Kustomize base that no overlay includes",
+  component: "a Kustomize component that no overlay includes",
+  unreached: "included only by an unused component, or by itself through a cycle",
+  unlisted: "not listed in the kustomization beside it, so Kustomize does not deploy it",
+} as const;
+
+/** Returns the folder named `base` or `bases` that a path is in. */
+const findBaseFolder = (path: string): string | undefined => /^(.*\/)?bases?(?=\/|$)/.exec(path)?.[0];
+
+/** Whether one overlay extends another, as `prod` may extend `staging`. Both are then deployed. */
+function areEnvironmentsOfOneApplication(a: string, b: string): boolean {
+  const [first, second] = [a, b].map((folder) => inferEnvironment([getFileName(folder)]));
+  return getFolder(a) === getFolder(b) && first !== undefined && second !== undefined && first !== second;
+}
+
+interface Kustomization {
+  readonly folder: string;
+  readonly file: string;
+  readonly isComponent: boolean;
+  readonly renames: boolean;
+  /** The folders of the kustomizations that it includes. */
+  readonly bases: readonly string[];
+  /** The files that it names. */
+  readonly references: readonly string[];
+}
+
+/** The keys whose values may be paths. */
+const PATH_KEY =
+  /^(resources|bases|components|crds|configurations|generators|transformers|validators|patchesStrategicMerge|paths?|envs?|files|valuesFile|additionalValuesFiles)$/;
+
+function readKustomizations(context: BuildContext, index: FolderIndex): Kustomization[] {
+  return [...index.kustomizations].flatMap(([folder, file]) => {
+    const [tree] = context.readDocuments(file);
+    // A Flux Kustomization is often saved under this name too.
+    if (tree?.get("spec").exists) {
+      index.kustomizations.delete(folder);
+      return [];
+    }
+    const listPaths = (node: YamlConfigNode, key: string): string[] =>
+      node.text === undefined
+        ? [...node.items, ...node.entries].flatMap((child) => listPaths(child, child.key || key))
+        : PATH_KEY.test(key)
+          ? [joinPath(folder, key === "files" ? splitAssignment(node.text)[1] : node.text)]
+          : [];
+    const configs = ["transformers", "generators"]
+      .flatMap((key) => (tree ? listPaths(tree.get(key), key) : []))
+      .flatMap((path) => context.readDocuments(path));
+    const paths = (tree ? [tree, ...configs] : []).flatMap((node) => listPaths(node, ""));
+    return {
+      folder,
+      file,
+      isComponent: tree?.get("kind").text === "Component",
+      renames: ["namePrefix", "nameSuffix"].some((key) => tree?.get(key).text),
+      bases: paths.filter((path) => path !== folder && index.kustomizations.has(path)),
+      references: paths.filter((path) => context.files.has(path)),
+    };
+  });
+}
+
+/** Objects that nobody deploys but that describe the system: a dump of the nodes, an SLO. */
+const DESCRIPTIVE_OBJECT = /^kind: *(Node|NodeList|List)\b|^apiVersion: *(openslo|sloth\.|pyrra\.)/m;
+
+/** Lists the manifests that are in a kustomization's folder, or beside its patches, but that it does not name. */
+function listUnlistedManifests(
+  kustomizations: readonly Kustomization[],
+  claimed: ReadonlySet<string>,
+  context: BuildContext,
+  index: FolderIndex,
+): Set<string> {
+  const folders = groupBy(
+    kustomizations.flatMap(({ file, references }) => [file, ...references.filter((path) => /\.ya?ml$/.test(path))]),
+    getFolder,
+  );
+  const others = [...folders.keys()]
+    .flatMap((folder) => index.listYamlFiles(folder))
+    .filter((path) => !claimed.has(path));
+  return new Set(
+    others.filter((path) => {
+      const text = context.readText(path) ?? "";
+      // The object that makes Argo CD deploy a folder is often kept in it.
+      return looksLikeManifest(text) && !DESCRIPTIVE_OBJECT.test(text) && !mayHaveGitOpsSources(text);
+    }),
+  );
+}

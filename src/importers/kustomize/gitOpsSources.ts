@@ -1,0 +1,98 @@
+/** The objects with which Flux and Argo CD deploy a folder: a Flux `Kustomization`, an Argo CD `Application`. */
+
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import {
+  createYamlList,
+  createYamlMapping,
+  createYamlScalar,
+  withYamlEntries,
+} from "../../input/configFiles/yamlTreeEdits.js";
+import { getFolder, isInFolder, joinPath } from "../repository/paths.js";
+import type { FolderIndex } from "./folderIndex.js";
+import { splitAssignment } from "./generators.js";
+import { getApiGroup, getKind, type ObjectSet } from "./objectSet.js";
+import { substituteVariables } from "./references.js";
+import { parseImage } from "./transformers.js";
+
+/** A folder of this repository that Flux or Argo CD deploys. */
+export interface GitOpsSource {
+  readonly folder: string;
+  /** Whether the subfolders count too, if the folder has no kustomization. */
+  readonly isRecursive: boolean;
+  /** What the controller changes, in the keys of a kustomization. */
+  readonly overlay: YamlConfigNode;
+  /** The namespace of the objects that name none. */
+  readonly defaultNamespace: YamlConfigNode;
+}
+
+export const mayHaveGitOpsSources = (text: string): boolean =>
+  /^apiVersion: *["']?(kustomize\.toolkit\.fluxcd|argoproj)\.io\//m.test(text) &&
+  /^kind: *["']?(Kustomization|Application)\b/m.test(text);
+
+export const isFluxKustomization = (tree: YamlConfigNode): boolean =>
+  getKind(tree) === "Kustomization" && getApiGroup(tree) === "kustomize.toolkit.fluxcd.io";
+
+/** Lists the folders of this repository that an object deploys. */
+export function listGitOpsSources(tree: YamlConfigNode, index: FolderIndex): GitOpsSource[] {
+  const spec = tree.get("spec");
+  if (isFluxKustomization(tree)) {
+    // An ArtifactGenerator usually names an artifact after the folder that it packs.
+    const isArtifact = spec.get("sourceRef", "kind").text === "ExternalArtifact";
+    const folder = findFolder(spec.get("path"), index, isArtifact ? spec.get("sourceRef", "name").text : undefined);
+    const overlay = withYamlEntries(spec, [spec.get("targetNamespace").withKey("namespace")]);
+    return folder ? [{ folder, isRecursive: true, overlay, defaultNamespace: spec.get("targetNamespace") }] : [];
+  }
+  if (getKind(tree) !== "Application" || getApiGroup(tree) !== "argoproj.io") return [];
+  return [spec.get("source"), ...spec.get("sources").items].flatMap((source) => {
+    const folder = source.get("helm").exists ? undefined : findFolder(source.get("path"), index);
+    const images = source.get("kustomize", "images");
+    const overlay = withYamlEntries(source.get("kustomize"), [createYamlList(images, images.items.map(toImageEntry))]);
+    const isRecursive = source.get("directory", "recurse").text === "true";
+    return folder ? [{ folder, isRecursive, overlay, defaultNamespace: spec.get("destination", "namespace") }] : [];
+  });
+}
+
+/** Converts Argo CD's `old=new:tag` to an entry of `images`. */
+function toImageEntry(item: YamlConfigNode): YamlConfigNode {
+  const [old, image] = splitAssignment(item.text ?? "");
+  const { name, tag, digest } = parseImage(image);
+  const fields = { name: parseImage(old ?? name).name, newName: name, newTag: tag, digest };
+  return createYamlMapping(
+    item,
+    Object.entries(fields).map(([key, text]) => createYamlScalar({ key, at: item.at }, text)),
+  );
+}
+
+/**
+ * Finds the folder that a path names. It is relative to the top of a git repository, which may be any folder above the
+ * file. The top itself is not accepted: the path then usually belongs to another repository.
+ */
+function findFolder({ text = "", at }: YamlConfigNode, index: FolderIndex, artifact?: string): string | undefined {
+  const path = joinPath(artifact ?? ".", text.replace(/^\/+/, ""));
+  const tops = [getFolder(at.file)];
+  while (getFolder(tops[0]!) !== tops[0]) tops.unshift(getFolder(tops[0]!));
+  const folder = tops
+    .map((top) => joinPath(top, path))
+    .find((candidate, i) => candidate !== tops[i] && isInFolder(candidate, tops[i]!) && index.has(candidate));
+  return folder && (index.kustomizations.has(folder) || !index.isChart(folder)) ? folder : undefined;
+}
+
+/** Matches `${NAME}`, `${NAME:=default}` and `${NAME:-default}`. */
+const FLUX_VARIABLE = /(?<!\$)\$\{(\w{1,100})(?::?[=-]([^{}]{0,200}))?\}/g;
+
+/** Fills in the variables of a Flux Kustomization's `postBuild`, from its own values and the ConfigMaps in `all`. */
+export function substituteFluxVariables(deployed: ObjectSet, postBuild: YamlConfigNode, all: ObjectSet): void {
+  if (!postBuild.exists) return;
+  const maps = postBuild.get("substituteFrom").items.flatMap((reference) =>
+    all
+      .listByName(reference.get("name").text ?? "", reference.at)
+      .filter(({ tree }) => getKind(tree) === "ConfigMap" && reference.get("kind").text === "ConfigMap")
+      .flatMap(({ tree }) => tree.get("data").entries),
+  );
+  const values = new Map([...maps, ...postBuild.get("substitute").entries].map((entry) => [entry.key, entry]));
+  all.context.spend(maps.length, postBuild.at);
+  deployed.updateAll((tree) => {
+    all.context.spend(tree, tree.at);
+    return substituteVariables(tree, FLUX_VARIABLE, (name) => values.get(name), all.context);
+  });
+}

@@ -1,0 +1,108 @@
+import { groupBy, maxBy } from "../../kernel/collections.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { findSideFolder, inferEnvironment } from "../repository/environments.js";
+import { countSharedParts, getFileName, getFolder } from "../repository/paths.js";
+import type { Project } from "../repository/project.js";
+import type { EnvironmentBranch } from "./build.js";
+import type { BuildContext } from "./buildContext.js";
+import type { BuildRoot } from "./findRoots.js";
+import type { FolderIndex } from "./folderIndex.js";
+
+/** A root, built for one environment. */
+export interface RootVariant extends Pick<Project, "path" | "variant" | "environment"> {
+  readonly root: string;
+  /** The environments whose branches are left out. */
+  readonly excluded: readonly string[];
+}
+
+const WORKLOAD = /^kind: *["']?(Deployment|DeploymentConfig|StatefulSet|Rollout|HelmRelease|Cluster)\b/m;
+
+/** Decides which roots exclude each other, and splits a root that includes several environments. */
+export function listRootVariants(
+  roots: readonly BuildRoot[],
+  context: BuildContext,
+  index: FolderIndex,
+): RootVariant[] {
+  const hasWorkloads = memoize((file: string) => WORKLOAD.test(context.readText(file) ?? ""));
+  const countEnvironments = memoize(
+    (parent: string) =>
+      new Set(index.listSubfolders(parent).flatMap((one) => inferEnvironment([getFileName(one)]) ?? [])).size,
+  );
+  // Beside `dev` or `prod`, a folder named `test` is an environment.
+  const isExample = ({ path, parts }: BuildRoot): boolean =>
+    findSideFolder(
+      parts,
+      (_, i) => i === parts.length - 1 && parts[i] === "test" && countEnvironments(getFolder(path)) > 1,
+    ) !== undefined;
+  const rivals = findRivals(
+    roots.filter((root) => !isExample(root)),
+    hasWorkloads,
+  );
+  return roots.flatMap((root): RootVariant[] => {
+    const whole = { root: root.path, path: root.path, excluded: [] };
+    const alternatives = listAlternativeBranches(root.branches);
+    const environments = alternatives.map(({ environment }) => environment);
+    if (alternatives.length > 0)
+      return alternatives.map((branch) => ({
+        ...whole,
+        ...nameBranch(branch),
+        excluded: environments.filter((environment) => environment !== branch.environment),
+      }));
+    const isNamed = inferEnvironment(root.parts) !== undefined;
+    const chosen = root.branches.find(({ folder }) =>
+      folder ? countEnvironments(getFolder(folder)) > 1 : rivals.has(root),
+    );
+    if (chosen && !isNamed) return [{ ...whole, ...nameBranch(chosen) }];
+    const others = rivals.get(root);
+    return [others && (isNamed || !root.renames) ? { ...whole, ...nameOverlay(root, others) } : whole];
+  });
+}
+
+/** Lists one branch for each of the environments that lie side by side. */
+function listAlternativeBranches(branches: readonly EnvironmentBranch[]): EnvironmentBranch[] {
+  const siblings = [...groupBy(branches, ({ folder }) => folder && getFolder(folder)).values()];
+  const alternatives = siblings.filter((group) =>
+    group.some(({ environment }) => environment !== group[0].environment),
+  );
+  return [...groupBy(alternatives.flat(), ({ environment }) => environment).values()].map(([first]) => first);
+}
+
+const nameBranch = ({ environment, folder }: EnvironmentBranch): Pick<Project, "variant" | "environment"> => ({
+  variant: folder,
+  environment,
+});
+
+/**
+ * Finds the roots that take most of their workloads from files that other roots deploy too, each with the nearest of
+ * those. Applications that merely share a cache or a policy do not exclude each other.
+ */
+function findRivals(roots: readonly BuildRoot[], hasWorkloads: (file: string) => boolean): Map<BuildRoot, BuildRoot[]> {
+  const users = new Map<string, BuildRoot[]>();
+  for (const root of roots)
+    for (const file of root.files) if (hasWorkloads(file)) getOrCompute(users, file, () => []).push(root);
+  const found = new Map<BuildRoot, { balance: number; readonly others: Set<BuildRoot> }>();
+  for (const group of users.values())
+    for (const [i, root] of group.entries()) {
+      const entry = getOrCompute(found, root, () => ({ balance: 0, others: new Set<BuildRoot>() }));
+      entry.balance += group.length > 1 ? 1 : -1;
+      // Roots are sorted by path, so the most similar path is a neighbor's, and the outermost comes first.
+      for (const other of [group[0], group[i - 1], group[i + 1]]) if (other && other !== root) entry.others.add(other);
+    }
+  return new Map([...found].flatMap(([root, { balance, others }]) => (balance > 0 ? [[root, [...others]]] : [])));
+}
+
+/** Names an overlay by its path, up to the first folder that tells it from its rivals. */
+function nameOverlay({ path, parts }: BuildRoot, rivals: readonly BuildRoot[]): Pick<Project, "path" | "variant"> {
+  const isDefaultFor = (outer: string, inner: string): boolean =>
+    outer === "." || inner.startsWith(`${outer}/`) || getFileName(outer) === "default";
+  if (rivals.some((rival) => isDefaultFor(path, rival.path))) return { path };
+  const shared = countSharedParts(path, maxBy(rivals, (rival) => countSharedParts(path, rival.path)).path);
+  const variant = path.split("/", shared + 1).join("/");
+  // Variants of one path replace it.
+  const replaced = rivals.find((rival) => isDefaultFor(rival.path, path));
+  if (replaced) return { path: replaced.path, variant: path };
+  // `web-prod` beside `web-dev` is deployed together with `api-prod`, whereas `prod-eu` beside `prod-us` is not.
+  const environment = inferEnvironment(parts);
+  const isClear = environment !== undefined && rivals.every((rival) => inferEnvironment(rival.parts) !== environment);
+  return isClear && inferEnvironment(parts, "", variant) !== environment ? { path } : { path, variant };
+}

@@ -1,0 +1,76 @@
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { unique } from "../../kernel/collections.js";
+import type { KubernetesManifest } from "../kubernetes/manifests.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { createUnmodeledService, type ImportedService } from "../shared/importedService.js";
+import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
+
+/** The suffixes that widespread charts give their Services. */
+const SERVICE_SUFFIXES = [
+  "",
+  "-master",
+  "-primary",
+  "-headless",
+  "-read",
+  "-replicas",
+  "-pgpool",
+  "-server",
+  "-client",
+];
+
+const readName = ({ text = "" }: YamlConfigNode): string | undefined =>
+  /(?:^|\/)([a-z\d][a-z\d.-]{0,62})\/?$/.exec(text.slice(-200))?.[1];
+
+/** Whether an object is a Flux HelmRelease or an Argo CD Application. */
+export const isGitOpsRelease = ({ kind, spec }: KubernetesManifest): boolean =>
+  kind === "HelmRelease" || (kind === "Application" && spec.get("destination").exists);
+
+/**
+ * Builds an unmodeled service for each Helm chart that Flux or Argo CD installs, with the names of the Services that it
+ * probably creates. An Application that deploys a folder gets none, because that folder's manifests describe it.
+ */
+export function gitOpsReleasesToServices(
+  manifests: readonly KubernetesManifest[],
+  notes: ImportDiagnostics,
+): ImportedService[] {
+  const releases = manifests.filter(isGitOpsRelease);
+  const services = releases.flatMap((manifest) => releaseToService(manifest) ?? []);
+  if (services[0])
+    notes.omit(
+      services[0].at,
+      `The Helm charts that are installed from elsewhere (${formatDistinctNames(services.map(({ name }) => name))}). To cover one, pass the output of \`helm template RELEASE CHART -f VALUES\` as a file.`,
+    );
+  return services;
+}
+
+function releaseToService({ kind, name, namespace, metadata, spec }: KubernetesManifest): ImportedService | undefined {
+  const isFlux = kind === "HelmRelease";
+  const source = [spec.get("source"), ...spec.get("sources").items].find((item) => item.get("chart").exists);
+  if (!isFlux && !source) return undefined;
+  const helm = source?.get("helm") ?? spec;
+  const chart = readName(
+    source?.get("chart") ??
+      firstExistingConfigNode(
+        spec.get("chart", "spec", "chart"),
+        spec.get("chartRef", "name"),
+        spec.get("chart", "name"),
+      ),
+  );
+  const target = readName(isFlux ? spec.get("targetNamespace") : spec.get("destination", "namespace"));
+  // Flux prefixes the release's default name with the target namespace.
+  const release = readName(helm.get("releaseName")) ?? (isFlux && target ? `${target}-${name}` : name);
+  const override = readName(
+    firstExistingConfigNode(helm.get("values", "fullnameOverride"), helm.get("valuesObject", "fullnameOverride")),
+  );
+  // The "fullname" helper that `helm create` writes.
+  const fullName = override ?? (chart && !release.includes(chart) ? `${release}-${chart}` : release);
+  const names = unique([...SERVICE_SUFFIXES.map((suffix) => fullName + suffix), release]);
+  const home = target ?? namespace;
+  // The importers of Kustomize and Helm describe the charts that they cannot render as releases too.
+  const installer = /^(Kustomize|Helm)$/.exec(spec.get("installer").text ?? "")?.[0] ?? (isFlux ? "Flux" : "Argo CD");
+  const summary = `${name}, ${chart ? `the Helm chart ${chart}` : "a Helm chart"} that ${installer} installs`;
+  return {
+    ...createUnmodeledService(name, metadata.at, summary),
+    hosts: names.flatMap((host) => (home ? [host, `${host}.${home}`] : [host])),
+  };
+}

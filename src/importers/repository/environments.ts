@@ -1,0 +1,205 @@
+import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { groupBy, unique } from "../../kernel/collections.js";
+import { getFileName } from "./paths.js";
+
+const PRODUCTION = "prod";
+
+/** The name under which `--env` selects only the files that belong to no environment. */
+const DEFAULT_ENVIRONMENT = "default";
+
+/** The usual names of environments, each with the spelling that stands for it. */
+const ENVIRONMENT_WORDS: ReadonlyMap<string, string> = new Map(
+  [
+    "prod production prd",
+    "staging stage stg",
+    "dev development develop",
+    "test testing tst",
+    "preprod preproduction",
+    "nonprod nonproduction",
+    "local localhost minikube",
+    ..."qa uat sandbox preview demo".split(" "),
+  ].flatMap((line) => line.split(" ").map((word) => [word, line.split(" ")[0]!] as const)),
+);
+
+/** Folders whose subfolders are environments, whatever these are called. */
+const ENVIRONMENTS_FOLDER = /^(environments?|envs?|overlays?|stages)$/i;
+const SHARED_FOLDER = /^(_.*|\..*|bases?|common|shared|global|defaults?|all|modules|components|templates?)$/i;
+
+/** Words in the name of a variant's file that say what kind of file it is. */
+const FILE_KIND_WORD = /^(values|docker|compose|stack|terraform|tfvars|auto|vars|params|parameters|ya?ml|json|env)$/;
+
+const splitWords = (name: string): string[] =>
+  name
+    .toLowerCase()
+    .replace(/\b(pre|non)[-_.]?(?=prod)/g, "$1")
+    .split(/[-_.\s]+/)
+    .filter(Boolean);
+
+/** Normalizes the name of an environment, so that `Production` and `prod` are the same one. */
+const normalizeName = (name: string): string =>
+  splitWords(name)
+    .map((word) => ENVIRONMENT_WORDS.get(word) ?? word)
+    .join("-");
+
+const findEnvironmentWord = (name: string): string | undefined =>
+  splitWords(name)
+    .map((word) => ENVIRONMENT_WORDS.get(word))
+    .findLast(Boolean);
+
+/** Whether the folder at `index` of a path is named as one of several environments. */
+const isEnvironmentFolder = (folders: readonly string[], index: number): boolean =>
+  ENVIRONMENTS_FOLDER.test(folders[index - 1] ?? "") && !SHARED_FOLDER.test(folders[index]!);
+
+/** Folders whose contents are not what the repository deploys. */
+const SIDE_FOLDER =
+  /^(\..+|_?(examples?|samples?|docs?|([\w-]*[-_])?tests?|__tests__|testdata|fixtures?|e2e|hack|vendor|third[-_]party|archived?|deprecated|old|backups?|templates?|tutorials?))$/i;
+
+/**
+ * Returns the first folder of examples, tests or docs among the folders from the repository's root down.
+ * @param isDeployed exempts a folder whatever its name.
+ */
+export const findSideFolder = (
+  folders: readonly string[],
+  isDeployed?: (folder: string, index: number) => boolean,
+): string | undefined =>
+  folders.find(
+    (folder, i) =>
+      SIDE_FOLDER.test(folder) &&
+      !/^\.(k8s|kube\w*|helm|deploy\w*|infra\w*)$/.test(folder) &&
+      !isEnvironmentFolder(folders, i) &&
+      !isDeployed?.(folder, i),
+  );
+
+/**
+ * Infers the environment to which a file or project belongs, or returns undefined if it belongs to all.
+ * @param folders the folders from the repository's root down to it.
+ * @param fileName its name, if it is a file.
+ * @param variant the file or folder that makes it one of several variants.
+ */
+export function inferEnvironment(folders: readonly string[], fileName = "", variant = ""): string | undefined {
+  const variantName = normalizeName(
+    splitWords(getFileName(variant))
+      .filter((word) => !FILE_KIND_WORD.test(word))
+      .join("-"),
+  );
+  if (findEnvironmentWord(variantName)) return variantName;
+  const variantFolder = variant.split("/").at(-2) ?? "";
+  const outer = inferFromFolders(folders) ?? inferFromFolders(variant.split("/").slice(-3, -1));
+  if (variantName && !SHARED_FOLDER.test(variantName))
+    return outer && outer !== variantName ? `${outer}-${variantName}` : variantName;
+  if (outer || !variant || variantName) return outer ?? findEnvironmentWord(fileName);
+  return normalizeName(variantFolder) || undefined;
+}
+
+function inferFromFolders(folders: readonly string[]): string | undefined {
+  const named = folders.filter((_, i) => isEnvironmentFolder(folders, i)).map(normalizeName);
+  const whole = folders.map(normalizeName).findLast((name) => ENVIRONMENT_WORDS.has(name));
+  return named.find(findEnvironmentWord) ?? whole ?? named.at(-1) ?? folders.map(findEnvironmentWord).findLast(Boolean);
+}
+
+/** Something that is deployed: a project or a file. */
+export interface Deployable {
+  readonly format: string;
+  /** What it shares with its variants. */
+  readonly origin: string;
+  readonly environment: string | undefined;
+}
+
+/** The environment that a repository is read for. */
+export interface SelectedEnvironment {
+  readonly name: string;
+  /** Why it was selected: "it is the production environment". */
+  readonly why: string;
+  readonly others: readonly string[];
+}
+
+/** Why no environment can be selected. */
+export interface EnvironmentError {
+  readonly message: string;
+  readonly suggestion: string | undefined;
+}
+
+/**
+ * Selects the requested environment or, by default, the production one. Returns undefined if the repository has none.
+ * @param requested the name, and the flag or file that gives it.
+ */
+export function selectEnvironment(
+  deployables: readonly Deployable[],
+  requested?: { readonly name: string; readonly by: string },
+): SelectedEnvironment | EnvironmentError | undefined {
+  const names = unique(deployables.flatMap(({ environment }) => environment ?? [])).sort();
+  const select = (name: string, why: string): SelectedEnvironment => ({
+    name,
+    why,
+    others: names.filter((other) => !isPartOf(other, name)),
+  });
+  const wanted = normalizeName(requested?.name ?? PRODUCTION);
+  const matches = names.filter((name) => isPartOf(wanted, name));
+  // A file for "prod" also applies to "prod-eu", so the most specific names are the candidates.
+  const [match, ...rivals] =
+    matches.includes(wanted) && !hasOwnVariants(deployables, wanted, matches)
+      ? [wanted]
+      : matches.filter((name) => name !== wanted);
+  if (match !== undefined && rivals.length === 0)
+    return select(match, requested ? `selected by ${requested.by}` : "it is the production environment");
+  const reject = (message: string, suggestion: string | undefined): EnvironmentError => ({ message, suggestion });
+  if (match !== undefined)
+    return reject(`has several ${wanted} environments (${joinWithAnd([match, ...rivals])}); select one`, match);
+  if (requested && wanted === DEFAULT_ENVIRONMENT) return select(wanted, `selected by ${requested.by}`);
+  if (requested)
+    return reject(
+      `has no environment named ${quoteValueForMessage(requested.name)}; ${names.length > 0 ? `it has ${joinWithAnd(names)}` : `it has only one, so remove ${requested.by}`}`,
+      findClosestMatch(wanted, names) ?? names[0],
+    );
+  if (names.length === 0) return undefined;
+  if (isMostlyShared(deployables)) return select(DEFAULT_ENVIRONMENT, "none is named as the production environment");
+  if (names.length === 1) return select(names[0]!, "it is the only environment");
+  return reject(`has the environments ${joinWithAnd(names)}, and none is clearly production; select one`, names[0]);
+}
+
+/** Whether all words of one name are in another: `prod` is part of `prod-eu`. */
+const isPartOf = (part: string, whole: string): boolean =>
+  part.split("-").every((word) => whole.split("-").includes(word));
+
+/** Whether more is deployed for the refinements of an environment (`prod-eu`) than for that environment itself. */
+function hasOwnVariants(deployables: readonly Deployable[], name: string, matches: readonly string[]): boolean {
+  const formatsOf = (isMatch: (environment: string) => boolean) =>
+    new Set(deployables.flatMap(({ environment, format }) => (environment && isMatch(environment) ? format : [])));
+  const own = formatsOf((environment) => environment === name);
+  return [...formatsOf((other) => other !== name && matches.includes(other))].some((format) => !own.has(format));
+}
+
+/** Whether the files without an environment describe the system, and the named environments only vary it. */
+function isMostlyShared(deployables: readonly Deployable[]): boolean {
+  const shared = deployables.filter(({ environment }) => environment === undefined);
+  const origins = new Set(shared.map(({ origin }) => origin));
+  const named = deployables.filter(({ environment, origin }) => environment !== undefined && !origins.has(origin));
+  return (
+    [...groupBy(named, ({ environment }) => environment).values()].every(
+      (group) => group.length < shared.length || group[0].environment === "local",
+    ) && shared.length > 0
+  );
+}
+
+/**
+ * Returns what is deployed in an environment. Of the variants of one thing, that is only the most specific one that
+ * applies.
+ */
+export function filterByEnvironment<T extends Deployable>(deployables: readonly T[], name: string | undefined): T[] {
+  const applicable = deployables.filter(({ environment }) => !environment || isPartOf(environment, name ?? ""));
+  const rank = ({ environment }: T): number => environment?.split("-").length ?? 0;
+  const groups = groupBy(applicable, ({ format, origin }) => `${format} ${origin}`);
+  return applicable.filter((item) =>
+    groups.get(`${item.format} ${item.origin}`)!.every((other) => rank(other) <= rank(item)),
+  );
+}
+
+/** Removes the name of an environment from a file's name, so that `haproxy.prod.cfg` is a variant of `haproxy.cfg`. */
+export const stripEnvironmentFromPath = (path: string): string =>
+  path.replace(/[^/]+$/, (name) =>
+    splitWords(name)
+      .filter((word) => !ENVIRONMENT_WORDS.has(word))
+      .join("."),
+  );

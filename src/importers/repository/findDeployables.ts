@@ -1,0 +1,109 @@
+import {
+  createImportedTextFile,
+  type ImportedTextFile,
+  UnparsableFileError,
+} from "../../input/configFiles/configFileText.js";
+import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { cloudFormationImporter } from "../cloudformation/importer.js";
+import { detectImporter } from "../importSystem.js";
+import { kubernetesImporter } from "../kubernetes/importer.js";
+import { outageHistoryFileDetector } from "../outages/detectHistoryFile.js";
+import { holdsOnlyComments, recognizeUnsupportedFile } from "../recognized/unsupportedFiles.js";
+import { mentionsSloFormat } from "../slo/detectSloFormat.js";
+import { type Deployable, findSideFolder, inferEnvironment, stripEnvironmentFromPath } from "./environments.js";
+import { getFileName, isInFolder } from "./paths.js";
+import type { Project, ProjectFormat } from "./project.js";
+import { isConfigFileName, type Repository, type SkippedFile } from "./walkTree.js";
+
+/** A project, or a file that is read on its own. */
+export interface RepositoryDeployable extends Deployable, Pick<Project, "render"> {
+  /** What stands for it in a list of files. */
+  readonly file: string;
+  /** The name of the folder of examples, tests or docs that it is in, if any. */
+  readonly sideFolder: string | undefined;
+}
+
+/** What a repository holds. */
+export interface RepositoryContents {
+  readonly deployables: readonly RepositoryDeployable[];
+  /** Files that describe infrastructure in a form that is not read, each with what to do. */
+  readonly unsupported: readonly (SkippedFile & Pick<RepositoryDeployable, "environment" | "sideFolder">)[];
+  /** Files that belong to a tool's project but that it does not deploy. */
+  readonly unused: readonly SkippedFile[];
+  readonly unreadable: readonly Problem[];
+  /** hasim's own scenario files. */
+  readonly scenarios: readonly string[];
+}
+
+/** Finds the projects of a repository and the files that an importer recognizes. */
+export function findDeployables({ roots, files }: Repository, formats: readonly ProjectFormat[]): RepositoryContents {
+  /** Says where a file or folder stands in the repository. */
+  const locate = (path: string, variant?: string, format?: string) => {
+    const toRelative = (whole: string): string => {
+      const root = roots.find((folder) => whole === folder || isInFolder(whole, folder)) ?? ".";
+      return root === "." ? whole : whole.slice(root.length + 1);
+    };
+    const folders = toRelative(path).split("/");
+    const fileName = files.has(path) ? folders.pop() : undefined;
+    const isDeployed = (folder: string, i: number): boolean =>
+      (format === cloudFormationImporter.name && /^templates?$/i.test(folder)) ||
+      (variant === path && i === folders.length - 1);
+    return {
+      environment: inferEnvironment(folders, fileName, variant && toRelative(variant)),
+      sideFolder: findSideFolder(folders, isDeployed),
+    };
+  };
+  const deployables: RepositoryDeployable[] = [];
+  const unsupported: RepositoryContents["unsupported"][number][] = [];
+  const [unreadable, scenarios]: [Problem[], string[]] = [[], []];
+  const unused: SkippedFile[] = [];
+  const claimed = new Set<string>();
+  for (const { name: format, find } of formats) {
+    const found = find({ ...files, paths: files.paths.filter((path) => !claimed.has(path)) });
+    for (const path of found.claimed) claimed.add(path);
+    for (const { path, variant, environment, render } of found.projects)
+      deployables.push({
+        format,
+        origin: path,
+        file: variant ?? path,
+        render,
+        ...locate(path, variant, format),
+        ...(environment && { environment }),
+      });
+    for (const item of found.unused ?? []) unused.push(item);
+    for (const item of found.skipped ?? []) unsupported.push({ ...item, ...locate(item.file) });
+  }
+  for (const file of files.paths) {
+    if (claimed.has(file) || !isConfigFileName(file) || isSettingsFile(file)) continue;
+    try {
+      const source = createImportedTextFile(file, files.read(file)!);
+      if (holdsOnlyComments(source.text)) continue;
+      const format = recognizeFormat(source);
+      if (format) {
+        // A manifest for one environment may be a patch, so it does not replace the file of the same name.
+        const origin = format === kubernetesImporter.name ? file : stripEnvironmentFromPath(file);
+        const render: Project["render"] = (tracked) => (tracked.read(file) === undefined ? [] : [source]);
+        deployables.push({ format, origin, file, render, ...locate(file, undefined, format) });
+        continue;
+      }
+      const known = recognizeUnsupportedFile(source);
+      if (known) unsupported.push({ file, reason: `It is ${known.kind}. ${known.advice}`, ...locate(file) });
+      else if (/\.ya?ml$/.test(file) && SCENARIO_KEY.test(source.text)) scenarios.push(file);
+    } catch (error) {
+      if (!(error instanceof UnparsableFileError)) throw error;
+      if (!locate(file).sideFolder) unreadable.push(error.problem);
+    }
+  }
+  return { deployables, unsupported, unused, unreadable, scenarios };
+}
+
+const SCENARIO_KEY = /^(architecture|stack|needs|drill|experiment):/m;
+
+export const isSettingsFile = (path: string): boolean => /^hasim\.ya?ml$/.test(getFileName(path));
+
+function recognizeFormat(source: ImportedTextFile): string | undefined {
+  if (SCENARIO_KEY.test(source.text)) return undefined;
+  const importer = detectImporter(source);
+  if (importer) return importer === outageHistoryFileDetector ? undefined : importer.name;
+  return mentionsSloFormat(source.text) ? "SLO" : undefined;
+}

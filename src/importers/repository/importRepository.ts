@@ -1,0 +1,136 @@
+import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { composeImporter } from "../compose/importer.js";
+import { type ImportedSystem, importReadableFiles } from "../importSystem.js";
+import type { RepositorySettings } from "../settings/parseSettings.js";
+import { ImportDiagnostics } from "../shared/configValueReader.js";
+import {
+  type EnvironmentError,
+  filterByEnvironment,
+  type SelectedEnvironment,
+  selectEnvironment,
+} from "./environments.js";
+import { findDeployables, type RepositoryDeployable } from "./findDeployables.js";
+import type { ProjectFormat } from "./project.js";
+import type { Repository, SkippedFile } from "./walkTree.js";
+
+/** The system in a repository, and an account of the repository's files. */
+export interface ImportedRepository extends ImportedSystem {
+  readonly repository: RepositorySummary;
+}
+
+interface RepositorySummary {
+  readonly roots: readonly string[];
+  readonly environment: SelectedEnvironment | undefined;
+  /** Files that do not belong to the selected deployment. */
+  readonly skipped: readonly SkippedFile[];
+  /** Files that belong to it but are in a form that is not read, each with what to do. */
+  readonly unsupported: readonly SkippedFile[];
+  readonly unreadable: readonly Problem[];
+  /** hasim's own scenario files. */
+  readonly scenarios: readonly string[];
+}
+
+export interface RepositoryImportOptions {
+  readonly formats: readonly ProjectFormat[];
+  /** The environment to read, and the flag or file that names it. Default: the production one. */
+  readonly environment?: { readonly name: string; readonly by: string } | undefined;
+  /** Files to import along with the repository's. */
+  readonly otherFiles?: readonly ImportedTextFile[];
+  readonly settings?: RepositorySettings | undefined;
+}
+
+/**
+ * Imports one environment of a repository. A file that cannot be read is reported, and the rest is imported. The system
+ * may have no services.
+ * @throws RepositoryLimitError
+ */
+export function importRepository(
+  repository: Repository,
+  catalog: PresetCatalog,
+  options: RepositoryImportOptions,
+): ImportedRepository | EnvironmentError {
+  const contents = findDeployables(repository, options.formats);
+  const isOnlyExamples = [...contents.deployables, ...contents.unsupported].every(({ sideFolder }) => sideFolder);
+  const isDeployed = ({ sideFolder }: Pick<RepositoryDeployable, "sideFolder">): boolean =>
+    isOnlyExamples || !sideFolder;
+  const candidates = contents.deployables.filter(isDeployed);
+  // Beside manifests, a Compose file is another way to run the same services. Beside cloud resources, it is for
+  // development unless its name says otherwise.
+  const hasManifests = candidates.some(({ format }) => /Kubernetes|Kustomize|Helm/.test(format));
+  const withoutCompose = candidates.filter(
+    ({ format, environment }) => format !== composeImporter.name || (environment === "prod" && !hasManifests),
+  );
+  const isComposeSecondary =
+    withoutCompose.length < candidates.length && withoutCompose.some(({ format }) => PRIMARY_FORMAT.test(format));
+  const attempt = (deployables: readonly RepositoryDeployable[]): ImportedRepository | EnvironmentError => {
+    const environment = selectEnvironment(deployables, options.environment);
+    if (environment && "message" in environment) return environment;
+    const selected = new Set(filterByEnvironment(deployables, environment?.name));
+    const { system, problems } = importDeployables([...selected], repository, catalog, options);
+    const read = new Set(system.files.map(({ file }) => file));
+    const considered = new Set(deployables);
+    const explain = (item: RepositoryDeployable): string => {
+      if (!isDeployed(item)) return `in a folder named ${item.sideFolder}; pass that folder to check it`;
+      if (!considered.has(item)) return "a Compose file beside the real deployment; pass the file to check it";
+      return item.environment
+        ? `belongs to the environment ${item.environment}`
+        : `replaced by its variant for ${environment?.name}`;
+    };
+    const skipped = contents.deployables
+      .filter((item) => !selected.has(item) && !read.has(item.file))
+      .map((item) => ({ file: item.file, reason: explain(item) }));
+    const unsupported = filterByEnvironment(
+      contents.unsupported
+        .filter(isDeployed)
+        .map((item) => ({ ...item, format: "", origin: item.file, environment: environment && item.environment })),
+      environment?.name,
+    );
+    return {
+      ...system,
+      repository: {
+        roots: repository.roots,
+        environment,
+        skipped: [...skipped, ...contents.unused, ...repository.skipped],
+        unsupported: unsupported.map(({ file, reason }) => ({ file, reason })),
+        unreadable: [...contents.unreadable, ...problems],
+        scenarios: contents.scenarios,
+      },
+    };
+  };
+  const first = attempt(isComposeSecondary ? withoutCompose : candidates);
+  const isComposeNeeded =
+    "message" in first ? options.environment !== undefined : first.services.every(({ auxiliaryRole }) => auxiliaryRole);
+  return isComposeSecondary && isComposeNeeded ? attempt(candidates) : first;
+}
+
+const PRIMARY_FORMAT = /Kubernetes|Kustomize|Helm|Terraform|CloudFormation/;
+
+function importDeployables(
+  deployables: readonly RepositoryDeployable[],
+  { files }: Repository,
+  catalog: PresetCatalog,
+  { otherFiles = [], settings }: RepositoryImportOptions,
+): { readonly system: ImportedSystem; readonly problems: readonly Problem[] } {
+  const notes = new ImportDiagnostics();
+  const formatsByFile = new Map<string, string>();
+  const sources = deployables.flatMap(({ format, render }) => {
+    const read = (path: string): string | undefined => {
+      const text = files.read(path);
+      if (text !== undefined && !formatsByFile.has(path)) formatsByFile.set(path, format);
+      return text;
+    };
+    try {
+      return render({ ...files, read }, notes);
+    } catch (error) {
+      if (!(error instanceof UnparsableFileError)) throw error;
+      notes.problems.push(error.problem);
+      return [];
+    }
+  });
+  const { system, problems } = importReadableFiles([...sources, ...otherFiles], catalog, notes, settings);
+  const others = system.files.filter(({ file }) => otherFiles.some((other) => other.file === file));
+  const read = [...formatsByFile.keys()].sort().map((file) => ({ file, format: formatsByFile.get(file)! }));
+  return { system: { ...system, files: [...read, ...others] }, problems };
+}

@@ -1,0 +1,26 @@
+/** Paths with forward slashes, on any system and in a browser. The top folder is ".". */
+
+export const getFileName = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+
+export const getFolder = (path: string): string =>
+  path.includes("/") ? path.slice(0, path.lastIndexOf("/")) || "/" : ".";
+
+/** Resolves a path against a folder. The result may lie outside the repository, where it names no file. */
+export function joinPath(folder: string, path: string): string {
+  const whole = path.startsWith("/") ? path : `${folder}/${path}`;
+  const parts: string[] = [];
+  for (const part of whole.split("/")) {
+    if (part === ".." && parts.length > 0 && parts.at(-1) !== "..") parts.pop();
+    else if (part !== "" && part !== ".") parts.push(part);
+  }
+  return (whole.startsWith("/") ? "/" : "") + parts.join("/") || ".";
+}
+
+export const isInFolder = (path: string, folder: string): boolean => folder === "." || path.startsWith(`${folder}/`);
+
+/** Counts the leading parts that two paths share. */
+export function countSharedParts(a: string, b: string): number {
+  const [parts, others] = [a.split("/"), b.split("/")];
+  const different = parts.findIndex((part, i) => part !== others[i]);
+  return different < 0 ? parts.length : different;
+}

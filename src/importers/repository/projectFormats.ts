@@ -1,0 +1,27 @@
+import { cloudFormationProjectFormat } from "../cloudformation/project.js";
+import { composeProjectFormat } from "../compose/projectFormat.js";
+import { createHelmFormat } from "../helm/format.js";
+import type { HelmRenderer } from "../helm/renderer.js";
+import { kustomizeFormat } from "../kustomize/format.js";
+import { nginxProjectFormat } from "../nginx/projectFormat.js";
+import type { HclParser } from "../terraform/source/syntax/ast.js";
+import { createTerraformFormat } from "../terraform/source/terraformFormat.js";
+import type { ProjectFormat } from "./project.js";
+
+/** What some formats need from the layers above. */
+export interface ProjectTools {
+  /** Needed only if a file passes `isTerraformSourceFile`. */
+  readonly hclParser?: HclParser | undefined;
+  /** Without it, Helm charts are only recognized. */
+  readonly helmRenderer?: HelmRenderer | undefined;
+}
+
+/** Lists the formats whose files mean something only together. The first to claim a file gets it. */
+export const listProjectFormats = ({ hclParser, helmRenderer }: ProjectTools = {}): ProjectFormat[] => [
+  ...(hclParser ? [createTerraformFormat(hclParser)] : []),
+  createHelmFormat(helmRenderer),
+  kustomizeFormat,
+  cloudFormationProjectFormat,
+  composeProjectFormat,
+  nginxProjectFormat,
+];

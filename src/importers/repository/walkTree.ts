@@ -1,0 +1,179 @@
+import ignore, { type Ignore } from "ignore";
+import { normalizeLineEnds, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { decodeLeniently } from "../../input/configFiles/decodeText.js";
+import { formatInteger } from "../../input/format/numbers.js";
+import { memoize } from "../../kernel/memoize.js";
+import { getFileName, getFolder, joinPath } from "./paths.js";
+import type { RepositoryFiles } from "./project.js";
+
+/** A folder on disk, in a git revision or in memory. Paths are relative to it, and it is itself ".". */
+export interface FileTree {
+  /** The folder as the user named it. Reported paths begin with it. */
+  readonly root: string;
+  /** @throws UnparsableFileError */
+  list(folder: string): readonly TreeEntry[];
+  /** @throws UnparsableFileError */
+  readBytes(path: string): Uint8Array;
+  readLink(path: string): string;
+  /** The `.gitignore` files above it in its git repository, each with the path from there down to the root. */
+  readonly outerIgnoreFiles?: readonly { readonly text: string; readonly prefix: string }[];
+}
+
+export interface TreeEntry {
+  readonly name: string;
+  /** `other` is a device, a pipe or a socket. */
+  readonly kind: "file" | "folder" | "link" | "submodule" | "other";
+  /** Returns the size of a file in bytes. */
+  getSize(): number;
+}
+
+/** A file or folder that was not read. */
+export interface SkippedFile {
+  readonly file: string;
+  readonly reason: string;
+}
+
+/** The readable files of one or more folders. */
+export interface Repository {
+  readonly roots: readonly string[];
+  readonly files: RepositoryFiles;
+  readonly skipped: readonly SkippedFile[];
+}
+
+export const MAX_REPOSITORY_ENTRIES = 200_000;
+export const MAX_REPOSITORY_BYTES = 128 * 1024 * 1024;
+const MAX_FOLDER_DEPTH = 40;
+/** JSON is parsed much faster than the other formats, and a Terraform plan can be large. */
+const MAX_JSON_BYTES = 64 * 1024 * 1024;
+const MAX_TEXT_BYTES = 8 * 1024 * 1024;
+
+/** Folders that tools fill with other people's code. */
+const TOOL_FOLDER = /^(\.git|\.hg|\.svn|node_modules|\.terraform|\.terragrunt-cache|\.venv|venv|__pycache__)$/;
+
+/** Thrown if a repository exceeds a limit. Unlike a problem in one file, it ends the import. */
+export class RepositoryLimitError extends Error {
+  constructor(
+    readonly root: string,
+    excess: string,
+  ) {
+    super(`has ${excess}; pass the folder that holds your infrastructure, or list the rest under ignore in hasim.yaml`);
+  }
+}
+
+/** The ignore rules of one file, and how a path of the tree is spelled relative to that file. */
+interface IgnoreScope {
+  readonly rules: Ignore;
+  toRelative(path: string): string;
+}
+
+const parseIgnoreRules = (text: string): Ignore => ignore({ ignorecase: false, allowRelativePaths: true }).add(text);
+
+/** As in git, the innermost file that has an opinion on a path decides. */
+function isIgnored(scopes: readonly IgnoreScope[], path: string): boolean {
+  const verdicts = scopes.map(({ rules, toRelative }) => rules.test(toRelative(path)));
+  return verdicts.findLast(({ ignored, unignored }) => ignored || unignored)?.ignored === true;
+}
+
+/**
+ * Lists the files of folders, honoring `.gitignore` and never leaving them. Files are read only when they are asked for.
+ * @param patterns further ignore patterns, relative to each root.
+ * @throws RepositoryLimitError
+ */
+export function openRepository(trees: readonly FileTree[], patterns: readonly string[] = []): Repository {
+  const found = new Map<string, () => Uint8Array>();
+  const skipped: SkippedFile[] = [];
+  let bytes = 0;
+  for (const tree of trees) {
+    const walk = walkTree(tree, parseIgnoreRules(patterns.join("\n")));
+    for (const item of walk.skipped) skipped.push({ ...item, file: joinPath(tree.root, item.file) });
+    for (const [path, { target, entry }] of walk.files) {
+      const file = joinPath(tree.root, path);
+      found.set(file, () => {
+        const [size, max] = [entry.getSize(), /\.(json|tfstate|tgz)$/.test(path) ? MAX_JSON_BYTES : MAX_TEXT_BYTES];
+        if (size > max)
+          throw new UnparsableFileError({ file }, `is ${toMebibytes(size)} long; the limit is ${toMebibytes(max)}`);
+        bytes += size;
+        if (bytes > MAX_REPOSITORY_BYTES)
+          throw new RepositoryLimitError(tree.root, `more than ${toMebibytes(MAX_REPOSITORY_BYTES)} of config files`);
+        return tree.readBytes(target);
+      });
+    }
+  }
+  const readBytes = (path: string): Uint8Array | undefined => found.get(path)?.();
+  const read = memoize((path: string) => {
+    const content = readBytes(path);
+    return content && normalizeLineEnds(decodeLeniently(content));
+  });
+  const files = { paths: [...found.keys()].sort(), has: (path: string) => found.has(path), read, readBytes };
+  return { roots: trees.map(({ root }) => joinPath(root, ".")), files, skipped };
+}
+
+const toMebibytes = (bytes: number): string => `${Math.ceil(bytes / 1024 / 1024)} MiB`;
+
+function walkTree(tree: FileTree, extraRules: Ignore) {
+  const files = new Map<string, { readonly target: string; readonly entry: TreeEntry }>();
+  const [links, skipped]: [string[], SkippedFile[]] = [[], []];
+  let count = 0;
+  const visit = (folder: string, outer: readonly IgnoreScope[], depth: number): void => {
+    const entries = tree.list(folder).toSorted((a, b) => (a.name < b.name ? -1 : 1));
+    count += entries.length;
+    if (count > MAX_REPOSITORY_ENTRIES)
+      throw new RepositoryLimitError(tree.root, `more than ${formatInteger(MAX_REPOSITORY_ENTRIES)} files and folders`);
+    const own = entries.find(({ name, kind }) => name === ".gitignore" && kind === "file");
+    const scopes = [...outer];
+    if (own && own.getSize() <= MAX_TEXT_BYTES)
+      scopes.push({
+        rules: parseIgnoreRules(decodeLeniently(tree.readBytes(joinPath(folder, own.name)))),
+        toRelative: (path) => (folder === "." ? path : path.slice(folder.length + 1)),
+      });
+    for (const entry of entries) {
+      if (TOOL_FOLDER.test(entry.name)) continue;
+      const file = folder === "." ? entry.name : `${folder}/${entry.name}`;
+      const pattern = entry.kind === "folder" ? `${file}/` : file;
+      const skip = (reason: string): void => {
+        if (entry.kind !== "file" || isConfigFileName(file)) skipped.push({ file, reason });
+      };
+      if (isIgnored(scopes, pattern)) skip("ignored by .gitignore");
+      else if (extraRules.ignores(pattern)) skip("ignored by hasim.yaml");
+      else if (entry.kind === "file") files.set(file, { target: file, entry });
+      else if (entry.kind === "link") links.push(file);
+      else if (entry.kind === "submodule") skip("another git repository; check it separately");
+      else if (entry.kind === "other") skip("not a regular file");
+      else if (depth >= MAX_FOLDER_DEPTH) skip(`more than ${MAX_FOLDER_DEPTH} folders deep`);
+      else
+        try {
+          visit(file, scopes, depth + 1);
+        } catch (error) {
+          if (!(error instanceof UnparsableFileError)) throw error;
+          skip(error.message);
+        }
+    }
+  };
+  // If the root is itself ignored, the user still wants it read.
+  const outerScopes = (tree.outerIgnoreFiles ?? [])
+    .map(({ text, prefix }) => ({ rules: parseIgnoreRules(text), toRelative: (path: string) => `${prefix}/${path}` }))
+    .filter(({ rules, toRelative }) => !rules.ignores(toRelative("")));
+  visit(".", outerScopes, 0);
+  for (const link of links) {
+    const target = files.get(joinPath(getFolder(link), tree.readLink(link)));
+    if (target) files.set(link, target);
+    else if (isConfigFileName(link) || !getFileName(link).includes("."))
+      skipped.push({ file: link, reason: "a link to a folder, or to a file that is outside or ignored" });
+  }
+  return { files, skipped };
+}
+
+const CONFIG_EXTENSION =
+  /\.(ya?ml|json|tf|tofu|tfvars|tfstate|hcl|nomad|conf|cfg|cnf|properties|template|bicep|jsonnet|xml|service)$/i;
+
+/** Files with such an extension that are known to describe no infrastructure. */
+const UNRELATED_NAME =
+  /^(\..*|package(-lock)?\.json|[\w.-]*lock[\w.-]*\.(json|ya?ml|hcl)|[tj]sconfig.*|(composer|renovate|angular|pom|mkdocs|codecov|swagger|openapi)\..*|.*\.schema\.json)$/i;
+
+/** Whether a file's name allows that it describes infrastructure. Other files are read only if one of these refers to them. */
+export function isConfigFileName(path: string): boolean {
+  const name = getFileName(path);
+  if (!CONFIG_EXTENSION.test(name) || UNRELATED_NAME.test(name)) return false;
+  if (/\.xml$/i.test(name)) return /cib|pacemaker|cluster/i.test(path);
+  return !/\.service$/i.test(name) || /etcd/i.test(path);
+}

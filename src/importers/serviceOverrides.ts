@@ -1,0 +1,105 @@
+import type { Problem } from "../input/diagnostics/inputProblem.js";
+import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
+import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
+import type { PresetCatalog } from "../input/presets/catalog.js";
+import { formatDuration } from "../input/units/duration.js";
+import type { PlatformName } from "../platforms/registry.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/schemasByPlatform.js";
+import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.js";
+import { parseScenario } from "../scenario/parseScenario.js";
+import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
+import { checkSentinelCount } from "./sentinel/importer.js";
+import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "./shared/importedService.js";
+import { checkVoterCount } from "./shared/quorumService.js";
+import { getServiceNodeCount, patchImportedService, serviceToScenarioValues } from "./toScenario.js";
+
+/** The findings that a node count resolves, each with the counts for which it still holds. */
+const HOLDS_FOR_NODES: ReadonlyMap<string, (nodes: number) => boolean> = new Map([
+  ["single-voter", () => false],
+  ["even-voters", () => false],
+  ["single-replica", (nodes) => nodes === 1],
+  ["single-server", (nodes) => nodes === 1],
+  ["single-balancer", (nodes) => nodes === 1],
+  ["strict-without-spare", (nodes: number) => nodes < 3],
+]);
+
+/** Applies `--nodes` to a service, spreading the nodes over its failure domains and updating its findings. */
+export function overrideNodeCount(service: ImportedService, nodes: number): ImportedService {
+  const used = service.domains?.filter((domain) => domain.nodes > 0) ?? [];
+  const domains = service.domains?.map((domain) =>
+    used.includes(domain)
+      ? { ...domain, nodes: Math.max(0, Math.ceil((nodes - used.indexOf(domain)) / used.length)) }
+      : domain,
+  );
+  const patched = patchImportedService(service, { domains, fields: { nodes } });
+  // The nodes of a scheduler are not its replicas.
+  if (nodes === getServiceNodeCount(service) || service.design === "placesPods") return patched;
+  const findings = flattenAndDropFalsy<ConfigFinding>(
+    service.findings?.filter(({ code }) => HOLDS_FOR_NODES.get(code)?.(nodes) ?? true),
+    service.design === "majorityDecides" && checkVoterCount(nodes, service.at, "The cluster", "member"),
+  );
+  return { ...patched, findings };
+}
+
+const SETTINGS = "platform.settings";
+
+/**
+ * Applies `--set` to a service on a platform, and updates its summary and findings.
+ * @param overrides each value as typed, by its path below `platform.settings`, in any accepted spelling.
+ * @returns the problems if the platform has no such setting or rejects a value.
+ */
+export function overridePlatformSettings(
+  service: ImportedService,
+  overrides: Readonly<Record<string, string>>,
+  catalog: PresetCatalog,
+): ImportedService | { readonly problems: readonly Problem[] } {
+  const platform = service.fields["platform.name"]?.value as PlatformName | undefined;
+  if (!platform) {
+    const message = `${service.name} has no platform whose settings could be changed; remove the flag`;
+    return { problems: [{ file: "--set", path: "", message }] };
+  }
+  const checked = parseScenario(JSON.stringify(serviceToScenarioValues(service)), service.at.file, catalog, overrides);
+  if ("problems" in checked) return { problems: checked.problems };
+  const { data } = parseAndNormalizeScenario(`platform: {name: ${platform}}`, "--set", catalog, overrides);
+  const written = (data as { platform: { settings?: object } }).platform.settings ?? {};
+  const parsed = new Map(listLeaves(PLATFORM_SETTING_SCHEMAS[platform].safeParse(written).data ?? {}, SETTINGS));
+  const fields = { ...service.fields };
+  let { summary } = service;
+  for (const [path, text] of listLeaves(written, SETTINGS)) {
+    const { origin = path.slice(SETTINGS.length + 1), formatTime, isAssumed } = fields[path] ?? {};
+    const field = formatTime ? { value: parsed.get(path), formatTime } : { value: text };
+    summary = replaceInSummary({ ...service, summary }, path, field.value);
+    fields[path] = { ...field, origin: isAssumed ? "set by --set" : origin, at: service.fields[path]?.at };
+  }
+  const findings = recheckSentinels({ ...service, fields }).filter(({ code }) => code !== "setting-rewritten");
+  return applyDaemonSettingLimits({ ...service, summary, fields, findings }, catalog);
+}
+
+const listLeaves = (value: unknown, path: string): [path: string, value: unknown][] =>
+  value instanceof Object && !Array.isArray(value)
+    ? Object.entries(value).flatMap(([key, item]) => listLeaves(item, `${path}.${key}`))
+    : [[path, value]];
+
+/** Replaces a setting's value in the clause of a summary that gives it: "ttl 30s", "Redis with 5 sentinels". */
+function replaceInSummary({ summary, fields, timeoutPath }: ImportedService, path: string, value: unknown): string {
+  const old = fields[path];
+  if (typeof old?.value !== "number" || typeof value !== "number") return summary;
+  const format = old.formatTime ? formatDuration : String;
+  const [before, name] = [` ${format(old.value)} `, foldCaseAndSeparators(path.split(".").at(-1)!).replace(/s$/, "")];
+  const clauses = summary.split(", ");
+  const index = clauses.findIndex(
+    (clause) => `${clause} `.includes(before) && (path === timeoutPath || foldCaseAndSeparators(clause).includes(name)),
+  );
+  if (index < 0) return summary;
+  const plural = (clause: string) => clause.replace(new RegExp(`(?<=\\d ${name})s?$`), value === 1 ? "" : "s");
+  return clauses.with(index, plural(`${clauses[index]} `.replace(before, ` ${format(value)} `).trimEnd())).join(", ");
+}
+
+function recheckSentinels({ fields, findings = [], at }: ImportedService): readonly ConfigFinding[] {
+  const [sentinels, quorum] = [fields[`${SETTINGS}.sentinels`], fields[`${SETTINGS}.quorum`]];
+  if (!sentinels || !quorum) return findings;
+  return flattenAndDropFalsy<ConfigFinding>(
+    checkSentinelCount(sentinels as ImportedValueWithOrigin<number>, Number(quorum.value), at),
+    findings.filter(({ code }) => code !== "no-spare-sentinel" && code !== "quorum-out-of-reach"),
+  );
+}

@@ -1,0 +1,116 @@
+import {
+  type FieldPathSegment,
+  MAX_REPORTED_INPUT_ERRORS,
+  type Problem,
+} from "../../input/diagnostics/inputProblem.js";
+import { checkNameIsDefined } from "../../input/diagnostics/undefinedNameCheck.js";
+import type { ImportedEntryPoint } from "../graph/entryPoints.js";
+import { listTargets, type ServiceWithConfigFormat } from "../graph/serviceTraits.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { createUnmodeledService, type ImportedDependency } from "../shared/importedService.js";
+import { describeService, isFullyDescribed, listDescribedKeys } from "./describeService.js";
+import type { RepositorySettings } from "./parseSettings.js";
+
+type Service = ServiceWithConfigFormat;
+
+/** A name in hasim.yaml that no service has. It may exist in another environment or revision. */
+export interface UnknownServiceName {
+  readonly name: string;
+  readonly problem: Problem;
+}
+
+interface CorrectedServices {
+  readonly services: Service[];
+  /** Empty unless hasim.yaml names one that exists. */
+  readonly entryPoints: readonly ImportedEntryPoint[];
+  /** What the file says about these is skipped. */
+  readonly unknownNames: readonly UnknownServiceName[];
+}
+
+const ORIGIN = "set in hasim.yaml";
+
+/** Corrects services and their edges as hasim.yaml says. The result may have cycles. */
+export function applyRepositorySettings(
+  found: readonly Service[],
+  settings: RepositorySettings,
+  notes: ImportDiagnostics,
+): CorrectedServices {
+  const given = new Map(Object.entries(settings.values.services ?? {}));
+  const all = [...found, ...createNewServices(found, settings)];
+  const names = new Set(all.map(({ name }) => name));
+  const sortedNames = [...names].sort();
+  const unknownNames: UnknownServiceName[] = [];
+  const exists = (name: string, path: readonly FieldPathSegment[], at: "key" | "value" = "value"): boolean => {
+    if (names.has(name)) return true;
+    const findings =
+      unknownNames.length < MAX_REPORTED_INPUT_ERRORS ? checkNameIsDefined("service", path, name, sortedNames) : [];
+    for (const { message, ...finding } of findings) {
+      const hint = finding.suggestion ? "" : at === "key" ? NEW_SERVICE_HINT : NEW_TARGET_HINT;
+      unknownNames.push({ name, problem: settings.toProblem({ ...finding, message: message + hint, at }) });
+    }
+    return false;
+  };
+  const isIgnored = (name: string): boolean => given.get(name)?.ignore === true;
+  for (const name of given.keys()) exists(name, ["services", name], "key");
+
+  const correctEdges = ({ name, dependsOn: inferred = [] }: Service): ImportedDependency[] => {
+    const { dependsOn = [], doesNotDependOn = [] } = given.get(name) ?? {};
+    const added = dependsOn.flatMap((entry, i): ImportedDependency[] => {
+      const path = ["services", name, "dependsOn", i];
+      const { hard = true, anyOf, name: only } = typeof entry === "string" ? { name: entry } : entry;
+      const [first, ...fallbacks] = new Set((anyOf ?? [only!]).filter((target) => exists(target, path)));
+      return first ? [{ name: first, fallbacks, isSoft: !hard, at: settings.locate(path), origin: ORIGIN }] : [];
+    });
+    const replaced = new Set([
+      ...doesNotDependOn.filter((target, i) => exists(target, ["services", name, "doesNotDependOn", i])),
+      ...added.flatMap(listTargets),
+    ]);
+    return [
+      ...inferred.flatMap((edge) => withoutTargets(edge, (target) => replaced.has(target) || isIgnored(target))),
+      ...added.flatMap((edge) => withoutTargets(edge, isIgnored)),
+    ];
+  };
+  const entryPoints = (settings.values.entryPoints ?? []).flatMap((name, i) =>
+    exists(name, ["entryPoints", i]) ? [{ name, at: settings.locate(["entryPoints", i]), origin: ORIGIN }] : [],
+  );
+  const entryNames = new Map(entryPoints.map((entry) => [entry.name, entry]));
+  const services = all.flatMap((service): Service[] => {
+    const { name } = service;
+    if (isIgnored(name)) {
+      notes.omit(settings.locate(["services", name, "ignore"]), `${name} (ignored in hasim.yaml).`);
+      return [];
+    }
+    const [key] = listDescribedKeys(settings, name)[0] ?? [];
+    if (key && service.stub?.isUnmodeled && !isFullyDescribed(settings, name)) {
+      const message = `has no effect, because the files do not describe ${name}; also set availability, managed or architecture`;
+      notes.problems.push(settings.toProblem({ path: ["services", name, key], message, at: "key" }));
+    }
+    const auxiliaryRole = entryNames.has(name) ? undefined : service.auxiliaryRole;
+    return [{ ...describeService(service, settings), dependsOn: correctEdges(service), auxiliaryRole }];
+  });
+  return { services, entryPoints: [...entryNames.values()], unknownNames };
+}
+
+const NEW_SERVICE_HINT = "; to add a service, give it an availability and list it in another's dependsOn";
+const NEW_TARGET_HINT = "; to add a service, give it an availability under services";
+
+function withoutTargets(edge: ImportedDependency, isRemoved: (name: string) => boolean): ImportedDependency[] {
+  const [name, ...fallbacks] = listTargets(edge).filter((target) => !isRemoved(target));
+  return name === undefined ? [] : [{ ...edge, name, fallbacks: fallbacks.length > 0 ? fallbacks : undefined }];
+}
+
+/**
+ * Creates the services that only hasim.yaml describes. Something must depend on each, so that a misspelled name is
+ * not taken for a new service.
+ */
+function createNewServices(found: readonly Service[], settings: RepositorySettings): Service[] {
+  const { services = {}, entryPoints = [] } = settings.values;
+  const known = new Set(found.map(({ name }) => name));
+  const targets = Object.values(services)
+    .flatMap(({ dependsOn = [] }) => dependsOn)
+    .flatMap((entry) => (typeof entry === "string" ? entry : (entry.anyOf ?? entry.name!)));
+  const used = new Set([...entryPoints, ...targets]);
+  return Object.keys(services)
+    .filter((name) => !known.has(name) && used.has(name) && isFullyDescribed(settings, name))
+    .map((name) => ({ ...createUnmodeledService(name, settings.locate(["services", name]), name), format: "" }));
+}

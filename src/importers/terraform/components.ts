@@ -1,0 +1,224 @@
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { groupBy, unique } from "../../kernel/collections.js";
+import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
+import { anyWord, toWords } from "../graph/words.js";
+import { getFileName, getFolder } from "../repository/paths.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../shared/importedService.js";
+import { getResourceName, listKnownNames } from "./attributes.js";
+import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";
+import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
+import { AZURE_TERRAFORM_READERS } from "./azure.js";
+import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
+import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
+import type { TerraformMachineGroup } from "./machineGroup.js";
+import { buildUsageBasedForm } from "./managedForm.js";
+import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
+import { findResourceByAddress } from "./references.js";
+import { type CloudRegion, createRegionLookup, findCommonestRegion, findRegion } from "./regions.js";
+import { findServiceType, type ServiceKind, type ServiceType } from "./serviceTypes.js";
+
+/** A root module, a plan, a state or a CloudFormation template. */
+export interface TerraformRoot {
+  readonly file: string;
+  readonly inventory: TerraformInventory;
+  /** Whether it was evaluated from source code, and is not a plan or a state. */
+  readonly isSource: boolean;
+}
+
+/** A service before it is connected to the others, with the resources that it consists of. */
+export interface CloudComponent {
+  readonly service: ImportedService;
+  readonly kind: ServiceKind;
+  readonly root: TerraformRoot;
+  readonly resources: readonly TerraformResource[];
+  /** Set if it is left out unless it is connected to another service. */
+  readonly isOptional: boolean;
+  readonly isSpot: boolean;
+}
+
+/** A component that has no name yet. It has either machine groups or a type. */
+interface Draft {
+  readonly root: TerraformRoot;
+  /** The address that it is named after. */
+  readonly address: string;
+  readonly resources: readonly TerraformResource[];
+  readonly groups: readonly ResourceMachineGroup[];
+  readonly type?: ServiceType;
+}
+
+export const MACHINE_GROUP_READERS = new Map(
+  Object.entries({
+    ...AWS_COMPUTE_TERRAFORM_READERS,
+    ...AWS_DATABASE_TERRAFORM_READERS,
+    ...AZURE_TERRAFORM_READERS,
+    ...GCP_TERRAFORM_READERS,
+  }),
+);
+
+const ROLE_ORDER = { database: 0, cache: 0, kubernetes: 1, machines: 2, containers: 2 };
+
+/** Reads the components of a system: within each root, databases first, then machines, then all others. */
+export function readComponents(roots: readonly TerraformRoot[], notes: ImportDiagnostics): CloudComponent[] {
+  const drafts = roots.map((root) => listDrafts(root, notes));
+  const names = qualifyDuplicateNames(drafts.flat(), drafts.flatMap(nameDrafts));
+  const placed = drafts.flatMap((ofRoot) => {
+    const own = ofRoot.map(({ groups, resources }) => {
+      const zones = groups.flatMap((group) => (typeof group.zones === "number" ? [] : group.zones));
+      return { zones, region: resources.map((resource) => findRegion(resource, zones)).find(Boolean) };
+    });
+    const commonest = findCommonestRegion(own.map(({ region }) => region));
+    return own.map(({ zones, region = commonest }) => ({ zones, region }));
+  });
+  const getRegion = createRegionLookup(placed);
+  return drafts.flat().map((draft, i) => buildComponent(draft, names[i]!, getRegion(placed[i]!.region)));
+}
+
+function listDrafts(root: TerraformRoot, notes: ImportDiagnostics): Draft[] {
+  const { inventory } = root;
+  const groups = inventory.resources
+    .flatMap((resource) => (resource.isData ? [] : readMachineGroups(resource, inventory, notes)))
+    .sort((a, b) => ROLE_ORDER[a.role] - ROLE_ORDER[b.role]);
+  const grouped = [...groupBy(groups, ({ partOf, resource }) => partOf ?? resource.address)].map(([address, same]) => {
+    const members = same.map(({ resource }) => resource);
+    const owner = same[0].role === "machines" ? undefined : findResourceByAddress(inventory, address);
+    const isKeyed = same.length === 1 && same[0].role === "machines" && !findResourceByAddress(inventory, address);
+    return {
+      root,
+      address: isKeyed ? members[0]!.address.replace(/\[\d+\]/g, "") : address,
+      resources: unique([...members, ...(owner ? [owner] : [])]),
+      groups: same,
+    };
+  });
+  const typed = inventory.resources.flatMap((resource) => {
+    const type = resource.values.exists ? findServiceType(resource) : undefined;
+    return type ? [{ resource, type }] : [];
+  });
+  // The tables of one count or for_each are one database.
+  const byBlock = groupBy(typed, ({ resource: { address }, type }) =>
+    type.managed && type.kind === "database" ? address.replace(/\[[^\]]*\]/g, "") : address,
+  );
+  const others = [...byBlock].map(([block, same]) => {
+    const resources = same.map(({ resource }) => resource);
+    return { root, address: block, resources, groups: [], type: same[0].type };
+  });
+  return [...grouped, ...others];
+}
+
+function readMachineGroups(
+  resource: TerraformResource,
+  inventory: TerraformInventory,
+  notes: ImportDiagnostics,
+): ResourceMachineGroup[] {
+  return [MACHINE_GROUP_READERS.get(resource.type)?.(resource, inventory, notes) ?? []].flat().flatMap((group) => {
+    const reason = typeof group === "string" ? group : findSkipReason(group, resource);
+    if (reason) notes.omit(resource.at, `${getResourceName(resource)} (${reason}).`);
+    if (reason || typeof group === "string") return [];
+    const replaced = ROLE_ORDER[group.role] === 0 && checkDatabaseReplaced(resource, inventory);
+    return { ...group, resource, findings: flattenAndDropFalsy<ConfigFinding>(group.findings, replaced) };
+  });
+}
+
+function findSkipReason({ nodes, role }: TerraformMachineGroup, { values }: TerraformResource): string | false {
+  if (!values.exists && (role !== "machines" || nodes.isAssumed)) return "the file has only its name";
+  return nodes.value === 0 && "scaled to 0";
+}
+
+/** Reports a plan that destroys a database. Cluster instances are exempt, because they hold no data of their own. */
+function checkDatabaseReplaced(
+  { address, type }: TerraformResource,
+  { changes }: TerraformInventory,
+): ConfigFinding | false {
+  const actions = changes.find((tree) => tree.get("address").text === address)?.get("change", "actions");
+  return (
+    actions !== undefined &&
+    listStringValues(actions).includes("delete") &&
+    !type.endsWith("cluster_instance") && {
+      code: "database-replaced",
+      severity: "error",
+      at: actions.at,
+      text: `Applying this plan destroys and recreates ${address}, which deletes its data.`,
+      change:
+        "Revert the change that forces the replacement. Add `lifecycle { prevent_destroy = true }` to block such plans.",
+    }
+  );
+}
+
+/**
+ * Shortens the addresses of a root to names: `module.db.aws_db_instance.this[0]` becomes `db`, unless that is ambiguous.
+ * Machines and databases choose first, so that adding a load balancer to their module does not rename them.
+ */
+function nameDrafts(drafts: readonly Draft[]): string[] {
+  const short = drafts.map(({ root, address, resources }) => {
+    const { translatedFrom } = findResourceByAddress(root.inventory, address) ?? resources[0]!;
+    const pattern = /\bmodule\.|\[0\]|\.(aws|azurerm|google)_\w+(\.this(?![\w-]))?/g;
+    return (translatedFrom?.name ?? address).replace(pattern, "");
+  });
+  const byName = groupBy(drafts.keys(), (i) => short[i]);
+  return drafts.map(({ address, type }, i) => {
+    const rivals = byName.get(short[i])!.filter((other) => type !== undefined || !drafts[other]!.type);
+    if (rivals.length === 1) return short[i]!;
+    return type ? address.replace(/\bmodule\.|\[0\]|\.this(?![\w-])/g, "") : address;
+  });
+}
+
+/** Puts the folder or file of its root before a name that several roots of a repository use. */
+function qualifyDuplicateNames(drafts: readonly Draft[], names: readonly string[]): string[] {
+  const counts = groupBy(names, String);
+  return names.map((name, i) => {
+    const { file, isSource } = drafts[i]!.root;
+    const path = /\.(tf|tofu)(\.json)?$/.test(file) ? getFolder(file) : getFileName(file).replace(/\.\w+$/, "");
+    return isSource && counts.get(name)!.length > 1 && path !== "." ? `${path}/${name}` : name;
+  });
+}
+
+const DATABASE_HOST = anyWord("db database mysql mariadb postgres(?:ql)? mongo(?:db)?");
+
+/** The attributes by which other programs' configuration may name a service. */
+const ALIAS_KEYS = ["identifier", "cluster_identifier", "replication_group_id", "cluster_id", "address", "endpoint"];
+
+function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudComponent {
+  const { root, resources, groups, type } = draft;
+  const service = type
+    ? buildService(resources, type, name, region)
+    : buildServiceFromMachineGroups(name, groups, region);
+  const role = groups[0]?.role;
+  const isDatabaseHost =
+    role === "machines" && DATABASE_HOST.test(toWords(draft.address.replace(/\w+_\w+\.(?=[^.]+$)/, "")));
+  const kind =
+    type?.kind ?? (role === "database" || role === "cache" ? role : isDatabaseHost ? "database" : "application");
+  const fixes = resources.map(({ translatedFrom }) => translatedFrom?.fixes).find(Boolean);
+  const readNames = (keys: readonly string[]): string[] =>
+    unique(resources.flatMap(({ values }) => keys.flatMap((key) => listKnownNames(values.get(key)))));
+  return {
+    root,
+    resources,
+    kind,
+    isOptional: type?.isOptional === true,
+    isSpot: groups.some(({ isSpot }) => isSpot),
+    service: {
+      ...service,
+      findings: service.findings?.map((finding) => ({ ...finding, change: fixes?.[finding.code] ?? finding.change })),
+      hosts: readNames(["private_ip"]),
+      aliases: kind === "database" || kind === "cache" ? readNames(ALIAS_KEYS) : undefined,
+      assumptions: unique([
+        ...(service.assumptions ?? []),
+        ...resources.flatMap(({ assumptions = [] }) => assumptions),
+      ]),
+    },
+  };
+}
+
+function buildService(
+  resources: readonly TerraformResource[],
+  type: ServiceType,
+  name: string,
+  region: CloudRegion,
+): ImportedService {
+  const { at } = resources[0]!;
+  const { managed, label, engine } = type;
+  if (!managed) return { ...createUnmodeledService(name, at, `${name} (${label})`), engine };
+  const title = label ?? MANAGED_PRODUCTS.get(managed)!.title;
+  const summary = resources.length > 1 ? `${title}, ${resources.length} resources` : title;
+  return { name, at, summary, engine, ...buildUsageBasedForm({ value: managed, origin: title, at }, region) };
+}

@@ -1,0 +1,48 @@
+import { groupBy } from "../../../kernel/collections.js";
+import { anyWord, toWords } from "../../graph/words.js";
+import type { CloudComponent } from "../components.js";
+import { callsOthers } from "../serviceTypes.js";
+import type { Dependencies } from "./dependencies.js";
+
+const BACKEND = anyWord("api backend back-end be app application server");
+const FRONTEND = anyWord("web front-?end fe ui www nginx");
+
+/** Returns the only one of these applications, or else the only one whose name has one of these words. */
+function pickApplication(applications: readonly CloudComponent[], words: RegExp): CloudComponent | undefined {
+  const named = applications.filter(({ service }) => words.test(toWords(service.name.replace(/\b\w+_\w+\./g, ""))));
+  return [applications, named].find(({ length }) => length === 1)?.[0];
+}
+
+/**
+ * Adds edges that nothing shows but that are all but certain: from the only load balancer without targets to the only
+ * application, and from that to the only database and the only cache that nothing uses.
+ */
+export function addAssumedEdges(serving: readonly CloudComponent[], edges: Dependencies): void {
+  const byRoot = groupBy(serving, ({ root }) => root);
+  const listApplications = (near: CloudComponent): CloudComponent[] =>
+    ["application", "function"]
+      .flatMap((kind) => [byRoot.get(near.root)!, serving].map((scope) => scope.filter((other) => other.kind === kind)))
+      .find(({ length }) => length > 0) ?? [];
+  const findOnly = (test: (component: CloudComponent) => boolean): CloudComponent | undefined => {
+    const found = serving.filter((component) => !component.isOptional && test(component));
+    return found.length === 1 ? found[0] : undefined;
+  };
+  const front = findOnly((other) => other.kind === "front" && edges.listFrom(other).length === 0);
+  const unrouted = front ? listApplications(front).filter((other) => edges.listCallers(other).length === 0) : [];
+  const target = pickApplication(unrouted, FRONTEND);
+  if (front && target)
+    edges.add(front, { to: target, at: front.service.at, origin: "assumed: its only likely target" });
+  const isTable = ({ service }: CloudComponent): boolean => service.engine === "dynamodb";
+  const stores = [
+    findOnly((other) => other.kind === "database" && !isTable(other)) ?? findOnly(({ kind }) => kind === "database"),
+    findOnly(({ kind }) => kind === "cache"),
+  ];
+  for (const to of stores) {
+    if (!to || edges.listCallers(to).some(({ kind }) => kind === "application")) continue;
+    const applications = listApplications(to);
+    if (edges.listCallers(to).length > 0 && applications[0]?.kind === "function") continue;
+    const lastTier = applications.filter((other) => !edges.listFrom(other).some((edge) => callsOthers(edge.to.kind)));
+    const from = pickApplication(lastTier, BACKEND);
+    if (from) edges.add(from, { to, at: to.service.at, origin: `assumed: it is the only ${to.kind}` });
+  }
+}

@@ -1,0 +1,169 @@
+import { groupBy } from "../../../kernel/collections.js";
+import { findAddressesInVariable } from "../../graph/addresses.js";
+import type { CalledAddress, ImportEvidence, ImportedDependency } from "../../shared/importedService.js";
+import type { CloudComponent, TerraformRoot } from "../components.js";
+import { callsOthers } from "../serviceTypes.js";
+import { explainUnknownValue } from "../valueMarkers.js";
+import { addAssumedEdges } from "./assumedEdges.js";
+import {
+  addAdmittedEdges,
+  addPermittedEdges,
+  addReferencedEdges,
+  Dependencies,
+  findContainerHosts,
+} from "./dependencies.js";
+import { addDnsRouting } from "./dnsRouting.js";
+import { LAUNCH_SETTINGS } from "./linkRules.js";
+import { ResourceLinks } from "./resourceLinks.js";
+import { ACCESS_HOST, admitsOnlyAdmins, findAuxiliaryRole, findExposure } from "./roles.js";
+import { readIngressRules } from "./securityGroups.js";
+import { ServiceGraph } from "./serviceGraph.js";
+
+/** The components that an engineer would draw, with their edges, entry points and roles, and those that are left out. */
+export interface ConnectedComponents {
+  readonly kept: readonly CloudComponent[];
+  readonly leftOut: readonly CloudComponent[];
+}
+
+/** Connects the components of a system. Weaker evidence of a dependency counts only where stronger evidence is missing. */
+export function connectComponents(
+  roots: readonly TerraformRoot[],
+  own: readonly CloudComponent[],
+): ConnectedComponents {
+  const graph = new ServiceGraph(own, new ResourceLinks(roots.map(({ inventory }) => inventory)));
+  const rules = readIngressRules(own, graph);
+  const edges = new Dependencies();
+  addReferencedEdges(own, graph, edges);
+  const dns = addDnsRouting(graph, edges);
+  const components = [...own, ...dns];
+  const isRouted = (component: CloudComponent) => edges.listCallers(component).some(({ kind }) => kind === "front");
+  const roles = assignRoles(own, (component) => {
+    if (component.kind === "storage" && isRouted(component)) return undefined;
+    const isAccessHost = edges.listCallers(component).length === 0 && admitsOnlyAdmins(component, rules.get(component));
+    const hasWork = edges.listFrom(component).some(({ isSoft }) => !isSoft);
+    return (
+      findAuxiliaryRole(component) ??
+      (isAccessHost && !hasWork && component.kind === "application" ? ACCESS_HOST : undefined)
+    );
+  });
+  const isServing = (component: CloudComponent): boolean => !roles.has(component);
+  addAdmittedEdges(rules, isServing, edges);
+  addPermittedEdges(own.filter(isServing), graph, edges);
+
+  const exposures = new Map<CloudComponent, ImportEvidence>(
+    dns.map((component) => [component, { at: component.service.at, origin: "a public DNS name" }]),
+  );
+  for (const component of own) {
+    const targets = edges.listFrom(component);
+    if (component.kind === "front" && targets.length > 0 && targets.every(({ to }) => !isServing(to)))
+      roles.set(component, roles.get(targets[0]!.to)!);
+    const isUnused = component.kind === "front" && component.isOptional && targets.length === 0;
+    const exposure = isServing(component) && !isUnused && findExposure(component, graph, rules.get(component));
+    if (exposure) exposures.set(component, exposure);
+  }
+  markBackgroundFunctions(components, [...exposures.keys()], edges, roles);
+  const hosted = findContainerHosts(own, graph);
+  const hosts = new Set(hosted.map(({ edge }) => edge.to));
+  addAssumedEdges(
+    components.filter((component) => isServing(component) && !hosts.has(component)),
+    edges,
+  );
+  for (const { from, edge } of hosted) edges.add(from, edge);
+
+  const isCalled = (component: CloudComponent) => edges.listCallers(component).some(isServing);
+  const isLeftOut = (component: CloudComponent): boolean => {
+    const { service, isOptional } = component;
+    // Machines and databases stay for their cost and their findings.
+    if (!isServing(component)) return !service.design && !service.standalone;
+    return isOptional && !isCalled(component) && !exposures.has(component) && edges.listFrom(component).length === 0;
+  };
+  const leftOut = new Set(components.filter(isLeftOut));
+  const findEntry = (component: CloudComponent): ImportEvidence | undefined => {
+    const { at, kubernetesNodes } = component.service;
+    if (isCalled(component)) return undefined;
+    // A cluster's own load balancers are created by its workloads, and are not in the files.
+    if (kubernetesNodes && exposures.size > 0) return { at, origin: "assumed to run an application" };
+    return exposures.get(component);
+  };
+  const kept = components
+    .filter((component) => !leftOut.has(component))
+    .map((component) => ({
+      ...component,
+      service: {
+        ...component.service,
+        dependsOn: listDependencies(component, edges, leftOut),
+        calls: dns.includes(component) ? [] : listCalls(component, graph, edges),
+        exposedBy: findEntry(component),
+        auxiliaryRole: roles.get(component),
+        // Nobody runs two bastion hosts.
+        findings: component.service.findings?.filter(({ effect }) => !effect || isServing(component)),
+      },
+    }));
+  return { kept, leftOut: [...leftOut] };
+}
+
+/** Assigns the auxiliary roles. A repository that runs nothing but tools, such as Jenkins, exists for those. */
+function assignRoles(
+  components: readonly CloudComponent[],
+  findRole: (component: CloudComponent) => string | undefined,
+): Map<CloudComponent, string> {
+  const roles = new Map<CloudComponent, string>();
+  for (const component of components) {
+    const role = findRole(component);
+    if (role) roles.set(component, role);
+  }
+  const applications = components.filter(({ kind }) => kind === "application");
+  const hasOthers = components.some((other) => !roles.has(other) && !other.isOptional && other.kind !== "front");
+  if (hasOthers && components.some((other) => !roles.has(other) && /application|function/.test(other.kind)))
+    return roles;
+  const tools = applications.filter((other) => roles.get(other) !== ACCESS_HOST);
+  for (const component of tools.length > 0 || hasOthers ? tools : applications) roles.delete(component);
+  return roles;
+}
+
+/** Marks the functions that no request reaches, unless the system consists of nothing else. */
+function markBackgroundFunctions(
+  components: readonly CloudComponent[],
+  exposed: readonly CloudComponent[],
+  edges: Dependencies,
+  roles: Map<CloudComponent, string>,
+): void {
+  const applications = components.filter((other) => other.kind === "application" && !roles.has(other));
+  const hasLinkedEntry = exposed.some((other) => other.kind === "function" || edges.listFrom(other).length > 0);
+  if (applications.length === 0 && !hasLinkedEntry) return;
+  const reached = edges.findReachable([...exposed, ...applications]);
+  for (const component of components)
+    if (component.kind === "function" && !reached.has(component)) roles.set(component, "a background function");
+}
+
+function listDependencies(
+  from: CloudComponent,
+  edges: Dependencies,
+  leftOut: ReadonlySet<CloudComponent>,
+): ImportedDependency[] {
+  const kept = edges.listFrom(from).filter(({ to }) => !leftOut.has(to));
+  return [...groupBy(kept, (edge) => edge.pool ?? edge).values()].map(([{ to, at, origin, isSoft }, ...others]) => ({
+    name: to.service.name,
+    at,
+    origin,
+    ...(isSoft && { isSoft }),
+    ...(others.length > 0 && { fallbacks: others.map((other) => other.to.service.name) }),
+  }));
+}
+
+/** Lists the addresses in a service's variables that are no references, so that they can be linked across formats. */
+function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Dependencies): CalledAddress[] {
+  if (!callsOthers(component.kind)) return [];
+  const usesStore = edges.listFrom(component).some(({ to }) => to.kind === "database" || to.kind === "cache");
+  return graph
+    .listMembersWith(component, LAUNCH_SETTINGS)
+    .flatMap((resource) => graph.links.listSettings(resource))
+    .filter((setting) => setting.isVariable && graph.links.findTargets(setting, component.root.inventory).length === 0)
+    .flatMap(({ key, text, at }) => {
+      const isKnown = explainUnknownValue(text) === undefined && !/^arn:|^\/|\$/.test(text);
+      // An address that is not in the files most likely belongs to the store that the service is already linked to.
+      if (!isKnown)
+        return usesStore ? [] : findAddressesInVariable({ key, text: undefined, at }).filter(({ store }) => store);
+      return findAddressesInVariable({ key, text, at });
+    });
+}

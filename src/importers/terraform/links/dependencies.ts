@@ -1,0 +1,178 @@
+import { groupBy } from "../../../kernel/collections.js";
+import { getOrCompute } from "../../../kernel/memoize.js";
+import { anyWord, toWords } from "../../graph/words.js";
+import type { ImportEvidence } from "../../shared/importedService.js";
+import { formatLocalName } from "../attributes.js";
+import type { CloudComponent } from "../components.js";
+import { callsOthers } from "../serviceTypes.js";
+import { BACKEND_POOLS, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
+import type { IngressRule } from "./securityGroups.js";
+import type { Route, ServiceGraph } from "./serviceGraph.js";
+
+/** A dependency between two components. */
+export interface ComponentEdge extends ImportEvidence {
+  readonly to: CloudComponent;
+  readonly isSoft?: boolean;
+  /** Edges with the same pool lead to interchangeable services. */
+  readonly pool?: unknown;
+}
+
+/** The dependencies of a system. It never has a cycle: of two opposite edges, the one that is added first stays. */
+export class Dependencies {
+  private readonly outgoing = new Map<CloudComponent, Map<CloudComponent, ComponentEdge>>();
+  private readonly incoming = new Map<CloudComponent, CloudComponent[]>();
+
+  listFrom(from: CloudComponent): ComponentEdge[] {
+    return [...(this.outgoing.get(from)?.values() ?? [])];
+  }
+
+  listCallers(to: CloudComponent): readonly CloudComponent[] {
+    return this.incoming.get(to) ?? [];
+  }
+
+  has(from: CloudComponent, to: CloudComponent): boolean {
+    return this.outgoing.get(from)?.has(to) === true;
+  }
+
+  /** Returns these components and all that they depend on, directly or not. */
+  findReachable(roots: readonly CloudComponent[]): Set<CloudComponent> {
+    const reached = new Set(roots);
+    for (const current of reached) for (const to of this.outgoing.get(current)?.keys() ?? []) reached.add(to);
+    return reached;
+  }
+
+  add(from: CloudComponent, edge: ComponentEdge): void {
+    if (this.has(from, edge.to) || this.findReachable([edge.to]).has(from)) return;
+    getOrCompute(this.outgoing, from, () => new Map()).set(edge.to, edge);
+    getOrCompute(this.incoming, edge.to, () => []).push(from);
+  }
+}
+
+/** Variables for an address that a service only compares, or hands to browsers. */
+const NOT_CALLED =
+  anyWord(`cors origins? allow(?:ed)? trusted csrf cookie redirects? callback logout cdn cloudfront assets?
+  (?:front-?end|client|site|ui|web|app|public)-(?:base-)?(?:ur[il]s?|domain|host)`);
+
+/** Adds the edges that references show: first the routes of load balancers, then the addresses that applications use. */
+export function addReferencedEdges(
+  components: readonly CloudComponent[],
+  graph: ServiceGraph,
+  edges: Dependencies,
+): void {
+  const fronts = components.filter(({ kind }) => kind === "front");
+  for (const from of [...fronts, ...components.filter(({ kind }) => kind !== "front" && callsOthers(kind))])
+    for (const route of graph.findRoutes(graph.listMembers(from), [CONNECTORS, LAUNCH_SETTINGS])) {
+      const edge = from.kind === "front" ? createRoutingEdge(route) : createConfiguredEdge(route);
+      if (edge) edges.add(from, edge);
+    }
+}
+
+function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
+  if (!callsOthers(to.kind) && to.kind !== "storage" && to.kind !== "queue") return undefined;
+  const pool = links.findLast(({ from }) => BACKEND_POOLS.test(from.type))?.from;
+  const { at, key } = pool ? links.at(-1)! : links[0]!;
+  const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : key;
+  return { to, at, origin, pool };
+}
+
+function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
+  const { at, key } =
+    links.find(({ isVariable }) => isVariable) ??
+    links.find(({ from }) => LAUNCH_SETTINGS.test(from.type)) ??
+    links[0]!;
+  if (callsOthers(to.kind) && NOT_CALLED.test(toWords(key))) return undefined;
+  // A bucket that a boot script mentions is needed to start a machine, not to keep it running.
+  const isReadAtBoot =
+    to.service.fields.managed?.value === "aws-s3" && links.some(({ path }) => /^user_data/.test(path[0]!));
+  return { to, at, origin: key, isSoft: to.kind === "topic" || isReadAtBoot };
+}
+
+/**
+ * Adds the edges that security groups allow. Where several services share the group that is admitted, and references
+ * show which of them use the target, the others are not linked.
+ */
+export function addAdmittedEdges(
+  rules: ReadonlyMap<CloudComponent, readonly IngressRule[]>,
+  isServing: (component: CloudComponent) => boolean,
+  edges: Dependencies,
+): void {
+  const found = [...rules].flatMap(([to, ofTarget]) =>
+    ofTarget.flatMap(({ group, at, isForAdmins, sources, members }) => {
+      const peers = members.filter(({ kind }) => callsOthers(kind));
+      if (isForAdmins || to.kind === "function" || (callsOthers(to.kind) && peers.length > 1)) return [];
+      const edge = { to, at, origin: `admitted by ${formatLocalName(group)}` };
+      return sources
+        .filter((admitted) => !admitted.some((from) => edges.has(from, to)))
+        .flat()
+        .filter((from) => callsOthers(from.kind) && isServing(from))
+        .filter((from) => from.kind !== "front" || (callsOthers(to.kind) && edges.listFrom(from).length === 0))
+        .map((from) => ({ from, edge }));
+    }),
+  );
+  // A load balancer's edge goes first, so that a rule in the opposite direction is the one that gives way.
+  found.sort((a, b) => Number(b.from.kind === "front") - Number(a.from.kind === "front"));
+  for (const { from, edge } of found) edges.add(from, edge);
+}
+
+/** Adds the edges that IAM policies allow. A permission alone does not show that requests need a bucket or a queue. */
+export function addPermittedEdges(
+  components: readonly CloudComponent[],
+  graph: ServiceGraph,
+  edges: Dependencies,
+): void {
+  const found = components
+    .filter(({ kind }) => kind === "application" || kind === "function")
+    .flatMap((from) =>
+      graph.findRoutes(graph.listMembers(from), [PERMISSIONS, LAUNCH_SETTINGS, CONNECTORS]).flatMap(({ to, links }) => {
+        const identity = links.find((link) => IDENTITIES.test(link.to.type))?.to;
+        return identity && !callsOthers(to.kind) ? [{ from, to, identity, at: links.at(-1)!.at }] : [];
+      }),
+    );
+  for (const ofIdentity of groupBy(found, ({ identity }) => identity).values())
+    for (const [to, routes] of groupBy(ofIdentity, (route) => route.to)) {
+      const isShared = ofIdentity.some(({ from }) => from !== ofIdentity[0].from);
+      if (isShared && edges.listCallers(to).length > 0) continue;
+      const isSoft = to.kind !== "database" && to.kind !== "cache";
+      for (const { from, identity, at } of routes)
+        edges.add(from, { to, at, origin: `allowed for ${formatLocalName(identity)}`, isSoft });
+    }
+}
+
+/**
+ * Finds the machines that the ECS services on EC2 run on: those that join their cluster, or else those that join any.
+ * Several groups can replace each other.
+ */
+export function findContainerHosts(
+  components: readonly CloudComponent[],
+  graph: ServiceGraph,
+): { from: CloudComponent; edge: ComponentEdge }[] {
+  const tasks = components.filter(({ service }) => service.fields.managed?.value === "aws-ecs");
+  if (tasks.length === 0) return [];
+  const listClusters = (component: CloudComponent) =>
+    graph
+      .listMembersWith(component, LAUNCH_SETTINGS)
+      .flatMap((member) => graph.listOutgoing(member).filter(({ to }) => to.type === "aws_ecs_cluster"))
+      .map(({ to }) => to);
+  const provided = new Set(
+    graph.links.resources
+      .filter(({ type }) => type === "aws_ecs_capacity_provider")
+      .flatMap((provider) => graph.findRoutes([provider], []).map(({ to }) => to)),
+  );
+  const joinsCluster = (host: CloudComponent): boolean =>
+    graph
+      .listMembersWith(host, LAUNCH_SETTINGS)
+      .some((member) => graph.links.listSettings(member).some(({ text }) => text.includes("ECS_CLUSTER")));
+  const machines = components.filter(({ service }) => service.design && !service.kubernetesNodes);
+  const all = machines
+    .map((to) => ({ to, clusters: listClusters(to) }))
+    .filter(({ to, clusters }) => clusters.length > 0 || provided.has(to) || joinsCluster(to));
+  const groups = machines.filter(({ resources }) => resources[0]!.type === "aws_autoscaling_group");
+  const guessed = all.length === 0 && groups.length === 1 ? groups : [];
+  return tasks.flatMap((from) => {
+    const [cluster] = listClusters(from);
+    const own = all.filter(({ clusters }) => clusters.includes(cluster!));
+    const origin = guessed[0] ? "assumed: its tasks run on the only Auto Scaling group" : "its tasks run there";
+    const hosts = [...(own.length > 0 ? own : all).map(({ to }) => to), ...guessed];
+    return hosts.map((to) => ({ from, edge: { to, at: to.service.at, origin, pool: from } }));
+  });
+}

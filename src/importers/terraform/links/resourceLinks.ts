@@ -1,0 +1,178 @@
+import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
+import { groupBy } from "../../../kernel/collections.js";
+import { getOrCompute } from "../../../kernel/memoize.js";
+import type { TerraformInventory, TerraformResource } from "../parseResources.js";
+import { findResourceByAddress, listDeclaredReferences } from "../references.js";
+import { listResourceReferences } from "../valueMarkers.js";
+import { IGNORED_ATTRIBUTES, INCIDENTAL_ATTRIBUTES } from "./linkRules.js";
+import { listResourceSettings, type ResourceSetting } from "./settings.js";
+
+/** A reference from one resource to another, possibly in another root module. */
+export interface ResourceLink {
+  readonly from: TerraformResource;
+  readonly to: TerraformResource;
+  readonly path: readonly string[];
+  /** The attribute or variable that holds it. */
+  readonly key: string;
+  readonly isVariable: boolean;
+  readonly at: SourceLocation;
+}
+
+/** The attributes by which a state refers to a resource. */
+const ID_KEYS = `id arn invoke_arn self_link url uri address endpoint reader_endpoint primary_endpoint_address dns_name
+  domain_name bucket_regional_domain_name fqdn hostname default_hostname host private_ip private_ip_address connection_name
+  bootstrap_brokers email`.split(/\s+/);
+
+/** The attributes that hold the name that its owner chose, by which data sources and other roots find a resource. */
+const NAME_KEYS = `identifier db_instance_identifier cluster_identifier replication_group_id cluster_id bucket
+  function_name secret_id name`.split(/\s+/);
+
+/** The types that applications find by name, each with what a setting must mention for a name to count. */
+const NAMED_TYPES: ReadonlyMap<string, RegExp> = new Map(
+  Object.entries({
+    aws_dynamodb_table: /table|dynamo/i,
+    aws_s3_bucket: /bucket|s3/i,
+    google_storage_bucket: /bucket|gcs|gs:/i,
+    aws_sqs_queue: /queue|sqs/i,
+    google_pubsub_topic: /topic/i,
+    aws_ssm_parameter: /param|ssm|^\S+ \//i,
+    aws_secretsmanager_secret: /secret/i,
+    aws_route53_record: /host|url|uri|endpoint|addr/i,
+    aws_service_discovery_service: /host|url|uri|endpoint|addr|:\/\//i,
+  }),
+);
+
+/** The keys of attributes whose value may be an id that is a mere word, such as the name of a role. */
+const ID_ATTRIBUTE = /(?:^|_)(?:ids?|arns?|names?|roles?|profile|groups|instances?|identifier|elb|balancers|bucket)$/;
+
+const findName = ({ values }: TerraformResource): string | undefined =>
+  NAME_KEYS.map((key) => values.get(key).text).find((name) => name && listResourceReferences(name).length === 0);
+
+/** Finds the references between the resources of a system: by address, by id, by name and through remote state. */
+export class ResourceLinks {
+  private readonly inventories = new Map<TerraformResource, TerraformInventory>();
+  private readonly byId = new Map<string, TerraformResource[]>();
+  private readonly byName: ReadonlyMap<string | undefined, readonly TerraformResource[]>;
+  private readonly byOutput = new Map<string, TerraformInventory[]>();
+  private readonly settings = new Map<TerraformResource, readonly ResourceSetting[]>();
+  private readonly links = new Map<TerraformResource, readonly ResourceLink[]>();
+
+  constructor(inventories: readonly TerraformInventory[]) {
+    for (const inventory of inventories) {
+      for (const { key } of inventory.outputs?.entries ?? [])
+        getOrCompute(this.byOutput, key, () => []).push(inventory);
+      for (const resource of inventory.resources) {
+        this.inventories.set(resource, inventory);
+        // Source code has no ids: there, these keys hold arguments.
+        for (const key of resource.values.get("id").text && !resource.isData ? ID_KEYS : []) {
+          const id = resource.values.get(key).text;
+          if (id) getOrCompute(this.byId, id, () => []).push(resource);
+        }
+      }
+    }
+    this.byName = groupBy(
+      this.resources.filter(({ isData }) => !isData),
+      findName,
+    );
+  }
+
+  get resources(): TerraformResource[] {
+    return [...this.inventories.keys()];
+  }
+
+  listSettings(resource: TerraformResource): readonly ResourceSetting[] {
+    return getOrCompute(this.settings, resource, () =>
+      listResourceSettings(resource.values).filter(({ path }) => !IGNORED_ATTRIBUTES.test(path[0] ?? "")),
+    );
+  }
+
+  /** Lists the references of a resource. Those that name their variable come first. */
+  listLinks(from: TerraformResource): readonly ResourceLink[] {
+    return getOrCompute(this.links, from, () => {
+      const inventory = this.inventories.get(from)!;
+      const inValues = this.listSettings(from).flatMap((setting) =>
+        this.findTargets(setting, inventory).map((to) => ({ ...setting, to })),
+      );
+      const declared = listDeclaredReferences(inventory, from)
+        .filter(
+          ({ path, attribute = "" }) => !IGNORED_ATTRIBUTES.test(path[0]!) && !INCIDENTAL_ATTRIBUTES.test(attribute),
+        )
+        .map(({ path, to, at }) => {
+          const keys = path.filter((key) => /^[A-Za-z_][\w.-]{0,79}$/.test(key));
+          return { path, to, at, key: keys.findLast((key) => key !== "value") ?? "", isVariable: false };
+        });
+      const seen = new Set(inValues.map(({ path, to }) => `${path[0]} ${to.address}`));
+      return [...inValues, ...declared.filter(({ path, to }) => !seen.has(`${path[0]} ${to.address}`))]
+        .map(({ path, key, isVariable, at, to }) => ({
+          from,
+          to: this.resolveDataSource(to),
+          path,
+          key,
+          isVariable,
+          at,
+        }))
+        .filter(({ to }) => to !== from)
+        .sort((a, b) => Number(b.isVariable) - Number(a.isVariable));
+    });
+  }
+
+  /** Finds the resources that a setting refers to. */
+  findTargets(setting: ResourceSetting, inventory: TerraformInventory): TerraformResource[] {
+    const marked = listResourceReferences(setting.text).flatMap(({ address, attribute }) => {
+      if (address.includes("terraform_remote_state.")) return this.findOutputTargets(setting, attribute, inventory);
+      return INCIDENTAL_ATTRIBUTES.test(attribute) ? [] : (findResourceByAddress(inventory, address) ?? []);
+    });
+    return [...marked, ...this.findMentioned(setting)];
+  }
+
+  /** Follows an output of remote state to the other root, if only one has an output of that name. */
+  private findOutputTargets(
+    setting: ResourceSetting,
+    attribute: string,
+    from: TerraformInventory,
+  ): TerraformResource[] {
+    const [, name = ""] = /^outputs\W{1,2}([^.["\]]+)/.exec(attribute) ?? [];
+    const [inventory, another] = (this.byOutput.get(name) ?? []).filter((other) => other !== from);
+    if (!inventory || another) return [];
+    const outputs = listResourceSettings(inventory.outputs!.get(name));
+    const keys = attribute.split(/[.["\]]+/).slice(2);
+    const selected = outputs.filter(({ path }) => path.every((key, i) => key === (keys[i] || key)));
+    return selected.flatMap(({ text }) => [
+      ...listResourceReferences(text).flatMap(({ address }) => findResourceByAddress(inventory, address) ?? []),
+      ...this.findMentioned({ ...setting, key: `${setting.key} ${name} ${setting.text.slice(0, 20)}`, text }),
+    ]);
+  }
+
+  /** Finds the resources whose id or name a setting contains. */
+  private findMentioned({ text, key, path, isVariable }: ResourceSetting): TerraformResource[] {
+    if (path.length === 1 && (key === "name" || ID_KEYS.includes(key)) && key !== "uri") return [];
+    const words = text.split(/[\s"',;=@?&()]+/).flatMap((word) => {
+      const host = word.replace(/^\w{1,20}:\/\//, "");
+      return [word, word.replace(/\/\*$|:\d+$/, ""), host.split(/[:/]/)[0]!, word.split(":").slice(0, 7).join(":")];
+    });
+    const isIdAttribute = !isVariable && ID_ATTRIBUTE.test(key);
+    const ids = new Set([...(isIdAttribute ? [text] : []), ...words.filter((word) => /[.:/]/.test(word))]);
+    // The last part of an ARN is a name, after a word such as table/ or parameter.
+    const inArn = (word: string) => word.slice(word.lastIndexOf(":") + 1).replace(/^table\/|^parameter(?=\/)/, "");
+    // A service in a namespace, or a bucket, is the first label of its host name.
+    const labels = words.flatMap((word) => /^[\w-]+(?=\.)/.exec(word)?.[0] ?? []);
+    const names = new Set([text, ...words, ...labels, ...words.filter((word) => word.startsWith("arn:")).map(inArn)]);
+    const context = `${key} ${text.slice(0, 200)}`;
+    return [
+      ...[...ids].flatMap((id) => this.byId.get(id) ?? []),
+      ...[...names].flatMap((name) =>
+        text.includes("\n")
+          ? []
+          : (this.byName.get(name) ?? []).filter(({ type }) => NAMED_TYPES.get(type)?.test(context)),
+      ),
+    ];
+  }
+
+  /** Returns the resource that a data source looks up by name, if exactly one has that type and name. */
+  private resolveDataSource(resource: TerraformResource): TerraformResource {
+    const name = resource.isData ? findName(resource) : undefined;
+    const type = resource.type.replace(/(?<=secret)_version$/, "");
+    const [found, another] = name ? (this.byName.get(name) ?? []).filter((other) => other.type === type) : [];
+    return found && !another ? found : resource;
+  }
+}

@@ -1,0 +1,97 @@
+import { classifyAuxiliaryRole } from "../../graph/auxiliaryRoles.js";
+import { anyWord, toWords } from "../../graph/words.js";
+import type { ImportEvidence } from "../../shared/importedService.js";
+import { formatLocalName, getAttribute, getResourceName, isAttributeTrue } from "../attributes.js";
+import type { CloudComponent } from "../components.js";
+import type { TerraformResource } from "../parseResources.js";
+import { isPublicResource, type ServiceKind } from "../serviceTypes.js";
+import type { IngressRule } from "./securityGroups.js";
+import type { ServiceGraph } from "./serviceGraph.js";
+
+export const ACCESS_HOST = "a bastion or VPN host";
+
+/** What a resource is for, by its kind and the words of its name. */
+const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], words: RegExp])[] = [
+  [
+    ACCESS_HOST,
+    ["application"],
+    anyWord("bastion\\w* ssh jump(?:host|box|server)? (?:open)?vpn wireguard tailscale pritunl ssm-(?:host|instance)"),
+  ],
+  ["a NAT instance", ["application"], anyWord("nat")],
+  [
+    "a build tool",
+    ["application"],
+    anyWord("ci cicd runners? build(?:er|kite)? jenkins sonar(?:qube)? nexus ansible gitlab devops-agent"),
+  ],
+  ["monitoring", ["application", "front"], anyWord("monitor(?:ing)? observability")],
+  [
+    "Terraform's state",
+    ["storage", "database"],
+    anyWord("tf-?(?:state|locks?) terraform remote-state state-?lock(?:ing)? locks?"),
+  ],
+  ["Terraform's state", ["storage"], anyWord("state")],
+  ["logs", ["storage"], anyWord("logs? logging (?:cloud)?trail audit athena")],
+  [
+    "build artifacts",
+    ["storage"],
+    anyWord("artifacts? (?:code)?pipeline codebuild codedeploy deploy(?:ments?)? releases"),
+  ],
+  ["backups", ["storage"], anyWord("backups? velero")],
+  ["a dead-letter queue", ["queue", "topic"], anyWord("dlq dead-?letter")],
+  ["alerts", ["topic", "queue"], anyWord("alarms? alerts? alerting karpenter interruption")],
+];
+
+/** Says what a component is for if its name or its settings show that it does not serve the application's users. */
+export function findAuxiliaryRole({ resources, kind, service }: CloudComponent): string | undefined {
+  const [resource] = resources as [TerraformResource];
+  const { values } = resource;
+  if (values.get("hash_key").text === "LockID") return "Terraform's state";
+  if (service.kubernetesNodes) return undefined;
+  // Names in the cloud often begin with the project's, so only their last word counts.
+  const lastWord = toWords(values.get("tags", "Name").text ?? values.get("bucket").text ?? "")
+    .split("-")
+    .at(-1);
+  const label = getResourceName(resource).replace(/\b(?:aws|azurerm|google)_\w+\./g, "");
+  const words = `${toWords(label)}-${/^(?:terraform|ci|build|deploy)$/.test(lastWord ?? "") ? "" : lastWord}`;
+  const [role] = ROLES.find(([, kinds, pattern]) => kinds.includes(kind) && pattern.test(words)) ?? [];
+  return role ?? (kind === "function" ? undefined : classifyAuxiliaryRole({ name: label }));
+}
+
+/** Whether a machine accepts nothing but logins. */
+export const admitsOnlyAdmins = ({ service }: CloudComponent, rules: readonly IngressRule[] = []): boolean =>
+  service.design !== undefined &&
+  !service.kubernetesNodes &&
+  rules.length > 0 &&
+  rules.every((rule) => rule.isForAdmins);
+
+/** Parts that publish their service. */
+const PUBLISHING_PARTS = /^aws_(?:lambda_function_url|s3_bucket_website_configuration)$/;
+
+/** Finds what shows that a component can be reached from the internet. */
+export function findExposure(
+  component: CloudComponent,
+  graph: ServiceGraph,
+  rules: readonly IngressRule[] = [],
+): ImportEvidence | undefined {
+  const { resources, kind, service } = component;
+  if (isPublicResource(resources[0]!, kind)) return { at: service.at, origin: "reachable from the internet" };
+  const members = graph.listMembers(component);
+  const grantsToAll = (part: TerraformResource): boolean =>
+    part.type.includes("_iam_") &&
+    [part, ...graph.listOutgoing(part).map(({ to }) => to)].some(
+      (resource) =>
+        resource.type.includes("_iam_") && graph.links.listSettings(resource).some(({ text }) => text === "allUsers"),
+    );
+  const part = members.find((member) => PUBLISHING_PARTS.test(member.type) || grantsToAll(member));
+  if (part) return { at: part.at, origin: formatLocalName(part) };
+  if (kind !== "application" || service.kubernetesNodes) return undefined;
+  const isTask = service.design === undefined;
+  const hasAddress = ({ values }: TerraformResource): boolean =>
+    isTask
+      ? isAttributeTrue(getAttribute(values, "network_configuration", "assign_public_ip"))
+      : values.get("associate_public_ip_address").text !== "false";
+  const open = rules.find(({ isOpenToInternet, isForAdmins }) => isOpenToInternet && !isForAdmins);
+  return open && resources.some(hasAddress)
+    ? { at: open.at, origin: `${formatLocalName(open.group)} is open to the internet` }
+    : undefined;
+}

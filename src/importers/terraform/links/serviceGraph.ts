@@ -1,0 +1,91 @@
+import { getOrCompute } from "../../../kernel/memoize.js";
+import type { CloudComponent } from "../components.js";
+import type { TerraformResource } from "../parseResources.js";
+import { PART_OF, REVERSED, type ReferencePattern } from "./linkRules.js";
+import type { ResourceLink, ResourceLinks } from "./resourceLinks.js";
+
+/** A chain of references that ends at another service. */
+export interface Route {
+  readonly to: CloudComponent;
+  readonly links: readonly ResourceLink[];
+}
+
+/** A longer chain of references between two services is not followed. */
+const MAX_ROUTE_LENGTH = 8;
+
+const matches = (patterns: readonly ReferencePattern[], { from, to, path }: ResourceLink): boolean =>
+  patterns.some((rule) => rule.from.test(from.type) && rule.attribute.test(path[0] ?? "") && rule.to.test(to.type));
+
+/** The resources of a system as a graph whose links point from a caller to what it calls. */
+export class ServiceGraph {
+  private readonly owners = new Map<TerraformResource, CloudComponent>();
+  private readonly members = new Map<CloudComponent, TerraformResource[]>();
+  private readonly reversed = new Map<TerraformResource, ResourceLink[]>();
+  private readonly forward = new Map<TerraformResource, readonly ResourceLink[]>();
+
+  constructor(
+    components: readonly CloudComponent[],
+    readonly links: ResourceLinks,
+  ) {
+    const parts = new Map<TerraformResource, TerraformResource[]>();
+    const rules = [...PART_OF, ...REVERSED];
+    for (const resource of links.resources) {
+      if (!rules.some(({ from }) => from.test(resource.type))) continue;
+      for (const link of links.listLinks(resource)) {
+        if (matches(PART_OF, link)) getOrCompute(parts, link.to, () => []).push(resource);
+        else if (matches(REVERSED, link))
+          getOrCompute(this.reversed, link.to, () => []).push({ ...link, from: link.to, to: resource });
+      }
+    }
+    for (const component of components)
+      for (const resource of component.resources) this.owners.set(resource, component);
+    for (const component of components) {
+      const members = [...component.resources];
+      for (const member of members)
+        for (const part of parts.get(member) ?? []) {
+          if (this.owners.has(part)) continue;
+          this.owners.set(part, component);
+          members.push(part);
+        }
+      this.members.set(component, members);
+    }
+  }
+
+  findOwner(resource: TerraformResource): CloudComponent | undefined {
+    return this.owners.get(resource);
+  }
+
+  /** Lists the resources of a service, with its parts, such as listeners. */
+  listMembers(component: CloudComponent): readonly TerraformResource[] {
+    return this.members.get(component)!;
+  }
+
+  listOutgoing(resource: TerraformResource): readonly ResourceLink[] {
+    return getOrCompute(this.forward, resource, () => [
+      ...this.links.listLinks(resource).filter((link) => !matches(PART_OF, link) && !matches(REVERSED, link)),
+      ...(this.reversed.get(resource) ?? []),
+    ]);
+  }
+
+  /** Lists a service's resources together with those of the given types that they refer to. */
+  listMembersWith(component: CloudComponent, type: RegExp): TerraformResource[] {
+    const members = this.listMembers(component);
+    const referenced = members.flatMap((member) => this.listOutgoing(member).map(({ to }) => to));
+    return [...new Set([...members, ...referenced.filter((to) => type.test(to.type))])];
+  }
+
+  /** Finds the shortest route to each service that these resources reach through resources of the given types. */
+  findRoutes(start: readonly TerraformResource[], through: readonly RegExp[]): Route[] {
+    const chains = new Map<TerraformResource, readonly ResourceLink[]>(start.map((resource) => [resource, []]));
+    const routes = new Map<CloudComponent, Route>();
+    const own = this.owners.get(start[0]!);
+    for (const [resource, chain] of chains)
+      for (const link of chain.length < MAX_ROUTE_LENGTH ? this.listOutgoing(resource) : []) {
+        const to = this.owners.get(link.to);
+        if (to && to !== own && !routes.has(to)) routes.set(to, { to, links: [...chain, link] });
+        if (!to && !chains.has(link.to) && through.some((type) => type.test(link.to.type)))
+          chains.set(link.to, [...chain, link]);
+      }
+    return [...routes.values()];
+  }
+}

@@ -1,0 +1,68 @@
+import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { isObject } from "../../../kernel/collections.js";
+import { undefinedIfThrows } from "../../../kernel/undefinedIfThrows.js";
+
+/** One string in the values of a resource. */
+export interface ResourceSetting {
+  /** The keys and list indexes that lead to it, or to the JSON document that holds it. */
+  readonly path: readonly string[];
+  /** The name of the attribute or variable that it is the value of. */
+  readonly key: string;
+  /** Whether it is an environment variable or an app setting. */
+  readonly isVariable: boolean;
+  readonly text: string;
+  readonly at: SourceLocation;
+}
+
+/** Values are not searched below this depth of nesting. */
+const MAX_SETTING_DEPTH = 16;
+/** Only this many characters of a string, such as a boot script, are searched for names. */
+const MAX_SEARCHED_LENGTH = 100_000;
+
+const VARIABLES_KEY =
+  /^(?:variables|environment|environment_variables|env|env_variables|app_settings|connection_string|secrets)$/i;
+const NAME = /^[A-Za-z_][\w.-]{0,79}$/;
+/** An assignment in a script or an env file. */
+const ASSIGNMENT = /^[ \t]*(?:export |-e |--env |echo ["']?)?([A-Z][A-Z\d_]{1,79})=(.*)$/gm;
+
+type Context = Omit<ResourceSetting, "text">;
+
+/** Lists the strings in a resource's values, with those inside JSON documents and the variables that scripts set. */
+export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] {
+  const settings: ResourceSetting[] = [];
+  const enter = (outer: Context, key: string, name: unknown): Pick<Context, "key" | "isVariable"> => {
+    // A variable is either an entry of a map, or an item of a list with a name and a value.
+    if (outer.isVariable) return { key: outer.key, isVariable: true };
+    const isInVariables = VARIABLES_KEY.test(outer.key);
+    const hasName = typeof name === "string" && key !== "name";
+    const own = isInVariables && hasName ? name : key;
+    const isVariable = isInVariables && !VARIABLES_KEY.test(key) && (hasName || name === undefined);
+    return { key: NAME.test(own) ? own : outer.key, isVariable };
+  };
+  const addJson = (value: unknown, context: Context, depth: number): void => {
+    if (typeof value === "string") settings.push({ ...context, text: value });
+    if (!isObject(value) || depth > MAX_SETTING_DEPTH) return;
+    const { name } = value as { name?: unknown };
+    for (const [key, item] of Object.entries(value))
+      addJson(item, Array.isArray(value) ? context : { ...context, ...enter(context, key, name) }, depth + 1);
+  };
+  const addText = (whole: string, context: Context): void => {
+    const json = /^\s{0,20}[[{]/.test(whole) ? undefinedIfThrows((): unknown => JSON.parse(whole)) : undefined;
+    if (json !== undefined) return addJson(json, context, 0);
+    const text = whole.slice(0, MAX_SEARCHED_LENGTH);
+    for (const [, key, value] of text.includes("\n") ? text.matchAll(ASSIGNMENT) : [])
+      settings.push({ ...context, key: key!, isVariable: true, text: value!.trim().replace(/^["']|["']$/g, "") });
+    settings.push({ ...context, text });
+  };
+  const add = (node: YamlConfigNode, context: Context): void => {
+    const { path } = context;
+    if (node.text) addText(node.text, { ...context, at: node.at });
+    if (path.length > MAX_SETTING_DEPTH) return;
+    for (const [i, item] of node.items.entries()) add(item, { ...context, path: [...path, String(i)] });
+    for (const [key, child] of node.keyedEntries)
+      add(child, { ...context, ...enter(context, key, node.get("name").text), path: [...path, key] });
+  };
+  add(values, { path: [], key: "", isVariable: false, at: values.at });
+  return settings;
+}

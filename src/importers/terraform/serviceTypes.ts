@@ -1,0 +1,176 @@
+import { anyWord, toWords } from "../graph/words.js";
+import { getAttribute, isAttributeTrue, listKnownNames } from "./attributes.js";
+import type { TerraformResource } from "./parseResources.js";
+
+/**
+ * What a service is to the others. A `front` is a load balancer, gateway or CDN. Fronts, applications and functions call
+ * other services; the rest are only called.
+ */
+export type ServiceKind = "front" | "application" | "function" | "database" | "cache" | "queue" | "topic" | "storage";
+
+/** A resource type that is a service by itself, and whose instances, if it has any, are not read. */
+export interface ServiceType {
+  readonly kind: ServiceKind;
+  /** Its name in the list of managed services. Absent if it cannot be modeled. */
+  readonly managed?: string;
+  /** What it is. Default: the title of the managed service. */
+  readonly label?: string;
+  readonly engine?: string;
+  /** Set if it is left out unless it is connected to another service. Most buckets and topics serve no requests. */
+  readonly isOptional?: boolean;
+}
+
+const managed = (kind: ServiceKind, name: string, more: Partial<ServiceType> = {}): ServiceType => ({
+  kind,
+  managed: name,
+  isOptional: kind === "storage" || kind === "topic",
+  ...more,
+});
+
+const unmodeled = (kind: ServiceKind, label: string, engine?: string): ServiceType => ({
+  kind,
+  label,
+  ...(engine && { engine }),
+});
+
+/** Service types by the resource types, separated by blanks, that stand for them. */
+const TYPES: Readonly<Record<string, ServiceType>> = {
+  "aws_lb aws_alb": managed("front", "aws-alb"),
+  aws_elb: managed("front", "aws-alb", { label: "Classic Load Balancer" }),
+  aws_cloudfront_distribution: managed("front", "aws-cloudfront"),
+  "aws_api_gateway_rest_api aws_apigatewayv2_api": managed("front", "aws-api-gateway"),
+  aws_lambda_function: managed("function", "aws-lambda"),
+  aws_dynamodb_table: managed("database", "aws-dynamodb", { engine: "dynamodb" }),
+  aws_sqs_queue: managed("queue", "aws-sqs"),
+  aws_kinesis_stream: managed("queue", "aws-kinesis", { isOptional: true }),
+  aws_sns_topic: managed("topic", "aws-sns"),
+  aws_s3_bucket: managed("storage", "aws-s3"),
+  aws_efs_file_system: managed("storage", "aws-efs"),
+  "aws_msk_cluster aws_msk_serverless_cluster": unmodeled("queue", "Amazon MSK", "kafka"),
+  aws_mq_broker: unmodeled("queue", "Amazon MQ", "broker"),
+  "aws_opensearch_domain aws_elasticsearch_domain": unmodeled("database", "Amazon OpenSearch Service", "opensearch"),
+  aws_neptune_cluster: unmodeled("database", "Amazon Neptune", "neptune"),
+  "aws_memorydb_cluster aws_elasticache_serverless_cache": unmodeled("cache", "a serverless or durable Redis", "redis"),
+  aws_apprunner_service: unmodeled("application", "App Runner"),
+  aws_elastic_beanstalk_environment: unmodeled("application", "Elastic Beanstalk"),
+  "aws_lightsail_instance aws_lightsail_container_service": unmodeled("application", "Lightsail"),
+  aws_amplify_app: unmodeled("application", "Amplify Hosting"),
+
+  azurerm_lb: managed("front", "azure-load-balancer"),
+  azurerm_application_gateway: managed("front", "azure-application-gateway"),
+  "azurerm_cdn_frontdoor_profile azurerm_frontdoor": managed("front", "azure-front-door"),
+  azurerm_cdn_endpoint: managed("front", "azure-cdn"),
+  azurerm_api_management: managed("front", "azure-api-management"),
+  "azurerm_function_app azurerm_linux_function_app azurerm_windows_function_app azurerm_function_app_flex_consumption":
+    managed("function", "azure-functions"),
+  azurerm_cosmosdb_account: managed("database", "azure-cosmos-db"),
+  azurerm_servicebus_namespace: managed("queue", "azure-service-bus"),
+  azurerm_storage_account: managed("storage", "azure-blob-storage", { label: "Azure Storage" }),
+  azurerm_eventhub_namespace: { ...unmodeled("queue", "Event Hubs"), isOptional: true },
+  "azurerm_postgresql_server azurerm_mysql_server": unmodeled("database", "an Azure single server", "database"),
+  azurerm_mssql_managed_instance: unmodeled("database", "Azure SQL Managed Instance", "sqlserver"),
+  "azurerm_static_web_app azurerm_static_site": unmodeled("application", "Static Web Apps"),
+  azurerm_container_group: unmodeled("application", "Container Instances"),
+
+  // A load balancer is a chain of resources. The URL map stands for an HTTP one, and the forwarding rule for any other.
+  "google_compute_url_map google_compute_region_url_map google_compute_forwarding_rule": managed(
+    "front",
+    "gcp-load-balancer",
+    { isOptional: true },
+  ),
+  "google_cloudfunctions_function google_cloudfunctions2_function": managed("function", "gcp-cloud-functions"),
+  google_firestore_database: managed("database", "gcp-firestore"),
+  google_spanner_instance: managed("database", "gcp-spanner"),
+  google_bigtable_instance: managed("database", "gcp-bigtable"),
+  google_pubsub_topic: managed("topic", "gcp-pubsub"),
+  google_storage_bucket: managed("storage", "gcp-cloud-storage"),
+  google_filestore_instance: { ...unmodeled("storage", "Filestore"), isOptional: true },
+  google_alloydb_cluster: unmodeled("database", "AlloyDB", "postgres"),
+  google_redis_cluster: unmodeled("cache", "Memorystore for Redis Cluster", "redis"),
+  "google_app_engine_standard_app_version google_app_engine_flexible_app_version": unmodeled(
+    "application",
+    "App Engine",
+  ),
+
+  [`digitalocean_droplet hcloud_server linode_instance vultr_instance scaleway_instance_server oci_core_instance
+    openstack_compute_instance_v2 vsphere_virtual_machine proxmox_vm_qemu proxmox_virtual_environment_vm libvirt_domain
+    yandex_compute_instance alicloud_instance`]: unmodeled("application", "a virtual machine of another provider"),
+  "digitalocean_kubernetes_cluster linode_lke_cluster scaleway_k8s_cluster oci_containerengine_cluster": unmodeled(
+    "application",
+    "a Kubernetes cluster of another provider",
+  ),
+  "digitalocean_app heroku_app vercel_project cloudflare_pages_project": unmodeled("application", "a hosted app"),
+  "digitalocean_loadbalancer hcloud_load_balancer linode_nodebalancer": unmodeled("front", "a hosted load balancer"),
+  digitalocean_database_cluster: unmodeled("database", "a DigitalOcean database", "database"),
+  "mongodbatlas_cluster mongodbatlas_advanced_cluster": unmodeled("database", "MongoDB Atlas", "mongodb"),
+  confluent_kafka_cluster: unmodeled("queue", "Confluent Cloud", "kafka"),
+};
+
+const BY_TYPE = new Map(
+  Object.entries(TYPES).flatMap(([types, row]) => types.split(/\s+/).map((type) => [type, row] as const)),
+);
+
+/** Data sources that stand for a database or cache which is managed elsewhere. */
+const EXTERNAL_STORES: readonly (readonly [RegExp, ServiceKind])[] = [
+  [/^(?:aws_db_instance|aws_rds_cluster|google_sql_database_instance|azurerm_\w+_flexible_server)$/, "database"],
+  [/^(?:aws_elasticache_(?:cluster|replication_group)|google_redis_instance|azurerm_redis_cache)$/, "cache"],
+];
+
+/** What a module that cannot be read creates, by the words of its source. The first match wins. */
+const MODULE_KINDS: readonly (readonly [ServiceKind | undefined, RegExp])[] = [
+  [
+    undefined,
+    anyWord(`iam irsa roles? polic(?:y|ies) labels? security sg kms acm alarms? auth addons? karpenter controller
+      identity logs? monitoring definition autoscaling ecs-cluster pipeline codepipeline backup layer subnets?`),
+  ],
+  ["cache", anyWord("redis elasticache memorystore memcached")],
+  ["database", anyWord("rds aurora postgres(?:ql)? mysql sql database documentdb mongodb opensearch elasticsearch")],
+  ["queue", anyWord("msk kafka rabbitmq mq")],
+  ["front", anyWord("alb nlb elb lb load-?balancer cloudfront cdn api-?gateway")],
+  ["application", anyWord("ecs fargate eks gke aks kubernetes cloud-run ec2 vm virtual-?machine web-?app app-service")],
+];
+
+function classifyModule({ values, translatedFrom }: TerraformResource): ServiceType | undefined {
+  // The host and the owner say nothing about a module, and a URL may hold a token.
+  const [path = ""] = (values.get("source").text ?? "").slice(0, 300).split("?");
+  const words = toWords(path.replace(/^.*?(?:\.[a-z]{2,3}[/:][^/]+|^[\w-]+(?=\/))/, ""));
+  const [kind] = MODULE_KINDS.find(([, pattern]) => pattern.test(words)) ?? [];
+  const engine = kind === "front" || kind === "application" ? undefined : words;
+  return kind && unmodeled(kind, translatedFrom ? "a nested stack" : "a remote module", engine);
+}
+
+/** Returns what kind of service a resource is, unless it is none or is read as a group of machines. */
+export function findServiceType(resource: TerraformResource): ServiceType | undefined {
+  const { type, values, isData } = resource;
+  if (type === "module") return classifyModule(resource);
+  const row = BY_TYPE.get(type);
+  if (isData) {
+    const [, kind] = EXTERNAL_STORES.find(([pattern]) => pattern.test(type)) ?? [];
+    const store = kind ? unmodeled(kind, `a ${kind} that is managed elsewhere`, kind) : row;
+    return store && !callsOthers(store.kind) ? { ...store, isOptional: true } : undefined;
+  }
+  const [balancerType] = listKnownNames(values.get("load_balancer_type"));
+  if (row?.managed !== "aws-alb" || !balancerType || balancerType === "application") return row;
+  return balancerType === "network" ? { ...row, managed: "aws-nlb" } : undefined;
+}
+
+export const callsOthers = (kind: ServiceKind): boolean =>
+  kind === "front" || kind === "application" || kind === "function";
+
+/** Whether a resource's own settings make it reachable from the internet. */
+export function isPublicResource({ type, values }: TerraformResource, kind: ServiceKind): boolean {
+  const read = (...path: string[]) => getAttribute(values, ...path);
+  if (/^azurerm_(lb|application_gateway)$/.test(type))
+    return read("frontend_ip_configuration").items.some((block) => !block.get("subnet_id").text);
+  if (type === "azurerm_container_app") return isAttributeTrue(read("ingress", "external_enabled"));
+  if (/^azurerm_(\w+_web_app|app_service|static_site)$/.test(type))
+    return read("public_network_access_enabled").text !== "false";
+  if (type === "google_cloud_run_v2_service") return isAttributeTrue(read("invoker_iam_disabled"));
+  if (/^aws_(apprunner_service|elastic_beanstalk_environment|amplify_app)$/.test(type)) return true;
+  return (
+    kind === "front" &&
+    !isAttributeTrue(read("internal")) &&
+    !read("load_balancing_scheme").text?.startsWith("INTERNAL") &&
+    read("endpoint_configuration", "types").items[0]?.text !== "PRIVATE"
+  );
+}

@@ -1,0 +1,82 @@
+import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { inferEnvironment } from "../../repository/environments.js";
+import { getFileName, getFolder } from "../../repository/paths.js";
+import type { EvaluatedTerraformFile } from "../parseResources.js";
+import { NodeWriter } from "./configNodes.js";
+import { compareTexts } from "./conversions.js";
+import type { EvaluationBudget } from "./limits.js";
+import { ModuleInstance } from "./moduleInstance.js";
+import { findTopFolder, getRelativePath } from "./moduleSource.js";
+import type { ModuleDefinition, SourceLoader } from "./sourceLoader.js";
+import { addAssumption, createValue, type Value } from "./values.js";
+
+/** A root module, and what it is applied with. */
+interface RootModuleInputs {
+  readonly folder: string;
+  readonly variables: ReadonlyMap<string, Value>;
+  /** The name of the environment, as its variable file spells it. Default: as its folder does, or the production one. */
+  readonly environment?: string | undefined;
+  readonly assumptions?: readonly string[];
+  /** The file that stands for it. Default: its main.tf. */
+  readonly file?: string;
+}
+
+/** Variables that name the environment. A pipeline often passes them with `-var`. */
+const ENVIRONMENT_VARIABLE = /^(env|environment|stage)(_name)?$/;
+
+/**
+ * Evaluates a root module into the resources that a plan would show. Returns no file if none of its files can be parsed.
+ * @throws UnparsableFileError beyond the limits.
+ */
+export function evaluateRootModule(
+  loader: SourceLoader,
+  budget: EvaluationBudget,
+  { folder, variables, environment, assumptions = [], file: givenFile }: RootModuleInputs,
+): EvaluatedTerraformFile[] {
+  const definition = loader.loadModule(folder);
+  if (definition.files.length === 0) return [];
+  const file =
+    givenFile ?? definition.files.find((path) => getFileName(path).startsWith("main.")) ?? definition.files[0]!;
+  const name = environment ?? findEnvironmentFolder(loader, file) ?? guessProductionName(loader, definition);
+  const assumeName = (subject: string): Value =>
+    addAssumption(createValue(name), `${subject} is assumed to be "${name}"`);
+  const isUnsetEnvironment = (variable: string): boolean =>
+    ENVIRONMENT_VARIABLE.test(variable) &&
+    definition.blocks.get(`variable.${variable}`)?.attributes.has("default") === false;
+  const root = new ModuleInstance(
+    { loader, budget, folder, workspace: assumeName("terraform.workspace") },
+    definition,
+    {
+      address: "",
+      depth: 0,
+      assumptions,
+      readVariable: (variable) =>
+        variables.get(variable) ?? (isUnsetEnvironment(variable) ? assumeName(`var.${variable}`) : undefined),
+      readProvider: () => undefined,
+    },
+  );
+  // Sorted, so that moving a block to another file changes nothing.
+  const resources = root.listResources().sort((a, b) => compareTexts(padIndexes(a.address), padIndexes(b.address)));
+  const [at, writer] = [{ file, line: 1 }, new NodeWriter(budget)];
+  const outputs = [...root.outputs.keys()].map(
+    (key) => [key, writer.write(root.outputs.get(key)!, [key], at)] as const,
+  );
+  const configuration = new YamlConfigNode("", at, undefined);
+  const inventory = { resources, configuration, changes: [], outputs: new YamlConfigNode("", at, new Map(outputs)) };
+  return [{ file, text: "", importer: "Terraform", inventory }];
+}
+
+function findEnvironmentFolder({ files }: SourceLoader, file: string): string | undefined {
+  const folders = getRelativePath(getFolder(findTopFolder(files.paths)), getFolder(file)).split("/");
+  return folders.findLast((name) => inferEnvironment([name]));
+}
+
+const padIndexes = (address: string): string =>
+  address.replace(/\[(\d+)\]/g, (_, index: string) => `[${index.padStart(5, "0")}]`);
+
+/** Returns the module's own spelling of the production environment. */
+function guessProductionName(loader: SourceLoader, { files }: ModuleDefinition): string {
+  const texts = files.map((file) => loader.readText(file)?.text ?? "");
+  const isUsed = (name: string): boolean => texts.some((text) => new RegExp(`"${name}"|\\b${name} *=`).test(text));
+  return ["prod", "production", "prd"].find(isUsed) ?? "prod";
+}

@@ -1,0 +1,138 @@
+import { groupBy } from "../../../kernel/collections.js";
+import { getFolder } from "../../repository/paths.js";
+import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../../repository/project.js";
+import type { ImportDiagnostics } from "../../shared/configValueReader.js";
+import { evaluateOrUnknown } from "./evaluateExpression.js";
+import { evaluateRootModule } from "./evaluateRootModule.js";
+import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
+import { EvaluationBudget } from "./limits.js";
+import {
+  findModuleFolder,
+  findTopFolder,
+  getRelativePath,
+  indexModuleFolders,
+  isModuleFile,
+  type ModuleFolders,
+} from "./moduleSource.js";
+import type { Scope } from "./scope.js";
+import { type ParseCache, SourceLoader } from "./sourceLoader.js";
+import type { HclParser } from "./syntax/ast.js";
+import { findTerragruntUnits, isTerragruntFile } from "./terragrunt.js";
+import { addAssumption, type Value } from "./values.js";
+import {
+  assignVariableFiles,
+  getVariableFileStem,
+  isExampleFile,
+  isVariableFile,
+  listVariableSets,
+  type VariableSet,
+} from "./variableFiles.js";
+
+// Projects are found by these patterns, because parsing is slow and only the selected environment needs it.
+const SOURCE_ARGUMENT = /(?:^|[{,])[ \t]*"?source"?[ \t]*[=:][ \t]*"([^"\n]*)"/gm;
+const VARIABLE_BLOCK = /^[ \t]*variable[ \t]+"?([\w-]+)/gm;
+const CREATING_BLOCK = /^[ \t]*(resource|module)[ \t]+["\w]|"(resource|module)"[ \t]*:/m;
+const BACKEND_BLOCK = /(^|\{)[ \t]*(backend[ \t]+"|cloud[ \t]*\{)/m;
+
+const LIBRARY_FOLDER = /(^|\/)_?((tf|terraform)[-_])?modules?(\/|$)/;
+/** A module that only its examples and tests call is what the repository deploys. */
+const EXAMPLE_FOLDER = /(^|\/)(examples?|tests?|fixtures|wrappers)(\/|$)/;
+
+/** Whether a repository with this file needs the Terraform format, and so the HCL parser. */
+export const isTerraformSourceFile = (path: string): boolean => isModuleFile(path) || isTerragruntFile(path);
+
+/** Creates the format of Terraform and OpenTofu source code. A project is a root module with one set of variable files. */
+export function createTerraformFormat(parser: HclParser): ProjectFormat {
+  const cache: ParseCache = new Map();
+  return { name: "Terraform", find: (files) => findProjects(parser, cache, files) };
+}
+
+function findProjects(parser: HclParser, cache: ParseCache, files: RepositoryFiles): FoundProjects {
+  const folders = indexModuleFolders(files.paths);
+  const createLoader = (source: RepositoryFiles, notes?: ImportDiagnostics): SourceLoader =>
+    new SourceLoader(parser, folders, source, cache, notes);
+  const loader = createLoader(files);
+  const readText = (path: string): string => loader.readText(path)?.text ?? "";
+  const texts = new Map([...folders].map(([folder, paths]) => [folder, paths.map(readText).join("\n")]));
+  const terragrunt = findTerragruntUnits(loader, createLoader);
+  const { roots, unused } = findRootModules(findTopFolder(files.paths), folders, texts, terragrunt.modules);
+  const variableFiles = files.paths.filter(isVariableFile);
+  const listVariables = (root: string): Set<string> =>
+    new Set([...texts.get(root)!.matchAll(VARIABLE_BLOCK)].map(([, name]) => name!));
+  const rootSet = new Set(roots);
+  const filesByRoot = assignVariableFiles(
+    variableFiles.filter(
+      (file) => rootSet.has(getFolder(file)) || !CREATING_BLOCK.test(texts.get(getFolder(file)) ?? ""),
+    ),
+    new Map(roots.map((root) => [root, listVariables(root)])),
+    readText,
+  );
+  const projects = roots.flatMap((root) =>
+    listVariableSets(root, filesByRoot.get(root) ?? [], readText).map(
+      (set): Project => ({
+        path: root,
+        variant: set.variant,
+        render: (source, notes) => renderProject(createLoader(source, notes), root, set),
+      }),
+    ),
+  );
+  const reason = "a Terraform module that no root module calls; pass its folder to check it with its defaults";
+  return {
+    projects: [...projects, ...terragrunt.projects],
+    claimed: [...files.paths.filter(isTerraformSourceFile), ...(folders.size > 0 ? variableFiles : [])],
+    skipped: [...unused.map((file) => ({ file, reason })), ...terragrunt.skipped],
+  };
+}
+
+/** Finds the folders that no other calls as a module. Those in a library of modules count only if there are no others. */
+function findRootModules(
+  top: string,
+  folders: ModuleFolders,
+  texts: ReadonlyMap<string, string>,
+  calledByTerragrunt: readonly string[],
+): { roots: string[]; unused: string[] } {
+  const isExample = (folder: string): boolean => EXAMPLE_FOLDER.test(getRelativePath(top, folder));
+  const isInLibrary = (folder: string): boolean => LIBRARY_FOLDER.test(getRelativePath(top, folder));
+  const called = new Set(calledByTerragrunt);
+  for (const [caller, text] of texts)
+    for (const [, source] of text.matchAll(SOURCE_ARGUMENT)) {
+      const folder = findModuleFolder(folders, caller, source!);
+      if (folder && (!isExample(caller) || isExample(folder) || isInLibrary(folder))) called.add(folder);
+    }
+  const creating = [...texts].filter(([, text]) => CREATING_BLOCK.test(text)).map(([folder]) => folder);
+  const uncalled = creating.filter((folder) => !called.has(folder));
+  const groups = groupBy(uncalled, (folder) => isInLibrary(folder) && !BACKEND_BLOCK.test(texts.get(folder)!));
+  const [roots, libraries] = [groups.get(false) ?? [], groups.get(true) ?? []];
+  return roots.length > 0 || calledByTerragrunt.length > 0
+    ? { roots, unused: libraries }
+    : { roots: libraries, unused: [] };
+}
+
+function renderProject(
+  loader: SourceLoader,
+  folder: string,
+  { variant, files }: VariableSet,
+): ReturnType<Project["render"]> {
+  const budget = new EvaluationBudget();
+  const scope: Scope = {
+    budget,
+    parser: loader.parser,
+    functions: TERRAFORM_FUNCTIONS,
+    lookup: () => undefined,
+    readFile: () => undefined,
+  };
+  const variables = new Map<string, Value>();
+  for (const file of files)
+    for (const [name, expression] of loader.parseFile(file)?.attributes ?? []) {
+      const value = evaluateOrUnknown(expression, scope);
+      variables.set(
+        name,
+        isExampleFile(file) ? addAssumption(value, `Variables are assumed to be as in ${file}`) : value,
+      );
+    }
+  return evaluateRootModule(loader, budget, {
+    folder,
+    variables,
+    environment: variant && getVariableFileStem(variant),
+  });
+}

@@ -1,0 +1,214 @@
+import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import type {
+  ConfigReview,
+  ConfigReviewFinding,
+  RevisionComparison,
+} from "../../results/configImportAndReviewSchemas.js";
+import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
+import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
+import {
+  code,
+  headline,
+  type Inline,
+  list,
+  muted,
+  paragraph,
+  type Section,
+  strong,
+  table,
+  titledSection,
+  verdictMark,
+} from "../format/document.js";
+import type { TerminalStyle } from "../format/renderDocument.js";
+import { describeTarget, formatMonthlyCost, nameEntryPoints } from "./endToEndText.js";
+import { countFindings, formatSeconds, markCodeSpans } from "./findingText.js";
+import { describeConfigReviewRule } from "./ruleDescriptions.js";
+
+/** Smaller changes are not reported: half a second and half a unit of currency per month. */
+const MIN_DOWNTIME_PER_YEAR = 0.5;
+const MIN_COST_PER_YEAR = 6;
+
+/** A comment lists at most this many changes, and as many findings of each kind. */
+const MAX_LISTED = 10;
+
+type Pair = RevisionComparison["costPerYear"];
+
+const subtract = ({ before, after }: Pair): number | null =>
+  before === null || after === null ? null : after - before;
+
+const withSign = (value: number | null, min: number, format: (size: number) => string): string | undefined =>
+  value === null || Math.abs(value) < min ? undefined : `${value < 0 ? "−" : "+"}${format(Math.abs(value))}`;
+
+const formatDowntimeChange = (seconds: number | null): string | undefined =>
+  withSign(seconds, MIN_DOWNTIME_PER_YEAR, (size) => `${formatSeconds(Math.max(1, size))}/year`);
+
+const formatCostChange = (perYear: number | null, currency: string): string | undefined =>
+  withSign(perYear, MIN_COST_PER_YEAR, (size) => formatMonthlyCost(size, currency));
+
+/** Builds the pull request comment: how downtime, cost and findings differ from the base. It is one line if none does. */
+export function buildComparisonSections(
+  review: ConfigReview,
+  comparison: RevisionComparison,
+  style: TerminalStyle,
+): Section[] {
+  const { base, downtimePerYear, newFindings, resolvedFindings, newlyMissedTargets, newlyMetTargets } = comparison;
+  const { currency, unmodeled } = review.endToEnd!;
+  const environment = review.repository?.environment?.name;
+  const where = environment ? ` in ${environment}` : "";
+  const downtime = formatDowntimeChange(subtract(downtimePerYear));
+  const cost = formatCostChange(subtract(comparison.costPerYear), currency);
+  const isNewlyKnown = (downtimePerYear.before === null) !== (downtimePerYear.after === null);
+  const unknown = new Set(unmodeled.map(({ name }) => name));
+  const changes = comparison.changes.filter(
+    (change) =>
+      change.downtimePerYear === null ||
+      unknown.has(change.subject) ||
+      formatDowntimeChange(change.downtimePerYear) ||
+      formatCostChange(change.costPerYear, currency),
+  );
+  const targets = [...newlyMissedTargets, ...newlyMetTargets];
+  const newlyUnknown = changes.filter(({ subject }) => unknown.has(subject)).map(({ subject }) => subject);
+  if (
+    !downtime &&
+    !cost &&
+    !isNewlyKnown &&
+    newFindings.length + resolvedFindings.length + targets.length + newlyUnknown.length === 0
+  )
+    return [[paragraph(`hasim: no change in downtime, cost or findings${where} compared with ${base}.`)]];
+  const summary = flattenAndDropFalsy(
+    downtime ? `${downtime} of downtime` : describeUnchangedDowntime(downtimePerYear),
+    cost,
+    newlyMissedTargets.length > 0 && `${formatCountWithNoun(newlyMissedTargets.length, "target")} missed`,
+    newFindings.length > 0 && formatCountWithNoun(newFindings.length, "new finding"),
+    resolvedFindings.length > 0 && `${formatCountWithNoun(resolvedFindings.length, "finding")} resolved`,
+  );
+  const known = review.findings.length - newFindings.length;
+  const unread = review.repository?.unsupported ?? [];
+  const footer = flattenAndDropFalsy(
+    `Estimates for ${nameEntryPoints(review.endToEnd!) || "the system"}${where}, from default failure rates and prices.`,
+    known > 0 && `${formatCountWithNoun(known, "finding")} from before ${known === 1 ? "remains" : "remain"}.`,
+    unread.length > 0 && `Not read: ${formatDistinctNames(unread.map(({ file }) => file))}.`,
+  );
+  return [
+    [headline(`hasim: ${summary.join(", ")}`)],
+    [buildTotalsTable(comparison, currency)],
+    flattenAndDropFalsy(
+      list(
+        targets.map((target) => [
+          verdictMark(target.isMet),
+          " ",
+          strong(target.isMet ? "Target now met:" : "Target missed:"),
+          ` ${describeTarget(target)}.`,
+        ]),
+      ),
+      unknown.size > 0 &&
+        paragraph([
+          strong("Not included:"),
+          ` ${formatDistinctNames([...unknown])}, which users need but hasim cannot model.`,
+        ]),
+      downtimePerYear.after === null && paragraph(`The downtime is unknown: ${review.endToEnd!.whyNotEstimated}.`),
+    ),
+    buildChangesSection(changes, base, currency),
+    titledSection("New findings", list(listFindings(newFindings, (group) => describeNewFindings(group, style)))),
+    titledSection(
+      "Resolved findings",
+      list(listFindings(resolvedFindings, (group) => describeResolvedFindings(group, base))),
+    ),
+    [paragraph(muted(footer.join(" ")))],
+  ];
+}
+
+function describeUnchangedDowntime({ before, after }: Pair): string {
+  if (after === null) return "downtime unknown";
+  return before === null ? `${formatSeconds(after)}/year of downtime (new)` : "same downtime";
+}
+
+function buildTotalsTable(
+  { base, downtimePerYear, costPerYear, downtimeCostPerYear }: RevisionComparison,
+  currency: string,
+) {
+  const row = (label: string, pair: Pair, format: (value: number) => string, change = ""): string[][] =>
+    pair.before === null && pair.after === null
+      ? []
+      : [[label, ...[pair.before, pair.after].map((value) => (value === null ? "–" : format(value))), change]];
+  const costRow = (label: string, pair: Pair): string[][] =>
+    row(label, pair, (value) => formatMonthlyCost(value, currency), formatCostChange(subtract(pair), currency));
+  return table(
+    [
+      ...row(
+        "Downtime",
+        downtimePerYear,
+        (value) => `${formatSeconds(value)}/year`,
+        formatDowntimeChange(subtract(downtimePerYear)),
+      ),
+      ...row("Availability", downtimePerYear, formatDowntimeAsAvailability),
+      ...costRow("Infrastructure cost", costPerYear),
+      ...costRow("Cost of downtime", downtimeCostPerYear),
+    ],
+    { header: ["", base, "This change", "Difference"] },
+  );
+}
+
+function buildChangesSection(changes: RevisionComparison["changes"], base: string, currency: string): Section {
+  const getSize = ({ downtimePerYear }: RevisionComparison["changes"][number]): number =>
+    Math.abs(downtimePerYear ?? 0);
+  const items = changes
+    .toSorted((a, b) => getSize(b) - getSize(a))
+    .slice(0, MAX_LISTED)
+    .map((change): Inline => {
+      const effects = flattenAndDropFalsy(
+        formatDowntimeChange(change.downtimePerYear),
+        formatCostChange(change.costPerYear, currency),
+      );
+      return [
+        ...(effects.length > 0 ? [strong(`${effects.join(", ")}:`), " "] : []),
+        `${change.subject}, ${change.text} (`,
+        code(formatSourceLocation(change)),
+        change.isRemoval ? ` in ${base})` : ")",
+      ];
+    });
+  const more = changes.length - MAX_LISTED;
+  return titledSection(
+    "Causes",
+    list(more > 0 ? [...items, `and ${formatCountWithNoun(more, "more change")}`] : items),
+  );
+}
+
+type FindingGroup = readonly [ConfigReviewFinding, ...ConfigReviewFinding[]];
+
+/** Lists findings with one item for each rule and fix. */
+function listFindings(findings: readonly ConfigReviewFinding[], describe: (group: FindingGroup) => Inline): Inline[] {
+  const groups = groupAlikeFindings(findings);
+  const rest = groups.slice(MAX_LISTED).flat();
+  return [
+    ...groups.slice(0, MAX_LISTED).map(describe),
+    ...(rest.length > 0 ? [`and ${countFindings(rest)} more`] : []),
+  ];
+}
+
+function describeNewFindings([first, ...others]: FindingGroup, style: TerminalStyle): Inline {
+  const severity = first.severity[0]!.toUpperCase() + first.severity.slice(1);
+  const likewise = others
+    .slice(0, MAX_LISTED)
+    .flatMap((other, i) => [i === 0 ? " Also " : ", ", `${other.service} (`, code(formatSourceLocation(other)), ")"]);
+  const more = others.length > MAX_LISTED ? ` and ${others.length - MAX_LISTED} more` : "";
+  return [
+    strong(`${severity}:`),
+    " ",
+    ...markCodeSpans(first.text.replace(/\.$/, ""), style),
+    " (",
+    code(formatSourceLocation(first)),
+    "). Fix: ",
+    ...markCodeSpans(first.change, style),
+    ...likewise,
+    others.length > 0 ? `${more}.` : "",
+  ];
+}
+
+const describeResolvedFindings = (group: FindingGroup, base: string): Inline => [
+  `${describeConfigReviewRule(group[0].code).title}: ${group.length > 5 ? formatDistinctNames(group.map(({ service }) => service)) : joinWithAnd(group.map(({ service, file }) => service || file))} (`,
+  code(formatSourceLocation(group[0])),
+  ` in ${base})`,
+];

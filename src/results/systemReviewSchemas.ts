@@ -1,0 +1,79 @@
+// The parts of the result of `hasim check` that describe a whole system.
+
+import { z } from "zod";
+import {
+  type InferReadonlySchemaType,
+  numberSchema,
+  stringListSchema,
+  stringSchema,
+} from "../kernel/statistics/estimateSchemas.js";
+
+const location = { file: stringSchema, line: numberSchema };
+const evidence = { ...location, evidence: stringSchema.describe("What at that line shows it, such as DB_HOST.") };
+const downtime = numberSchema.describe("Expected downtime in seconds per year.");
+const fileWithReason = z.object({ file: stringSchema, reason: stringSchema });
+
+export const repositorySummarySchema = z
+  .object({
+    roots: stringListSchema.describe("The folders that were read."),
+    environment: z
+      .object({ name: stringSchema, why: stringSchema, others: stringListSchema })
+      .nullable()
+      .describe("The environment that was read. Null if the files distinguish none."),
+    skipped: z.array(fileWithReason).describe("Files that do not belong to this deployment."),
+    unsupported: z.array(fileWithReason).describe("Files that belong to it but are not read, each with what to do."),
+    unreadable: z
+      .array(z.object({ ...location, reason: stringSchema }))
+      .describe("Files and values that are invalid. The rest was read."),
+  })
+  .describe("An account of the files, if a folder was given.");
+
+export const targetCheckSchema = z.object({
+  objective: z.enum(["availability", "rto", "rpo"]),
+  service: stringSchema.nullable().describe("Null for a target of the whole system."),
+  target: numberSchema.describe("The availability as a fraction, or the RTO or RPO in seconds."),
+  result: numberSchema.describe("The availability, or the share of incidents in which the RTO or RPO is met."),
+  required: numberSchema.describe("The lowest result that meets the target."),
+  isMet: z.boolean(),
+});
+
+export const endToEndReviewSchema = z
+  .object({
+    downtimePerYear: downtime
+      .nullable()
+      .describe("Seconds per year for which any entry point is down. Null if it cannot be estimated."),
+    whyNotEstimated: stringSchema.nullable(),
+    costPerYear: numberSchema.nullable().describe("The estimated infrastructure cost of all modeled services."),
+    downtimeCostPerYear: numberSchema.nullable().describe("Null unless hasim.yaml gives a downtimeCost."),
+    currency: stringSchema,
+    targets: z.array(targetCheckSchema),
+    entryPoints: z.array(z.object({ name: stringSchema, ...evidence, downtimePerYear: downtime.nullable() })),
+    dependencies: z.array(
+      z.object({
+        from: stringSchema,
+        to: stringSchema,
+        fallbacks: stringListSchema.describe("Services that take over while that one is down."),
+        hard: z.boolean().describe("False if the caller keeps serving without it."),
+        ...evidence,
+      }),
+    ),
+    services: z.array(
+      z.object({
+        name: stringSchema,
+        isNeeded: z.boolean().describe("Whether an entry point needs it. Only then does it count toward the downtime."),
+        role: stringSchema.nullable().describe("What it is if it does not serve users, such as monitoring."),
+      }),
+    ),
+    pools: z.array(z.object({ name: stringSchema, understood: stringSchema, ...location })),
+    singlePoints: stringListSchema.describe(
+      "The needed services that one failure takes down. Incomplete if unmodeled is not empty, or a file was not read.",
+    ),
+    unmodeled: z
+      .array(z.object({ name: stringSchema, understood: stringSchema, ...location }))
+      .describe("Needed services that could not be modeled. Their downtime is not included."),
+  })
+  .describe("The system as its users see it, if it has several services or was read from a folder.");
+
+export interface RepositoryReview extends InferReadonlySchemaType<typeof repositorySummarySchema> {}
+export interface EndToEndReview extends InferReadonlySchemaType<typeof endToEndReviewSchema> {}
+export type ReviewedTarget = EndToEndReview["targets"][number];

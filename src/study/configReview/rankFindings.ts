@@ -1,0 +1,64 @@
+import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import { groupBy, sumBy } from "../../kernel/collections.js";
+import { type ConfigReviewFinding, FINDING_SEVERITIES } from "../../results/configImportAndReviewSchemas.js";
+import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+
+/** Groups the findings that have the same rule and the same fix, in order of first appearance. */
+export const groupAlikeFindings = (
+  findings: readonly ConfigReviewFinding[],
+): [ConfigReviewFinding, ...ConfigReviewFinding[]][] => {
+  const seen = new Map<string, number>();
+  // Two findings about one service differ in more than their place, so each gets its own group.
+  return [
+    ...groupBy(findings, ({ code, severity, change, service, file }) => {
+      const key = JSON.stringify([code, severity, change]);
+      const occurrence = seen.get(key + (service || file)) ?? 0;
+      seen.set(key + (service || file), occurrence + 1);
+      return service ? key + occurrence : key + file + occurrence;
+    }).values(),
+  ];
+};
+
+/**
+ * Sorts findings by severity and, within a system of several services, by the downtime that their fix would save users.
+ * Findings about a service that does not serve users, such as monitoring, become notes.
+ */
+export function rankFindings(
+  findings: readonly ConfigReviewFinding[],
+  endToEnd: EndToEndReview | undefined,
+): ConfigReviewFinding[] {
+  const getRank = ({ severity }: ConfigReviewFinding): number => FINDING_SEVERITIES.indexOf(severity);
+  if (!endToEnd) return findings.toSorted((a, b) => getRank(a) - getRank(b));
+  const services = new Map(endToEnd.services.map((service) => [service.name, service]));
+  const graded = findings.map((finding) => {
+    const service = services.get(finding.service);
+    return service?.role && !service.isNeeded ? { ...finding, severity: "note" as const } : finding;
+  });
+  const getSaving = ({ service, effect }: ConfigReviewFinding): number => {
+    if (services.get(service)?.isNeeded === false) return 0;
+    const saved = effect?.of === "downtime" && effect.mended ? (effect.now.mean ?? 0) - (effect.mended.mean ?? 0) : 0;
+    // A finding about a needed service comes before those about other services, even if its effect is unknown.
+    return Math.max(saved, 1e-3);
+  };
+  return groupAlikeFindings(graded)
+    .map((group) => ({ group: group.toSorted((a, b) => getSaving(b) - getSaving(a)), saving: sumBy(group, getSaving) }))
+    .sort((a, b) => getRank(a.group[0]!) - getRank(b.group[0]!) || b.saving - a.saving)
+    .flatMap(({ group }) => group);
+}
+
+/** The rules whose findings often apply to every service alike. */
+const MERGED_CODES: ReadonlySet<string> = new Set([
+  ...["no-room", "not-spread", "one-host", "one-zone", "stays-on-lost-node", "no-probe", "no-budget"],
+  ...["no-restart", "restart-only-on-failure", "volume-stays-behind", "restarts-end"],
+]);
+
+/** Reports such findings once, on the first service, and names the others in the text. */
+export const mergeAlikeFindings = (findings: readonly ConfigReviewFinding[]): ConfigReviewFinding[] =>
+  groupAlikeFindings(findings).flatMap(([first, ...others]) =>
+    others.length > 0 && MERGED_CODES.has(first.code)
+      ? {
+          ...first,
+          text: `${first.text} The same applies to ${formatDistinctNames(others.map(({ service }) => service))}.`,
+        }
+      : [first, ...others],
+  );

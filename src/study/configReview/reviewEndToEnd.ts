@@ -1,0 +1,87 @@
+import {
+  createModeledServiceResolver,
+  listNeededUnmodeledServices,
+  listServicesThatUsersNeed,
+} from "../../importers/graph/modeledSystem.js";
+import type { ImportedSystem } from "../../importers/importSystem.js";
+import { listImportedPools } from "../../importers/pooledServices.js";
+import type { ImportedService } from "../../importers/shared/importedService.js";
+import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+import type { SystemEstimator } from "./systemEstimator.js";
+
+/** Describes a system as its users see it: what they need, and the downtime and cost of that. */
+export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEstimator): EndToEndReview {
+  const result = estimateSystem(system);
+  const estimate = "failure" in result ? undefined : result;
+  const needed = listServicesThatUsersNeed(system);
+  const resolve = createModeledServiceResolver(system);
+  const downtime = estimate?.downtime ?? null;
+  return {
+    downtimePerYear: downtime,
+    whyNotEstimated:
+      "failure" in result
+        ? result.failure
+        : downtime === null
+          ? "no entry point needs a service that is modeled"
+          : null,
+    costPerYear: estimate?.costPerYear ?? null,
+    downtimeCostPerYear: downtime === null ? null : estimate!.priceDowntime(),
+    currency: estimate?.currency ?? "USD",
+    targets: downtime === null ? [] : estimate!.checkTargets(),
+    entryPoints: system.entryPoints.map(({ name, at, origin }) => {
+      const [modeled, other] = resolve(name);
+      const isKnown = estimate && modeled !== undefined && other === undefined;
+      const own = system.entryPoints.length === 1 ? downtime : isKnown ? estimate.getDowntime(modeled) : null;
+      return { name, ...at, evidence: origin, downtimePerYear: own };
+    }),
+    dependencies: [...system.services, ...system.unmodeled].flatMap(({ name: from, dependsOn = [] }) =>
+      dependsOn.map(({ name: to, fallbacks = [], isSoft, at, origin }) => ({
+        from,
+        to,
+        fallbacks,
+        hard: !isSoft,
+        ...at,
+        evidence: origin,
+      })),
+    ),
+    services: system.services.map(({ name, auxiliaryRole }) => ({
+      name,
+      isNeeded: needed.has(name),
+      role: auxiliaryRole ?? null,
+    })),
+    pools: listImportedPools(system.services).map(({ name, summary, at }) => ({ name, understood: summary, ...at })),
+    singlePoints: listSinglePoints(system),
+    unmodeled: listNeededUnmodeledServices(system).map(({ name, summary, at }) => ({
+      name,
+      understood: summary,
+      ...at,
+    })),
+  };
+}
+
+/** The findings which say that one failure takes a service down. */
+const SINGLE_POINT_CODES: ReadonlySet<string> = new Set([
+  "single-replica",
+  "single-server",
+  "single-balancer",
+  "single-voter",
+  "no-standby",
+  "no-automatic-failover",
+  "one-host",
+]);
+
+const hasNoRedundancy = ({ design, fields, findings = [] }: ImportedService): boolean =>
+  (design !== undefined && (fields["pods.count"] ?? fields.nodes)?.value === 1) ||
+  findings.some(({ code, severity }) => SINGLE_POINT_CODES.has(code) && severity !== "note");
+
+/** Lists the services without redundancy that users need, and for which no other service takes over. */
+function listSinglePoints(system: ImportedSystem): string[] {
+  const withoutAlternatives = (service: ImportedService): ImportedService => ({
+    ...service,
+    dependsOn: service.dependsOn?.filter(({ fallbacks }) => !fallbacks?.length),
+  });
+  const critical = listServicesThatUsersNeed({ ...system, services: system.services.map(withoutAlternatives) });
+  return system.services
+    .filter((service) => critical.has(service.name) && hasNoRedundancy(service))
+    .map(({ name }) => name);
+}

@@ -1,0 +1,82 @@
+import { isImportedWorkload } from "../../importers/pooledServices.js";
+import type { ImportedService } from "../../importers/shared/importedService.js";
+import { buildStackDocument, getServiceNodeCount, patchImportedService } from "../../importers/toScenario.js";
+import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { parseScenario } from "../../scenario/parseScenario.js";
+import { buildStackClusterDesigns } from "../stack/clusterDesignsAndDomains.js";
+import { buildEstimatedDiagram } from "../stack/estimateStack.js";
+
+/** Returns a service that takes the same room on its pool, and needs no simulation. */
+function toPlaceholder(service: ImportedService): ImportedService {
+  if (!service.pool || isImportedWorkload(service)) return service;
+  const count = getServiceNodeCount(service);
+  const fields = { platform: undefined, pods: { count, need: 1, perNode: 1 }, "pool.replicas": count };
+  return patchImportedService(service, { design: "placesPods", fields });
+}
+
+/** Settings that matter only for a hung process or a planned stop, neither of which the estimate has. */
+const IDLE_SETTINGS = ["livenessProbe", "probePeriod", "probeTimeout", "probeFailures", "termination"];
+
+const WITHOUT_IDLE_SETTINGS = Object.fromEntries(IDLE_SETTINGS.map((key) => [`platform.settings.${key}`, undefined]));
+
+/**
+ * Creates a function that estimates the annual downtime of a managed service or of a workload on a pool, without its
+ * dependencies, from the fault tree. It returns undefined if the service is invalid.
+ *
+ * A workload of the system gets the figure that it has in the stack. Evaluating that stack again for each patch would take
+ * too long, so a patch adds the difference that it makes to the workload alone on its pool, unless it changes the pool.
+ */
+export function createStackServiceEstimator(
+  catalog: PresetCatalog,
+  services: readonly ImportedService[],
+): (service: ImportedService) => Estimate | undefined {
+  const evaluate = memoize((text: string): ((name: string) => number) | undefined => {
+    const parsed = parseScenario(text, "service", catalog);
+    const query = "problems" in parsed ? undefined : buildStackClusterDesigns(parsed.scenario, parsed.scenario.stack!);
+    if (!query || "validationErrors" in query) return undefined;
+    const diagram = buildEstimatedDiagram(query, Number.POSITIVE_INFINITY);
+    const indexes = new Map(query.stack.members.map(({ name }, member) => [name, member]));
+    return (name) => YEAR * diagram.getMeans({ service: indexes.get(name)!, part: "own" }).share;
+  });
+  const evaluateStack = (members: readonly ImportedService[]) =>
+    evaluate(JSON.stringify({ environment: "none", ...buildStackDocument(members) }));
+  const simplify = (service: ImportedService): ImportedService =>
+    patchImportedService({ ...service, dependsOn: [] }, { fields: WITHOUT_IDLE_SETTINGS });
+  const evaluateAlone = (service: ImportedService): number | undefined => {
+    const { pool } = service;
+    const unlimited = pool && { ...pool, fields: { ...pool.fields, cores: undefined, memory: undefined } };
+    const fields = { "pool.cores": undefined, "pool.memory": undefined };
+    const alone = patchImportedService({ ...simplify(service), name: "service", pool: unlimited }, { fields });
+    return evaluateStack([alone])?.(alone.name);
+  };
+  // Managed services bring the region, whose outages count for all.
+  const neighbors = memoize(() =>
+    services
+      .filter(({ pool, fields }) => pool ?? fields.managed)
+      .map(toPlaceholder)
+      .map(simplify),
+  );
+  const stacks = new Map<string, ReturnType<typeof evaluate>>();
+  const originals = new Map(services.map((service) => [service.name, service]));
+  function evaluateOnPool(service: ImportedService): number | undefined {
+    const { name, pool } = service;
+    const original = originals.get(name);
+    if (!original || !pool || !isImportedWorkload(original)) return evaluateAlone(service);
+    const key = pool.revision ? JSON.stringify([pool.name, pool.fields.hosts?.value, pool.domains]) : "";
+    const inStack = getOrCompute(stacks, key, () =>
+      evaluateStack(neighbors(undefined).map((other) => (other.name === name ? { ...other, pool } : other))),
+    )?.(name);
+    if (service === original && inStack !== undefined) return inStack;
+    const [before, after] = [evaluateAlone({ ...original, pool }), evaluateAlone(service)];
+    if (before === undefined || after === undefined || inStack === undefined) return after;
+    // Identical workloads share the risks of their zones, so the stack's figure can be the lower one.
+    return inStack < before ? (after * inStack) / before : after + inStack - before;
+  }
+  return (service) => {
+    const seconds = evaluateOnPool(service);
+    return seconds === undefined ? undefined : exactEstimate(seconds);
+  };
+}

@@ -1,0 +1,24 @@
+import type { ImportedSystem } from "../../importers/importSystem.js";
+import type { ImportedRepository } from "../../importers/repository/importRepository.js";
+import type { ConfigImportSummary } from "../../results/configImportAndReviewSchemas.js";
+
+/** Gives an account of a repository's files as plain data. Returns no key for a system of named files. */
+export function summarizeRepository(
+  system: ImportedSystem | ImportedRepository,
+): Pick<ConfigImportSummary, "repository"> {
+  if (!("repository" in system)) return {};
+  const { roots, environment = null, skipped, unsupported, unreadable } = system.repository;
+  return {
+    repository: {
+      roots,
+      environment,
+      skipped,
+      unsupported,
+      unreadable: unreadable.map(({ file, line = 1, path, message, suggestion }) => ({
+        file,
+        line,
+        reason: `${path ? `${path}:` : "This file"} ${message}${suggestion ? `; try \`${suggestion}\`` : ""}`,
+      })),
+    },
+  };
+}

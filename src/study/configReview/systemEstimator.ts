@@ -1,0 +1,88 @@
+import { bypassUnmodeledServices, type ServiceGraph } from "../../importers/graph/modeledSystem.js";
+import type { ImportedSystem } from "../../importers/importSystem.js";
+import { buildStackDocument } from "../../importers/toScenario.js";
+import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
+import type { ReviewedTarget } from "../../results/systemReviewSchemas.js";
+import { parseScenario } from "../../scenario/parseScenario.js";
+import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
+import { createStackEstimator } from "../stack/estimateStack.js";
+import { listStackCosts } from "../stack/stackCost.js";
+import type { OutageEstimate, StackEstimate } from "../stack/stackEstimate.js";
+
+/** The long-run figures of an imported system. Times are in seconds per year. */
+export interface SystemEstimate {
+  /** Null if no entry point needs a modeled service. */
+  readonly downtime: number | null;
+  readonly costPerYear: number;
+  readonly currency: string;
+  priceDowntime(): number | null;
+  checkTargets(): ReviewedTarget[];
+  /** Returns the downtime of a service, including what its dependencies cause. */
+  getDowntime(name: string): number;
+}
+
+/** What an estimate needs of a system. */
+export type EstimatedSystem = ServiceGraph & Pick<ImportedSystem, "scenarioFields">;
+
+/** Estimates a system, or says why it cannot. */
+export type SystemEstimator = (system: EstimatedSystem) => SystemEstimate | { readonly failure: string };
+
+/**
+ * Creates a function that estimates systems from their fault trees. A service that is the same in two systems gets the
+ * same figures in both (common random numbers), so their difference is only what changed.
+ */
+export function createSystemEstimator(catalog: PresetCatalog): SystemEstimator {
+  const estimateStack = createStackEstimator();
+  return (system) => {
+    const { services, entryPoints } = bypassUnmodeledServices(system);
+    if (services.length === 0) return { failure: "no service could be modeled" };
+    const document = buildStackDocument(services, { entryPoints }, system.scenarioFields);
+    const parsed = parseScenario(JSON.stringify(document), "the system", catalog);
+    if ("problems" in parsed) return describeFailure(parsed.problems[0]!);
+    const query = buildStackClusterDesigns(parsed.scenario, parsed.scenario.stack!);
+    if ("validationErrors" in query) return describeFailure(query.validationErrors[0]!);
+    try {
+      return readEstimate(query, estimateStack(query), entryPoints.length > 0);
+    } catch (error) {
+      if (error instanceof RangeError) return { failure: error.message };
+      throw error;
+    }
+  };
+}
+
+const describeFailure = ({ path, message }: { readonly path: string; readonly message: string }) => ({
+  failure: `${path.replace(/^stack\.(services\.)?/, "")} ${message}`,
+});
+
+function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate, hasEntryPoint: boolean): SystemEstimate {
+  const { scenario, stack } = query;
+  const indexes = new Map(stack.members.map(({ name }, member) => [name, member]));
+  const subjects = [
+    { service: null, ...scenario, getOutages: (): OutageEstimate => estimate.whole },
+    ...stack.members.map((member, i) => ({
+      service: member.name,
+      ...member,
+      getOutages: () => estimate.getService(i),
+    })),
+  ];
+  return {
+    downtime: hasEntryPoint ? estimate.whole.unavailability * YEAR : null,
+    costPerYear: sumBy(listStackCosts(query), ({ perYear }) => perYear),
+    currency: scenario.prices.currency,
+    priceDowntime() {
+      const priced = subjects.filter(({ downtimeCost }) => downtimeCost);
+      return priced.length > 0 ? sumBy(priced, (one) => one.getOutages().priceDowntime(one.downtimeCost!)) : null;
+    },
+    checkTargets: () =>
+      subjects.flatMap(({ service, objectives, getOutages }) =>
+        (objectives ? getOutages().checkTargets(objectives) : []).map((check) => ({
+          ...check,
+          service,
+          isMet: check.result >= check.required,
+        })),
+      ),
+    getDowntime: (name) => estimate.getService(indexes.get(name)!).unavailability * YEAR,
+  };
+}

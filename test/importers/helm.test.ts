@@ -1,0 +1,133 @@
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { renderWithHelm } from "../../src/cli/repository/helmRenderer.js";
+import { createHelmFormat } from "../../src/importers/helm/format.js";
+import { findDeployables } from "../../src/importers/repository/findDeployables.js";
+import { catchUnparsable } from "../../src/input/configFiles/configFileText.js";
+import {
+  createRepositoryFiles,
+  isInstalled,
+  renderProject,
+  type TestFiles,
+  writeTemporaryFolder,
+} from "./kustomizeHelpers.js";
+
+const TEMPLATE = `{{- /* The workload. */}}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ .Release.Name }}-{{ .Chart.Name }}
+  labels:
+    {{- toYaml .Values.labels | nindent 4 }}
+spec:
+  {{- if not .Values.autoscaled }}
+  replicas: {{ .Values.replicaCount }}
+  {{- end }}
+  template:
+    spec:
+      containers:
+        - name: main
+          image: example/main:1
+`;
+const chart = (folder: string, name: string, dependencies: object[] = []) => ({
+  [`${folder}/Chart.yaml`]: { apiVersion: "v2", name, version: "1.0.0", dependencies },
+  [`${folder}/values.yaml`]: "labels: {a: b, c: d, e: f}\nreplicaCount: 1\n",
+  [`${folder}/templates/deployment.yaml`]: TEMPLATE,
+});
+const SHOP = { ...chart("shop", "shop"), "shop/values-prod.yaml": "\n\nreplicaCount: 3\n" };
+
+function render(contents: TestFiles) {
+  const files = createRepositoryFiles(contents);
+  return renderProject(createHelmFormat(renderWithHelm).find(files).projects.at(-1)!, files);
+}
+
+it("claims a chart without a renderer, and names --render", () => {
+  const library = { "common/Chart.yaml": { name: "common", type: "library" } };
+  const files = createRepositoryFiles({ ...SHOP, ...chart("shop/charts/cache", "cache"), ...library });
+  expect(createHelmFormat().find(files)).toEqual({
+    projects: [],
+    claimed: expect.arrayContaining([...files.paths]),
+    skipped: [{ file: "shop/Chart.yaml", reason: expect.stringContaining("--render") }],
+  });
+});
+
+it.each([
+  ["shop/values-prod.yaml", "prod"],
+  ["shop/values/eu.yaml", "eu"],
+  ["shop/environments/production/values.yaml", "prod"],
+  ["environments/prod/values.yaml", "prod"],
+  ["deploy/staging/shop.yaml", "staging"],
+  ["config/shop-prod.yaml", "prod"],
+  ["shop/values-secrets.yaml", undefined],
+  ["deploy/prod/other.yaml", undefined],
+])("takes %s for the environment %s", (path, environment) => {
+  const files = createRepositoryFiles({ ...chart("shop", "shop"), [path]: "replicaCount: 2\n" });
+  const { deployables } = findDeployables({ roots: ["."], files, skipped: [] }, [createHelmFormat(renderWithHelm)]);
+  expect(deployables.map((one) => one.environment)).toEqual([undefined, ...(environment ? [environment] : [])]);
+});
+
+it("says so if helm is not installed", () => {
+  vi.stubEnv("PATH", writeTemporaryFolder({}));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(() => render(SHOP)).toThrow("helm is not installed");
+});
+
+describe.skipIf(!isInstalled("helm"))("with the real helm", () => {
+  it("renders a chart with its subcharts, and locates values where the user would change them", () => {
+    const packed = writeTemporaryFolder(chart("queue", "queue"));
+    execFileSync("tar", ["-czf", "queue.tgz", "queue"], { cwd: packed });
+    const { names, find } = render({
+      ...SHOP,
+      ...chart("cache", "cache"),
+      ...chart("shop", "shop", [
+        { name: "cache", alias: "sessions", version: "1.0.0", repository: "file://../cache" },
+        { name: "queue", version: "1.0.0" },
+        { name: "postgresql", version: "1.0.0" },
+        { name: "mysql", version: "1.0.0", condition: "mysql.enabled" },
+      ]),
+      "shop/charts/queue-1.0.0.tgz": readFileSync(join(packed, "queue.tgz")),
+      // No values satisfy this schema, so rendering shows that it is not consulted.
+      "shop/values.schema.json": '{"not": {}}',
+      "shop/values-prod.yaml": "mysql: {enabled: false}\nqueue: {replicaCount: 5}\nreplicaCount: 3\n",
+    });
+    expect(names).toEqual([
+      "Deployment shop-queue",
+      "Deployment shop-sessions",
+      "Deployment shop-shop",
+      "HelmRelease postgresql",
+    ]);
+    const replicas = ["shop", "queue", "sessions"].map((name) =>
+      find(`Deployment shop-${name}`).get("spec", "replicas"),
+    );
+    expect(replicas.map(({ text, at }) => `${text} ${at.file}:${at.line}`)).toEqual([
+      "3 shop/values-prod.yaml:3",
+      "5 shop/values-prod.yaml:2",
+      "1 cache/values.yaml:2",
+    ]);
+    expect(replicas[0]!.key).toBe("replicaCount");
+    const [container] = find("Deployment shop-shop").get("spec", "template", "spec", "containers").items;
+    expect(container!.get("image").at).toEqual({ file: "shop/templates/deployment.yaml", line: 16 });
+  });
+
+  it("reports where rendering fails without quoting Helm's message", () => {
+    const error = catchUnparsable(() =>
+      render({
+        ...SHOP,
+        "shop/values-prod.yaml": "password: hunter2",
+        "shop/templates/x.yaml": "\n{{ fail .Values.password }}",
+      }),
+    );
+    expect(error).toMatchObject({ problem: { file: "shop/templates/x.yaml", line: 2 } });
+    expect(JSON.stringify(error)).not.toContain("hunter2");
+  });
+
+  it("names a missing library chart", () => {
+    const files = {
+      ...chart("shop", "shop", [{ name: "common", version: "1.0.0" }]),
+      "shop/templates/x.yaml": '{{ include "common.name" . }}',
+    };
+    expect(() => render(files)).toThrow("without its dependencies (common)");
+  });
+});

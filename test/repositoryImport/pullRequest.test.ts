@@ -1,0 +1,119 @@
+import { describe, expect, it } from "vitest";
+import { YEAR } from "../../src/input/units/timeConstants.js";
+import { checkAsJson, commitAll, git, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+
+const SHOP = {
+  "k8s/web.yaml": workload("web", 2, { API_URL: "http://api" }),
+  "k8s/api.yaml": workload("api", 2),
+  "k8s/grafana.yaml": workload("grafana", 1, {}, "grafana/grafana"),
+};
+
+const change = (files: Record<string, string | null>, base: Record<string, string> = SHOP): string =>
+  writeRepository(files, commitAll(writeRepository(base)));
+
+const comment = (folder: string, flags = "") => runIn(folder, `check . --base main --format markdown ${flags}`.trim());
+
+describe("check --base", () => {
+  it.each([
+    ["nothing", {}],
+    [
+      "a comment, an image tag and a moved file",
+      { "k8s/api.yaml": null, "zz/api.yaml": `# The API\n\n${workload("api", 2, {}, "shop/api:2")}` },
+    ],
+    [
+      "a variable of a service that users do not need",
+      { "k8s/grafana.yaml": workload("grafana", 1, { A: "b" }, "grafana/grafana") },
+    ],
+  ])("says in one line that changing %s moves nothing", async (_, files) => {
+    const folder = change(files);
+    const { code, stdout } = await comment(folder, "--fail-on note,missed-target");
+    expect([code, stdout]).toEqual([0, "hasim: no change in downtime, cost or findings compared with main.\n"]);
+    const { before, after } = (await checkAsJson(folder, "--base main")).comparison.downtimePerYear;
+    expect(after).toBe(before);
+  });
+
+  it("blames the line that removes a replica, and gates on the new finding", async () => {
+    const folder = change({ "k8s/api.yaml": workload("api", 1) });
+    const { code, stdout } = await comment(folder);
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/^### hasim: \+\S.*\/year of downtime.*1 new finding/);
+    expect(stdout).toMatch(/api, 2 pods → 1 pod \(`k8s\/api\.yaml:5`\)/);
+    expect((await comment(folder, "--fail-on new-finding")).code).toBe(1);
+    expect((await comment(folder, "--fail-on error,missed-target")).code).toBe(0);
+    const alone = (await checkAsJson(folder)).review.endToEnd.downtimePerYear;
+    expect((await checkAsJson(folder, "--base main")).comparison.downtimePerYear.after).toBe(alone);
+  });
+
+  it("splits the difference among its causes, and gates on a newly missed target", async () => {
+    const settings = (api: string, more = "") =>
+      `objectives: {availability: 99.7%}\nservices:\n  web: {availability: 99.9%}\n  api: {availability: ${api}, price: $1200/y}\n${more}`;
+    const folder = change(
+      {
+        "hasim.yaml": settings("99.8%", "  tax: {availability: 99.5%, price: $2400/y}\n"),
+        "k8s/tax.yaml": workload("tax", 2),
+        "k8s/web.yaml": workload("web", 2, { API_URL: "http://api", TAX_URL: "http://tax" }),
+      },
+      { ...SHOP, "hasim.yaml": settings("99.9%") },
+    );
+    const { comparison } = await checkAsJson(folder, "--base main");
+    const { before, after } = comparison.downtimePerYear;
+    expect(before / YEAR).toBeCloseTo(1 - 0.999 * 0.999, 9);
+    expect(after / YEAR).toBeCloseTo(1 - 0.999 * 0.998 * 0.995, 9);
+    expect(comparison.changes.reduce((sum, one) => sum + one.downtimePerYear, 0)).toBeCloseTo(after - before, 3);
+    expect(comparison.changes).toContainEqual(
+      expect.objectContaining({ subject: "web", text: "now depends on tax", file: "k8s/web.yaml", line: 15 }),
+    );
+    const { code, stdout } = await comment(folder, "--fail-on missed-target");
+    expect([code, stdout]).toEqual([1, expect.stringMatching(/\+\\\$200\/month, 1 target missed/)]);
+  });
+
+  it("lists resolved findings, and does not gate on old ones", async () => {
+    const base = { ...SHOP, "k8s/api.yaml": workload("api", 1), "k8s/mail.yaml": workload("mail", 1) };
+    const { code, stdout } = await comment(
+      change({ "k8s/api.yaml": null, "k8s/web.yaml": workload("web", 2) }, base),
+      "--fail-on warning",
+    );
+    expect([code, stdout]).toEqual([
+      0,
+      expect.stringMatching(/hasim: −[\s\S]*Resolved findings[\s\S]*no redundancy: api/),
+    ]);
+  });
+
+  it("does not count what happened on the base branch meanwhile", async () => {
+    const folder = change({ "k8s/api.yaml": workload("api", 1) });
+    git(folder, "branch", "feature");
+    git(folder, "commit", "-qam", "Scale down");
+    git(folder, "checkout", "-q", "feature");
+    expect((await comment(folder)).stdout).toContain("no change");
+  });
+
+  it("compares a folder that the base lacks, from within a subfolder", async () => {
+    const folder = change(SHOP, { "README.md": "# Shop\n" });
+    expect((await comment(`${folder}/k8s`)).stdout).toMatch(/^### hasim: .*of downtime \(new\)/);
+  });
+
+  it("keeps the names of files as text", async () => {
+    const { stdout } = await comment(change({ "k8s/api.yaml": null, "k8s/`@all <b>|x.yaml": workload("api", 1) }));
+    expect(stdout).toContain("`` k8s/`@all <b>|x.yaml:5 ``");
+    expect(stdout.replace(/`` .*? ``/g, "")).not.toMatch(/@all|<b>/);
+  });
+
+  it.each([
+    [
+      "--base mian",
+      'is not a branch, tag or commit in this clone; if the clone is shallow, fetch it first; try "main"',
+    ],
+    ["--base=--output=x", "is not a branch"],
+    ["--fail-on new-finding", "needs a revision to compare with"],
+    ["--base main --fail-on warnign", 'try "warning"'],
+    ["--base main --service api", "cannot be used with --base"],
+  ])("rejects %s", async (flags, message) => {
+    const { code, stderr } = await runIn(change({}), `check . ${flags}`);
+    expect([code, stderr]).toEqual([2, expect.stringContaining(message)]);
+  });
+
+  it("needs a git repository", async () => {
+    const { code, stderr } = await comment(writeRepository(SHOP));
+    expect([code, stderr]).toEqual([2, expect.stringContaining("needs a git repository")]);
+  });
+});

@@ -1,0 +1,66 @@
+import { execFileSync } from "node:child_process";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { createTempFolder, runHasim } from "../cli/runCli.js";
+
+/** Writes files into a folder, by default a new one. Null deletes a file. */
+export function writeRepository(files: Record<string, string | null>, folder = createTempFolder()): string {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    if (text === null) rmSync(join(folder, name));
+    else writeFileSync(join(folder, name), text);
+  }
+  return folder;
+}
+
+export const git = (folder: string, ...args: string[]): string =>
+  execFileSync(
+    "git",
+    ["-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false", ...args],
+    {
+      cwd: folder,
+      encoding: "utf8",
+      stdio: "pipe",
+    },
+  );
+
+/** Makes a folder a git repository whose branch `main` has all its files. */
+export function commitAll(folder: string): string {
+  git(folder, "init", "-q", "-b", "main");
+  git(folder, "add", "-A");
+  git(folder, "commit", "-qm", "Add the files");
+  return folder;
+}
+
+export const runIn = (folder: string, command: string) => runHasim(command.split(" "), {}, folder);
+
+export const checkAsJson = async (folder: string, flags = "") =>
+  JSON.parse((await runIn(folder, `check . --json ${flags}`.trim())).stdout);
+
+/** A Deployment and its Service. `replicas` is on line 5 and the first variable on line 14. */
+export const workload = (
+  name: string,
+  replicas: number,
+  env: Record<string, string> = {},
+  image = `shop/${name}`,
+) => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  replicas: ${replicas}
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec:
+      containers:
+        - name: app
+          image: ${image}
+          env:
+${Object.entries(env)
+  .map(([key, value]) => `            - {name: ${key}, value: "${value}"}\n`)
+  .join("")}---
+apiVersion: v1
+kind: Service
+metadata: {name: ${name}}
+spec: {selector: {app: ${name}}, ports: [{port: 80}]${name === "web" ? ", type: LoadBalancer" : ""}}
+`;
