@@ -9,8 +9,10 @@ import { INFINITE_TIME_DISTRIBUTION } from "../cluster/faultInjection/injectedFa
 import { formatInteger } from "../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../input/format/wordingHelpers.js";
 import { formatDuration } from "../input/units/duration.js";
+import { sumBy } from "../kernel/collections.js";
 import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { mixture } from "../kernel/distributions/composite/mixture.js";
+import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import { immediate } from "../kernel/distributions/immediate.js";
 import { BoundedCache, getOrCompute } from "../kernel/memoize.js";
@@ -21,6 +23,7 @@ import { isDiskFault } from "../platforms/shared/incident/diskFaults.js";
 import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../scenario/resolvedScenarioTypes.js";
 import {
   deriveFailoverTimeDistributions,
+  deriveWithMeanDetection,
   type FailoverTimeDistributions,
   type FaultNeverDetected,
 } from "../solvers/simulation/drill/failoverTimeDistributions.js";
@@ -49,6 +52,15 @@ function groupNotes(platform: string, replacements: readonly ModeReplacement[]):
  */
 export const applyPlatformFailoverTiming = (scenario: Scenario): Scenario =>
   addStallFailureModes(applyPlatformDistributions(scenario));
+
+/** The platform of a workload on a pool, with the pool's own as its base. */
+type DerivedPlatform = ResolvedPlatform & { readonly base?: ResolvedPlatform | undefined };
+
+/** Applies the platform of a workload that has its own settings, reusing what was sampled for that of its pool. */
+export function applyWorkloadPlatformTiming(own: Scenario, pool: Scenario): Scenario {
+  const platform: DerivedPlatform | undefined = own.platform && { ...own.platform, base: pool.platform };
+  return applyPlatformFailoverTiming({ ...own, platform });
+}
 
 /**
  * Replaces each failure mode's detection and failover times with distributions distilled from the platform's protocol.
@@ -195,13 +207,41 @@ function listIncidentClasses(
 const distilledCache = new BoundedCache<FailoverTimeDistributions | FaultNeverDetected>();
 
 function distillFault(
-  platform: ResolvedPlatform,
+  platform: DerivedPlatform,
   fault: FaultKind,
   at: RtoMeasurementPoint,
 ): FailoverTimeDistributions | FaultNeverDetected {
+  const adapted = platform.base && adaptFault(platform, platform.base, fault, at);
+  if (adapted) return adapted;
   const { whole, end } = buildIncidentModels(platform, at, fault);
   const key = JSON.stringify([platform.name, platform.settings, fault, at]);
   return getOrCompute(distilledCache, key, () => deriveFailoverTimeDistributions(whole(), end));
+}
+
+/**
+ * Derives the distributions of a fault without sampling, which would take too long for every workload of a pool. Clients
+ * are taken to follow the server as closely as with the base settings. Returns undefined if there is no closed form.
+ */
+function adaptFault(
+  platform: ResolvedPlatform,
+  base: ResolvedPlatform,
+  fault: FaultKind,
+  at: RtoMeasurementPoint,
+): FailoverTimeDistributions | undefined {
+  const [own, usual] = [platform, base].map((one) =>
+    deriveWithMeanDetection(buildIncidentModels(one, "server", fault).whole()),
+  );
+  const describeClients = ({ settings }: ResolvedPlatform) =>
+    JSON.stringify((settings as { clients?: object }).clients);
+  if (!own || !usual || describeClients(platform) !== describeClients(base)) return undefined;
+  const sampled = distillFault(base, fault, at);
+  if (typeof sampled === "string") return undefined;
+  const afterDetection = ({ classes }: FailoverTimeDistributions) =>
+    sumBy(classes, ({ share, held, recovery }) => share * ((held?.mean ?? 0) + recovery.mean));
+  const lag = deterministic({ value: Math.max(0, afterDetection(sampled) - afterDetection(usual)) });
+  const { detection } = own.detection.mean === usual.detection.mean ? sampled : own;
+  const classes = own.classes.map((one) => ({ ...one, detection, recovery: sumDistributions([one.recovery, lag]) }));
+  return { ...own, detection, classes };
 }
 
 function replaceMode(scenario: Scenario, platform: ResolvedPlatform, mode: FailureModeSpec): ModeReplacement {

@@ -11,9 +11,10 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "../shared/importerInterface.js";
 import { assignZonesRoundRobin, formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
+import { findClusterNodes, withConfiguredNodes } from "./clusterNodes.js";
 import { listKubernetesWorkloadFindings } from "./findings.js";
 import { type KubernetesManifest, parseKubernetesManifests } from "./manifests.js";
-import { findClusterNodes, placeOnNodePool, withConfiguredNodes } from "./nodePool.js";
+import { placeOnNodePool } from "./nodePool.js";
 import {
   buildControlPlaneService,
   buildWorkerNodesService,
@@ -73,6 +74,7 @@ function parseServices(
     workloads,
     filterServingWorkloads(workloads, unread, notes),
     nodes,
+    manifests,
     earlier,
     configured,
     notes,
@@ -95,6 +97,7 @@ function buildServices(
   workloads: readonly ResolvedWorkload[],
   serving: readonly ResolvedWorkload[],
   nodes: readonly KubernetesNode[],
+  manifests: readonly KubernetesManifest[],
   earlier: readonly ImportedService[],
   configured: ConfiguredNodes,
   notes: ImportDiagnostics,
@@ -104,6 +107,7 @@ function buildServices(
   const found = findClusterNodes(
     nodes.filter((node) => usable.has(node)),
     serving,
+    manifests,
     earlier,
   );
   const cluster = withConfiguredNodes(found, configured);

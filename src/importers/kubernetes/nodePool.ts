@@ -1,6 +1,5 @@
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import { maxBy, sumBy, unique } from "../../kernel/collections.js";
-import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
+import { sumBy } from "../../kernel/collections.js";
 import { countHostsForServices, formatMebibytes, MEBIBYTE, withHosts, withRoomFor } from "../pooledServices.js";
 import {
   buildPlatformScenarioFields,
@@ -10,28 +9,19 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
-import type { ConfiguredNodes } from "../shared/importerInterface.js";
 import {
   assignZonesRoundRobin,
   buildZoneFailureDomains,
   CLOUD_VM_SCENARIO_FIELDS,
-  PLACEHOLDER_ZONES,
 } from "../shared/replicaZonesAndFindings.js";
+import { type ClusterNodes, TYPICAL_NODE } from "./clusterNodes.js";
 import { type CpuMemoryAmounts, createCpuMemoryAmounts } from "./manifests.js";
-import {
-  areCloudNodes,
-  getNodeMonitorGracePeriod,
-  type KubernetesNode,
-  listNodeZones,
-  ZONE_LABEL_KEYS,
-} from "./nodes.js";
+import { getNodeMonitorGracePeriod, listNodeZones, ZONE_LABEL_KEYS } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
-import { listPodSpreadRules, listRequiredNodeLabelValues } from "./schedulingRules.js";
+import { listRequiredNodeLabelValues } from "./schedulingRules.js";
 import type { KubernetesWorkload } from "./workloads.js";
 import { DEFAULT_TOLERATION } from "./workloadToService.js";
 
-/** The node that is assumed if no file describes one. It is the one in the price lists. */
-const TYPICAL_NODE: CpuMemoryAmounts = { cpu: 4, memory: 16 * 1024 * MEBIBYTE };
 const MIN_ASSUMED_NODES = 3;
 /** What kube-scheduler counts for a container without requests when it scores nodes. */
 const DEFAULT_REQUESTS: CpuMemoryAmounts = { cpu: 0.1, memory: 200 * MEBIBYTE };
@@ -39,70 +29,6 @@ const DEFAULT_REQUESTS: CpuMemoryAmounts = { cpu: 0.1, memory: 200 * MEBIBYTE };
 const MIN_FREE_SHARE = 0.25;
 /** A pool has at most this many nodes, and a workload with more pods is modeled on nodes of its own. */
 const MAX_POOLED_COUNT = 1_000;
-
-/** What the files say about the nodes of a cluster. */
-export interface ClusterNodes {
-  /** Absent if it has to be assumed. */
-  readonly count: ImportedValueWithOrigin<number> | undefined;
-  /** The mean size of a node; infinite if its object states none. */
-  readonly size: CpuMemoryAmounts;
-  readonly zones: readonly string[];
-  readonly isCloud: boolean;
-  /** The Node objects that can run a workload. */
-  readonly listed: readonly KubernetesNode[];
-  /** The service for the nodes in Terraform or CloudFormation, if they come from there. */
-  readonly provisioned?: ImportedService | undefined;
-}
-
-/**
- * Finds the nodes that workloads share: the Node objects, else those that infrastructure code defines, else typical ones.
- * @param others the services of the other formats.
- */
-export function findClusterNodes(
-  listed: readonly KubernetesNode[],
-  workloads: readonly KubernetesWorkload[],
-  others: readonly ImportedService[],
-): ClusterNodes {
-  if (listed[0])
-    return {
-      count: { value: listed.length, origin: "nodes that can run the pods", at: listed[0].at },
-      size: createCpuMemoryAmounts((res) => sumBy(listed, ({ allocatable }) => allocatable[res]) / listed.length),
-      zones: unique(listNodeZones(listed)).sort(),
-      isCloud: areCloudNodes(listed),
-      listed,
-    };
-  const clusters = others.filter(({ kubernetesNodes }) => kubernetesNodes).sort((a, b) => (a.name < b.name ? -1 : 1));
-  if (clusters.length === 0)
-    return { count: undefined, size: TYPICAL_NODE, zones: assumeZones(workloads), isCloud: false, listed };
-  const provisioned = maxBy(clusters, ({ fields }) => Number(fields.nodes?.value));
-  const { zones, cores = TYPICAL_NODE.cpu, gigabytes } = provisioned.kubernetesNodes!;
-  return {
-    count: provisioned.fields.nodes as ImportedValueWithOrigin<number>,
-    size: { cpu: cores, memory: gigabytes ? gigabytes * 1024 * MEBIBYTE : TYPICAL_NODE.memory },
-    zones: unique(zones).sort(),
-    isCloud: true,
-    listed,
-    provisioned,
-  };
-}
-
-/** Overrides the number of nodes and their zones. Every zone gets at least one node. */
-export function withConfiguredNodes(found: ClusterNodes, { count, zones }: ConfiguredNodes): ClusterNodes {
-  if (!zones) return count ? { ...found, count, zones: found.zones.slice(0, count.value) } : found;
-  const known = count ?? found.count;
-  return { ...found, zones, count: known && { ...known, value: Math.max(known.value, zones.length) } };
-}
-
-/** Assumes zones only if the application's own pods show that there are some. */
-function assumeZones(workloads: readonly KubernetesWorkload[]): string[] {
-  const own = workloads.filter(
-    ({ name, container, manifest }) =>
-      !classifyAuxiliaryRole({ name, image: container.get("image").text, namespace: manifest.namespace }),
-  );
-  const named = unique(own.flatMap(({ pod }) => listRequiredNodeLabelValues(pod, ZONE_LABEL_KEYS))).sort();
-  const isSpread = own.some((workload) => listPodSpreadRules(workload).some(({ isZonal }) => isZonal));
-  return named.length > 1 || !isSpread ? named : [...named, ...PLACEHOLDER_ZONES.slice(named.length)];
-}
 
 /** A workload with its placement and its service as a cluster of its own. */
 export interface PoolCandidate {
@@ -177,7 +103,7 @@ function buildPool(
       hosts: count ? { ...count, value: Math.min(count.value, MAX_POOLED_COUNT) } : { value: 1, origin: "" },
       cores: Number.isFinite(cpu) ? { value: cpu, origin } : undefined,
       memory: Number.isFinite(memory) ? { value: formatMebibytes(memory / MEBIBYTE), origin } : undefined,
-      size: provisioned?.fields.size,
+      size: nodes.instanceType,
       ...(nodes.isCloud && CLOUD_VM_SCENARIO_FIELDS),
       ...buildPlatformScenarioFields("kubernetes", {
         gracePeriod: getNodeMonitorGracePeriod(listed),

@@ -13,7 +13,7 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { simulatePlatformDrill } from "../drill/simulatePlatformDrill.js";
 import { buildDesignFromScenario, evaluateDesign } from "../evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../method/solverRunOptions.js";
-import { createStackServiceEstimator } from "./stackServiceEstimator.js";
+import { createStackServiceEstimator, withoutProbeSettings } from "./stackServiceEstimator.js";
 
 /** Rough run options: a finding needs only two digits, and there may be dozens of findings. */
 const QUICK_OPTIONS: SolverRunOptions = { ...DEFAULT_RUN_OPTIONS, precision: 0.1, maxEvents: 250_000, mttfEvents: 1 };
@@ -41,9 +41,8 @@ const MANY_SERVICES = 8;
 
 export function createImportedServiceEvaluator(
   catalog: PresetCatalog,
-  system: readonly ImportedService[] | number,
+  services: readonly ImportedService[],
 ): ImportedServiceEvaluator {
-  const services = typeof system === "number" ? [] : system;
   const clusters = services.filter((service) => service.design && !isImportedWorkload(service)).length;
   const shared: SolverRunOptions = {
     ...QUICK_OPTIONS,
@@ -82,7 +81,7 @@ export function createImportedServiceEvaluator(
         : down(serviceToScenarioValues(service))?.downtimePerYear,
     splitBrains: (service) => split(serviceToScenarioValues(service))?.splitBrain.incidentsPerYear,
     failover(given, fault = "hostLoss") {
-      const service = toStandaloneService(given);
+      const service = toStandaloneService(fault === "hostLoss" ? withoutProbeSettings(given) : given);
       const { fields, othersServe } = service;
       if (fields.coverage?.value === "0%") return NO_AUTOMATIC_FAILOVER;
       const result = drill({

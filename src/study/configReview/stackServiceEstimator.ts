@@ -17,10 +17,16 @@ function toPlaceholder(service: ImportedService): ImportedService {
   return patchImportedService(service, { design: "placesPods", fields });
 }
 
-/** Settings that matter only for a hung process or a planned stop, neither of which the estimate has. */
-const IDLE_SETTINGS = ["livenessProbe", "probePeriod", "probeTimeout", "probeFailures", "termination"];
+/** The settings of a pod that matter only if its process hangs or is stopped. */
+const PROBE_AND_STOP_SETTINGS = ["livenessProbe", "probePeriod", "probeTimeout", "probeFailures", "termination"];
 
-const WITHOUT_IDLE_SETTINGS = Object.fromEntries(IDLE_SETTINGS.map((key) => [`platform.settings.${key}`, undefined]));
+const UNSET_PROBES = Object.fromEntries(PROBE_AND_STOP_SETTINGS.map((key) => [`platform.settings.${key}`, undefined]));
+
+/** Drops the settings of a pod that do not affect a crash or the loss of its node, so that more results can be shared. */
+export const withoutProbeSettings = (service: ImportedService): ImportedService =>
+  service.fields["platform.name"]?.value === "kubernetes"
+    ? patchImportedService(service, { fields: UNSET_PROBES })
+    : service;
 
 /**
  * Creates a function that estimates the annual downtime of a managed service or of a workload on a pool, without its
@@ -43,8 +49,7 @@ export function createStackServiceEstimator(
   });
   const evaluateStack = (members: readonly ImportedService[]) =>
     evaluate(JSON.stringify({ environment: "none", ...buildStackDocument(members) }));
-  const simplify = (service: ImportedService): ImportedService =>
-    patchImportedService({ ...service, dependsOn: [] }, { fields: WITHOUT_IDLE_SETTINGS });
+  const simplify = (service: ImportedService): ImportedService => withoutProbeSettings({ ...service, dependsOn: [] });
   const evaluateAlone = (service: ImportedService): number | undefined => {
     const { pool } = service;
     const unlimited = pool && { ...pool, fields: { ...pool.fields, cores: undefined, memory: undefined } };
@@ -64,10 +69,12 @@ export function createStackServiceEstimator(
   function evaluateOnPool(service: ImportedService): number | undefined {
     const { name, pool } = service;
     const original = originals.get(name);
-    if (!original || !pool || !isImportedWorkload(original)) return evaluateAlone(service);
-    const key = pool.revision ? JSON.stringify([pool.name, pool.fields.hosts?.value, pool.domains]) : "";
+    if (!original || !pool || original.pool?.name !== pool.name || !isImportedWorkload(original))
+      return evaluateAlone(service);
+    const key = JSON.stringify([pool.name, pool.fields.hosts?.value, pool.domains]);
+    const latest = { ...pool, revision: 1 };
     const inStack = getOrCompute(stacks, key, () =>
-      evaluateStack(neighbors(undefined).map((other) => (other.name === name ? { ...other, pool } : other))),
+      evaluateStack(neighbors(undefined).map((other) => (other.name === name ? { ...other, pool: latest } : other))),
     )?.(name);
     if (service === original && inStack !== undefined) return inStack;
     const [before, after] = [evaluateAlone({ ...original, pool }), evaluateAlone(service)];

@@ -1,6 +1,7 @@
 import { sumBy } from "../../../kernel/collections.js";
 import { sumDistributions } from "../../../kernel/distributions/composite/convolution.js";
 import { mixture } from "../../../kernel/distributions/composite/mixture.js";
+import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
 import type { ClusterSpec, FailoverTimingVariant, FailureModeSpec, TakeoverSpec } from "../../clusterSpec.js";
@@ -86,7 +87,8 @@ export function describePoolFailures(
   const getOwn = (mode: FailureModeSpec) => own.classes[0]!.modes.find(({ name }) => name === mode.name) ?? mode;
   const crashes = modes.filter(isReplicaCrash).map(getOwn);
   const listTimings = (response: LossResponse, ownResponse: LossResponse, isPinned: boolean): RestartTiming[] => {
-    const phases = own === spec ? undefined : mixIncidents(listIncidents(ownResponse, own.takeover));
+    const phases =
+      own === spec ? undefined : mixIncidents(listIncidents(ownResponse, own.takeover, spec.takeover.manual));
     const incidents = listIncidents(response, spec.takeover).map((incident) => ({ ...incident, ...phases }));
     const timings = listRestartTimings(incidents, spec.takeover);
     return isPinned ? timings.map((timing) => ({ ...timing, ...waitInPlace })) : timings;
@@ -126,10 +128,14 @@ export function describePoolFailures(
 type Incident = FailoverTimingVariant & { readonly held: Distribution };
 
 /** Lists the courses of a loss. Replicas that only an operator can move are held until then, or until their host is back. */
-const listIncidents = ({ detection, incidents }: LossResponse, { law, manual }: TakeoverSpec): Incident[] =>
+const listIncidents = (
+  { detection, incidents }: LossResponse,
+  { law, manual }: TakeoverSpec,
+  operator = manual,
+): Incident[] =>
   (incidents ?? [{ share: 1, detection, recovery: law }]).map((incident: FailoverTimingVariant) =>
     incident.recovery === manual
-      ? { ...incident, held: manual, recovery: law }
+      ? { ...incident, held: operator, recovery: law }
       : { ...incident, held: incident.held ?? immediate() },
   );
 
@@ -138,6 +144,12 @@ function mixIncidents(incidents: readonly Incident[]): Pick<Incident, "held" | "
     mixDistributions(incidents.map((incident) => ({ weight: incident.share, distribution: incident[phase] })));
   return { held: mix("held"), recovery: mix("recovery") };
 }
+
+/** Adds an operator's time. The spread of a much narrower delay is ignored, because a convolution is slow to invert. */
+const addOperator = (held: Distribution, manual: Distribution): Distribution =>
+  held === manual
+    ? manual
+    : sumDistributions([held.variance < manual.variance / 100 ? deterministic({ value: held.mean }) : held, manual]);
 
 const listRestartTimings = (
   incidents: readonly Incident[],
@@ -149,7 +161,7 @@ const listRestartTimings = (
       {
         share: share * (1 - coverage),
         detection,
-        held: sumDistributions([held, manual]),
+        held: addOperator(held, manual),
         endsWithRepair: !waitsForPerson,
         start,
       },

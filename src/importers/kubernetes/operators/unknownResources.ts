@@ -21,7 +21,6 @@ const COUNT_KEYS = ["replicas", "instances", "numberOfInstances", "members", "no
 export function looksLikeService(object: KubernetesManifest): boolean {
   const [group, { kind, spec }] = [getApiGroup(object), object];
   if (INFRASTRUCTURE_GROUP.test(group) || ACCESSORY_KIND.test(kind)) return false;
-  if (group === "serving.knative.dev") return kind === "Service";
   return (
     STORE_KIND.test(kind) || [spec, ...spec.entries].some((node) => COUNT_KEYS.some((key) => node.get(key).exists))
   );

@@ -59,6 +59,23 @@ export function deriveFailoverTimeDistributions(
   return (steps && deriveExactly(steps, end)) ?? deriveBySampling(model, end);
 }
 
+/**
+ * Reduces a sequence of steps without sampling, by giving those up to the detection their mean lengths. Returns undefined
+ * for any other model, and if what follows has no closed form.
+ */
+export function deriveWithMeanDetection(model: Model): FailoverTimeDistributions | undefined {
+  const steps = getFailoverPhases(model);
+  const declared = steps?.findIndex(({ ends }) => ends === "detected" || ends === "both") ?? -1;
+  const toMean = (step: FailoverPhase) => ({ ...step, law: deterministic({ value: step.law.mean }) });
+  return (
+    steps &&
+    deriveExactly(
+      steps.map((step, i) => (i <= declared ? toMean(step) : step)),
+      "restored",
+    )
+  );
+}
+
 function deriveExactly(
   steps: readonly FailoverPhase[],
   end: IncidentEndCriterion,

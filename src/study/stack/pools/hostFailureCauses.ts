@@ -146,7 +146,7 @@ const LIMIT_STEPS = 32;
  * host then come back in the order of their restart times, and the slowest one ends the outage.
  */
 function adjustOutage(outage: Distribution, seconds: number): readonly CauseResponse[] {
-  if (seconds === outage.mean) return WAITS_FOR_CAUSE;
+  if (Math.abs(seconds - outage.mean) <= ROUNDING * seconds) return WAITS_FOR_CAUSE;
   if (seconds > outage.mean)
     return [{ probability: 1, restart: seconds - outage.mean, limit: Number.POSITIVE_INFINITY }];
   if (seconds === 0) return [];

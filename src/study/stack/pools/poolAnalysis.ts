@@ -2,7 +2,7 @@ import type { HostPool, PoolWorkload } from "../../../cluster/stack/pools/hostPo
 import { describePoolFailures, type PoolFailures } from "../../../cluster/stack/pools/poolFailures.js";
 import { getOrCompute, memoize } from "../../../kernel/memoize.js";
 import type { Scenario, StackPoolSpec } from "../../../scenario/resolvedScenarioTypes.js";
-import { applyPlatformFailoverTiming } from "../../applyPlatformTiming.js";
+import { applyPlatformFailoverTiming, applyWorkloadPlatformTiming } from "../../applyPlatformTiming.js";
 import { type Shortage, sampleShortages } from "./capacityShortage.js";
 import { computeHostsDown, type HostsDown } from "./hostsDown.js";
 
@@ -18,9 +18,10 @@ const getKnownFailures = memoize(
 );
 
 const getFailures = (pool: Scenario, own: Scenario, pinnedTo: PoolWorkload["pinnedTo"]): PoolFailures =>
-  getOrCompute(getKnownFailures(pool)(own), pinnedTo, () =>
-    describePoolFailures(getHostScenario(pool).spec, getHostScenario(own).spec, pinnedTo),
-  );
+  getOrCompute(getKnownFailures(pool)(own), pinnedTo, () => {
+    const { spec } = own === pool ? getHostScenario(pool) : applyWorkloadPlatformTiming(own, pool);
+    return describePoolFailures(getHostScenario(pool).spec, spec, pinnedTo);
+  });
 
 /** Returns, by workload, the failures of its pool with its own restart settings. Equal ones share one object. */
 export const listWorkloadFailures = ({ pool, scenario, recoveries }: StackPoolSpec): PoolFailures[] =>
