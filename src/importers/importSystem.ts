@@ -22,6 +22,7 @@ import { recognizeUnsupportedFile } from "./recognized/unsupportedFiles.js";
 import { IMPORTERS } from "./registry.js";
 import type { UnknownServiceName } from "./settings/applySettings.js";
 import type { RepositorySettings } from "./settings/parseSettings.js";
+import { validateSettingsInStack } from "./settings/validateSettings.js";
 import { ImportDiagnostics, type UnmodeledConfigItem } from "./shared/configValueReader.js";
 import { createUnmodeledService, type ImportedService } from "./shared/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "./shared/importerInterface.js";
@@ -107,7 +108,9 @@ function importFiles(
   const checked = linked.map((service) => applyDaemonSettingLimits(service, catalog));
   // A service of a named file with errors is incomplete, so more errors about it would only mislead.
   const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, catalog, notes) : [];
+  const modeled = merged.filter(({ stub }) => !stub?.isUnmodeled);
   const unmodeled = merged.filter(({ stub }) => stub?.isUnmodeled);
+  if (settings) notes.problems.push(...validateSettingsInStack(modeled, settings, catalog));
   for (const { at, summary } of unmodeled)
     notes.omit(at, `Outages of ${summary}, because the files do not describe it in enough detail.`);
   for (const { at, stub, format } of imported)
@@ -119,7 +122,7 @@ function importFiles(
       ...[...slos.dedicated].map(([{ file }, format]) => ({ file, format })),
     ],
     slo: slos.slo,
-    services: merged.filter(({ stub }) => !stub?.isUnmodeled),
+    services: modeled,
     unmodeled,
     omissions: dedupe(notes.omissions),
     cloudEvidence: detectCloudHosting(sources, merged),

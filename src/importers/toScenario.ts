@@ -46,8 +46,11 @@ export const summarizeImportedService = (service: ImportedService): string =>
 
 /** Returns the fields that a service has in a stack. */
 export function getStackFields(service: ImportedService, pool = service.pool): ImportedScenarioFields {
-  if (!pool) return service.fields;
-  return { ...(!isImportedWorkload(service) && service.fields), ...buildPooledFields(service, pool) };
+  return {
+    ...(!(pool && isImportedWorkload(service)) && service.fields),
+    ...(pool && buildPooledFields(service, pool)),
+    ...service.stackFields,
+  };
 }
 
 /** Lists what had to be assumed about a service and its pool. */

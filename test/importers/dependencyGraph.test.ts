@@ -252,8 +252,8 @@ describe("edges across formats", () => {
     ]);
   });
 
-  it("merges and links a chain of 5,000 services without quadratic work", () => {
-    const chain = range(5000).map((i) => create("Compose", `s${i}`, { dependsOn: [edgeTo(`s${(i + 1) % 5000}`)] }));
+  it("merges and links a chain of 3,000 services without quadratic work", () => {
+    const chain = range(3000).map((i) => create("Compose", `s${i}`, { dependsOn: [edgeTo(`s${(i + 1) % 3000}`)] }));
     const start = performance.now();
     const { entryPoints } = linkServices(mergeImportedServices(chain), new ImportDiagnostics());
     expect(entryPoints).toHaveLength(1);

@@ -88,7 +88,7 @@ objectives: {rto: 15min}
 downtimeCost: $500/h
 services:
   orders-db: {managed: aws-rds-multi-az}
-  web: {replicas: 7, need: 2}
+  web: {replicas: 7, need: 2, price: $3k/y, priority: high}
   search: {availability: 99%}
 pool: {hosts: 6, zones: 3}
 `);
@@ -98,7 +98,7 @@ pool: {hosts: 6, zones: 3}
     });
     expect(stack.services).toMatchObject({
       "orders-db": { managed: "aws-rds-multi-az" },
-      web: { replicas: 7, need: 2 },
+      web: { replicas: 7, need: 2, price: "$3k/y", priority: "high" },
     });
     expect(stack.services.search).toEqual({ availability: "99%" });
     expect(Object.values(stack.pools)).toMatchObject([{ hosts: 6, in: { length: 3 } }]);
@@ -123,6 +123,8 @@ pool: {hosts: 6, zones: 3}
     ["services:\n  orders-db: {price: $9k/y}", /^:2:15 .*also set availability, managed or architecture/],
     ["services:\n  orders-db:\n    managed: aws-rsd", /^:3:.*aws-rds/],
     ["services:\n  web:\n    need: 4", /^:3:/],
+    ["services:\n  search:\n    recoveryTime: 5min", /^:3:.*hard dependency/],
+    ["services:\n  web:\n    mtbf: 1y", /^:3:.*does not apply to a service on a pool/],
     ["pool: {hosts: 2, zones: 3}", /too few to be spread over 3 zones/],
     ["\nenv: prod", /^:2:6 env: .*no environment named "prod"/],
     ["objectives: {availability: high}", /^:1:28 objectives.availability/],

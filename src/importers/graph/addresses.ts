@@ -90,8 +90,11 @@ function classifyEndpoint(
 }
 
 /** Programs whose first operand is a host. */
-const HOST_COMMAND = /(?:^|\/)(?:nc|ncat|nslookup|dig|ping|hosts|wait-for(?:-it)?(?:\.sh)?)$/;
+const HOST_COMMAND = /^(?:nc|ncat|nslookup|dig|ping|wait-for(?:-it)?(?:\.sh)?)$/;
+/** Programs that take a store's host after `-h`. */
 const STORE_CLIENT = /^(?:pg_isready|psql|mysql|mysqladmin|mariadb|redis-cli|mongosh|mongo)$/;
+/** A word, or what ends a command. A semicolon inside a word may be part of a connection string. */
+const SHELL_TOKEN = /(?:\$\(\w+\)|;(?=\w+=)|[^\s"'`|&();])+|[|&;]/g;
 
 /** Finds the addresses in a command and its arguments, or in a shell script. */
 export function findAddressesInCommand(words: readonly Pick<LocatedConfigEntry, "text" | "at">[]): CalledAddress[] {
@@ -99,8 +102,8 @@ export function findAddressesInCommand(words: readonly Pick<LocatedConfigEntry, 
     text
       .split("\n")
       .filter((line) => line.length <= MAX_ADDRESS_VALUE_LENGTH && !/^\s*#/.test(line))
-      .flatMap((line) => line.match(/(?:\$\(\w+\)|[^\s"'`|&()])+/g) ?? [])
-      .map((token) => ({ text: token.replace(/;$/, ""), at })),
+      .flatMap((line, i) => [...(i > 0 ? [";"] : []), ...(line.match(SHELL_TOKEN) ?? [])])
+      .map((token) => ({ text: token, at })),
   );
   let program = "";
   return tokens.flatMap(({ text, at }, i): CalledAddress[] => {
@@ -109,23 +112,25 @@ export function findAddressesInCommand(words: readonly Pick<LocatedConfigEntry, 
       value.startsWith("-")
         ? []
         : findAddressesInVariable({ key, text: value, at }).map((call) => ({ ...call, origin }));
+    const name = text.slice(text.lastIndexOf("/") + 1);
+    const startsProgram = program === "" && !text.includes(":") && (HOST_COMMAND.test(name) || STORE_CLIENT.test(name));
+    if (/^[|&;]$/.test(text) || (startsProgram && !/^--?\w\w/.test(previous))) {
+      program = startsProgram ? name : "";
+      return [];
+    }
     const [, option, value] = /^((?:--?)?[\w.-]{1,100})=(.*)$/.exec(text) ?? [];
     if (option !== undefined) return scan(option.replace(/^-D/, ""), value!, option);
-    if (HOST_COMMAND.test(text) || STORE_CLIENT.test(text)) {
-      const isOperand = HOST_COMMAND.test(program) || /^(?:-h|--host)$/.test(previous);
-      if (!isOperand) {
-        program = text.split("/").at(-1)!;
-        return [];
-      }
-    }
     if (HOST_COMMAND.test(program) && !/^[-\d]/.test(text)) {
       const port = /^\d+$/.test(tokens[i + 1]?.text ?? "") ? `:${tokens[i + 1]!.text}` : "";
       program = "";
-      return scan("awaited-host", text + port, "waits for it at startup");
+      // Without a port, the word may be prose in a message.
+      const isUncertain = (port === "" && !/[:.]\w/.test(text)) || undefined;
+      return scan("awaited-host", text + port, "waits for it at startup").map((call) => ({ ...call, isUncertain }));
     }
     if (STORE_CLIENT.test(program) && /^(?:-h|--host)$/.test(previous)) return scan(`${program}-host`, text, program);
     // The word before a value may be a password, so only a well-formed option is quoted.
     const isOption = /^--?[a-z][a-z.-]{2,60}$/.test(previous);
+    if (!isOption && !/[:.]/.test(text)) return [];
     return scan(isOption ? previous : "", text, isOption ? previous : "its command");
   });
 }

@@ -3,10 +3,12 @@ import { getOrCompute } from "../../kernel/memoize.js";
 import type { ImportedDependency } from "../shared/importedService.js";
 import { findEntryPoints, listNeededServices } from "./entryPoints.js";
 import {
+  getManagedName,
   getStoreKind,
   isApplication,
   isWorker,
   listCalledServices,
+  runsContainers,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
 import { anyWord, listDistinctiveWords, toWords } from "./words.js";
@@ -19,7 +21,7 @@ type AssumedEdge = readonly [caller: Service, target: Service, reason: string];
  * figures would cover only the front end. The origin of each begins with "assumed".
  */
 export function assumeHiddenEdges(services: readonly Service[]): Service[] {
-  return [assumeBackends, assumeOwnStores, assumeSoleStores].reduce(
+  return [assumeBackends, assumeGatewayRoutes, assumeOwnStores, assumeSoleStores].reduce(
     (current, assume) => {
       const added = new Map<Service, ImportedDependency[]>();
       for (const [caller, { name, at }, reason] of assume(current))
@@ -65,6 +67,19 @@ function assumeBackends(services: readonly Service[]): AssumedEdge[] {
       .filter((backend) => (isFrontEnd || isOwnBackEnd(backend)) && !listCalledServices(backend).includes(front.name))
       .map((backend): AssumedEdge => [front, backend, `no file shows which Services ${front.name} calls`]);
   });
+}
+
+/** The only API gateway among cloud services, if it is seen to call none of them, calls those that nothing else does. */
+function assumeGatewayRoutes(services: readonly Service[]): AssumedEdge[] {
+  const applications = services.filter((service) => !runsContainers(service.format) && isApplication(service));
+  const names = new Set(applications.map(({ name }) => name));
+  const [gateway, other] = applications.filter(({ name }) => /api[-_]?gateway/i.test(name));
+  if (!gateway || other || listNeeds(gateway).some((name) => names.has(name))) return [];
+  const called = new Set(services.flatMap(listCalledServices));
+  return applications
+    .filter((service) => service !== gateway && getManagedName(service) === getManagedName(gateway))
+    .filter((service) => !service.exposedBy && !called.has(service.name) && !isWorker(service))
+    .map((backend) => [gateway, backend, `no file shows which services ${gateway.name} calls`]);
 }
 
 /** Lists the databases, caches and brokers that only admin tools, exporters or backups are seen to call. */

@@ -7,7 +7,7 @@ import { assumeHiddenEdges } from "./assumeEdges.js";
 import { breakCycles } from "./breakCycles.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./entryPoints.js";
 import { resolveCalls } from "./resolveCalls.js";
-import { isInfrastructure, listCalledServices, type ServiceWithConfigFormat } from "./serviceTraits.js";
+import { getStoreKind, isInfrastructure, listCalledServices, type ServiceWithConfigFormat } from "./serviceTraits.js";
 import { dropUnlikelySharedEdges } from "./sharedSettings.js";
 
 type Service = ServiceWithConfigFormat;
@@ -53,7 +53,13 @@ const listCalled = (services: readonly Service[]): string[] =>
 /** In a repository that holds nothing but a monitoring stack or a tool, that is the application. */
 function keepRolesIfNotAlone(services: readonly Service[]): readonly Service[] {
   const modeled = services.filter((service) => !service.stub?.isUnmodeled && !isInfrastructure(service));
-  if (modeled.some(({ auxiliaryRole }) => !auxiliaryRole)) return services;
+  const tools = modeled.filter(
+    ({ name, auxiliaryRole }) => /monitoring|logging/.test(auxiliaryRole ?? "") && !/exporter/.test(name),
+  );
+  const usedByTools = new Set(tools.flatMap(listCalledServices));
+  const isPartOfTools = (service: Service) =>
+    service.auxiliaryRole || (usedByTools.has(service.name) && getStoreKind(service));
+  if (!modeled.every(isPartOfTools)) return services;
   const promoted = new Set(modeled);
   return services.map((service) => (promoted.has(service) ? { ...service, auxiliaryRole: undefined } : service));
 }
@@ -63,8 +69,7 @@ function tidyEdges(
   { name, dependsOn = [], auxiliaryRole }: Service,
   auxiliary: ReadonlySet<string>,
 ): ImportedDependency[] {
-  const weakness = ({ isSoft, fallbacks, importedFrom }: ImportedDependency): number =>
-    4 * Number(Boolean(isSoft)) + 2 * Number(Boolean(fallbacks?.length)) + Number(Boolean(importedFrom));
+  const weakness = ({ isSoft, fallbacks }: ImportedDependency): number => (isSoft ? 2 : fallbacks?.[0] ? 1 : 0);
   const edges = dependsOn
     .filter((edge) => edge.name !== name && !edge.fallbacks?.includes(name))
     .map((edge) => (auxiliary.has(edge.name) && !auxiliaryRole ? { ...edge, isSoft: true } : edge));

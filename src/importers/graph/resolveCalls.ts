@@ -2,7 +2,7 @@ import { formatSourceLocation } from "../../input/configFiles/configFileText.js"
 import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { type CalledAddress, createUnmodeledService, type ImportedDependency } from "../shared/importedService.js";
-import { findIngressControllerKind } from "./auxiliaryRoles.js";
+import { classifyAuxiliaryRole, findIngressControllerKind } from "./auxiliaryRoles.js";
 import { formatIngressHost, getServiceLabel, isInternalHost, listNamePrefixes } from "./hostNames.js";
 import {
   compareNames,
@@ -117,7 +117,7 @@ class ServiceIndex {
 }
 
 const describeKind = (kind: StoreKind): string =>
-  isProduct(kind) && kind.family !== "cloud API" ? `${kind.name} ${kind.family}` : kind.name;
+  isProduct(kind) && /database|cache/.test(kind.family) ? `${kind.name} ${kind.family}` : kind.name;
 
 /** Hosts of providers that Terraform's usual resources do not create. */
 const THIRD_PARTY_HOST =
@@ -181,7 +181,8 @@ function resolveCallsOfService(
     // A store's other addresses are its own or its peers'.
     const isOwnBusiness = ownKind && (kind?.family !== "coordinator" || ownKind.family === "coordinator");
     const isCovered = !host && kind && [...reached].some((other) => areCompatibleKinds(kind, other));
-    if (isSoft || caller.auxiliaryRole || isOwnBusiness || isCovered || (host && isUncertain)) continue;
+    const isTool = !kind && host !== undefined && classifyAuxiliaryRole({ name: getServiceLabel(host) });
+    if (isSoft || isTool || caller.auxiliaryRole || isOwnBusiness || isCovered || (host && isUncertain)) continue;
     const guess = kind && !THIRD_PARTY_HOST.test(host ?? "") ? index.findByKind(call, kind, caller) : undefined;
     if (guess) add([guess.store.name], `${origin}; assumed to be ${guess.reason}`);
     else if (isUncertain || (kind?.family === "cloud API" && kind.name !== "SQS" && !isInternalHost(host ?? ".")))

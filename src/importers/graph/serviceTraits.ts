@@ -24,18 +24,20 @@ export function getStoreKind(service: ServiceWithConfigFormat): StoreKind | unde
   const { engine, format, stub, name } = service;
   const managed = findStoreKind(getManagedName(service));
   if (managed?.family === "cloud API") return managed;
-  // Only its name says what a release is.
-  const release = stub?.isUnmodeled && format !== "" && ENDS_AS_STORE.test(name) ? findStoreKind(name) : undefined;
+  // Only its name says what a release or a custom image is.
+  const [, prefix] = ENDS_AS_STORE.exec(name) ?? [];
+  const isNamedAsStore = stub?.isUnmodeled ? prefix !== undefined : prefix === "" && runsContainers(format);
+  const named = isNamedAsStore ? findStoreKind(name) : undefined;
   const kind = pickStoreKind(
     findStoreKind(engine),
     managed,
-    describesDeployment(format) ? release : findStoreKind(format),
+    describesDeployment(format) ? named : findStoreKind(format),
   );
   return kind ?? (engine ? { ...OTHER_STORE, name: engine } : undefined);
 }
 
 const ENDS_AS_STORE =
-  /(?:postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis|valkey|rabbitmq|kafka|nats|search|db)(?:-(?:ha|cluster))?$/;
+  /^(|.*-)(?:postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|documentdb|redis|valkey|rabbitmq|kafka|nats|(?:elastic|open)search|db)(?:-(?:ha|cluster))?$/;
 
 export const isIngressController = (service: ImportedService): boolean =>
   service.aliases?.some((alias) => alias.startsWith("ingress:")) || findIngressControllerKind(service) !== undefined;

@@ -55,6 +55,7 @@ const STORE_KINDS: readonly StoreKind[] = [
 
 /** Finds the kind of store that a name mentions: a variable, a URL scheme, an engine or a managed service. */
 export function findStoreKind(name = ""): StoreKind | undefined {
+  if (name === "") return undefined;
   const words = toWords(name);
   return STORE_KINDS.find((kind) => kind.name === name) ?? STORE_KINDS.find(({ pattern }) => pattern.test(words));
 }

@@ -1,10 +1,22 @@
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { evenSplitPartSize, isObject, listEntries } from "../../kernel/collections.js";
+import { SERVICE_ROLE_KEYS } from "../../scenario/stack/stackSchema.js";
+import { isImportedWorkload } from "../pooledServices.js";
 import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../shared/importedService.js";
 import type { RepositorySettings } from "./parseSettings.js";
 
 /** The keys of a service in hasim.yaml that concern the graph, and not the service itself. */
 const GRAPH_KEYS = ["dependsOn", "doesNotDependOn", "ignore"];
+/** The keys that a cluster has only as part of a stack. */
+const STACK_KEYS: readonly string[] = [
+  ...SERVICE_ROLE_KEYS,
+  "price",
+  "cores",
+  "memory",
+  "priority",
+  "perHost",
+  "pinnedTo",
+];
 /** The keys that say what kind of service it is. */
 const KIND_KEYS = ["managed", "architecture", "availability"];
 
@@ -18,7 +30,6 @@ export const isFullyDescribed = (settings: RepositorySettings, name: string): bo
 
 /** Where an imported service keeps the keys of a workload. The first path that it has is used, or else the last. */
 const CLUSTER_PATHS = new Map<string, readonly string[]>([
-  ...["cores", "memory"].map((key) => [key, [`pool.${key}`, key]] as const),
   ["replicas", ["pods.count", "nodes"]],
   ["need", ["pods.need", "service.need"]],
 ]);
@@ -50,7 +61,13 @@ export function describeService<Service extends ImportedService>(
     isObject(value) && !Array.isArray(value) && known.some((other) => other.startsWith(`${path}.`))
       ? listEntries(value).flatMap(([key, inner]) => flatten(`${path}.${key}`, [...source, key], inner))
       : [[path, { value, origin: source.join("."), at: settings.locate(["services", given.name, ...source]) }]];
-  const changes = new Map(entries.flatMap(([key, value]) => flatten(toPath(key), [key], value)));
+  // A workload's entry in a stack is derived from its own fields, and takes any other key as it is.
+  const isStackKey = (key: string): boolean =>
+    STACK_KEYS.includes(key) || (isImportedWorkload(service) && !CLUSTER_PATHS.has(key) && key !== "platform");
+  const changes = new Map(
+    entries.filter(([key]) => !isStackKey(key)).flatMap(([key, value]) => flatten(toPath(key), [key], value)),
+  );
+  const stackFields = entries.filter(([key]) => isStackKey(key)).flatMap(([key, value]) => flatten(key, [key], value));
   const pods = changes.get("pods.count");
   const perNode = Math.ceil(Number(pods?.value) / Number(service.fields.nodes?.value));
   if (pods && perNode > Number(service.fields["pods.perNode"]?.value ?? 1))
@@ -71,6 +88,7 @@ export function describeService<Service extends ImportedService>(
       ? summarizeDescription(entries)
       : `${service.summary}; ${joinWithAnd(entries.map(formatEntry))} in hasim.yaml`,
     fields: Object.fromEntries([...kept, ...changes]),
+    stackFields: stackFields.length > 0 ? Object.fromEntries(stackFields) : undefined,
     domains: nodes ? spreadNodes(service.domains, nodes) : service.domains,
     standalone: isResized ? undefined : service.standalone,
     findings: service.findings?.filter((finding) => !isOutdated(finding)),

@@ -65,7 +65,7 @@ export function parseRepositorySettings({ file, text }: ImportedTextFile): Repos
     withoutValue(yaml.locate({ ...finding, path: [...root, ...sourcePath(finding.path)] }));
   const locate = (path: Path): SourceLocation => ({
     file,
-    line: toProblem({ path, message: "", at: "key" }).line ?? 1,
+    line: toProblem({ path, message: "", at: typeof path.at(-1) === "number" ? "value" : "key" }).line ?? 1,
   });
   const parsed = repositorySettingsSchema.safeParse(data, { reportInput: true });
   const errors = parsed.success ? checkSettings(parsed.data) : zodIssuesToFindings(parsed.error.issues);

@@ -99,6 +99,8 @@ export interface ImportedService {
    */
   readonly design?: keyof ArchitectureTraits | undefined;
   readonly fields: ImportedScenarioFields;
+  /** Keys that it has only as part of a stack. They replace those derived from `fields`. */
+  readonly stackFields?: ImportedScenarioFields | undefined;
   readonly domains?: readonly ImportedFailureDomain[] | undefined;
   /** The pool that it runs on. Services on the same pool share this object. See `pooledServices.ts`. */
   readonly pool?: ImportedPool | undefined;
