@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
+import { terraformImporter } from "../../src/importers/terraform/importer.js";
 import { getNestedTerraformAttribute } from "../../src/importers/terraform/parseResources.js";
 import { translateRegistryModule } from "../../src/importers/terraform/registryModules/translateModule.js";
 import {
@@ -7,6 +9,8 @@ import {
   listResourceReferences,
 } from "../../src/importers/terraform/valueMarkers.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../src/input/configFiles/yamlConfigTree.js";
+
+import { evaluateFiles } from "./terraformSource/sourceHelpers.js";
 
 const UNKNOWN = formatUnknownValue("var.x has no default");
 
@@ -88,6 +92,44 @@ describe("a registry module's defaults, as its variables.tf has them", () => {
   ])("%s with %j gives %s.%s = %s", (source, inputs, type, path, expected) => {
     expect(translate(source, inputs).texts(type, path)).toEqual([expected]);
   });
+});
+
+it("links registry modules in source code, and words fixes as their arguments", () => {
+  const { resources } = evaluateFiles({
+    "main.tf": `
+data "aws_availability_zones" "all" {}
+module "vpc" {
+  source             = "terraform-aws-modules/vpc/aws"
+  azs                = slice(data.aws_availability_zones.all.names, 0, 2)
+  private_subnets    = ["10.0.0.0/24", "10.0.1.0/24"]
+  enable_nat_gateway = true
+  single_nat_gateway = true
+}
+module "web" {
+  source              = "terraform-aws-modules/autoscaling/aws"
+  min_size            = 2
+  vpc_zone_identifier = module.vpc.private_subnets
+  user_data           = "DB_HOST=\${module.db.cluster_endpoint}"
+}
+module "db" {
+  source    = "terraform-aws-modules/rds-aurora/aws"
+  instances = { one = {} }
+}`,
+  });
+  const configuration = Object.values(resources)[0]!.values.get("absent");
+  const file = {
+    file: "main.tf",
+    text: "",
+    inventory: { resources: Object.values(resources), configuration, changes: [] },
+  };
+  expect(terraformImporter.parse([file], new ImportDiagnostics())).toMatchObject([
+    { name: "db", findings: [{ change: "Add a second entry to `instances`." }] },
+    {
+      name: "web",
+      dependsOn: [{ name: "db" }],
+      findings: [{ change: "Set `single_nat_gateway = false`.", at: { line: 8 } }],
+    },
+  ]);
 });
 
 describe("registry modules", () => {

@@ -108,7 +108,9 @@ export function checkSingleNatGateway(
 ): ConfigFinding | undefined {
   const { resources } = inventory;
   const [gateway, second] = resources.filter(({ type, isData }) => type === "aws_nat_gateway" && !isData);
-  if (!gateway || second || gateway.assumptions?.length) return undefined;
+  // A module has its own fix only if an argument asks for one gateway. Otherwise the number may rest on an assumption.
+  const moduleFix = gateway?.translatedFrom?.fixes?.["one-gateway"];
+  if (!gateway || second || (gateway.assumptions?.length && !moduleFix)) return undefined;
   const zones = unique(resources.filter(({ type }) => SUBNET.test(type)).flatMap(getAwsAvailabilityZones)).sort();
   if (zones.length < 2 || gateway.values.get("availability_mode").text === "regional") return undefined;
   const [zone = zones[0]!] = findInstanceZones(inventory, gateway);
@@ -120,7 +122,7 @@ export function checkSingleNatGateway(
     severity: "warning",
     at: gateway.at,
     text: `${getResourceName(gateway)} is the only NAT gateway. If its zone fails, private subnets in the other zones lose outbound access, and ${service.name} is down if it needs that.`,
-    change: gateway.translatedFrom?.fixes?.["one-gateway"] ?? "Create a NAT gateway and a route table in each zone.",
+    change: moduleFix ?? "Create a NAT gateway and a route table in each zone.",
     effect: { metric: "downtime", conditions: { domains: confined }, fixed: { domains } },
   };
 }

@@ -5,7 +5,7 @@ import type { ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { translateName } from "./attributes.js";
-import { checkSingleNatGateway } from "./awsNetwork.js";
+import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
 import { type CloudComponent, MACHINE_GROUP_READERS, readComponents, type TerraformRoot } from "./components.js";
 import { connectComponents } from "./links/connectComponents.js";
 import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND } from "./parseResources.js";
@@ -70,13 +70,18 @@ function withGatewayFindings(
   roots: readonly TerraformRoot[],
   components: readonly CloudComponent[],
 ): ImportedService[] {
-  const spread = components.filter(
-    ({ kind, service: { domains = [], fields, auxiliaryRole } }) =>
-      kind === "application" &&
-      !auxiliaryRole &&
-      /^aws|^$/.test(String(fields.managed?.value ?? "")) &&
-      (domains.length > 1 || domains[0]?.kind === "region"),
-  );
+  const called = new Set(components.flatMap(({ service }) => service.dependsOn?.map(({ name }) => name) ?? []));
+  const isUsed = ({ service }: CloudComponent): number => Number(called.has(service.name) || !!service.exposedBy);
+  const spread = components
+    .filter(
+      ({ kind, root, resources, service: { domains = [], auxiliaryRole } }) =>
+        kind === "application" &&
+        !auxiliaryRole &&
+        resources[0]!.type.startsWith("aws_") &&
+        (domains.length > 1 || domains[0]?.kind === "region") &&
+        mayUseNatGateway(root.inventory, resources[0]!),
+    )
+    .sort((a, b) => isUsed(b) - isUsed(a));
   const byRoot = groupBy(spread, ({ root }) => root);
   const found = roots.flatMap((root) => {
     const component = (byRoot.get(root) ?? spread)[0];
