@@ -7,6 +7,7 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { failureDomainResultSchema } from "./failureDomainResult.js";
 
 const location = { file: stringSchema, line: numberSchema };
 const evidence = { ...location, evidence: stringSchema.describe("What at that line shows it, such as DB_HOST.") };
@@ -64,6 +65,9 @@ export const endToEndReviewSchema = z
         role: stringSchema.nullable().describe("What it is if it does not serve users, such as monitoring."),
       }),
     ),
+    sharedCauses: z
+      .array(z.object({ name: stringSchema, kind: failureDomainResultSchema.shape.kind, downtimePerYear: downtime }))
+      .describe("The end-to-end downtime that each region, zone, site and pool of hosts causes."),
     pools: z.array(z.object({ name: stringSchema, understood: stringSchema, ...location })),
     singlePoints: stringListSchema.describe(
       "The needed services that one failure takes down. Incomplete if unmodeled is not empty, or a file was not read.",

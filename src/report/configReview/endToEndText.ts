@@ -5,7 +5,7 @@ import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../inp
 import { formatDuration } from "../../input/units/duration.js";
 import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, sumBy } from "../../kernel/collections.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
@@ -63,6 +63,22 @@ function describeSinglePoints({ endToEnd, repository }: ConfigReview): string {
   return `unknown, because ${unmodeled.length > 0 ? "a needed service is not modeled" : "some files were not read"}`;
 }
 
+/** A shared cause is named if it accounts for at least this share of the downtime. */
+const MIN_CAUSE_SHARE = 0.05;
+
+/** Says how much of the downtime hits several services at once: "region outages 31m, host failures 4m". */
+function describeSharedCauses({ sharedCauses, downtimePerYear }: EndToEndReview): string {
+  return [...groupBy(sharedCauses, ({ kind }) => kind)]
+    .map(([kind, causes]) => ({ kind, seconds: sumBy(causes, (cause) => cause.downtimePerYear) }))
+    .filter(({ seconds }) => seconds >= Math.max(1, MIN_CAUSE_SHARE * (downtimePerYear ?? 0)))
+    .sort((a, b) => b.seconds - a.seconds)
+    .map(
+      ({ kind, seconds }) =>
+        `${formatSeconds(seconds)} from ${kind === "pool" ? "failures of shared nodes" : `outages of a whole ${kind}`}`,
+    )
+    .join(", ");
+}
+
 /** Builds the table of key figures. */
 export function buildEndToEndFacts(review: ConfigReview): Section {
   const endToEnd = review.endToEnd!;
@@ -78,6 +94,7 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
         "Availability",
         downtimePerYear !== null && `${bound}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`,
       ),
+      ...row("Downtime includes", describeSharedCauses(endToEnd)),
       ...endToEnd.targets.flatMap((target) => row("Target", [verdictMark(target.isMet), ` ${describeTarget(target)}`])),
       ...row(
         "Not modeled",
@@ -192,7 +209,7 @@ export function buildDependencySections(endToEnd: EndToEndReview, services: Conf
     return `${group.length > 12 ? formatCountWithNoun(group.length, "service") : group.map(({ name }) => name).join(", ")} (${why})`;
   });
   const legend =
-    "Each figure is for that service alone. Outages that they share, of a host or a zone, count once in the total. To correct an entry point or a dependency, use hasim.yaml.";
+    "Each figure is for that service without its dependencies. Outages that services share, of a node, zone or region, count once in the total. To correct an entry point or a dependency, use hasim.yaml.";
   return [
     rows.length === 0
       ? []

@@ -1,3 +1,4 @@
+import { isSettingsFile } from "../../importers/repository/findDeployables.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
@@ -27,7 +28,7 @@ export const nameConfigFiles = ({ files }: ConfigImportSummary): string =>
 export const describeImportedSystem = ({ files, services }: ConfigImportSummary): string =>
   services.length === 1
     ? services[0]!.understood
-    : `${services.length} services (${unique(files.map(({ format }) => format)).join(", ")})`;
+    : `${services.length} services (${unique(files.flatMap(({ file, format }) => (isSettingsFile(file) ? [] : format))).join(", ")})`;
 
 export const listAssumptions = ({ services }: ConfigImportSummary): string[] =>
   unique(services.flatMap(({ assumed }) => assumed));

@@ -49,6 +49,7 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
       isNeeded: needed.has(name),
       role: auxiliaryRole ?? null,
     })),
+    sharedCauses: downtime === null ? [] : estimate!.listSharedCauses(),
     pools: listImportedPools(system.services).map(({ name, summary, at }) => ({ name, understood: summary, ...at })),
     singlePoints: listSinglePoints(system),
     unmodeled: listNeededUnmodeledServices(system).map(({ name, summary, at }) => ({

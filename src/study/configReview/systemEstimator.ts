@@ -4,12 +4,13 @@ import { buildStackDocument } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
-import type { ReviewedTarget } from "../../results/systemReviewSchemas.js";
+import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../stack/estimateStack.js";
 import { listStackCosts } from "../stack/stackCost.js";
 import type { OutageEstimate, StackEstimate } from "../stack/stackEstimate.js";
+import { describeFailureDomains } from "../stack/stackStructure.js";
 
 /** The long-run figures of an imported system. Times are in seconds per year. */
 export interface SystemEstimate {
@@ -19,6 +20,7 @@ export interface SystemEstimate {
   readonly currency: string;
   priceDowntime(): number | null;
   checkTargets(): ReviewedTarget[];
+  listSharedCauses(): EndToEndReview["sharedCauses"];
   /** Returns the downtime of a service, including what its dependencies cause. */
   getDowntime(name: string): number;
 }
@@ -83,6 +85,10 @@ function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate, h
           isMet: check.result >= check.required,
         })),
       ),
+    listSharedCauses: () =>
+      (
+        describeFailureDomains(query, estimate.whole.unavailability * YEAR, () => estimate.diagram).failureDomains ?? []
+      ).flatMap(({ name, kind, wouldSave }) => (wouldSave ? { name, kind, downtimePerYear: wouldSave } : [])),
     getDowntime: (name) => estimate.getService(indexes.get(name)!).unavailability * YEAR,
   };
 }

@@ -58,6 +58,7 @@ export function createStackEstimator(): (query: ServiceStackWithDesigns) => Stac
     const diagram = buildEstimatedDiagram(query, tolerance);
     const whole = estimateOutages(query, diagram, diagram.whole.down);
     return {
+      diagram,
       whole,
       getService: memoize((member) => estimateOutages(query, diagram, diagram.services[member]!.down)),
       getImpact: (members) =>

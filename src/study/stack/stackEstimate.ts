@@ -1,11 +1,13 @@
 import type { Objectives } from "../../objectives/objectivesSchema.js";
 import type { EscalatingDowntimeCost } from "../../scenario/prices/escalatingDowntimeCost.js";
+import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 
 /**
  * The long-run behavior of a stack, computed without simulating the stack as a whole. A plan compares thousands of
  * these, so each figure is computed only when it is asked for.
  */
 export interface StackEstimate {
+  readonly diagram: StackReliabilityDiagram;
   /** What users see. */
   readonly whole: OutageEstimate;
   /** Returns the figures of a service, including the outages that its dependencies cause. */
