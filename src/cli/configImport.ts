@@ -177,6 +177,10 @@ function asCurrentDesign(service: ImportedService): ImportedService {
       : [];
   return patchImportedService(service, {
     domains: [...domains, ...missing.map((name) => ({ name, kind: "zone" as const, nodes: 0 }))],
-    fields: { "needs.today": { architecture: inferServiceArchitecture(service), nodes: getServiceNodeCount(service) } },
+    // The candidates of a plan all have the default failure modes.
+    fields: {
+      "node.failures": undefined,
+      "needs.today": { architecture: inferServiceArchitecture(service), nodes: getServiceNodeCount(service) },
+    },
   });
 }

@@ -18,6 +18,7 @@ import type { ImportedEntryPoint } from "./graph/entryPoints.js";
 import { linkServices } from "./graph/linkServices.js";
 import type { ServiceWithConfigFormat } from "./graph/serviceTraits.js";
 import { mergeImportedServices } from "./mergeServices.js";
+import { toStandaloneService } from "./pooledServices.js";
 import { recognizeUnsupportedFile } from "./recognized/unsupportedFiles.js";
 import { IMPORTERS } from "./registry.js";
 import type { UnknownServiceName } from "./settings/applySettings.js";
@@ -28,6 +29,7 @@ import { createUnmodeledService, type ImportedService } from "./shared/importedS
 import type { ConfigFileImporter, ConfiguredNodes } from "./shared/importerInterface.js";
 import { extractSlosFromFiles } from "./slo/extractSlosFromFiles.js";
 import type { ImportedSlo } from "./slo/selectStrictestSlo.js";
+import { REGION_LOSS_UNMODELED_NOTE, terraformImporter } from "./terraform/importer.js";
 import { formatServicesAsScenario, listImportedServiceFields, serviceToScenarioValues } from "./toScenario.js";
 
 /** The system that a set of config files describes. */
@@ -65,7 +67,21 @@ export function importSystemFromFiles(
   notes = new ImportDiagnostics(),
 ): ImportedSystem | { readonly problems: readonly Problem[] } {
   const { system, problems } = importFiles(files, catalog, notes, runImporter);
-  return problems.length > 0 ? { problems: problems.slice(0, MAX_REPORTED_INPUT_ERRORS) } : system;
+  if (problems.length > 0) return { problems: problems.slice(0, MAX_REPORTED_INPUT_ERRORS) };
+  const isPlan =
+    files.every((file) => !file.importer) && system.files.some(({ format }) => format === terraformImporter.name);
+  return isPlan ? keepOnlyServiceAsCluster(system) : system;
+}
+
+/**
+ * A Terraform plan or state with a single service is a cluster even if that service is managed, because programs read
+ * its results by the keys of a cluster.
+ */
+function keepOnlyServiceAsCluster(system: ImportedSystem): ImportedSystem {
+  const [only, other] = system.services;
+  if (other || !only?.standalone) return system;
+  const omissions = [...system.omissions, { at: only.at, text: REGION_LOSS_UNMODELED_NOTE }];
+  return { ...system, services: [toStandaloneService(only)], omissions };
 }
 
 /** A system, and the problems of the files and services that are left out of it. */
@@ -106,11 +122,10 @@ function importFiles(
     unknownNames,
   } = linkServices(foldNodePools(mergeImportedServices(imported)), notes, settings);
   const checked = linked.map((service) => applyDaemonSettingLimits(service, catalog));
+  if (settings) notes.problems.push(...validateSettingsInStack(checked, settings, catalog));
   // A service of a named file with errors is incomplete, so more errors about it would only mislead.
   const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, catalog, notes) : [];
-  const modeled = merged.filter(({ stub }) => !stub?.isUnmodeled);
   const unmodeled = merged.filter(({ stub }) => stub?.isUnmodeled);
-  if (settings) notes.problems.push(...validateSettingsInStack(modeled, settings, catalog));
   for (const { at, summary } of unmodeled)
     notes.omit(at, `Outages of ${summary}, because the files do not describe it in enough detail.`);
   for (const { at, stub, format } of imported)
@@ -122,7 +137,7 @@ function importFiles(
       ...[...slos.dedicated].map(([{ file }, format]) => ({ file, format })),
     ],
     slo: slos.slo,
-    services: modeled,
+    services: merged.filter(({ stub }) => !stub?.isUnmodeled),
     unmodeled,
     omissions: dedupe(notes.omissions),
     cloudEvidence: detectCloudHosting(sources, merged),

@@ -109,5 +109,11 @@ export const listImportedPools = (services: readonly ImportedService[]): Importe
 export function toStandaloneService(service: ImportedService): ImportedService {
   const { fields, ...rest } = { ...service, ...service.standalone };
   const own = Object.entries(fields).filter(([path]) => !path.startsWith(POOL_FIELD_PREFIX));
-  return { ...rest, fields: Object.fromEntries(own), pool: undefined, standalone: undefined };
+  // The effect of a finding patches one form, and does not apply to the other.
+  const findings = service.standalone
+    ? service.findings?.map(
+        (finding) => rest.findings?.find(({ code }) => code === finding.code) ?? { ...finding, effect: undefined },
+      )
+    : service.findings;
+  return { ...rest, findings, fields: Object.fromEntries(own), pool: undefined, standalone: undefined };
 }

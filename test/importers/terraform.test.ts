@@ -77,12 +77,12 @@ describe("Terraform's plans and states", () => {
 
   it.each([
     [
-      "RDS with Multi-AZ in 2 zones, 2 instances",
+      "RDS with Multi-AZ in 2 zones, 2 nodes",
       [],
       { aws_db_instance: { multi_az: true, backup_retention_period: 7 } },
     ],
     [
-      "Aurora, 2 instances",
+      "Aurora, 2 nodes",
       [],
       {
         aws_rds_cluster: { id: "c" },
@@ -115,7 +115,7 @@ describe("Terraform's plans and states", () => {
       { azurerm_linux_virtual_machine_scale_set: { instances: 4, zones: ["1", "2"] } },
     ],
     [
-      "Azure flexible server in 1 zone, 2 instances",
+      "Azure flexible server in 1 zone, 2 nodes",
       ["one-zone"],
       { azurerm_mysql_flexible_server: { high_availability: [{ mode: "SameZone" }] } },
     ],
@@ -125,7 +125,7 @@ describe("Terraform's plans and states", () => {
       { azurerm_kubernetes_cluster: { default_node_pool: [{ node_count: 1 }] } },
     ],
     [
-      "Cloud SQL in 2 zones, 2 instances",
+      "Cloud SQL in 2 zones, 2 nodes",
       [],
       { google_sql_database_instance: { settings: [{ availability_type: "REGIONAL" }] } },
     ],

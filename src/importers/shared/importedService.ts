@@ -106,7 +106,7 @@ export interface ImportedService {
   readonly pool?: ImportedPool | undefined;
   /** For a managed service, the cluster that commands for a single cluster use in its place. */
   readonly standalone?:
-    | Pick<ImportedService, "design" | "fields" | "domains" | "timeoutPath" | "othersServe">
+    | Pick<ImportedService, "summary" | "design" | "fields" | "domains" | "timeoutPath" | "othersServe" | "findings">
     | undefined;
   /** Set if it stands for the nodes of a Kubernetes cluster, which become the pool of the system's manifests. */
   readonly kubernetesNodes?: ImportedKubernetesNodes | undefined;

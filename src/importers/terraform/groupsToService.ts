@@ -27,7 +27,7 @@ export interface ResourceMachineGroup extends TerraformMachineGroup {
   readonly resource: TerraformResource;
 }
 
-type ClusterForm = NonNullable<ImportedService["standalone"]>;
+type ClusterForm = Omit<NonNullable<ImportedService["standalone"]>, "summary">;
 
 const holdsData = ({ role }: TerraformMachineGroup): boolean => role === "database" || role === "cache";
 
@@ -57,15 +57,27 @@ export function buildServiceFromMachineGroups(
     isKnown && (usable.length === 1 || nodes.value > 1)
       ? ` in ${formatCountWithNoun(unique(zones).length, "zone")}`
       : "";
-  const count = first.managed ? `, ${formatCountWithNoun(nodes.value, first.managed.unit ?? "instance")}` : "";
-  const fixed = buildRedundancyPatch(main, Math.max(2, nodes.value), region);
+  const units = first.managed ? `, ${formatCountWithNoun(nodes.value, first.managed.unit ?? "instance")}` : "";
   const oneZone = checkAllNodesInOneZone(at, name, cluster.domains!, formatSpreadFix(first));
+  const listRedundancyFindings = (fixed: ImportedServicePatch): ConfigFinding[] =>
+    flattenAndDropFalsy<ConfigFinding>(
+      nodes.value === 1 && !nodes.isAssumed && reportSingleNode(name, first, usable.length > 1, fixed),
+      isKnown && !nodes.isAssumed && oneZone && { ...oneZone, effect: { metric: "downtime", fixed } },
+    );
+  const count = Math.max(2, nodes.value);
+  const findings = listRedundancyFindings(buildRedundancyPatch(main, count, region, first.managed !== undefined));
   return {
     ...form,
-    ...(form !== cluster && { standalone: cluster }),
+    ...(form !== cluster && {
+      standalone: {
+        summary: first.label + where,
+        ...(first.role === "containers" ? allowReplacement(cluster, usable) : cluster),
+        findings: listRedundancyFindings(buildRedundancyPatch(main, count, region, false)),
+      },
+    }),
     name,
     at,
-    summary: first.managed && nodes.isAssumed ? first.label : first.label + where + count,
+    summary: first.managed && nodes.isAssumed ? first.label : first.label + where + units,
     engine: first.engine,
     kubernetesNodes: first.role === "kubernetes" ? describeKubernetesNodes(groups, main, zones) : undefined,
     assumptions: flattenAndDropFalsy<string>(
@@ -73,11 +85,7 @@ export function buildServiceFromMachineGroups(
       listAssumptions(main.size?.value === undefined ? main.size : undefined, ...groups.map((group) => group.nodes)),
       groups.flatMap(({ assumed = [] }) => assumed),
     ),
-    findings: flattenAndDropFalsy<ConfigFinding>(
-      nodes.value === 1 && !nodes.isAssumed && reportSingleNode(name, first, usable.length > 1, fixed),
-      isKnown && !nodes.isAssumed && oneZone && { ...oneZone, effect: { metric: "downtime", fixed } },
-      groups.flatMap(({ findings = [] }) => findings),
-    ),
+    findings: [...findings, ...groups.flatMap((group) => group.findings ?? [])],
   };
 }
 
@@ -103,10 +111,15 @@ function reportSingleNode(
 }
 
 /** Builds the change to this many nodes in different zones. */
-function buildRedundancyPatch(group: TerraformMachineGroup, count: number, region: CloudRegion): ImportedServicePatch {
+function buildRedundancyPatch(
+  group: TerraformMachineGroup,
+  count: number,
+  region: CloudRegion,
+  isManaged: boolean,
+): ImportedServicePatch {
   const nodes = { value: count, origin: "" };
   const zones = assignZonesRoundRobin(count, region.defaultZones);
-  const { design, fields, domains } = group.managed
+  const { design, fields, domains } = isManaged
     ? buildManagedForm(group, nodes, unique(zones), region)
     : buildClusterForm(group, nodes, zones, region);
   const values = Object.fromEntries(Object.entries(fields).map(([path, field]) => [path, field?.value]));
@@ -134,6 +147,17 @@ function assignZones(groups: readonly TerraformMachineGroup[], defaultZones: rea
   return all;
 }
 
+/** The failure modes of a managed service's cluster form. They are those of `resolveManagedService`. */
+const INSTANCE_FAILURES: ImportedValueWithOrigin = {
+  value: { hardware: {}, os: {} },
+  origin: "a managed instance fails with its host",
+};
+const REPLACED_CONTAINER = { repair: { uniform: ["45s", "2min"] }, crew: false };
+const CONTAINER_FAILURES = createAssumedValue(
+  { hardware: REPLACED_CONTAINER, os: REPLACED_CONTAINER, application: {} },
+  "a container whose host fails is replaced in 45s to 2 minutes",
+);
+
 function buildClusterForm(
   group: TerraformMachineGroup,
   nodes: ImportedValueWithOrigin<number>,
@@ -148,6 +172,7 @@ function buildClusterForm(
       ...shape.fields,
       ...(isKubernetes && nodes.value > 1 && buildDefaultZoneSpreadFields(zones)),
       ...(!group.managed && group.size?.value !== undefined && { size: group.size }),
+      ...(group.managed && { "node.failures": group.role === "containers" ? CONTAINER_FAILURES : INSTANCE_FAILURES }),
       ...CLOUD_VM_SCENARIO_FIELDS,
     },
     domains: placeInZones(zones, region),
