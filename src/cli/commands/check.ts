@@ -23,7 +23,7 @@ import { formatJson } from "../../results/json.js";
 import { listAmbiguousInputWarnings } from "../../study/ambiguousInputWarnings.js";
 import { listPreEvaluationWarnings } from "../../study/resultWarnings.js";
 import { formatStackSizeSummary } from "../../study/stack/notesAndWarnings.js";
-import { FAIL_ON_CONDITIONS, isGateFailed, parseFailOnFlag } from "../checkGate.js";
+import { isGateFailed, parseFailOnFlag } from "../checkGate.js";
 import { booleanFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
@@ -58,7 +58,7 @@ export const builder = (yargs: Argv): Argv =>
       "fail-on",
       stringFlag(
         "Findings:",
-        `When to exit with code 1, as a list of ${FAIL_ON_CONDITIONS.join(", ")}. A severity includes the higher ones. With --base, only what is new counts. Default: warning,missed-target, or never with --base.`,
+        "When to exit with code 1, as a comma-separated list. A severity includes the higher ones. With --base, only what is new counts. Default: warning,missed-target, or never with --base.",
       ),
     )
     .option("save", stringFlag("Findings:", "Save the findings to this .json file, as a baseline for --diff."))

@@ -1,4 +1,5 @@
 import yargs from "yargs";
+import { FAIL_ON_CONDITIONS } from "../checkGate.js";
 import { type Command, withCommandFlags } from "../commandRegistry.js";
 import { listFlagNames } from "../flags/flagAliases.js";
 import { OUTPUT_FORMATS } from "../flags/formatFlag.js";
@@ -30,6 +31,12 @@ interface ParserDefinitions {
   getInternalMethods(): { getUsageInstance(): { getDescriptions(): Record<string, string | undefined> } };
 }
 
+/** The values of flags that hasim parses itself, and that therefore have no choices in yargs. */
+const HANDLER_CHOICES = new Map<string, readonly string[]>([
+  ["format", OUTPUT_FORMATS],
+  ["fail-on", FAIL_ON_CONDITIONS],
+]);
+
 /** Lists a command's positional arguments and flags, in the order of their definition. */
 export function describeCommandFlags(command: Command): FlagDescription[] {
   const parser = withCommandFlags(yargs().help(false).version(false), command) as unknown as ParserDefinitions;
@@ -45,7 +52,7 @@ export function describeCommandFlags(command: Command): FlagDescription[] {
     group: groups.findLast(([, keys]) => keys.includes(key))?.[0] ?? "Other:",
     isPositional: positionals.includes(key),
     takesValue: !options.boolean.includes(key),
-    choices: key === "format" ? OUTPUT_FORMATS : [...new Set(options.choices[key])],
+    choices: HANDLER_CHOICES.get(key) ?? [...new Set(options.choices[key])],
     defaultValue: key === "format" ? OUTPUT_FORMATS[0] : options.default[key],
   }));
 }
