@@ -121,7 +121,7 @@ pool: {hosts: 6, zones: 3}
     ["services:\n  web: {dependsOn: [stripe]}", /^:2:21 .*unknown service "stripe".*give it an availability/],
     ["services:\n  web: {dependsOn: [web]}", /cannot depend on itself/],
     ["services:\n  orders-db: {price: $9k/y}", /^:2:15 .*also set availability, managed or architecture/],
-    ["services:\n  orders-db:\n    managed: aws-rsd", /^:3:.*aws-rds/],
+    ["services:\n  orders-db:\n    managed: aws-rds-mutli-az", /^:3:.*aws-rds-multi-az/],
     ["services:\n  web:\n    need: 4", /^:3:/],
     ["services:\n  search:\n    recoveryTime: 5min", /^:3:.*hard dependency/],
     ["services:\n  web:\n    mtbf: 1y", /^:3:.*does not apply to a service on a pool/],

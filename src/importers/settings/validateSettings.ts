@@ -8,10 +8,11 @@ import type { RepositorySettings } from "./parseSettings.js";
 
 /** Finds the values of hasim.yaml that are valid by themselves, but not in the stack that the services make up. */
 export function validateSettingsInStack(
-  services: readonly ImportedService[],
+  all: readonly ImportedService[],
   settings: RepositorySettings,
   catalog: PresetCatalog,
 ): Problem[] {
+  const services = all.filter(({ stub }) => !stub?.isUnmodeled);
   const described = services.filter(({ name }) => listDescribedKeys(settings, name).length > 0);
   if (services.length === 0 || described.length + settings.scenarioFields.length === 0) return [];
   const document = buildStackDocument(services, {}, settings.scenarioFields);

@@ -46,10 +46,10 @@ export function formatConfigImportHeader(
   );
   const notes = flattenAndDropFalsy(
     environment && `Environment: ${environment.name}, because ${environment.why}.`,
-    unmodeled.length > 0 && `Needed, but not modeled: ${formatDistinctNames(unmodeled)}.`,
-    unread.length > 0 && `Not read: ${formatDistinctNames(unread.map(({ file }) => file))}.`,
     overrides.length > 0 && `Overridden with --set: ${overrides.join(", ")}.`,
     describeFirstError(findings),
+    unmodeled.length > 0 && `Needed, but not modeled: ${formatDistinctNames(unmodeled)}.`,
+    unread.length > 0 && `Not read: ${formatDistinctNames(unread.map(({ file }) => file))}.`,
     others.length > 0 &&
       `Showing only ${imported.services[0]!.name}. For another service, add --service ${quoteShellWord(others[0]!)}.${others.length > 1 ? ` The others are ${formatDistinctNames(others)}.` : ""}`,
     isPlan === true &&
