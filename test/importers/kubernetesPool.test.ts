@@ -145,11 +145,16 @@ describe("the estimate for one workload", () => {
   );
   const evaluator = createImportedServiceEvaluator(loadPresetCatalog(), system.services);
   const [api, , web] = system.services;
+  /** Returns the downtime that a service has in the stack without that of its dependencies, here the database. */
+  function getOwnDowntime(whole: ImportedSystem, service: number): number {
+    const { diagram } = createStackEstimator()(toQuery(whole));
+    return diagram.getMeans({ service, part: "own" }).share * YEAR;
+  }
 
   it("is its figure in the stack", () => {
-    const { getService } = createStackEstimator()(toQuery(system));
+    expect(web!.dependsOn).toMatchObject([{ name: "db" }]);
     for (const [member, service] of system.services.entries())
-      expect(evaluator.downtime(service)!.mean).toBeCloseTo(getService(member).unavailability * YEAR, 6);
+      expect(evaluator.downtime(service)!.mean).toBeCloseTo(getOwnDowntime(system, member), 6);
   });
 
   it("after a fix is the figure of the fixed stack", () => {
@@ -157,8 +162,8 @@ describe("the estimate for one workload", () => {
       web!,
       web!.findings!.find(({ code }) => code === "single-replica")!.effect!.fixed,
     );
-    const { getService } = createStackEstimator()(toQuery({ ...system, services: system.services.with(2, fixed) }));
-    expect(evaluator.downtime(fixed)!.mean).toBeCloseTo(getService(2).unavailability * YEAR, 3);
+    const inStack = getOwnDowntime({ ...system, services: system.services.with(2, fixed) }, 2);
+    expect(evaluator.downtime(fixed)!.mean).toBeCloseTo(inStack, 3);
   });
 
   it("of a hung process follows the liveness probe", () => {
