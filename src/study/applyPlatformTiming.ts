@@ -53,8 +53,20 @@ function groupNotes(platform: string, replacements: readonly ModeReplacement[]):
 export const applyPlatformFailoverTiming = (scenario: Scenario): Scenario =>
   addStallFailureModes(applyPlatformDistributions(scenario));
 
-/** The platform of a workload on a pool, with the pool's own as its base. */
-type DerivedPlatform = ResolvedPlatform & { readonly base?: ResolvedPlatform | undefined };
+interface DerivedPlatform extends ResolvedPlatform {
+  /** For a workload on a pool: the platform of the pool. */
+  readonly base?: ResolvedPlatform | undefined;
+  readonly isRough?: boolean;
+}
+
+/** The number of incidents that gives a mean failover time to a few percent. */
+const ROUGH_SAMPLE_SIZE = 512;
+
+/** Makes the timing of a scenario's platform come from a small sample, for a rough estimate of one of many clusters. */
+export function withRoughPlatformTiming(scenario: Scenario): Scenario {
+  const platform: DerivedPlatform | undefined = scenario.platform && { ...scenario.platform, isRough: true };
+  return { ...scenario, platform };
+}
 
 /** Applies the platform of a workload that has its own settings, reusing what was sampled for that of its pool. */
 export function applyWorkloadPlatformTiming(own: Scenario, pool: Scenario): Scenario {
@@ -214,8 +226,9 @@ function distillFault(
   const adapted = platform.base && adaptFault(platform, platform.base, fault, at);
   if (adapted) return adapted;
   const { whole, end } = buildIncidentModels(platform, at, fault);
-  const key = JSON.stringify([platform.name, platform.settings, fault, at]);
-  return getOrCompute(distilledCache, key, () => deriveFailoverTimeDistributions(whole(), end));
+  const size = platform.isRough ? ROUGH_SAMPLE_SIZE : undefined;
+  const key = JSON.stringify([platform.name, platform.settings, fault, at, size]);
+  return getOrCompute(distilledCache, key, () => deriveFailoverTimeDistributions(whole(), end, size));
 }
 
 /**
@@ -340,7 +353,9 @@ function mixOverClasses(
 }
 
 /** Describes when an outage counts as over, with the mean times until the server and the clients are back. */
-function describeOutageEnd(platform: ResolvedPlatform, fault: FaultKind, at: RtoMeasurementPoint): string {
+function describeOutageEnd(platform: DerivedPlatform, fault: FaultKind, at: RtoMeasurementPoint): string {
+  // Nobody reads the notes of a rough estimate, and this one takes a second sample.
+  if (platform.isRough) return "";
   const [server, clients] = (["server", "clients"] as const).map((end) =>
     meanIncidentTime(distillFault(platform, fault, end)),
   );

@@ -10,6 +10,7 @@ import type { DurationQuantiles, Estimate } from "../../results/runResult.js";
 import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { withRoughPlatformTiming } from "../applyPlatformTiming.js";
 import { simulatePlatformDrill } from "../drill/simulatePlatformDrill.js";
 import { buildDesignFromScenario, evaluateDesign } from "../evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../method/solverRunOptions.js";
@@ -34,8 +35,8 @@ export interface ImportedServiceEvaluator {
 }
 
 /**
- * With more clusters than this, they share the event budget and use plain Monte Carlo: choosing a method would take
- * longer.
+ * In a system with more services than this, clusters use plain Monte Carlo, because choosing a method would take longer,
+ * and rough failover times. More clusters than this also share the event budget.
  */
 const MANY_SERVICES = 8;
 
@@ -44,6 +45,7 @@ export function createImportedServiceEvaluator(
   services: readonly ImportedService[],
 ): ImportedServiceEvaluator {
   const clusters = services.filter((service) => service.design && !isImportedWorkload(service)).length;
+  const isLarge = services.length > MANY_SERVICES;
   const shared: SolverRunOptions = {
     ...QUICK_OPTIONS,
     method: "crude",
@@ -57,14 +59,15 @@ export function createImportedServiceEvaluator(
     return (raw: object): T | undefined => evaluate(JSON.stringify(raw));
   };
   const createEvaluation = (options: SolverRunOptions) =>
-    cached((scenario) => {
+    cached((given) => {
+      const scenario = isLarge ? withRoughPlatformTiming(given) : given;
       const query = buildDesignFromScenario({ ...scenario, environment: NO_HOSTING_ENVIRONMENT });
       return "validationErrors" in query ? undefined : evaluateDesign(query.scenario, query.design, options);
     });
   // Rare-event simulation favors only what leads to downtime, so split-brain incidents are counted at their natural
   // rate.
   const split = createEvaluation({ ...shared, maxEvents: 100_000 });
-  const down = createEvaluation(clusters > MANY_SERVICES ? shared : QUICK_OPTIONS);
+  const down = createEvaluation(isLarge ? shared : QUICK_OPTIONS);
   const drill = cached((scenario) => {
     try {
       return simulatePlatformDrill(scenario, scenario.drill!);

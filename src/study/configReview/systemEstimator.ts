@@ -4,8 +4,11 @@ import { buildStackDocument } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
+import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
+import { withRoughPlatformTiming } from "../applyPlatformTiming.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../stack/estimateStack.js";
 import { listStackCosts } from "../stack/stackCost.js";
@@ -37,20 +40,33 @@ export type SystemEstimator = (system: EstimatedSystem) => SystemEstimate | { re
  */
 export function createSystemEstimator(catalog: PresetCatalog): SystemEstimator {
   const estimateStack = createStackEstimator();
-  return (system) => {
-    const { services, entryPoints } = bypassUnmodeledServices(system);
-    if (services.length === 0) return { failure: "no service could be modeled" };
-    const document = buildStackDocument(services, { entryPoints }, system.scenarioFields);
-    const parsed = parseScenario(JSON.stringify(document), "the system", catalog);
+  const clusters = new Map<string, Scenario>();
+  /** Gives equal clusters of all systems the same scenario, so that each is simulated once. */
+  function shareCluster(member: StackServiceSpec): StackServiceSpec {
+    const { own } = member;
+    if (own?.kind !== "cluster") return member;
+    const scenario = getOrCompute(clusters, own.definition, () => withRoughPlatformTiming(own.scenario));
+    return { ...member, own: { ...own, scenario } };
+  }
+  const estimateDocument = memoize((text: string): ReturnType<SystemEstimator> => {
+    const parsed = parseScenario(text, "the system", catalog);
     if ("problems" in parsed) return describeFailure(parsed.problems[0]!);
-    const query = buildStackClusterDesigns(parsed.scenario, parsed.scenario.stack!);
+    const stack = parsed.scenario.stack!;
+    const query = buildStackClusterDesigns(parsed.scenario, { ...stack, members: stack.members.map(shareCluster) });
     if ("validationErrors" in query) return describeFailure(query.validationErrors[0]!);
     try {
-      return readEstimate(query, estimateStack(query), entryPoints.length > 0);
+      return readEstimate(query, estimateStack(query));
     } catch (error) {
       if (error instanceof RangeError) return { failure: error.message };
       throw error;
     }
+  });
+  return (system) => {
+    const { services, entryPoints } = bypassUnmodeledServices(system);
+    if (services.length === 0) return { failure: "no service could be modeled" };
+    const document = buildStackDocument(services, { entryPoints }, system.scenarioFields);
+    const estimate = estimateDocument(JSON.stringify(document));
+    return "failure" in estimate || entryPoints.length > 0 ? estimate : { ...estimate, downtime: null };
   };
 }
 
@@ -58,7 +74,7 @@ const describeFailure = ({ path, message }: { readonly path: string; readonly me
   failure: `${path.replace(/^stack\.(services\.)?/, "")} ${message}`,
 });
 
-function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate, hasEntryPoint: boolean): SystemEstimate {
+function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate): SystemEstimate {
   const { scenario, stack } = query;
   const indexes = new Map(stack.members.map(({ name }, member) => [name, member]));
   const subjects = [
@@ -70,7 +86,7 @@ function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate, h
     })),
   ];
   return {
-    downtime: hasEntryPoint ? estimate.whole.unavailability * YEAR : null,
+    downtime: estimate.whole.unavailability * YEAR,
     costPerYear: sumBy(listStackCosts(query), ({ perYear }) => perYear),
     currency: scenario.prices.currency,
     priceDowntime() {

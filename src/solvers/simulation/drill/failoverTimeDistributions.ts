@@ -50,13 +50,15 @@ interface Times {
  * result is exact for a sequence of steps with at most one random step before detection and one after it; otherwise it
  * is the empirical distribution of a fixed-seed sample. If the two times are correlated, incidents are divided into
  * classes by detection time.
+ * @param size the number of incidents in a sample, a multiple of `CLASSES`.
  */
 export function deriveFailoverTimeDistributions(
   model: Model,
   end: IncidentEndCriterion = "restored",
+  size = FAILOVER_TIMING_SAMPLE_SIZE,
 ): FailoverTimeDistributions | FaultNeverDetected {
   const steps = getFailoverPhases(model);
-  return (steps && deriveExactly(steps, end)) ?? deriveBySampling(model, end);
+  return (steps && deriveExactly(steps, end)) ?? deriveBySampling(model, end, size);
 }
 
 /**
@@ -93,10 +95,14 @@ function deriveExactly(
   return { detection, classes: [{ share: 1, detection, held, recovery }], sampled: 0 };
 }
 
-function deriveBySampling(model: Model, end: IncidentEndCriterion): FailoverTimeDistributions | FaultNeverDetected {
+function deriveBySampling(
+  model: Model,
+  end: IncidentEndCriterion,
+  size: number,
+): FailoverTimeDistributions | FaultNeverDetected {
   const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed(SEED));
   const sample: Times[] = [];
-  for (let replication = 0; replication < FAILOVER_TIMING_SAMPLE_SIZE; replication++) {
+  for (let replication = 0; replication < size; replication++) {
     let released = Number.NaN;
     const { detected, [end]: ended } = simulateFailoverIncident(simulation, replication, end, (mark, _, at) => {
       if (mark === ObserverEventKind.SLOTS_RELEASED) released = at;
@@ -106,17 +112,13 @@ function deriveBySampling(model: Model, end: IncidentEndCriterion): FailoverTime
     sample.push({ detection: detected, held: released - detected, recovery: Math.max(0, ended - from) });
   }
   const detection = empiricalOrConstantFromSample(sample.map((times) => times.detection));
-  if (sample.some(({ recovery }) => Number.isNaN(recovery)))
-    return { detection, classes: [], sampled: FAILOVER_TIMING_SAMPLE_SIZE };
+  if (sample.some(({ recovery }) => Number.isNaN(recovery))) return { detection, classes: [], sampled: size };
   sample.sort((a, b) => a.detection - b.detection);
   const count = recoveryCorrelatesWithDetection(sample) ? CLASSES : 1;
   const classes = Array.from({ length: count }, (_, i) =>
-    summarizeClass(
-      sample.slice((i * FAILOVER_TIMING_SAMPLE_SIZE) / count, ((i + 1) * FAILOVER_TIMING_SAMPLE_SIZE) / count),
-      1 / count,
-    ),
+    summarizeClass(sample.slice((i * size) / count, ((i + 1) * size) / count), 1 / count),
   );
-  return { detection, classes, sampled: FAILOVER_TIMING_SAMPLE_SIZE };
+  return { detection, classes, sampled: size };
 }
 
 function summarizeClass(sample: readonly Times[], share: number): FailoverTimingVariant {
