@@ -1,8 +1,9 @@
+import { relative, sep } from "node:path";
 import { loadHclParser } from "../api/hclParser.js";
 import { createInputError, InputError } from "../api/inputError.js";
 import { joinPath } from "../importers/repository/paths.js";
 import type { RepositoryFiles } from "../importers/repository/project.js";
-import type { ImportDiagnostics } from "../importers/shared/configValueReader.js";
+import { ImportDiagnostics } from "../importers/shared/configValueReader.js";
 import { isModuleFile } from "../importers/terraform/source/moduleSource.js";
 import { createTerraformFormat } from "../importers/terraform/source/terraformFormat.js";
 import { isVariableFile } from "../importers/terraform/source/variableFiles.js";
@@ -12,13 +13,36 @@ import { joinWithAnd } from "../input/format/wordingHelpers.js";
 import { groupBy } from "../kernel/collections.js";
 import { readInputBytes, readThirdPartyFile } from "./inputFiles.js";
 
+const isTerraform = (path: string): boolean => isModuleFile(path) || isVariableFile(path);
+
+/**
+ * Reads the files that a command line names beside folders. Terraform source files in those are read with their folder.
+ * @throws InputError
+ */
+export async function readFilesBesideFolders(
+  paths: readonly string[],
+  folders: readonly string[],
+): Promise<ImportedTextFile[]> {
+  const [variables] = paths.filter(isVariableFile);
+  const isInside = (path: string): boolean => folders.some((folder) => relative(folder, path).split(sep)[0] !== "..");
+  const outside = paths.filter((path) => !isModuleFile(path) || !isInside(path));
+  if (variables && !outside.some(isModuleFile))
+    throw createInputError(
+      variables,
+      "is not applied to a folder; hasim finds the variable files in the folder, and --env selects among them",
+    );
+  const notes = new ImportDiagnostics();
+  const files = await readNamedFiles(outside, notes);
+  if (notes.problems.length > 0) throw new InputError(notes.problems);
+  return files;
+}
+
 /**
  * Reads the files on a command line. Terraform source files among them are evaluated together, and no others are read
  * for them.
  * @throws InputError
  */
 export async function readNamedFiles(paths: readonly string[], notes: ImportDiagnostics): Promise<ImportedTextFile[]> {
-  const isTerraform = (path: string): boolean => isModuleFile(path) || isVariableFile(path);
   const others = paths.filter((path) => !isTerraform(path)).map(readThirdPartyFile);
   const named = paths.filter(isTerraform);
   if (named.length === 0) return others;

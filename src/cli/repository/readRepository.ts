@@ -6,7 +6,8 @@ import type { SettingsTolerance } from "../../importers/repository/repositorySet
 import type { FileTree } from "../../importers/repository/walkTree.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import type { Flags } from "../flags/flagHelpers.js";
-import { isFolder, readThirdPartyFile } from "../inputFiles.js";
+import { isFolder } from "../inputFiles.js";
+import { readFilesBesideFolders } from "../terraformSourceFiles.js";
 import { openDiskTree } from "./diskTree.js";
 import { renderWithHelm } from "./helmRenderer.js";
 
@@ -35,7 +36,10 @@ export async function readRepository(
     tolerance,
     helmRenderer: flags.render ? renderWithHelm : undefined,
     environment: flags.env === undefined ? undefined : { name: String(flags.env), by: "--env" },
-    otherFiles: paths.filter((path) => listFolders([path]).length === 0).map(readThirdPartyFile),
+    otherFiles: await readFilesBesideFolders(
+      paths.filter((path) => listFolders([path]).length === 0),
+      listFolders(paths),
+    ),
     formatEnvironmentOption: (name) => `--env ${quoteShellWord(name)}`,
   });
   return unwrapOrThrowInputError(imported);

@@ -10,6 +10,7 @@ import { kubernetesImporter } from "../kubernetes/importer.js";
 import { outageHistoryFileDetector } from "../outages/detectHistoryFile.js";
 import { holdsOnlyComments, recognizeUnsupportedFile } from "../recognized/unsupportedFiles.js";
 import { mentionsSloFormat } from "../slo/detectSloFormat.js";
+import { terraformImporter } from "../terraform/importer.js";
 import { type Deployable, findSideFolder, inferEnvironment, stripEnvironmentFromPath } from "./environments.js";
 import { getFileName, isInFolder } from "./paths.js";
 import type { Project, ProjectFormat } from "./project.js";
@@ -104,6 +105,8 @@ export const isSettingsFile = (path: string): boolean => /^hasim\.ya?ml$/.test(g
 function recognizeFormat(source: ImportedTextFile): string | undefined {
   if (SCENARIO_KEY.test(source.text)) return undefined;
   const importer = detectImporter(source);
+  // Packer templates and the files that Terragrunt includes only look like Terraform.
+  if (importer === terraformImporter && source.file.endsWith(".hcl")) return undefined;
   if (importer) return importer === outageHistoryFileDetector ? undefined : importer.name;
   return mentionsSloFormat(source.text) ? "SLO" : undefined;
 }

@@ -1,9 +1,10 @@
 import { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { unique } from "../../kernel/collections.js";
 import { parseInstanceName } from "../../scenario/prices/instanceSizes.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
 import { listStringValues, type TerraformResource } from "./parseResources.js";
-import { getOriginalKey } from "./translatedResource.js";
+import { getOriginalKey, RenamedScalar } from "./translatedResource.js";
 import { explainUnknownValue } from "./valueMarkers.js";
 
 /** Says why a value is not known, or returns undefined if it is known or absent. */
@@ -101,13 +102,27 @@ export const formatLocalName = (resource: TerraformResource): string =>
 export const translateName = ({ translatedFrom }: TerraformResource, name: string): string =>
   translatedFrom?.attributeNames[name] ?? name;
 
-/** Formats settings in the user's syntax: "`multi_az = true`" or "`MultiAZ: true`". */
+/** Finds an attribute of a resource or of one of its blocks. */
+export const findSetting = ({ values }: TerraformResource, key: string): YamlConfigNode | undefined =>
+  [values, ...values.entries.map((block) => block.items[0] ?? block)]
+    .map((block) => block.get(key))
+    .find(({ exists }) => exists);
+
+/** Returns the name under which the user sets an attribute, which may be that of a variable. */
+function getSettingName(resource: TerraformResource, key: string): string {
+  const node = resource.translatedFrom?.syntax === "yaml" ? undefined : findSetting(resource, key);
+  return (node instanceof RenamedScalar && node.originalKey) || translateName(resource, key);
+}
+
+/** Formats settings in the user's syntax and names: "`db_multi_az = true`" or "`MultiAZ: true`". */
 export function formatSettings(resource: TerraformResource, settings: Readonly<Record<string, unknown>>): string {
   const separator = resource.translatedFrom?.syntax === "yaml" ? ": " : " = ";
   const formatValue = (value: unknown): string => JSON.stringify(value).replaceAll('","', '", "');
   return joinWithAnd(
-    Object.entries(settings).map(
-      ([key, value]) => `\`${translateName(resource, key)}${separator}${formatValue(value)}\``,
+    unique(
+      Object.entries(settings).map(
+        ([key, value]) => `\`${getSettingName(resource, key)}${separator}${formatValue(value)}\``,
+      ),
     ),
   );
 }

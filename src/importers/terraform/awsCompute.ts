@@ -3,6 +3,7 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createAssumedValue } from "../shared/importedService.js";
 import {
   createSize,
+  findSetting,
   formatSettings,
   getAttribute,
   getResourceName,
@@ -26,8 +27,17 @@ import { findReferencedResources, findReferringResources } from "./references.js
 
 const SPREAD_FIX = "Give it subnets in two or three zones.";
 
-const formatScaleFix = (resource: TerraformResource, ...keys: string[]): string =>
-  `Set ${formatSettings(resource, Object.fromEntries(keys.map((key) => [key, 2])))}, with subnets in two zones.`;
+/** Says how to get two instances: by raising `key`, and those of the bounds that are lower. */
+function formatScaleFix(
+  resource: TerraformResource,
+  zones: TerraformMachineGroup["zones"],
+  key: string,
+  ...bounds: string[]
+): string {
+  const keys = [key, ...bounds.filter((bound) => Number(findSetting(resource, bound)?.text) < 2)];
+  const settings = formatSettings(resource, Object.fromEntries(keys.map((name) => [name, 2])));
+  return `Set ${settings}${typeof zones !== "number" && new Set(zones).size > 1 ? "" : ", with subnets in two zones"}.`;
+}
 
 /** Returns the instance type in a resource's launch template or launch configuration. */
 const findLaunchedType = (inventory: TerraformInventory, resource: TerraformResource) =>
@@ -80,19 +90,19 @@ function readAutoScalingGroup(
   ].flatMap((from) => keys.flatMap((key) => findReferencedResources(inventory, from, AWS_BALANCER, key)));
   const checkType = readChoice(values.get("health_check_type"), "EC2");
   const usesElbCheck = checkType.value.includes("ELB");
-  const zones = listKnownNames(values.get("availability_zones"));
+  const named = listKnownNames(values.get("availability_zones"));
+  const zones = named.length > 0 ? named : findSubnetZones(inventory, resource, "vpc_zone_identifier");
   const cluster = findTaggedCluster(inventory, resource);
-  const hasDesiredCapacity = values.get("desired_capacity").exists;
   return {
     label: cluster ? "EKS" : balancer ? "Auto Scaling group behind a load balancer" : "Auto Scaling group",
     role: cluster ? "kubernetes" : "machines",
     partOf: cluster?.address,
     nodes: readNodeCount(values.get("desired_capacity"), values.get("min_size")),
     maxNodes: readCount(0, values.get("max_size"))?.value,
-    zones: zones.length > 0 ? zones : findSubnetZones(inventory, resource, "vpc_zone_identifier"),
+    zones,
     size: readInstanceType(findLaunchedType(inventory, resource)),
     isReplaced: true,
-    fix: formatScaleFix(resource, "min_size", ...(hasDesiredCapacity ? ["desired_capacity"] : [])),
+    fix: formatScaleFix(resource, zones, "min_size", "desired_capacity", "max_size"),
     spreadFix: SPREAD_FIX,
     failover: (usesElbCheck ? buildReplacementFields : buildDetectionFields)(balancer, notes),
     assumed: balancer ? listAssumptions(checkType) : [],
@@ -128,6 +138,7 @@ function readEcsService(
   const isForFargate = task && listStringValues(task.values.get("requires_compatibilities")).includes("FARGATE");
   const isFargate =
     launchType?.startsWith("FARGATE") ?? (isForFargate || !inventory.resources.some(isAutoScalingGroup));
+  const zones = findSubnetZones(inventory, resource, "network_configuration", "subnets");
   // CPU units and MiB, or "1 vCPU" and "2 GB".
   const readAmount = (key: string, { text = "" } = task!.values.get(key)): number =>
     /vcpu|gb/i.test(text) ? Number.parseFloat(text) : Number(text) / 1024;
@@ -138,12 +149,15 @@ function readEcsService(
       count.value === 0 && balancer
         ? createAssumedValue(1, `1 task, because ${count.origin} is 0 although a load balancer sends it traffic`)
         : count,
-    zones: findSubnetZones(inventory, resource, "network_configuration", "subnets"),
+    zones,
     size: isFargate && task ? createSize(task.values.get("cpu"), readAmount("cpu"), readAmount("memory")) : undefined,
     managed: { zonal: isFargate ? "aws-ecs-fargate" : "aws-ecs", unit: "task" },
     isReplaced: true,
     isSpot: provider === "FARGATE_SPOT",
-    fix: count === minimum ? formatScaleFix(scaler!, "min_capacity") : formatScaleFix(resource, "desired_count"),
+    fix:
+      count === minimum
+        ? formatScaleFix(scaler!, zones, "min_capacity", "max_capacity")
+        : formatScaleFix(resource, zones, "desired_count"),
     spreadFix: SPREAD_FIX,
     failover: buildReplacementFields(balancer, notes),
   };
@@ -153,20 +167,21 @@ const isAutoScalingGroup = ({ type }: TerraformResource): boolean => type === "a
 
 function readEksNodeGroup(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
   const scaling = (key: string) => getAttribute(resource.values, "scaling_config", key);
+  const zones = findSubnetZones(inventory, resource, "subnet_ids");
   return {
     label: "EKS",
     role: "kubernetes",
     partOf: findReferencedResources(inventory, resource, "aws_eks_cluster", "cluster_name")[0]?.address,
     nodes: readNodeCount(scaling("desired_size"), scaling("min_size")),
     maxNodes: readCount(0, scaling("max_size"))?.value,
-    zones: findSubnetZones(inventory, resource, "subnet_ids"),
+    zones,
     size: readInstanceType(resource.values.get("instance_types")) ??
       readInstanceType(findLaunchedType(inventory, resource)) ?? {
         value: "t3.medium",
         origin: "the default for instance_types",
       },
     isReplaced: true,
-    fix: formatScaleFix(resource, "desired_size"),
+    fix: formatScaleFix(resource, zones, "desired_size", "min_size", "max_size"),
     spreadFix: SPREAD_FIX,
     isSpot: resource.values.get("capacity_type").text === "SPOT",
   };

@@ -7,7 +7,7 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
 } from "../shared/importedService.js";
-import { dropUnknown, explainUnknownAttribute, getAttribute, getResourceName, listKnownNames } from "./attributes.js";
+import { dropUnknown, explainUnknownAttribute, formatLocalName, getAttribute, listKnownNames } from "./attributes.js";
 import type { TerraformMachineGroup } from "./machineGroup.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";
@@ -121,7 +121,7 @@ export function checkSingleNatGateway(
     code: "one-gateway",
     severity: "warning",
     at: gateway.at,
-    text: `${getResourceName(gateway)} is the only NAT gateway. If its zone fails, private subnets in the other zones lose outbound access, and ${service.name} is down if it needs that.`,
+    text: `${formatLocalName(gateway)} ${moduleFix ? "has only one" : "is the only"} NAT gateway. If its zone fails, private subnets in the other zones lose outbound access, and ${service.name} is down if it needs that.`,
     change: moduleFix ?? "Create a NAT gateway and a route table in each zone.",
     effect: { metric: "downtime", conditions: { domains: confined }, fixed: { domains } },
   };

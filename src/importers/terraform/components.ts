@@ -35,6 +35,7 @@ export interface CloudComponent {
   /** Set if it is left out unless it is connected to another service. */
   readonly isOptional: boolean;
   readonly isSpot: boolean;
+  readonly region: string;
 }
 
 /** A component that has no name yet. It has either machine groups or a type. */
@@ -173,32 +174,47 @@ function qualifyDuplicateNames(drafts: readonly Draft[], names: readonly string[
 }
 
 const DATABASE_HOST = anyWord("db database mysql mariadb postgres(?:ql)? mongo(?:db)?");
+const CACHE_HOST = anyWord("redis valkey memcached");
+const STORE_TOOL = anyWord("client admin proxy bastion migrat\\w+ exporter");
+const STANDBY_FIX = "Add a standby in another zone, with replication and automatic failover, or use a managed service.";
+
+/** Says whether machines hold a database or a cache, judging by their address. */
+function findHostedStore(address: string): "database" | "cache" | undefined {
+  const words = toWords(address.replace(/\w+_\w+\.(?=[^.]+$)/, ""));
+  if (STORE_TOOL.test(words)) return undefined;
+  return CACHE_HOST.test(words) ? "cache" : DATABASE_HOST.test(words) ? "database" : undefined;
+}
 
 /** The attributes by which other programs' configuration may name a service. */
 const ALIAS_KEYS = ["identifier", "cluster_identifier", "replication_group_id", "cluster_id", "address", "endpoint"];
 
 function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudComponent {
-  const { root, resources, groups, type } = draft;
+  const { root, resources, type } = draft;
+  const store = draft.groups[0]?.role === "machines" ? findHostedStore(draft.address) : undefined;
+  const groups = store ? draft.groups.map((group) => ({ ...group, role: store, fix: STANDBY_FIX })) : draft.groups;
   const service = type
     ? buildService(resources, type, name, region)
     : buildServiceFromMachineGroups(name, groups, region);
   const role = groups[0]?.role;
-  const isDatabaseHost =
-    role === "machines" && DATABASE_HOST.test(toWords(draft.address.replace(/\w+_\w+\.(?=[^.]+$)/, "")));
-  const kind =
-    type?.kind ?? (role === "database" || role === "cache" ? role : isDatabaseHost ? "database" : "application");
+  const kind = type?.kind ?? (role === "database" || role === "cache" ? role : "application");
   const fixes = resources.map(({ translatedFrom }) => translatedFrom?.fixes).find(Boolean);
+  const address = getResourceName(resources[0]!);
   const readNames = (keys: readonly string[]): string[] =>
     unique(resources.flatMap(({ values }) => keys.flatMap((key) => listKnownNames(values.get(key)))));
   return {
     root,
     resources,
     kind,
+    region: region.name,
     isOptional: type?.isOptional === true,
     isSpot: groups.some(({ isSpot }) => isSpot),
     service: {
       ...service,
-      findings: service.findings?.map((finding) => ({ ...finding, change: fixes?.[finding.code] ?? finding.change })),
+      findings: service.findings?.map((finding) => ({
+        ...finding,
+        text: finding.text.startsWith(`${address} `) ? name + finding.text.slice(address.length) : finding.text,
+        change: fixes?.[finding.code] ?? finding.change,
+      })),
       hosts: readNames(["private_ip"]),
       aliases: kind === "database" || kind === "cache" ? readNames(ALIAS_KEYS) : undefined,
       assumptions: unique([

@@ -18,16 +18,16 @@ export interface TranslatedAttributes {
 }
 
 /** A scalar under Terraform's name for it, which remembers the user's. */
-class RenamedScalar extends YamlConfigNode {
+export class RenamedScalar extends YamlConfigNode {
   readonly originalKey: string;
 
   constructor(key: string, original: YamlConfigNode) {
     super(key, original.at, original.text);
-    this.originalKey = original.key;
+    this.originalKey = getOriginalKey(original);
   }
 }
 
-/** Returns the name that a value has in the user's file: `MultiAZ` for the `multi_az` of a CloudFormation template. */
+/** Returns the name that a value has where it is set: for `multi_az`, a variable's name or CloudFormation's `MultiAZ`. */
 export const getOriginalKey = (node: YamlConfigNode): string =>
   node instanceof RenamedScalar ? node.originalKey : node.key;
 

@@ -9,15 +9,39 @@ const FRONTEND = anyWord("web front-?end fe ui www nginx");
 
 /** Returns the only one of these applications, or else the only one whose name has one of these words. */
 function pickApplication(applications: readonly CloudComponent[], words: RegExp): CloudComponent | undefined {
-  const named = applications.filter(({ service }) => words.test(toWords(service.name.replace(/\b\w+_\w+\./g, ""))));
+  const named = applications.filter((application) => hasWord(application, words));
   return [applications, named].find(({ length }) => length === 1)?.[0];
 }
 
+const hasWord = ({ service }: CloudComponent, words: RegExp): boolean =>
+  words.test(toWords(service.name.replace(/\b\w+_\w+\./g, "")));
+
+/** Links the only application behind a load balancer to the only back end, or load balancer of one, that nothing calls. */
+function addBackendTier(serving: readonly CloudComponent[], isExposed: ExposureTest, edges: Dependencies): void {
+  const isApplication = ({ kind, service }: CloudComponent) => kind === "application" && !service.kubernetesNodes;
+  const [from, another] = [...edges.findReachable(serving.filter(isExposed))].filter(isApplication);
+  if (!from || another || !hasWord(from, FRONTEND)) return;
+  const [to, other] = serving.filter(
+    (component) =>
+      component !== from &&
+      !isExposed(component) &&
+      edges.listCallers(component).length === 0 &&
+      [...edges.findReachable([component])].some((tier) => isApplication(tier) && hasWord(tier, BACKEND)),
+  );
+  if (to && !other) edges.add(from, { to, at: to.service.at, origin: "assumed: it is the only back end" });
+}
+
+type ExposureTest = (component: CloudComponent) => boolean;
+
 /**
  * Adds edges that nothing shows but that are all but certain: from the only load balancer without targets to the only
- * application, and from that to the only database and the only cache that nothing uses.
+ * application, from a front end to the only back end, and from that to the databases and caches that nothing uses.
  */
-export function addAssumedEdges(serving: readonly CloudComponent[], edges: Dependencies): void {
+export function addAssumedEdges(
+  serving: readonly CloudComponent[],
+  isExposed: ExposureTest,
+  edges: Dependencies,
+): void {
   const byRoot = groupBy(serving, ({ root }) => root);
   const listApplications = (near: CloudComponent): CloudComponent[] =>
     ["application", "function"]
@@ -32,6 +56,7 @@ export function addAssumedEdges(serving: readonly CloudComponent[], edges: Depen
   const target = pickApplication(unrouted, FRONTEND);
   if (front && target)
     edges.add(front, { to: target, at: front.service.at, origin: "assumed: its only likely target" });
+  addBackendTier(serving, isExposed, edges);
   const isTable = ({ service }: CloudComponent): boolean => service.engine === "dynamodb";
   const stores = [
     findOnly((other) => other.kind === "database" && !isTable(other)) ?? findOnly(({ kind }) => kind === "database"),
@@ -45,4 +70,15 @@ export function addAssumedEdges(serving: readonly CloudComponent[], edges: Depen
     const from = pickApplication(lastTier, BACKEND);
     if (from) edges.add(from, { to, at: to.service.at, origin: `assumed: it is the only ${to.kind}` });
   }
+  // A platform's stores exist for whatever runs on its only cluster. Those in other regions are for disaster recovery.
+  const cluster = findOnly(({ kind }) => kind === "application");
+  if (!cluster?.service.kubernetesNodes) return;
+  for (const to of serving)
+    if (
+      /database|cache/.test(to.kind) &&
+      !to.isOptional &&
+      edges.listCallers(to).length === 0 &&
+      to.region === cluster.region
+    )
+      edges.add(cluster, { to, at: to.service.at, origin: "assumed: only the cluster's workloads can use it" });
 }

@@ -66,6 +66,7 @@ export function connectComponents(
   const hosts = new Set(hosted.map(({ edge }) => edge.to));
   addAssumedEdges(
     components.filter((component) => isServing(component) && !hosts.has(component)),
+    (component) => exposures.has(component),
     edges,
   );
   for (const { from, edge } of hosted) edges.add(from, edge);
@@ -82,7 +83,7 @@ export function connectComponents(
     const { at, kubernetesNodes } = component.service;
     if (isCalled(component)) return undefined;
     // A cluster's own load balancers are created by its workloads, and are not in the files.
-    if (kubernetesNodes && exposures.size > 0) return { at, origin: "assumed to run an application" };
+    if (kubernetesNodes) return { at, origin: "stands for its workloads, which are not in the files" };
     return exposures.get(component);
   };
   const kept = components
@@ -99,7 +100,8 @@ export function connectComponents(
         findings: component.service.findings?.filter(({ effect }) => !effect || isServing(component)),
       },
     }));
-  return { kept, leftOut: [...leftOut] };
+  // Nobody expects a lock table or a bucket for logs to count.
+  return { kept, leftOut: [...leftOut].filter((component) => isServing(component) || component.kind === "function") };
 }
 
 /** Assigns the auxiliary roles. A repository that runs nothing but tools, such as Jenkins, exists for those. */

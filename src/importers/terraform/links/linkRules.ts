@@ -97,7 +97,7 @@ export const IGNORED_ATTRIBUTES =
   anyType(`tags? tags_all labels description comment depends_on provisioner connection lifecycle
   access_logs connection_logs logging_config access_log_settings dead_letter_config destination_config aliases
   s3_bucket s3_key code build_config source_archive_\\w+ storage_account_(?:name|access_key) boot_diagnostics
-  execution_role_arn assume_role_policy lambda_function_association`);
+  execution_role_arn assume_role_policy lambda_function_association cors_configuration cors`);
 
 /** Attributes that other resources copy without using the resource that they come from. */
 export const INCIDENTAL_ATTRIBUTES = anyType(

@@ -37,7 +37,7 @@ const NAMED_TYPES: ReadonlyMap<string, RegExp> = new Map(
     google_pubsub_topic: /topic/i,
     aws_ssm_parameter: /param|ssm|^\S+ \//i,
     aws_secretsmanager_secret: /secret/i,
-    aws_route53_record: /host|url|uri|endpoint|addr/i,
+    aws_route53_record: /host|url|uri|endpoint|addr|^domain_name /i,
     aws_service_discovery_service: /host|url|uri|endpoint|addr|:\/\//i,
   }),
 );

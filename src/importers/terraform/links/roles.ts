@@ -49,6 +49,7 @@ export function findAuxiliaryRole({ resources, kind, service }: CloudComponent):
   if (service.kubernetesNodes) return undefined;
   // Names in the cloud often begin with the project's, so only their last word counts.
   const lastWord = toWords(values.get("tags", "Name").text ?? values.get("bucket").text ?? "")
+    .replace(/(?:-(?:server|instance|host|ec2|vm|\d+)){1,3}$/, "")
     .split("-")
     .at(-1);
   const label = getResourceName(resource).replace(/\b(?:aws|azurerm|google)_\w+\./g, "");

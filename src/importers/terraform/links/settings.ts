@@ -28,6 +28,19 @@ const ASSIGNMENT = /^[ \t]*(?:export |-e |--env |echo ["']?)?([A-Z][A-Z\d_]{1,79
 
 type Context = Omit<ResourceSetting, "text">;
 
+const isTemplateFile = ({ file, line }: SourceLocation): boolean =>
+  line === 1 && !/\.(?:tf|tofu|tfvars|tfstate|hcl)(?:\.json)?$/.test(file);
+
+/** Moves each variable of a rendered template to the first line that names it. */
+function locateInTemplate(settings: readonly ResourceSetting[], text: string): ResourceSetting[] {
+  const lines = new Map<string, number>();
+  for (const [i, line] of text.slice(0, MAX_SEARCHED_LENGTH).split("\n").entries())
+    for (const [word] of line.matchAll(/\w+/g)) if (!lines.has(word)) lines.set(word, i + 1);
+  return settings.map((setting) =>
+    setting.isVariable ? { ...setting, at: { ...setting.at, line: lines.get(setting.key) ?? 1 } } : setting,
+  );
+}
+
 /** Lists the strings in a resource's values, with those inside JSON documents and the variables that scripts set. */
 export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] {
   const settings: ResourceSetting[] = [];
@@ -57,7 +70,11 @@ export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] 
   };
   const add = (node: YamlConfigNode, context: Context): void => {
     const { path } = context;
-    if (node.text) addText(node.text, { ...context, at: node.at });
+    if (node.text) {
+      const start = settings.length;
+      addText(node.text, { ...context, at: node.at });
+      if (isTemplateFile(node.at)) settings.push(...locateInTemplate(settings.splice(start), node.text));
+    }
     if (path.length > MAX_SETTING_DEPTH) return;
     for (const [i, item] of node.items.entries()) add(item, { ...context, path: [...path, String(i)] });
     for (const [key, child] of node.keyedEntries)

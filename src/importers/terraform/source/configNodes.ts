@@ -2,6 +2,7 @@ import type { SourceLocation } from "../../../input/configFiles/configFileText.j
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { undefinedIfThrows } from "../../../kernel/undefinedIfThrows.js";
 import type { TerraformReference } from "../parseResources.js";
+import { getOriginalKey, RenamedScalar } from "../translatedResource.js";
 import { type EvaluationBudget, MAX_NESTING_DEPTH } from "./limits.js";
 import { parseScalarText } from "./syntax/jsonSyntax.js";
 import {
@@ -19,6 +20,9 @@ import {
 
 /** Attributes that only label a resource. What was assumed for them does not affect availability. */
 const LABEL_ATTRIBUTE = /^(\w*_)?(tags?|labels|description)$/;
+
+/** A key that can be shown as the name of a setting. */
+const IDENTIFIER = /^[A-Za-z_][\w-]{0,79}$/;
 
 /** Converts values to config nodes, and collects their provenance on the way. */
 export class NodeWriter {
@@ -54,7 +58,10 @@ export class NodeWriter {
     const all = [...listMarkerReferences(value), ...references];
     for (const reference of new Map(all.map((one) => [`${one.address}|${one.attribute}`, one])).values())
       this.references.push({ ...reference, path, at: reference.at ?? at });
-    return new YamlConfigNode(key, at, data instanceof LazyObject ? formatLazyObject(data) : repairJson(String(data)));
+    const text = data instanceof LazyObject ? formatLazyObject(data) : repairJson(String(data));
+    return value.name !== undefined && IDENTIFIER.test(value.name)
+      ? new RenamedScalar(key, new YamlConfigNode(value.name, at, text))
+      : new YamlConfigNode(key, at, text);
   }
 
   /** Records the value of `depends_on`. */
@@ -93,7 +100,10 @@ export function convertNodeToValue(
   if (depth > MAX_NESTING_DEPTH) return TOO_LARGE;
   const convert = (child: YamlConfigNode): Value => convertNodeToValue(child, budget, at, depth + 1);
   if (node.text !== undefined || !node.exists)
-    return createValue(node.text === undefined ? null : parseScalarText(node.text), place);
+    return {
+      ...createValue(node.text === undefined ? null : parseScalarText(node.text), place),
+      name: getOriginalKey(node),
+    };
   if (node.isList) return createValue(node.items.map(convert), place);
   return createValue(new Map(node.entries.map((child) => [child.key, convert(child)])), place);
 }

@@ -20,6 +20,7 @@ import {
   isUnknown,
   LazyObject,
   listNestedValues,
+  nameValue,
   TOO_LARGE,
   UNKNOWN_OPERAND,
   type Value,
@@ -102,7 +103,7 @@ function evaluateByKind(expression: Expression, scope: Scope): Value {
       return createValue(evaluateAll(expression.items));
     case "object": {
       const entries = expression.entries.map(evaluateAll);
-      return createValue(new Map(entries.map(([key, value]) => [toText(key), value!])));
+      return createValue(new Map(entries.map(([key, value]) => [toText(key), nameValue(value!, toText(key))])));
     }
     case "index":
       return evaluateIndex(expression, scope);

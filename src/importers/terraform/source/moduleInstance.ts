@@ -13,7 +13,7 @@ import type { Scope } from "./scope.js";
 import type { ModuleDefinition, SourceLoader } from "./sourceLoader.js";
 import { type Block, getStaticText } from "./syntax/ast.js";
 import { applyTypeConstraint } from "./typeConstraints.js";
-import { createUnknown, createValue, LazyObject, type Value } from "./values.js";
+import { createUnknown, createValue, LazyObject, nameValue, type Value } from "./values.js";
 
 /** What all modules below one root module share. */
 interface RootContext {
@@ -110,11 +110,14 @@ export class ModuleInstance implements EvaluatedInstance {
       createNamespace(prefix, (label) => this.blockValues.get(`${keyPrefix}.${label}`));
     switch (name) {
       case "var":
-        return createNamespace(name, (variable) => this.evaluateVariable(variable));
+        return createNamespace(name, (variable) => {
+          const value = this.evaluateVariable(variable);
+          return value && nameValue(value, variable);
+        });
       case "local":
         return createNamespace(name, (local) => {
           const expression = definition.locals.get(local);
-          return expression && evaluateOrUnknown(expression, this.scope);
+          return expression && nameValue(evaluateOrUnknown(expression, this.scope), local);
         });
       case "path":
         return createNamespace(name, (kind) =>

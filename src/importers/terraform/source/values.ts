@@ -23,6 +23,8 @@ export interface Value extends Provenance {
   readonly data: Data;
   /** Where a user would change it. A value without one gets the location of the expression that yields it. */
   readonly at: SourceLocation | undefined;
+  /** For a scalar, the variable, local or key that it is assigned to at that location. */
+  readonly name?: string | undefined;
   /** The number of its elements, counting nested ones, and how deeply they nest. */
   readonly size: number;
   readonly depth: number;
@@ -79,6 +81,12 @@ export const createUnknown = (cause: string, at?: SourceLocation): Value => crea
 export const TOO_LARGE: Value = createUnknown("a value is too large to evaluate");
 export const CYCLE: Value = createUnknown("a value depends on itself");
 export const NULL_VALUE: Value = createValue(null);
+
+/** Records the name that a known scalar is first assigned to. */
+export const nameValue = (value: Value, name: string): Value =>
+  value.name !== undefined || typeof value.data === "object" || containsMarker(String(value.data))
+    ? value
+    : { ...value, name };
 
 /** Replaces the content of a value and keeps its location and provenance. */
 export const replaceData = (value: Value, data: Data): Value => ({
