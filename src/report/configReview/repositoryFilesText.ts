@@ -14,6 +14,9 @@ const nameFiles = (items: readonly { readonly file: string }[], isComplete: bool
     ? items.map(({ file }) => file).join(", ")
     : `${formatCountWithNoun(items.length, "file")} in ${formatDistinctNames(items.map(({ file }) => `${getFolder(file)}/`))}`;
 
+/** Adapts a reason about one file to several. */
+const toPlural = (reason: string): string => reason.replace(/^It\b/, "Each").replace(/^belongs\b/, "belong");
+
 /**
  * Builds the lists of the files that were read and of those that were not.
  * @param isComplete whether to name every file.
@@ -27,7 +30,7 @@ export function buildRepositoryFileSections(
   const byReason = (items: RepositoryReview["skipped"]) =>
     [...groupBy(items, ({ reason }) => reason)].map(([reason, group]) => [
       `${nameFiles(group, isComplete)}: `,
-      ...markCodeSpans(reason, style),
+      ...markCodeSpans(group.length > 1 ? toPlural(reason) : reason, style),
     ]);
   const read = [...groupBy(files, ({ format }) => format)].map(
     ([format, group]) => `${format}: ${nameFiles(group, isComplete)}`,

@@ -8,7 +8,8 @@ import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
 import { code, headline, list, muted, paragraph, type Section, table, titledSection } from "../format/document.js";
 import type { TerminalStyle } from "../format/renderDocument.js";
 import { buildBaselineDiffSection } from "./baselineDiff.js";
-import { buildDependencySections, buildEndToEndFacts, describeEndToEnd } from "./endToEndText.js";
+import { buildDependencySections } from "./dependencyTreeText.js";
+import { buildEndToEndFacts, describeEndToEnd } from "./endToEndText.js";
 import {
   buildFindingSection,
   countFindings,
@@ -137,7 +138,7 @@ export function buildConfigReviewSections(
           ? [headline(describeEndToEnd(endToEnd)), paragraph(found), checked]
           : [headline(found), checked, paragraph(describeEndToEnd(endToEnd))],
         buildEndToEndFacts(review),
-        ...buildDependencySections(endToEnd, review.services),
+        ...buildDependencySections(endToEnd, review.services, isDetailed),
       ]
     : [[headline(found), checked]];
   return [

@@ -71,8 +71,9 @@ const SINGLE_POINT_CODES: ReadonlySet<string> = new Set([
   "one-host",
 ]);
 
-const hasNoRedundancy = ({ design, fields, findings = [] }: ImportedService): boolean =>
-  (design !== undefined && (fields["pods.count"] ?? fields.nodes)?.value === 1) ||
+const hasNoRedundancy = ({ design, standalone, fields, findings = [] }: ImportedService): boolean =>
+  ((standalone?.design ?? design) !== undefined &&
+    (fields["pods.count"] ?? (standalone?.fields ?? fields).nodes)?.value === 1) ||
   findings.some(({ code, severity }) => SINGLE_POINT_CODES.has(code) && severity !== "note");
 
 /** Lists the services without redundancy that users need, and for which no other service takes over. */

@@ -1,0 +1,187 @@
+import { getFolder } from "../../importers/repository/paths.js";
+import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { groupBy } from "../../kernel/collections.js";
+import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
+import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+import { muted, paragraph, preformatted, type Section, titledSection } from "../format/document.js";
+import { measureLine, wrapInline } from "../format/wrapInline.js";
+import { formatDowntime } from "./findingText.js";
+
+type Edge = EndToEndReview["dependencies"][number];
+
+/** An entry point or an edge, at its place in the dependency tree. */
+interface TreeNode {
+  readonly name: string;
+  readonly link: EndToEndReview["entryPoints"][number] | Edge;
+  readonly isOptional: boolean;
+  /** The earlier node of the same service, which shows its figure and its dependencies. */
+  readonly first: TreeNode | undefined;
+  /** The later edges to the same service. */
+  readonly repeats: Edge[];
+  readonly children: TreeNode[];
+}
+
+/** Builds the tree below each entry point, and counts the nodes. */
+function buildTrees({ entryPoints, dependencies }: EndToEndReview): { roots: TreeNode[]; size: number } {
+  const edges = groupBy(dependencies, ({ from }) => from);
+  const seen = new Map<string, TreeNode>();
+  let size = 0;
+  const visit = (name: string, link: TreeNode["link"]): TreeNode => {
+    const edge = "hard" in link ? link : undefined;
+    const isOptional = edge?.hard === false;
+    const key = JSON.stringify([name, isOptional, edge?.fallbacks ?? []]);
+    const node: TreeNode = { name, link, isOptional, first: seen.get(key), repeats: [], children: [] };
+    size++;
+    if (edge) node.first?.repeats.push(edge);
+    if (node.first) return node;
+    seen.set(key, node);
+    if (!isOptional) node.children.push(...(edges.get(name) ?? []).map((child) => visit(child.to, child)));
+    return node;
+  };
+  const roots = entryPoints.map((entry) => visit(entry.name, entry));
+  return { roots, size };
+}
+
+/** A line of the dependency tree. */
+interface TreeRow {
+  /** The branch characters before the name, and those that continue them on further lines. */
+  readonly branch: string;
+  readonly continuation: string;
+  readonly name: string;
+  readonly figure: string;
+  readonly at: SourceLocation;
+  readonly evidence: string;
+}
+
+/** Deeper levels are not indented further. */
+const MAX_INDENT_LEVELS = 6;
+/** Without `--details`, a service that would be repeated this often appears once. In a long tree, every service does. */
+const MIN_FOLDED_REPEATS = 3;
+const LONG_TREE_ROWS = 40;
+
+/** @param minFolded the number of repeats from which a service has one row, which names its other callers. */
+function listTreeRows(roots: readonly TreeNode[], modeled: ConfigReview["services"], minFolded: number): TreeRow[] {
+  const downtimes = new Map(modeled.map(({ name, downtimePerYear }) => [name, downtimePerYear]));
+  const isFolded = (node: TreeNode | undefined): boolean => node !== undefined && node.repeats.length >= minFolded;
+  const listRows = (node: TreeNode, branch: string, inner: string): TreeRow[] => {
+    const { name, link, isOptional, first, repeats } = node;
+    const children = node.children.filter((child) => !isFolded(child.first));
+    const downtime = downtimes.get(name);
+    const callers = formatDistinctNames(repeats.map(({ from }) => from));
+    const row: TreeRow = {
+      branch,
+      continuation: inner + (children.length > 0 ? "│" : ""),
+      name: joinWithAnd([name, ...("fallbacks" in link ? link.fallbacks : [])], "or"),
+      figure: isOptional ? "optional" : first ? "see above" : downtime ? formatDowntime(downtime) : "unknown",
+      at: link,
+      evidence: `(${link.evidence})${isFolded(node) ? `; also ${isOptional ? "used" : "needed"} by ${callers}` : ""}`,
+    };
+    const base = inner.slice(0, 3 * (MAX_INDENT_LEVELS - 1));
+    return [
+      row,
+      ...children.flatMap((child, i) =>
+        i < children.length - 1
+          ? listRows(child, `${base}├─ `, `${base}│  `)
+          : listRows(child, `${base}└─ `, `${base}   `),
+      ),
+    ];
+  };
+  return roots.flatMap((root) => listRows(root, "", ""));
+}
+
+const measure = (text: string): number => measureLine([{ text }]);
+const padEnd = (text: string, width: number): string => text + " ".repeat(Math.max(0, width - measure(text)));
+const wrapPlain = (text: string, width: number): string[] =>
+  wrapInline(text, width).map((line) => line.map((span) => span.text).join(""));
+
+/** Returns the deepest folder that holds all these files, with a final slash, or else an empty string. */
+function findCommonFolder(files: readonly string[]): string {
+  for (let folder = getFolder(files[0]!); folder.replace(/^[./]$/, "") !== ""; folder = getFolder(folder))
+    if (files.every((file) => file.startsWith(`${folder}/`))) return `${folder}/`;
+  return "";
+}
+
+/**
+ * Draws the rows with the evidence in a third column or, if that does not fit, on lines of its own. If whole paths do
+ * not fit, the header names their common folder.
+ */
+function drawTree(body: readonly TreeRow[], width: number): string[] {
+  const widest = (title: string, getText: (row: TreeRow) => string): number =>
+    body.reduce((max, row) => Math.max(max, measure(getText(row))), measure(title));
+  const figureWidth = widest("Down/year", ({ figure }) => figure);
+  const nameWidth = Math.min(
+    widest("Service", ({ branch, name }) => branch + name),
+    width - figureWidth - 4,
+  );
+  const margin = nameWidth + figureWidth + 4;
+  const excess = margin + widest("Found at", ({ at }) => formatSourceLocation(at)) - (width - 2);
+  const folder = excess > 0 ? findCommonFolder(body.map(({ at }) => at.file)) : "";
+  const isBeside = excess <= measure(folder);
+  const drawRow = ({ branch, continuation, name, figure }: Omit<TreeRow, "at" | "evidence">, evidence: string) => {
+    const [first = "", ...more] = wrapPlain(name, nameWidth - branch.length);
+    const head = `${padEnd(branch + first, nameWidth)}  ${figure.padStart(figureWidth)}  `;
+    const indent = isBeside ? margin : Math.max(continuation.length, branch.length) + 2;
+    const lines = evidence ? wrapPlain(evidence, width - 2 - indent) : [];
+    return [
+      head + (isBeside ? lines.shift() : ""),
+      ...more.map((text) => padEnd(continuation, branch.length) + text),
+      ...lines.map((text) => padEnd(continuation, indent) + text),
+    ];
+  };
+  return [
+    ...(folder ? wrapPlain(`Files are in ${folder}`, width - 2) : []),
+    ...drawRow({ branch: "", continuation: "", name: "Service", figure: "Down/year" }, isBeside ? "Found at" : ""),
+    ...body.flatMap((row) => drawRow(row, `${formatSourceLocation(row.at).slice(folder.length)} ${row.evidence}`)),
+  ].map((line) => `  ${line}`.trimEnd());
+}
+
+/** Lists the services that the downtime leaves out, grouped by the reason. */
+function describeUncounted({ services }: EndToEndReview, optional: ReadonlySet<string>): string {
+  const byReason = groupBy(
+    services.filter(({ isNeeded }) => !isNeeded),
+    ({ name, role }) => role ?? (optional.has(name) ? "optional" : "no entry point is seen to need it"),
+  );
+  return [...byReason]
+    .map(([reason, group]) => {
+      const why = group.length > 1 ? reason.replace(/need it$/, "need them") : reason;
+      return `${group.length > 12 ? formatCountWithNoun(group.length, "service") : group.map(({ name }) => name).join(", ")} (${why})`;
+    })
+    .join("; ");
+}
+
+/**
+ * Builds the tree of what the entry points need, and the list of the services that they do not need.
+ * @param isDetailed whether every edge has its own row.
+ */
+export function buildDependencySections(
+  endToEnd: EndToEndReview,
+  services: ConfigReview["services"],
+  isDetailed: boolean,
+): Section[] {
+  const { roots, size } = buildTrees(endToEnd);
+  const minFolded = isDetailed ? Number.POSITIVE_INFINITY : size > LONG_TREE_ROWS ? 1 : MIN_FOLDED_REPEATS;
+  const rows = listTreeRows(roots, services, minFolded);
+  const optional = new Set(rows.flatMap(({ name, figure }) => (figure === "optional" ? name : [])));
+  const uncounted = describeUncounted(endToEnd, optional);
+  const hasRegion = endToEnd.sharedCauses.some(({ kind }) => kind === "region");
+  const legend = flattenAndDropFalsy<string>(
+    `Each figure is for that service alone, without its dependencies${hasRegion ? " or outages of the whole region" : ""}.`,
+    "The total counts an outage once, even if it hits several services.",
+    rows.length < size && "--details shows the line of every dependency.",
+    "To correct this tree, use hasim.yaml.",
+  );
+  return [
+    rows.length === 0
+      ? []
+      : titledSection(
+          "What users depend on",
+          preformatted((width) => drawTree(rows, width)),
+        ),
+    flattenAndDropFalsy(
+      uncounted !== "" && paragraph(`Not counted: ${uncounted}.`, { indent: 2 }),
+      rows.length > 0 && paragraph(muted(legend.join(" ")), { indent: 2 }),
+    ),
+  ];
+}

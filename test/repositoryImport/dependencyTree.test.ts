@@ -1,0 +1,38 @@
+import { describe, expect, it } from "vitest";
+import { runIn, workload, writeRepository } from "./repositoryHelpers.js";
+
+const CALLERS = ["cart", "orders", "prices", "search"];
+
+/** A front end that calls four services, which all call `auth`. */
+const writeShop = (folder: string) =>
+  writeRepository({
+    [`${folder}/web.yaml`]: workload(
+      "web",
+      2,
+      Object.fromEntries(CALLERS.map((name) => [`${name.toUpperCase()}_URL`, `http://${name}`])),
+    ),
+    ...Object.fromEntries(
+      CALLERS.map((name) => [`${folder}/${name}.yaml`, workload(name, 2, { AUTH_URL: "http://auth" })]),
+    ),
+    [`${folder}/auth.yaml`]: workload("auth", 2),
+  });
+
+describe("the dependency tree", () => {
+  it("shows a service that many others need once, and every edge with --details", async () => {
+    const folder = writeShop("k8s");
+    const short = (await runIn(folder, "check .")).stdout;
+    expect(short.match(/─ auth /g)).toHaveLength(1);
+    expect(short.replace(/[\s│]+/g, " ")).toContain(
+      "k8s/cart.yaml:14 (AUTH_URL); also needed by orders, prices, search",
+    );
+    const detailed = (await runIn(folder, "check . --details")).stdout;
+    for (const name of CALLERS) expect(detailed).toMatch(new RegExp(`─ auth .* k8s/${name}.yaml:14 `));
+  });
+
+  it("names the common folder once if the paths are too long", async () => {
+    const deep = "platform/clusters/europe/applications/storefront/manifests";
+    const { stdout } = await runIn(writeShop(deep), "check .");
+    expect(stdout).toContain(`Files are in ${deep}/\n`);
+    expect(stdout).toMatch(/─ cart +\S+ +web\.yaml:14 \(CART_URL\)/);
+  });
+});
