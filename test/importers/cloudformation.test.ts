@@ -130,7 +130,7 @@ describe("CloudFormation's resources", () => {
     const assumption = "The condition IsLarge is false, because parameter Size has no default";
     expect(names).toEqual(["Db", "Other"]);
     expect([find("Db").assumptions, find("Other").assumptions]).toEqual([[assumption], []]);
-    expect(notes.omissions.map(({ text }) => text)).toEqual([`Replica. ${assumption}.`]);
+    expect(notes.omissions.map(({ text }) => text)).toEqual([`Replica, which a condition turns off. ${assumption}.`]);
   });
 
   it("assumes a region where a condition needs one", () => {
@@ -278,6 +278,38 @@ Resources:
 
   testWithRealSample("cloudformation/rds-read-replica.json", (source) => {
     expect(importChecked(source).findings).toMatchObject([{ code: "no-standby", change: "Set `MultiAZ: true`." }]);
+  });
+});
+
+describe("several templates in one folder", () => {
+  const declare = (...types: string[]): string =>
+    `Resources:\n${types.map((type) => `  ${type.split("::")[1]}: { Type: "AWS::${type}" }\n`).join("")}`;
+  const listFiles = (files: Record<string, string>) => [
+    ...new Set(translate(files).resources.map(({ at }) => at.file)),
+  ];
+  const whole = declare("EC2::VPC", "EC2::Instance", "RDS::DBInstance");
+  const service = declare("ECS::Service", "ECS::TaskDefinition");
+
+  it("reads one of those that each build the same system with its network", () => {
+    const files = { "main.yml": whole, "main-with-queue.yml": `${whole}  Queue: { Type: "AWS::SQS::Queue" }` };
+    expect(listFiles(files)).toEqual(["main.yml"]);
+    expect(translate(files).notes.omissions).toMatchObject([
+      { at: { file: "main-with-queue.yml" }, text: expect.stringContaining("another version of main.yml") },
+    ]);
+  });
+
+  it("leaves out a packaged copy", () => {
+    expect(listFiles({ "out.yaml": service, "template.yaml": service })).toEqual(["template.yaml"]);
+  });
+
+  it("keeps similar services, and the two sites of one system", () => {
+    expect(listFiles({ "orders.yml": service, "users.yml": service })).toHaveLength(2);
+    expect(listFiles({ "primary.yml": whole, "dr.yml": whole })).toHaveLength(2);
+  });
+
+  it("takes no appspec file for a template", () => {
+    const appspec = "version: 0.0\nResources:\n  - TargetService:\n      Type: AWS::ECS::Service\n";
+    expect(isCloudFormationTemplate(appspec)).toBe(false);
   });
 });
 

@@ -8,6 +8,8 @@ export interface ImpliedResource {
   readonly type: string;
   readonly at: SourceLocation;
   readonly attributes: TranslatedAttributes;
+  /** What the template calls the attributes that refer to other resources. */
+  readonly otherNames?: Readonly<Record<string, string>>;
 }
 
 /** Writes the marker for the resource with a logical ID. */
@@ -36,20 +38,32 @@ const API_EVENTS = new Map([
 function listEventResources(functionId: string, event: YamlConfigNode, refer: Refer): ImpliedResource[] {
   const [id, { at }, properties] = [`${functionId}.${event.key}`, event, event.get("Properties")];
   const route = API_EVENTS.get(event.get("Type").text ?? "");
-  const function_name = refer(functionId);
+  const [function_name, label] = [refer(functionId), `event ${event.key}`];
   if (route) {
     const { type, api, uri } = route.integration;
     const named = properties.get(route.property);
     // SAM also accepts a bare logical ID.
     const target =
       named.text === undefined ? refer(route.api.id) : /^\w+$/.test(named.text) ? refer(named.text) : named;
-    const integration = { id, type, at, attributes: { [api]: target, [uri]: function_name } };
+    const integration = {
+      id,
+      type,
+      at,
+      attributes: { [api]: target, [uri]: function_name },
+      otherNames: { [uri]: label },
+    };
     return named.exists ? [integration] : [{ ...route.api, at, attributes: {} }, integration];
   }
   const polled = [properties.get("Queue"), properties.get("Stream")].find(({ exists }) => exists);
   if (polled)
     return [
-      { id, type: "aws_lambda_event_source_mapping", at, attributes: { function_name, event_source_arn: polled } },
+      {
+        id,
+        type: "aws_lambda_event_source_mapping",
+        at,
+        attributes: { function_name, event_source_arn: polled },
+        otherNames: { event_source_arn: label },
+      },
     ];
   const source_arn = [properties.get("Topic"), properties.get("Bucket")].find(({ exists }) => exists);
   return source_arn ? [{ id, type: "aws_lambda_permission", at, attributes: { function_name, source_arn } }] : [];

@@ -45,7 +45,10 @@ export function translateTemplates(
       return [];
     }
   });
-  const stacks = linkStacks(templates.sort((a, b) => Number(a.file > b.file) - Number(a.file < b.file)));
+  const stacks = linkStacks(
+    templates.sort((a, b) => Number(a.file > b.file) - Number(a.file < b.file)),
+    notes,
+  );
   const found = stacks.flatMap((stack) => translateStack(stack, notes).map((resource) => ({ resource, stack })));
   const byName = groupBy(found, ({ resource }) => resource.translatedFrom!.name);
   const shared = new Set([...byName].flatMap(([name, all]) => (unique(all.map(({ stack }) => stack))[1] ? name : [])));

@@ -3,6 +3,8 @@ import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy, maxBy } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { getFileName, getFolder, joinPath } from "../repository/paths.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { dropAlternativeStacks } from "./alternatives.js";
 import { toText } from "./intrinsicFunctions.js";
 import { type EvaluatedValue, Stack, type StackLinks, UNKNOWN_STACK_NAME } from "./stack.js";
 import type { Template } from "./template.js";
@@ -24,7 +26,7 @@ const listNestedStacks = ({ template }: Stack): YamlConfigNode[] =>
  * imports resolve to each other's exports.
  * @throws UnparsableFileError beyond the limits.
  */
-export function linkStacks(templates: readonly Template[]): Stack[] {
+export function linkStacks(templates: readonly Template[], notes: ImportDiagnostics): Stack[] {
   const exports = new Map<string, { stack: Stack; output: string }[]>();
   const links: StackLinks = { depth: 0, findExport: (name) => findExport(name, exports) };
   const findTemplate = indexTemplates(templates);
@@ -35,7 +37,8 @@ export function linkStacks(templates: readonly Template[]): Stack[] {
   });
   const nested = new Set(candidates.flatMap((stack) => listNestedStacks(stack).map((use) => findTemplate(stack, use))));
   const roots = candidates.filter(({ template }) => !nested.has(template));
-  const stacks = (roots.length > 0 ? roots : candidates).flatMap((root) => expandStack(root, findTemplate, links));
+  const trees = (roots.length > 0 ? roots : candidates).map((root) => expandStack(root, findTemplate, links));
+  const stacks = dropAlternativeStacks(trees, notes);
   const exported = stacks.flatMap((stack) =>
     stack.template.root
       .get("Outputs")

@@ -1,7 +1,7 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { createYamlList, createYamlMapping, createYamlScalar } from "../../input/configFiles/yamlTreeEdits.js";
-import { formatResourceReference, formatUnknownValue } from "../terraform/valueMarkers.js";
+import { formatResourceReference, formatUnknownValue, listResourceReferences } from "../terraform/valueMarkers.js";
 import {
   createUnknownNode,
   type EvaluationScope,
@@ -201,5 +201,8 @@ function evaluateNode(node: YamlConfigNode, scope: EvaluationScope): YamlConfigN
   if (!isCall) return createYamlMapping(node, evaluateAll(entries));
   const result =
     INTRINSIC_FUNCTIONS.get(call.key)?.(call, scope) ?? createUnknownNode(node, `hasim does not evaluate ${call.key}`);
-  return typeof result === "boolean" ? createYamlScalar(node, String(result)) : result;
+  if (typeof result === "boolean") return createYamlScalar(node, String(result));
+  // A dependency is shown where the reference is used, and not in the stack that exports or passes it.
+  const isPassed = result.at.file !== node.at.file && listResourceReferences(result.text ?? "").length > 0;
+  return isPassed ? createYamlScalar(node, result.text) : result;
 }

@@ -20,9 +20,14 @@ export interface ParameterizedTemplateFile extends ImportedTextFile {
 const RESOURCE_TYPE = /\bType["']?[ \t]{0,40}:\s{0,40}["']?AWS::\w{1,40}::\w/;
 /** A manifest or a Serverless Framework file may embed resources, but indents the section. */
 const RESOURCES_SECTION = /^["']?Resources["']?[ \t]*:/m;
+/** CodeDeploy's appspec file has typed resources too, but in a list. */
+const RESOURCES_LIST = /^(?:Resources:\s{1,200}- |[ \t]{0,8}"Resources"[ \t]{0,8}:\s{0,40}\[)/m;
+const APPSPEC_VERSION = /\bversion"?[ \t]{0,8}:[ \t]{0,8}["']?\d/;
 
 export const isCloudFormationTemplate = (text: string): boolean =>
-  RESOURCE_TYPE.test(text) && (RESOURCES_SECTION.test(text) || hasResourcesKey(stripJsonComments(text)));
+  RESOURCE_TYPE.test(text) &&
+  !(RESOURCES_LIST.test(text) && APPSPEC_VERSION.test(text.slice(0, 1000))) &&
+  (RESOURCES_SECTION.test(text) || hasResourcesKey(stripJsonComments(text)));
 
 /** A broken file counts, so that it is rejected with its syntax error. */
 function hasResourcesKey(json: string): boolean {

@@ -5,9 +5,10 @@ import {
   createYamlScalar,
   withYamlEntries,
 } from "../../input/configFiles/yamlTreeEdits.js";
-import { unique } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { getFileName } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import type { TerraformResource } from "../terraform/parseResources.js";
 import { buildConfigNode, createTranslatedResource } from "../terraform/translatedResource.js";
 import { formatResourceReference, listResourceReferences } from "../terraform/valueMarkers.js";
@@ -29,19 +30,24 @@ const TYPE_NAMES = {
  */
 export function translateStack(stack: Stack, notes: ImportDiagnostics): TerraformResource[] {
   const declarations = stack.template.root.get("Resources").entries;
+  const assumedAway: { readonly declaration: YamlConfigNode; readonly assumption: string }[] = [];
   const resources = declarations.flatMap((declaration) => {
     const { key, at } = declaration;
     const condition = stack.checkCondition(declaration);
     if (key.startsWith("Fn::")) notes.omit(at, `The resources that ${key} adds, because hasim does not expand it.`);
     if (!condition.holds || key.startsWith("Fn::") || stack.children.has(key)) {
       if (!condition.holds && condition.assumptions[0] && MAIN_TYPE.test(declaration.get("Type").text ?? ""))
-        notes.omit(at, `${key}. ${condition.assumptions[0]}.`);
+        assumedAway.push({ declaration, assumption: condition.assumptions[0] });
       return [];
     }
     if (isNestedStack(declaration))
       notes.omit(at, `The nested stack ${key}, because its template is not in the files.`);
     return translateResource(stack, declaration, condition.assumptions);
   });
+  for (const [assumption, same] of groupBy(assumedAway, (item) => item.assumption)) {
+    const names = formatDistinctNames(same.map(({ declaration }) => declaration.key));
+    notes.omit(same[0].declaration.at, `${names}, which a condition turns off. ${assumption}.`);
+  }
   return dropDeploymentHelpers([...new Map(resources.map((resource) => [resource.address, resource])).values()]);
 }
 
@@ -51,7 +57,7 @@ const MAIN_TYPE =
 
 /** Properties whose references are no dependencies of requests, or that `listImpliedResources` translates. */
 const INCIDENTAL_PROPERTY =
-  /^(Notification|LifecycleHook|LoadBalancerAttributes|AccessLog|DeadLetter|EventInvoke|Events$|Policies$|Targets$)|(Uri|S3Location)$(?<!IntegrationUri)/;
+  /^(Notification|LifecycleHook|LoadBalancerAttributes|AccessLog|EventInvoke|Events$|Policies$|Targets$)|(Uri|S3Location)$(?<!IntegrationUri)/;
 
 function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: readonly string[]): TerraformResource[] {
   const { key: id, at } = declaration;
