@@ -25,10 +25,12 @@ const ENVIRONMENT_WORDS: ReadonlyMap<string, string> = new Map(
 
 /** Folders whose subfolders are environments, whatever these are called. */
 const ENVIRONMENTS_FOLDER = /^(environments?|envs?|overlays?|stages)$/i;
-const SHARED_FOLDER = /^(_.*|\..*|bases?|common|shared|global|defaults?|all|modules|components|templates?)$/i;
+const SHARED_FOLDER =
+  /^(_.*|\..*|bases?|common|shared|global|defaults?|all|modules|components|templates?|network(ing)?|bootstrap|hub|dns|iam)$/i;
 
 /** Words in the name of a variant's file that say what kind of file it is. */
-const FILE_KIND_WORD = /^(values|docker|compose|stack|terraform|tfvars|auto|vars|params|parameters|ya?ml|json|env)$/;
+const FILE_KIND_WORD =
+  /^(values|docker|compose|stack|terraform|tfvars|auto|vars|params|parameters|ya?ml|json|env|example|sample)$/;
 
 const splitWords = (name: string): string[] =>
   name
