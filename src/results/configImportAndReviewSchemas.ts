@@ -80,6 +80,9 @@ const beforeAndAfter = z.object({ before: numberSchema.nullable(), after: number
 export const revisionComparisonSchema = z.object({
   base: stringSchema.describe("The revision as it was given."),
   commit: stringSchema.describe("The commit that was read: where the current branch left that revision."),
+  unreadable: z
+    .object({ before: z.array(stringSchema), after: z.array(stringSchema) })
+    .describe("The files that only the other revision can read. If `after` has one, no difference is reported."),
   downtimePerYear: beforeAndAfter.describe("End-to-end downtime in seconds per year. Null if it is unknown."),
   costPerYear: beforeAndAfter,
   downtimeCostPerYear: beforeAndAfter,

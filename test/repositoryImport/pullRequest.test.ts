@@ -21,6 +21,10 @@ describe("check --base", () => {
       { "k8s/api.yaml": null, "zz/api.yaml": `# The API\n\n${workload("api", 2, {}, "shop/api:2")}` },
     ],
     [
+      "the name of a service that has findings",
+      { "k8s/api.yaml": workload("core", 2), "k8s/web.yaml": workload("web", 2, { API_URL: "http://core" }) },
+    ],
+    [
       "a variable of a service that users do not need",
       { "k8s/grafana.yaml": workload("grafana", 1, { A: "b" }, "grafana/grafana") },
     ],
@@ -77,6 +81,62 @@ describe("check --base", () => {
       0,
       expect.stringMatching(/hasim: −[\s\S]*Resolved findings[\s\S]*no redundancy: api/),
     ]);
+  });
+
+  it("follows a service that is renamed and changed at once", async () => {
+    const files = {
+      "k8s/api.yaml": workload("core", 1),
+      "k8s/web.yaml": workload("web", 2, { API_URL: "http://core" }),
+    };
+    const { comparison } = await checkAsJson(change(files), "--base main");
+    expect(comparison.changes).toMatchObject([{ subject: "core", text: "formerly api; 2 pods → 1 pod", line: 5 }]);
+    expect(comparison.resolvedFindings).toEqual([]);
+  });
+
+  it("does not take a service that users need for the new name of an unrelated one", async () => {
+    const files = {
+      "k8s/grafana.yaml": null,
+      "k8s/tax.yaml": workload("tax", 1),
+      "k8s/api.yaml": workload("api", 2, { TAX_URL: "http://tax" }),
+    };
+    const { comparison } = await checkAsJson(change(files), "--base main");
+    expect(comparison.newFindings).toMatchObject([{ service: "tax", code: "single-replica" }]);
+  });
+
+  it("does not report a broken file as an improvement", async () => {
+    const [good, broken] = [workload("api", 1), `${workload("api", 1)}x: [`];
+    const folder = change({ "k8s/api.yaml": broken }, { ...SHOP, "k8s/api.yaml": good });
+    const { code, stdout } = await comment(folder, "--fail-on new-finding");
+    expect([code, stdout]).toEqual([1, expect.stringMatching(/^### hasim: no comparison with main, because k8s.api/)]);
+    expect(stdout).not.toMatch(/year|Resolved/);
+    const repaired = change({ "k8s/api.yaml": good }, { ...SHOP, "k8s/api.yaml": broken });
+    expect((await comment(repaired)).stdout).toContain("The figures for main leave out k8s/api.yaml");
+  });
+
+  it("names the files that it did not read, even if nothing moved", async () => {
+    const { stdout } = await comment(change({ "main.bicep": "resource a 'Microsoft.Web/sites@2022-09-01' = {}\n" }));
+    expect(stdout).toMatch(/^hasim: no change .* Not read: main.bicep.\n$/);
+  });
+
+  describe("with Terraform", () => {
+    const database = (size: string) =>
+      `resource "aws_db_instance" "db" {\n  engine = "postgres"\n  instance_class = "${size}"\n}\n`;
+    const cluster = (nodes: number, size: string) => `module "eks" {
+  source = "terraform-aws-modules/eks/aws"
+  eks_managed_node_groups = { main = { instance_types = ["${size}"], min_size = ${nodes}, desired_size = ${nodes} } }
+}\n`;
+
+    it("does not reprice the other services when the first cloud resource is added", async () => {
+      const { comparison } = await checkAsJson(change({ "main.tf": database("db.m6i.large") }), "--base main");
+      expect(comparison.costPerYear.after).toBeGreaterThan(comparison.costPerYear.before);
+    });
+
+    it("blames a change of the nodes on their line alone", async () => {
+      const folder = change({ "main.tf": cluster(1, "m6i.xlarge") }, { ...SHOP, "main.tf": cluster(3, "m6i.large") });
+      expect((await checkAsJson(folder, "--base main")).comparison.changes).toMatchObject([
+        { file: "main.tf", line: 3, text: expect.stringMatching(/→ 1 Kubernetes node.*, m6i.large → m6i.xlarge$/) },
+      ]);
+    });
   });
 
   it("does not count what happened on the base branch meanwhile", async () => {

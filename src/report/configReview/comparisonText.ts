@@ -1,6 +1,8 @@
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { HOUR } from "../../input/units/timeConstants.js";
 import type {
   ConfigReview,
   ConfigReviewFinding,
@@ -41,8 +43,12 @@ const subtract = ({ before, after }: Pair): number | null =>
 const withSign = (value: number | null, min: number, format: (size: number) => string): string | undefined =>
   value === null || Math.abs(value) < min ? undefined : `${value < 0 ? "−" : "+"}${format(Math.abs(value))}`;
 
+/** Keeps the minutes of more than an hour, so that two figures and their difference add up. */
+const formatComparableDowntime = (seconds: number): string =>
+  seconds < HOUR ? formatSeconds(seconds) : formatDuration(seconds);
+
 const formatDowntimeChange = (seconds: number | null): string | undefined =>
-  withSign(seconds, MIN_DOWNTIME_PER_YEAR, (size) => `${formatSeconds(Math.max(1, size))}/year`);
+  withSign(seconds, MIN_DOWNTIME_PER_YEAR, (size) => `${formatComparableDowntime(Math.max(1, size))}/year`);
 
 const formatCostChange = (perYear: number | null, currency: string): string | undefined =>
   withSign(perYear, MIN_COST_PER_YEAR, (size) => formatMonthlyCost(size, currency));
@@ -57,6 +63,16 @@ export function buildComparisonSections(
   const { currency, unmodeled } = review.endToEnd!;
   const environment = review.repository?.environment?.name;
   const where = environment ? ` in ${environment}` : "";
+  const newFindingsSection = titledSection(
+    "New findings",
+    list(listFindings(newFindings, (group) => describeNewFindings(group, style))),
+  );
+  const { before: repaired, after: broken } = comparison.unreadable;
+  if (broken.length > 0)
+    return [
+      [headline(`hasim: no comparison with ${base}, because ${formatDistinctNames(broken)} can no longer be read`)],
+      newFindingsSection,
+    ];
   const downtime = formatDowntimeChange(subtract(downtimePerYear));
   const cost = formatCostChange(subtract(comparison.costPerYear), currency);
   const isNewlyKnown = (downtimePerYear.before === null) !== (downtimePerYear.after === null);
@@ -70,26 +86,31 @@ export function buildComparisonSections(
   );
   const targets = [...newlyMissedTargets, ...newlyMetTargets];
   const newlyUnknown = changes.filter(({ subject }) => unknown.has(subject)).map(({ subject }) => subject);
+  const { unsupported = [], unreadable = [] } = review.repository ?? {};
+  const unread = [...unreadable, ...unsupported].map(({ file }) => file);
+  // The change may be in one of these files.
+  const notRead = unread.length > 0 && `Not read: ${formatDistinctNames(unread)}.`;
+  const unchanged = `hasim: no change in downtime, cost or findings${where} compared with ${base}.`;
   if (
     !downtime &&
     !cost &&
     !isNewlyKnown &&
     newFindings.length + resolvedFindings.length + targets.length + newlyUnknown.length === 0
   )
-    return [[paragraph(`hasim: no change in downtime, cost or findings${where} compared with ${base}.`)]];
+    return [[paragraph(flattenAndDropFalsy(unchanged, notRead).join(" "))]];
   const summary = flattenAndDropFalsy(
-    downtime ? `${downtime} of downtime` : describeUnchangedDowntime(downtimePerYear),
+    (downtime ? `${downtime} of downtime` : describeUnchangedDowntime(downtimePerYear)) +
+      (newlyUnknown.length > 0 ? ` (not counting ${formatDistinctNames(newlyUnknown)})` : ""),
     cost,
     newlyMissedTargets.length > 0 && `${formatCountWithNoun(newlyMissedTargets.length, "target")} missed`,
     newFindings.length > 0 && formatCountWithNoun(newFindings.length, "new finding"),
     resolvedFindings.length > 0 && `${formatCountWithNoun(resolvedFindings.length, "finding")} resolved`,
   );
   const known = review.findings.length - newFindings.length;
-  const unread = review.repository?.unsupported ?? [];
   const footer = flattenAndDropFalsy(
     `Estimates for ${nameEntryPoints(review.endToEnd!) || "the system"}${where}, from default failure rates and prices.`,
     known > 0 && `${formatCountWithNoun(known, "finding")} from before ${known === 1 ? "remains" : "remain"}.`,
-    unread.length > 0 && `Not read: ${formatDistinctNames(unread.map(({ file }) => file))}.`,
+    notRead,
   );
   return [
     [headline(`hasim: ${summary.join(", ")}`)],
@@ -108,10 +129,15 @@ export function buildComparisonSections(
           strong("Not included:"),
           ` ${formatDistinctNames([...unknown])}, which users need but hasim cannot model.`,
         ]),
+      repaired.length > 0 &&
+        paragraph(`The figures for ${base} leave out ${formatDistinctNames(repaired)}, which cannot be read there.`),
       downtimePerYear.after === null && paragraph(`The downtime is unknown: ${review.endToEnd!.whyNotEstimated}.`),
     ),
-    buildChangesSection(changes, base, currency),
-    titledSection("New findings", list(listFindings(newFindings, (group) => describeNewFindings(group, style)))),
+    // If a whole system comes or goes, its downtime has no share for each service.
+    isNewlyKnown && Object.values(comparison.costPerYear).includes(0)
+      ? []
+      : buildChangesSection(changes, base, currency),
+    newFindingsSection,
     titledSection(
       "Resolved findings",
       list(listFindings(resolvedFindings, (group) => describeResolvedFindings(group, base))),
@@ -122,7 +148,7 @@ export function buildComparisonSections(
 
 function describeUnchangedDowntime({ before, after }: Pair): string {
   if (after === null) return "downtime unknown";
-  return before === null ? `${formatSeconds(after)}/year of downtime (new)` : "same downtime";
+  return before === null ? `${formatComparableDowntime(after)}/year of downtime (new)` : "same downtime";
 }
 
 function buildTotalsTable(
@@ -140,7 +166,7 @@ function buildTotalsTable(
       ...row(
         "Downtime",
         downtimePerYear,
-        (value) => `${formatSeconds(value)}/year`,
+        (value) => `${formatComparableDowntime(value)}/year`,
         formatDowntimeChange(subtract(downtimePerYear)),
       ),
       ...row("Availability", downtimePerYear, formatDowntimeAsAvailability),

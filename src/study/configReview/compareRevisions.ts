@@ -1,6 +1,7 @@
 import type { ImportedSystem } from "../../importers/importSystem.js";
+import { getStackFields } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import type {
   ConfigReview,
   ConfigReviewFinding,
@@ -9,7 +10,9 @@ import type {
 import type { ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { attributeChanges } from "./attributeChanges.js";
+import { matchRenames } from "./matchRenames.js";
 import { createSystemReviewer } from "./reviewSystem.js";
+import type { EstimatedSystem } from "./systemEstimator.js";
 
 /**
  * Reviews a system and compares it with an earlier revision. Both are evaluated with the same random numbers, so only
@@ -26,10 +29,19 @@ export function compareRevisions(
   const reviewer = createSystemReviewer(system, catalog, rto);
   // The current revision comes first, so that its figures are the same with and without a comparison.
   const review = reviewer.review(system, progress);
-  const earlier = reviewer.review(base.system);
+  const { system: baseSystem, oldNames } = matchRenames(base.system, system);
+  const earlier = reviewer.review(baseSystem);
+  const unreadable = { before: listBrokenFiles(earlier, review), after: listBrokenFiles(review, earlier) };
   const [before, after] = [earlier.endToEnd!, review.endToEnd!];
-  const hadServices = base.system.services.length > 0;
-  const hasServices = system.services.length > 0;
+  const [old, now] = withSamePrices(baseSystem, system);
+  const estimateCost = (version: EstimatedSystem): number | null => {
+    if (version.services.length === 0) return 0;
+    const estimate = reviewer.estimateSystem(version);
+    return "failure" in estimate ? null : estimate.costPerYear;
+  };
+  const newFindings = subtractFindings(review.findings, earlier.findings);
+  // Advice on how to spread replicas is not resolved by removing all but one.
+  const reduced = new Set(newFindings.filter(({ code }) => code === "single-replica").map(({ service }) => service));
   const isSameTarget = (a: ReviewedTarget, b: ReviewedTarget): boolean =>
     a.objective === b.objective && a.service === b.service;
   const wasMissed = (target: ReviewedTarget): boolean =>
@@ -37,17 +49,50 @@ export function compareRevisions(
   const comparison: RevisionComparison = {
     base: base.name,
     commit: base.commit,
+    unreadable,
     downtimePerYear: { before: before.downtimePerYear, after: after.downtimePerYear },
-    costPerYear: { before: hadServices ? before.costPerYear : 0, after: hasServices ? after.costPerYear : 0 },
+    costPerYear: { before: estimateCost(old), after: estimateCost(now) },
     downtimeCostPerYear: { before: before.downtimeCostPerYear, after: after.downtimeCostPerYear },
-    changes: attributeChanges(base.system, system, reviewer.estimateSystem),
-    newFindings: subtractFindings(review.findings, earlier.findings),
-    resolvedFindings: subtractFindings(earlier.findings, review.findings),
+    changes: attributeChanges(old, now, reviewer.estimateSystem, oldNames),
+    newFindings,
+    resolvedFindings: subtractFindings(earlier.findings, review.findings).filter(
+      ({ service }) => !reduced.has(service),
+    ),
     newlyMissedTargets: after.targets.filter((target) => !target.isMet && !wasMissed(target)),
     newlyMetTargets: after.targets.filter((target) => target.isMet && wasMissed(target)),
   };
-  return { review, comparison };
+  return { review, comparison: unreadable.after.length > 0 ? withoutDifferences(comparison) : comparison };
 }
+
+/** One cloud resource selects cloud prices for a whole system, so adding the first must not reprice all the rest. */
+function withSamePrices(before: EstimatedSystem, after: EstimatedSystem): [EstimatedSystem, EstimatedSystem] {
+  const prices = [...after.services, ...before.services]
+    .map((service) => getStackFields(service).prices ?? service.pool?.fields.prices)
+    .find(Boolean);
+  const apply = (system: EstimatedSystem): EstimatedSystem =>
+    prices
+      ? { ...system, scenarioFields: [{ path: ["prices"], value: prices.value }, ...system.scenarioFields] }
+      : system;
+  return [apply(before), apply(after)];
+}
+
+/** Lists the files that one revision cannot read, though the other can. */
+function listBrokenFiles({ repository }: ConfigReview, other: ConfigReview): string[] {
+  const readable = new Set(other.files.map(({ file }) => file));
+  for (const { file } of other.repository?.unreadable ?? []) readable.delete(file);
+  return unique(repository?.unreadable.map(({ file }) => file) ?? []).filter((file) => readable.has(file));
+}
+
+/** What a broken file describes would seem to be removed, and its downtime and findings with it. */
+const withoutDifferences = (comparison: RevisionComparison): RevisionComparison => ({
+  ...comparison,
+  downtimePerYear: { ...comparison.downtimePerYear, after: null },
+  costPerYear: { ...comparison.costPerYear, after: null },
+  downtimeCostPerYear: { ...comparison.downtimeCostPerYear, after: null },
+  changes: [],
+  resolvedFindings: [],
+  newlyMetTargets: [],
+});
 
 /**
  * Lists the findings that have no counterpart among `others`. A finding that only moved to another line or file, or

@@ -1,0 +1,110 @@
+import type { ImportedDependency, ImportedPool, ImportedService } from "../../importers/shared/importedService.js";
+import {
+  getStackFields,
+  importedValueToScenarioNotation,
+  listImportedServiceFields,
+  summarizeImportedService,
+} from "../../importers/toScenario.js";
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { unique } from "../../kernel/collections.js";
+
+/** How a service or a pool differs from its earlier version, and the line that makes it so. */
+export interface ChangeDescription {
+  readonly text: string;
+  readonly at: SourceLocation;
+  /** Set if `at` is a line of the older version. */
+  readonly isRemoval?: boolean;
+}
+
+type Described = Pick<ImportedService, "fields" | "domains">;
+
+const formatValue = (value: unknown): string => (typeof value === "string" ? value : JSON.stringify(value));
+
+const listValues = (item: Described): Map<string, string> =>
+  new Map(
+    listImportedServiceFields(item).map(([path, value]) => [path, formatValue(importedValueToScenarioNotation(value))]),
+  );
+
+const describeValues = (item: Described): string => JSON.stringify([[...listValues(item)].sort(), item.domains ?? []]);
+
+/** Lists the values that differ, with the setting's name and its line if a file sets it. */
+function listChangedFields(before: Described, after: Described) {
+  const [old, now] = [listValues(before), listValues(after)];
+  return unique([...now.keys(), ...old.keys()])
+    .filter((path) => old.get(path) !== now.get(path))
+    .map((path) => {
+      const { at, origin = "" } = after.fields[path] ?? {};
+      const setting = /^[\w.-]+$/.test(origin) ? origin : undefined;
+      return { path, at, setting, text: `${old.get(path) ?? "default"} → ${now.get(path) ?? "default"}` };
+    });
+}
+
+const describeEdge = ({ name, fallbacks = [], isSoft }: ImportedDependency): string =>
+  joinWithAnd([name, ...fallbacks], "or") + (isSoft ? " (optional)" : "");
+
+/** Returns a text that is equal for two services if their models are, apart from their names and dependencies. */
+export const describeModel = (service: ImportedService): string =>
+  service.design + describeValues(getEffectiveValues(service));
+
+/** Describes how a pool differs from its earlier version, or returns undefined if its model is the same. */
+export function describePoolChange(before: ImportedPool, after: ImportedPool): ChangeDescription | undefined {
+  if (describeValues(before) === describeValues(after)) return undefined;
+  const fields = listChangedFields(before, after);
+  const [oldSize, size] = [before.replaces?.size, after.replaces?.size];
+  const known = flattenAndDropFalsy(
+    before.summary !== after.summary && `${before.summary} → ${after.summary}`,
+    oldSize && size && oldSize !== size && `${oldSize} → ${size}`,
+  );
+  return { text: known.join(", ") || listFieldChanges(fields), at: fields.find(({ at }) => at)?.at ?? after.at };
+}
+
+/** Names the changed settings or, if no file sets one, the changed values of the model. */
+function listFieldChanges(fields: ReturnType<typeof listChangedFields>): string {
+  const settings = unique(fields.flatMap(({ setting, at, text }) => (setting && at ? `${setting} ${text}` : [])));
+  const texts = settings.length > 0 ? settings : fields.map(({ path, text }) => `${path} ${text}`);
+  return texts.slice(0, 3).join(", ") || "placed differently";
+}
+
+/** Describes how a service differs from its earlier version, or returns undefined if its model is the same. */
+export function describeServiceChange(before: ImportedService, after: ImportedService): ChangeDescription | undefined {
+  const listMissing = (from: ImportedService, other: ImportedService): ImportedDependency[] =>
+    (from.dependsOn ?? []).filter(
+      (edge) => !other.dependsOn?.some((known) => describeEdge(known) === describeEdge(edge)),
+    );
+  const [gained, lost] = [listMissing(after, before), listMissing(before, after)];
+  // What follows from a change of the pool is that change's effect.
+  const pool = before.pool?.name === after.pool?.name ? after.pool : before.pool;
+  const [old, now] = [getEffectiveValues({ ...before, pool }), getEffectiveValues(after)];
+  const fields = listChangedFields(old, now);
+  const isSameModel = before.design === after.design && describeValues(old) === describeValues(now);
+  if (isSameModel && gained.length + lost.length === 0) return undefined;
+  const [oldSummary, summary] = [summarizeImportedService(before), summarizeImportedService(after)];
+  // A summary gives counts and redundancy, but no instance type.
+  const resized = fields.filter(({ path, setting, at }) => /(^|\.)size$/.test(path) && setting && at);
+  const own =
+    oldSummary === summary
+      ? listFieldChanges(fields)
+      : flattenAndDropFalsy(describeTextChange(oldSummary, summary), resized.length > 0 && listFieldChanges(resized));
+  const text = flattenAndDropFalsy(
+    !isSameModel && own,
+    gained.length > 0 && `now depends on ${joinWithAnd(gained.map(describeEdge))}`,
+    lost.length > 0 && `no longer depends on ${joinWithAnd(lost.map(describeEdge))}`,
+  ).join("; ");
+  const at = fields.find((field) => field.at)?.at ?? gained[0]?.at;
+  return !at && isSameModel ? { text, at: lost[0]!.at, isRemoval: true } : { text, at: at ?? after.at };
+}
+
+/** Returns the values that enter the system's model, without those that follow from the service's pool. */
+const getEffectiveValues = (service: ImportedService): Described => ({
+  fields: getStackFields(service),
+  domains: service.pool ? undefined : service.domains,
+});
+
+/** Shortens "Deployment with 3 pods" and "Deployment with 1 pod" to "3 pods → 1 pod". */
+function describeTextChange(before: string, after: string): string {
+  const [old, now] = [before.split(" "), after.split(" ")];
+  const common = old.findIndex((word, i) => word !== now[i]);
+  const start = /^(with|in|of|on)$|,$/.test(old[common - 1] ?? "") && common < now.length ? common : 0;
+  return `${old.slice(start).join(" ")} → ${now.slice(start).join(" ")}`;
+}

@@ -1,0 +1,93 @@
+import type { ImportedSystem } from "../../importers/importSystem.js";
+import { listImportedPools } from "../../importers/pooledServices.js";
+import type { ImportedService } from "../../importers/shared/importedService.js";
+import { groupBy } from "../../kernel/collections.js";
+import { describeModel } from "./describeChange.js";
+
+/**
+ * Gives the services and the pool that a change only renames their new names, so that they and their findings do not
+ * count as removed and added.
+ * @returns the earlier system with the new names, and the old name for each new one.
+ */
+export function matchRenames(
+  before: ImportedSystem,
+  after: ImportedSystem,
+): { readonly system: ImportedSystem; readonly oldNames: ReadonlyMap<string, string> } {
+  const [oldPools, newPools] = [listImportedPools(before.services), listImportedPools(after.services)];
+  const [[oldPool, ...moreOld], [newPool, ...moreNew]] = [
+    listOnlyIn(oldPools, newPools),
+    listOnlyIn(newPools, oldPools),
+  ];
+  const pool = oldPool && newPool && moreOld.length + moreNew.length === 0 && { ...oldPool, name: newPool.name };
+  let system: ImportedSystem = {
+    ...before,
+    services: before.services.map((one) => (pool && one.pool?.name === oldPool.name ? { ...one, pool } : one)),
+  };
+  const oldNames = new Map<string, string>();
+  // First the services that are otherwise unchanged, then those of the same kind in the same place of the graph.
+  for (const isExact of [true, false]) {
+    const [removed, added] = [groupUnmatched(system, after, isExact), groupUnmatched(after, system, isExact)];
+    const pairs = [...removed].flatMap(([key, olds]) => {
+      const news = added.get(key) ?? [];
+      if (!isExact && olds.length + news.length > 2) return [];
+      return olds.slice(0, news.length).map(({ name }, i) => [name, news[i]!.name] as const);
+    });
+    for (const [old, now] of pairs) oldNames.set(now, old);
+    system = renameServices(system, new Map(pairs));
+  }
+  return { system, oldNames };
+}
+
+function listOnlyIn<T extends { readonly name: string }>(items: readonly T[], others: readonly T[]): T[] {
+  const names = new Set(others.map(({ name }) => name));
+  return items.filter(({ name }) => !names.has(name));
+}
+
+/** Groups the services that the other version lacks by what they are, what they call and what calls them. */
+function groupUnmatched(system: ImportedSystem, other: ImportedSystem, isExact: boolean) {
+  const unmatched = listOnlyIn(system.services, [...other.services, ...other.unmodeled]);
+  const describe = (service: ImportedService): string =>
+    isExact ? describeModel(service) + service.summary : service.summary.split(/,| with| in /)[0]!;
+  const descriptions = new Map(unmatched.map((service) => [service.name, describe(service)]));
+  const identify = (name: string): string => descriptions.get(name) ?? name;
+  const edges = [...system.services, ...system.unmodeled].flatMap(({ name: from, dependsOn = [] }) =>
+    dependsOn.flatMap(({ name, fallbacks = [] }) => [name, ...fallbacks].map((to) => ({ from, to }))),
+  );
+  const [incoming, outgoing] = [groupBy(edges, ({ to }) => to), groupBy(edges, ({ from }) => from)];
+  const entries = new Set(system.entryPoints.map(({ name }) => name));
+  const candidates = unmatched.filter(({ name }) => isExact || incoming.has(name) || entries.has(name));
+  return groupBy(candidates, ({ name, auxiliaryRole }) =>
+    JSON.stringify([
+      identify(name),
+      auxiliaryRole,
+      entries.has(name),
+      incoming
+        .get(name)
+        ?.map(({ from }) => identify(from))
+        .sort(),
+      outgoing
+        .get(name)
+        ?.map(({ to }) => identify(to))
+        .sort(),
+    ]),
+  );
+}
+
+function renameServices(system: ImportedSystem, newNames: ReadonlyMap<string, string>): ImportedSystem {
+  const rename = (name: string): string => newNames.get(name) ?? name;
+  const withNewNames = (service: ImportedService): ImportedService => ({
+    ...service,
+    name: rename(service.name),
+    dependsOn: service.dependsOn?.map((edge) => ({
+      ...edge,
+      name: rename(edge.name),
+      fallbacks: edge.fallbacks?.map(rename),
+    })),
+  });
+  return {
+    ...system,
+    services: system.services.map(withNewNames),
+    unmodeled: system.unmodeled.map(withNewNames),
+    entryPoints: system.entryPoints.map((entry) => ({ ...entry, name: rename(entry.name) })),
+  };
+}
