@@ -81,6 +81,14 @@ describe.each(releases)("files that %s stored", (release) => {
     expect(withoutRto.moved).toContainEqual(expect.stringMatching(/^Resolved error .*failover-exceeds-rto/));
   });
 
+  it("a saved check is a baseline for a folder too", async () => {
+    const cwd = createTempFolder();
+    cpSync(join(folder, "files/patroni.yml"), join(cwd, "patroni.yml"));
+    const args = ["check", ".", "--rto", "30s", "--diff", join(folder, "files/check.json"), "--json"];
+    const { moved } = JSON.parse((await runHasim(args, {}, cwd)).stdout);
+    expect(moved.filter((line: string) => /^(New|Changed|Resolved|Removed) /.test(line))).toEqual([]);
+  });
+
   it("a page link opens with all its content, and its faults play", async () => {
     const { link, sent } = parse("link.json");
     const opened = await decodeShareLink(link.slice(link.indexOf("#")));

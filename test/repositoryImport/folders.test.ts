@@ -32,6 +32,11 @@ describe("walking a folder", () => {
     expect(inner.files.map(({ file }) => file)).toEqual(tracked.filter((file) => file.startsWith("deep/")));
   });
 
+  it("leaves out an ignore pattern that would take too long to match", async () => {
+    const files = { ".gitignore": `${"**/a/".repeat(18)}b`, [`${"a/".repeat(38)}web.yaml`]: workload("web", 1) };
+    expect(listNames(await checkAsJson(writeRepository(files)))).toEqual(["web"]);
+  });
+
   it("never follows a link out of the folder", async () => {
     const outside = writeRepository({ "other.yaml": workload("outsider", 1) });
     const folder = writeRepository({ ...SHOP, "shared/cache.txt": workload("inside", 1) });
@@ -60,6 +65,18 @@ describe("walking a folder", () => {
       expect.objectContaining({ code: "cannot-be-read", file: "k8s/broken.yaml" }),
     );
     expect(stdout).not.toContain("hunter2");
+  });
+
+  it("reports binary files, and skips lock files only", async () => {
+    const result = await checkAsJson(
+      writeRepository({
+        "clock.yaml": workload("clock", 1),
+        "pnpm-lock.yaml": workload("lock", 1),
+        "infra/main.tf": "\0\x01",
+      }),
+    );
+    expect(listNames(result)).toEqual(["clock"]);
+    expect(result.review.repository.unreadable.map(({ file }) => file)).toEqual(["infra/main.tf"]);
   });
 
   it("skips examples, and a Compose file beside the real deployment", async () => {

@@ -28,11 +28,11 @@ export const COMMAND_HELP: Readonly<Record<CommandName, CommandHelp>> = {
   check: {
     summary: "Find failover risks in config files, and errors in scenarios",
     examples: [
+      ["Estimate the downtime of the system in a repository", "hasim check ."],
+      ["Write the comment for a pull request", "hasim check . --base main --format markdown"],
       ["Review a Patroni cluster against a 30-second RTO", "hasim check patroni.yml --rto 30s"],
-      ["Review several files that describe one cluster", "hasim check corosync.conf cib.xml"],
-      ["In CI, fail only on errors and write SARIF", "hasim check patroni.yml --fail-on error --sarif hasim.sarif"],
     ],
-    commonFlags: "rto service fail-on save diff format sarif",
+    commonFlags: "env base rto service fail-on save diff format sarif",
   },
   drill: {
     summary: "Simulate a fault and measure detection and recovery times",

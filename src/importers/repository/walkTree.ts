@@ -66,7 +66,13 @@ interface IgnoreScope {
   toRelative(path: string): string;
 }
 
-const parseIgnoreRules = (text: string): Ignore => ignore({ ignorecase: false, allowRelativePaths: true }).add(text);
+/** The time to match a pattern grows exponentially with the number of `**` in it. A pattern with more is left out. */
+const MAX_GLOBSTARS = 4;
+
+const parseIgnoreRules = (text: string): Ignore =>
+  ignore({ ignorecase: false, allowRelativePaths: true }).add(
+    text.split(/\r?\n/).filter((pattern) => pattern.split("**").length - 1 <= MAX_GLOBSTARS),
+  );
 
 /** As in git, the innermost file that has an opinion on a path decides. */
 function isIgnored(scopes: readonly IgnoreScope[], path: string): boolean {
@@ -168,7 +174,7 @@ const CONFIG_EXTENSION =
 
 /** Files with such an extension that are known to describe no infrastructure. */
 const UNRELATED_NAME =
-  /^(\..*|package(-lock)?\.json|[\w.-]*lock[\w.-]*\.(json|ya?ml|hcl)|[tj]sconfig.*|(composer|renovate|angular|pom|mkdocs|codecov|swagger|openapi)\..*|.*\.schema\.json)$/i;
+  /^(\..*|package\.json|.*(-lock|\.lock)\.(json|ya?ml|hcl)|[tj]sconfig.*|(composer|renovate|angular|pom|mkdocs|codecov|swagger|openapi)\..*|.*\.schema\.json)$/i;
 
 /** Whether a file's name allows that it describes infrastructure. Other files are read only if one of these refers to them. */
 export function isConfigFileName(path: string): boolean {

@@ -37,4 +37,8 @@ export class EvaluationBudget {
 }
 
 export const createLimitError = (at: SourceLocation, excess: string): UnparsableFileError =>
-  new UnparsableFileError(at, `its root module ${excess}; check the JSON of a plan instead`, TERRAFORM_SHOW_COMMAND);
+  new UnparsableFileError(
+    at,
+    `is part of a root module that ${excess}; check the JSON of a plan instead`,
+    TERRAFORM_SHOW_COMMAND,
+  );

@@ -34,6 +34,9 @@ const VARIABLE_BLOCK = /^[ \t]*variable[ \t]+"?([\w-]+)/gm;
 const CREATING_BLOCK = /^[ \t]*(resource|module)[ \t]+["\w]|"(resource|module)"[ \t]*:/m;
 const BACKEND_BLOCK = /(^|\{)[ \t]*(backend[ \t]+"|cloud[ \t]*\{)/m;
 
+/** Marks a file that is binary or cannot be read. Its folder is rendered, so that the file is reported. */
+const UNREADABLE = "\0";
+
 const LIBRARY_FOLDER = /(^|\/)_?((tf|terraform)[-_])?modules?(\/|$)/;
 /** A module that only its examples and tests call is what the repository deploys. */
 const EXAMPLE_FOLDER = /(^|\/)(examples?|tests?|fixtures|wrappers)(\/|$)/;
@@ -52,7 +55,7 @@ function findProjects(parser: HclParser, cache: ParseCache, files: RepositoryFil
   const createLoader = (source: RepositoryFiles, notes?: ImportDiagnostics): SourceLoader =>
     new SourceLoader(parser, folders, source, cache, notes);
   const loader = createLoader(files);
-  const readText = (path: string): string => loader.readText(path)?.text ?? "";
+  const readText = (path: string): string => loader.readText(path)?.text ?? UNREADABLE;
   const texts = new Map([...folders].map(([folder, paths]) => [folder, paths.map(readText).join("\n")]));
   const terragrunt = findTerragruntUnits(loader, createLoader);
   const { roots, unused } = findRootModules(findTopFolder(files.paths), folders, texts, terragrunt.modules);
@@ -99,7 +102,9 @@ function findRootModules(
       const folder = findModuleFolder(folders, caller, source!);
       if (folder && (!isExample(caller) || isExample(folder) || isInLibrary(folder))) called.add(folder);
     }
-  const creating = [...texts].filter(([, text]) => CREATING_BLOCK.test(text)).map(([folder]) => folder);
+  const creating = [...texts]
+    .filter(([, text]) => CREATING_BLOCK.test(text) || text.includes(UNREADABLE))
+    .map(([folder]) => folder);
   const uncalled = creating.filter((folder) => !called.has(folder));
   const groups = groupBy(uncalled, (folder) => isInLibrary(folder) && !BACKEND_BLOCK.test(texts.get(folder)!));
   const [roots, libraries] = [groups.get(false) ?? [], groups.get(true) ?? []];
