@@ -1,3 +1,4 @@
+import { ASSUMED_FOR_CLUSTER } from "./graph/clusterEdges.js";
 import { findEntryPoints } from "./graph/entryPoints.js";
 import type { ServiceWithConfigFormat } from "./graph/serviceTraits.js";
 import { listImportedPools } from "./pooledServices.js";
@@ -23,13 +24,14 @@ function fold(
   const front = findEntryPoints(workloads).map(({ name }) => name);
   const first = front.toSorted()[0] ?? workloads[0]!.name;
   const others = services.filter((service) => service !== nodes);
-  // What was only assumed for the nodes gives way to what the workloads show, and to what is assumed for them.
-  const unexplained = nodes.dependsOn?.filter(({ origin }) => !origin.startsWith("assumed")) ?? [];
+  const edges = (nodes.dependsOn ?? []).map((edge) =>
+    edge.origin.startsWith("assumed") ? { ...edge, origin: ASSUMED_FOR_CLUSTER } : edge,
+  );
   return others.map((service) => {
     const redirected = service.dependsOn?.flatMap((edge) =>
       edge.name !== nodes.name ? edge : service.pool === pool ? [] : front.map((name) => ({ ...edge, name })),
     );
-    const inherited = service.pool === pool && front.includes(service.name) ? unexplained : [];
+    const inherited = service.pool === pool && front.includes(service.name) ? edges : [];
     const known = new Set(redirected?.map(({ name }) => name));
     return {
       ...service,

@@ -5,6 +5,7 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedDependency } from "../shared/importedService.js";
 import { assumeHiddenEdges } from "./assumeEdges.js";
 import { breakCycles } from "./breakCycles.js";
+import { inferBeforeClusterEdges } from "./clusterEdges.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./entryPoints.js";
 import { resolveCalls } from "./resolveCalls.js";
 import { getStoreKind, isInfrastructure, listCalledServices, type ServiceWithConfigFormat } from "./serviceTraits.js";
@@ -27,10 +28,7 @@ export function linkServices(
   notes: ImportDiagnostics,
   settings?: RepositorySettings,
 ): LinkedServices {
-  const resolved = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged)));
-  const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
-  const tidied = resolved.map((service) => ({ ...service, dependsOn: tidyEdges(service, auxiliary) }));
-  const inferred = assumeHiddenEdges(dropUncalledUnknowns(tidied, []));
+  const inferred = inferBeforeClusterEdges(merged, inferEdges);
   const corrected = settings && applyRepositorySettings(inferred, settings, notes);
   const given = corrected?.entryPoints ?? [];
   const cyclic = dropUncalledUnknowns(corrected?.services ?? inferred, given);
@@ -43,6 +41,13 @@ export function linkServices(
   const kept = found.filter(({ name }) => !orphans.has(name));
   const entryPoints = [given, kept].find(({ length }) => length > 0) ?? found;
   return { services, entryPoints, unknownNames: corrected?.unknownNames ?? [] };
+}
+
+function inferEdges(merged: readonly Service[]): Service[] {
+  const resolved = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged)));
+  const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
+  const tidied = resolved.map((service) => ({ ...service, dependsOn: tidyEdges(service, auxiliary) }));
+  return assumeHiddenEdges(dropUncalledUnknowns(tidied, []));
 }
 
 const toNames = (items: readonly { readonly name: string }[]): string[] => items.map(({ name }) => name);

@@ -73,7 +73,8 @@ export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] 
     if (node.text) {
       const start = settings.length;
       addText(node.text, { ...context, at: node.at });
-      if (isTemplateFile(node.at)) settings.push(...locateInTemplate(settings.splice(start), node.text));
+      if (node.at.file !== values.at.file && isTemplateFile(node.at))
+        settings.push(...locateInTemplate(settings.splice(start), node.text));
     }
     if (path.length > MAX_SETTING_DEPTH) return;
     for (const [i, item] of node.items.entries()) add(item, { ...context, path: [...path, String(i)] });

@@ -30,7 +30,8 @@ const PASSIVE_MODULES = new Set(
 
 const MAX_SOURCE_LENGTH = 500;
 const GIT_SOURCE = /github\.com[/:]([\w-]+)\/terraform-[a-z]+-([\w-]+)(?:\.git)?$/;
-const REGISTRY_SOURCE = /^(?:tfr:\/\/\/|registry\.(?:terraform\.io|opentofu\.org)\/)?([\w-]+)\/([\w-]+)\/[a-z]+$/;
+const REGISTRY_SOURCE =
+  /^(?:tfr:\/\/\/|(?:tfr:\/\/)?registry\.(?:terraform\.io|opentofu\.org)\/)?([\w-]+)\/([\w-]+)\/[a-z]+$/;
 
 /** Converts a module's registry or git address to `namespace/name`, and the same with `//submodule` if it has one. */
 function parseModuleSource(source: string): { root: string; full: string } | undefined {
@@ -44,12 +45,21 @@ function parseModuleSource(source: string): { root: string; full: string } | und
   return { root, full: submodule ? `${root}//${submodule}` : root };
 }
 
-/** Translates a call of a well-known registry module into its resources. Returns undefined for any other module. */
-export function translateRegistryModule(call: RegistryModuleCall): TranslatedModule | undefined {
-  const { root = "", full = "" } = parseModuleSource(call.source) ?? {};
+/** Looks up a well-known registry module. A passive one has no definition. */
+function findModule(source: string): { definition: ModuleDefinition | undefined } | undefined {
+  const { root = "", full = "" } = parseModuleSource(source) ?? {};
   // The submodules of security-group are presets of its ports.
   const definition = DEFINITIONS.get(root.endsWith("/security-group") ? root : full);
-  if (!definition && !PASSIVE_MODULES.has(root) && !PASSIVE_MODULES.has(full)) return undefined;
+  return definition || PASSIVE_MODULES.has(root) || PASSIVE_MODULES.has(full) ? { definition } : undefined;
+}
+
+export const isKnownRegistryModule = (source: string): boolean => findModule(source) !== undefined;
+
+/** Translates a call of a well-known registry module into its resources. Returns undefined for any other module. */
+export function translateRegistryModule(call: RegistryModuleCall): TranslatedModule | undefined {
+  const module = findModule(call.source);
+  if (!module) return undefined;
+  const { definition } = module;
   return {
     listResources: () => (definition ? listResources(definition, new ModuleInputs(call)) : []),
     readOutput: (name) => buildConfigNode(name, call.at, readOutput(definition, new ModuleInputs(call), name)),

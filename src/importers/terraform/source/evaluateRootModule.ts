@@ -1,24 +1,29 @@
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { groupBy } from "../../../kernel/collections.js";
 import { inferEnvironment } from "../../repository/environments.js";
 import { getFileName, getFolder } from "../../repository/paths.js";
 import type { EvaluatedTerraformFile } from "../parseResources.js";
 import { NodeWriter } from "./configNodes.js";
-import { compareTexts } from "./conversions.js";
+import { compareTexts, toEntries } from "./conversions.js";
 import type { EvaluationBudget } from "./limits.js";
 import { ModuleInstance } from "./moduleInstance.js";
 import { findTopFolder, getRelativePath } from "./moduleSource.js";
+import type { EvaluatedInstance, ProviderReader } from "./resourceInstance.js";
 import type { ModuleDefinition, SourceLoader } from "./sourceLoader.js";
 import { addAssumption, createValue, type Value } from "./values.js";
 
 /** A root module, and what it is applied with. */
 interface RootModuleInputs {
   readonly folder: string;
-  readonly variables: ReadonlyMap<string, Value>;
+  readonly readVariable: (name: string) => Value | undefined;
   /** The name of the environment, as its variable file spells it. Default: as its folder does, or the production one. */
   readonly environment?: string | undefined;
   readonly assumptions?: readonly string[];
-  /** The file that stands for it. Default: its main.tf. */
-  readonly file?: string;
+  /** The file that stands for it. */
+  readonly file: string;
+  /** What its addresses begin with, if it is one of several in an inventory. */
+  readonly address?: string;
+  readonly readProvider?: ProviderReader;
 }
 
 /** Variables that name the environment. A pipeline often passes them with `-var`. */
@@ -31,39 +36,62 @@ const ENVIRONMENT_VARIABLE = /^(env|environment|stage)(_name)?$/;
 export function evaluateRootModule(
   loader: SourceLoader,
   budget: EvaluationBudget,
-  { folder, variables, environment, assumptions = [], file: givenFile }: RootModuleInputs,
+  {
+    variables,
+    ...inputs
+  }: Pick<RootModuleInputs, "folder" | "environment"> & { variables: ReadonlyMap<string, Value> },
 ): EvaluatedTerraformFile[] {
+  const { files } = loader.loadModule(inputs.folder);
+  const file = files.find((path) => getFileName(path).startsWith("main.")) ?? files[0];
+  if (!file) return [];
+  const root = instantiateRootModule(loader, budget, { ...inputs, file, readVariable: (name) => variables.get(name) });
+  return [buildEvaluatedFile(file, [root], budget)];
+}
+
+export function instantiateRootModule(
+  loader: SourceLoader,
+  budget: EvaluationBudget,
+  { folder, readVariable, environment, assumptions = [], file, address = "", readProvider }: RootModuleInputs,
+): ModuleInstance {
   const definition = loader.loadModule(folder);
-  if (definition.files.length === 0) return [];
-  const file =
-    givenFile ?? definition.files.find((path) => getFileName(path).startsWith("main.")) ?? definition.files[0]!;
   const name = environment ?? findEnvironmentFolder(loader, file) ?? guessProductionName(loader, definition);
   const assumeName = (subject: string): Value =>
     addAssumption(createValue(name), `${subject} is assumed to be "${name}"`);
   const isUnsetEnvironment = (variable: string): boolean =>
     ENVIRONMENT_VARIABLE.test(variable) &&
     definition.blocks.get(`variable.${variable}`)?.attributes.has("default") === false;
-  const root = new ModuleInstance(
-    { loader, budget, folder, workspace: assumeName("terraform.workspace") },
-    definition,
-    {
-      address: "",
-      depth: 0,
-      assumptions,
-      readVariable: (variable) =>
-        variables.get(variable) ?? (isUnsetEnvironment(variable) ? assumeName(`var.${variable}`) : undefined),
-      readProvider: () => undefined,
-    },
-  );
+  return new ModuleInstance({ loader, budget, folder, workspace: assumeName("terraform.workspace") }, definition, {
+    address,
+    depth: 0,
+    assumptions,
+    readVariable: (variable) =>
+      readVariable(variable) ?? (isUnsetEnvironment(variable) ? assumeName(`var.${variable}`) : undefined),
+    readProvider: readProvider ?? (() => undefined),
+  });
+}
+
+/** Lists the resources of root modules, and the outputs that only one of them has. */
+export function buildEvaluatedFile(
+  file: string,
+  roots: readonly EvaluatedInstance[],
+  budget: EvaluationBudget,
+): EvaluatedTerraformFile {
   // Sorted, so that moving a block to another file changes nothing.
-  const resources = root.listResources().sort((a, b) => compareTexts(padIndexes(a.address), padIndexes(b.address)));
+  const resources = roots
+    .flatMap((root) => root.listResources())
+    .sort((a, b) => compareTexts(padIndexes(a.address), padIndexes(b.address)));
   const [at, writer] = [{ file, line: 1 }, new NodeWriter(budget)];
-  const outputs = [...root.outputs.keys()].map(
-    (key) => [key, writer.write(root.outputs.get(key)!, [key], at)] as const,
-  );
+  const outputs = [
+    ...groupBy(
+      roots.flatMap(({ value }) => toEntries(value)),
+      ([key]) => key,
+    ),
+  ]
+    .filter(([, same]) => same.length === 1)
+    .map(([key, [[, value]]]) => [key, writer.write(value, [key], at)] as const);
   const configuration = new YamlConfigNode("", at, undefined);
   const inventory = { resources, configuration, changes: [], outputs: new YamlConfigNode("", at, new Map(outputs)) };
-  return [{ file, text: "", importer: "Terraform", inventory }];
+  return { file, text: "", importer: "Terraform", inventory };
 }
 
 function findEnvironmentFolder({ files }: SourceLoader, file: string): string | undefined {

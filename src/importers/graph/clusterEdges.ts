@@ -1,0 +1,29 @@
+import type { ImportedDependency } from "../shared/importedService.js";
+import { listCalledServices, type ServiceWithConfigFormat } from "./serviceTraits.js";
+
+type Service = ServiceWithConfigFormat;
+
+/** The origin of an edge that was assumed for a cluster's nodes, and that its exposed workloads took over. */
+export const ASSUMED_FOR_CLUSTER = "assumed: some workload on the cluster uses it";
+
+const isAssumedForCluster = ({ origin }: ImportedDependency): boolean => origin === ASSUMED_FOR_CLUSTER;
+
+/** Infers edges without those that were assumed for a cluster, and then restores them where no other edge was found. */
+export function inferBeforeClusterEdges(
+  services: readonly Service[],
+  infer: (services: readonly Service[]) => Service[],
+): Service[] {
+  const assumed = new Map(services.map(({ name, dependsOn = [] }) => [name, dependsOn.filter(isAssumedForCluster)]));
+  const inferred = infer(
+    services.map((service) => ({
+      ...service,
+      dependsOn: service.dependsOn?.filter((edge) => !isAssumedForCluster(edge)),
+    })),
+  );
+  const called = new Set(inferred.filter(({ auxiliaryRole }) => !auxiliaryRole).flatMap(listCalledServices));
+  const names = new Set(inferred.map(({ name }) => name));
+  return inferred.map((service) => {
+    const edges = assumed.get(service.name)?.filter(({ name }) => names.has(name) && !called.has(name)) ?? [];
+    return edges.length > 0 ? { ...service, dependsOn: [...(service.dependsOn ?? []), ...edges] } : service;
+  });
+}
