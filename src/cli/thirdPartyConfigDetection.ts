@@ -1,7 +1,11 @@
 import { existsSync } from "node:fs";
 import { createInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import { holdsOnlyComments, recognizeUnsupportedFile } from "../importers/recognized/unsupportedFiles.js";
+import {
+  holdsOnlyComments,
+  recognizeUnsupportedFile,
+  resemblesHelmValues,
+} from "../importers/recognized/unsupportedFiles.js";
 import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { resemblesScenario, textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
@@ -21,7 +25,8 @@ export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
   const source = readThirdPartyFile(file);
   if (recognizeUnsupportedFile(source)) return true;
   if (textHasScenarioMarkerKey(source.text)) return false;
-  if (mentionsSloFormat(source.text) || /\.(tf|tofu|tfvars)(\.json)?$/.test(file)) return true;
+  if (mentionsSloFormat(source.text) || resemblesHelmValues(source) || /\.(tf|tofu|tfvars)(\.json)?$/.test(file))
+    return true;
   const { detectImporter } = await import("../importers/importSystem.js");
   return detectImporter(source) !== undefined || !resemblesScenario(source.text, file, loadPresetCatalog());
 }

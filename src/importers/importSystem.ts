@@ -17,9 +17,10 @@ import { foldNodePools } from "./foldNodePools.js";
 import type { ImportedEntryPoint } from "./graph/entryPoints.js";
 import { linkServices } from "./graph/linkServices.js";
 import type { ServiceWithConfigFormat } from "./graph/serviceTraits.js";
+import { kubernetesImporter } from "./kubernetes/importer.js";
 import { mergeImportedServices } from "./mergeServices.js";
 import { toStandaloneService } from "./pooledServices.js";
-import { recognizeUnsupportedFile } from "./recognized/unsupportedFiles.js";
+import { adviseOnHelmValues, recognizeUnsupportedFile, resemblesHelmValues } from "./recognized/unsupportedFiles.js";
 import { IMPORTERS } from "./registry.js";
 import type { UnknownServiceName } from "./settings/applySettings.js";
 import type { RepositorySettings } from "./settings/parseSettings.js";
@@ -110,7 +111,13 @@ function importFiles(
   const broken = new Set(slos.problems.map(({ file }) => file));
   const sources = files.filter((source) => !slos.dedicated.has(source) && !broken.has(source.file));
   const byFormat = groupBy(sources, detectImporter);
-  notes.problems.push(...(byFormat.get(undefined) ?? []).map(reportUnknownFile));
+  for (const source of byFormat.get(undefined) ?? []) {
+    const problem = reportUnknownFile(source);
+    // As in `hasim check k8s/*.yaml`, objects for other tools may come along with the manifests.
+    if (byFormat.size > 1 && kubernetesImporter.recognizes(source))
+      notes.omit({ file: source.file, line: 1 }, `This file ${problem.message}`);
+    else notes.problems.push(problem);
+  }
   const parsed = new Map<ConfigFileImporter | undefined, ServiceWithConfigFormat[]>();
   for (const [format, matching] of [...byFormat].sort(([a], [b]) => Number(!!a?.runsLast) - Number(!!b?.runsLast)))
     if (format) parsed.set(format, run(format, matching, notes, [...parsed.values()].flat(), settings?.nodes));
@@ -133,7 +140,10 @@ function importFiles(
   const formatNames = new Map([...byFormat].flatMap(([format, all]) => all.map((source) => [source, format?.name])));
   const system: ImportedSystem = {
     files: [
-      ...sources.map((source) => ({ file: source.file, format: formatNames.get(source) ?? "" })),
+      ...sources.map((source) => ({
+        file: source.file,
+        format: formatNames.get(source) ?? (kubernetesImporter.recognizes(source) ? kubernetesImporter.name : ""),
+      })),
       ...[...slos.dedicated].map(([{ file }, format]) => ({ file, format })),
     ],
     slo: slos.slo,
@@ -157,6 +167,10 @@ function reportUnknownFile(source: ImportedTextFile): Problem {
   const unsupported = recognizeUnsupportedFile(source);
   if (unsupported)
     return { file, path: "", message: `is ${unsupported.kind}, which hasim does not read. ${unsupported.advice}` };
+  if (resemblesHelmValues(source)) {
+    const message = `looks like a values file for a Helm chart, which hasim does not read. ${adviseOnHelmValues(source)}`;
+    return { file, path: "", message };
+  }
   const known = IMPORTERS.map(({ name }) => name).join(", ");
   return { file, path: "", message: `is neither a scenario nor a supported config file (${known})` };
 }

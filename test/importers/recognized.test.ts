@@ -7,7 +7,7 @@ import { gitOpsReleasesToServices } from "../../src/importers/recognized/gitOpsR
 import { recognizeUnsupportedFile } from "../../src/importers/recognized/unsupportedFiles.js";
 import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
-import { getImportErrors, testWithRealSample } from "./importHelpers.js";
+import { getImportErrors, importChecked, readExampleFile, testWithRealSample } from "./importHelpers.js";
 
 const CHAOS = "apiVersion: chaos-mesh.org/v1alpha1\nkind: ";
 
@@ -24,6 +24,9 @@ describe("files that hasim knows but does not read", () => {
       "helm template CHART -f db.yaml",
     ],
     ["redis.yaml", "architecture: replication\nreplica:\n  count: 2\n", "Helm chart", "helm template"],
+    ["cache.yaml", "master:\n  persistence:\n    size: 8Gi\nreplica:\n  count: 2\n", "Helm chart", "helm template"],
+    ["app.yaml", "postgresql:\n  enabled: true\noauth:\n  scope: openid\n", "Helm chart", "helm template"],
+    ["app.yaml", "scope: cluster\npostgresql:\n  enabled: true\n", "Helm chart", "helm template"],
     ["a b/values-prod.yaml", "image:\n  tag: x\n", "Helm chart", "-f FILE "],
     ["Pulumi.prod.yaml", "config:\n  aws:region: x\n", "Pulumi", "kubectl get"],
     ["app.ts", 'import { App } from "aws-cdk-lib";', "AWS CDK", "cdk synth"],
@@ -39,7 +42,27 @@ describe("files that hasim knows but does not read", () => {
     ["elasticsearch.yml", "---\n# cluster.name: a\n\n  # node.name: b\n", "only comments", "hasim init"],
   ])("names %s, and says what to do", (file, text, kind, advice) => {
     const errors = getImportErrors(createImportedTextFile(file, text));
-    expect(errors).toMatch(new RegExp(`^${file}: is .*${kind}.*${advice}[^\n]*$`));
+    expect(errors).toMatch(new RegExp(`^${file}: (is|looks like) .*${kind}.*${advice}[^\n]*$`));
+  });
+
+  it("reads the manifests beside an experiment, and names that as not modeled", () => {
+    const experiment = `${CHAOS}PodChaos\nspec: {selector: {labelSelectors: {app: web}}}`;
+    const { leftOut } = importChecked(readExampleFile("kubernetes.yml"), experiment);
+    expect(leftOut.map(({ text }) => text).join()).toMatch(/--fault kill.*labeled app=web/);
+  });
+
+  it.each([
+    ["k8s.keycloak.org/v2alpha1", "Keycloak", "defines the Keycloak a, whose operator"],
+    ["monitoring.coreos.com/v1", "ServiceMonitor", "it contains ServiceMonitor); pass the manifests"],
+  ])("names a lone object of %s, without advice that cannot help", (apiVersion, kind, message) => {
+    const errors = getImportErrors(`apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {name: a}\n`);
+    expect(errors).toContain(message);
+    expect(errors).not.toContain("kubectl");
+  });
+
+  it("reads an elasticsearch.yml with nested keys", () => {
+    const source = createImportedTextFile("elasticsearch.yml", "cluster:\n  name: logs\nnetwork:\n  host: 0.0.0.0\n");
+    expect(detectImporter(source)?.name).toBe("Elasticsearch");
   });
 
   it("claims no shipped scenario or example, even under the name values.yaml", () => {
@@ -66,7 +89,7 @@ describe("files that hasim knows but does not read", () => {
     expect(getImportErrors(source)).toContain("helm template"),
   );
   testWithRealSample("chaos/pod-kill.yaml", (source) =>
-    expect(getImportErrors(source)).toMatch(/--fault kill.*labeled tikv/),
+    expect(getImportErrors(source)).toMatch(/--fault kill.*labeled app.kubernetes.io\/component=tikv/),
   );
 });
 

@@ -131,11 +131,14 @@ interface CheckedFiles extends Partial<SystemReview> {
 /** Checks each scenario separately, and all folders and config files together. */
 async function checkFiles(flags: Flags, files = flags.scenarios as readonly string[]): Promise<CheckedFiles> {
   const [valid, configs, problems]: [ValidFile[], string[], Problem[]] = [[], [], []];
+  const sloFiles: string[] = [];
   for (const file of files) {
     try {
       const slo = await formatCheckOutputForSloFile(file);
-      if (slo !== undefined) valid.push({ file, description: slo, warnings: [] });
-      else if (await isThirdPartyConfigFile(file)) configs.push(file);
+      if (slo !== undefined) {
+        valid.push({ file, description: slo, warnings: [] });
+        sloFiles.push(file);
+      } else if (await isThirdPartyConfigFile(file)) configs.push(file);
       else valid.push(describeScenario(file, flags.json === true));
     } catch (error) {
       problems.push(...extractInputProblems(error));
@@ -144,7 +147,7 @@ async function checkFiles(flags: Flags, files = flags.scenarios as readonly stri
   if (configs.length === 0)
     return { valid, problems: problems.length > 0 ? problems : findUnusedFlags(flags), scenarioCount: files.length };
   try {
-    const result = await reviewConfigFiles(configs, flags);
+    const result = await reviewConfigFiles([...configs, ...sloFiles], flags);
     if (!("scenarios" in result)) return { valid, problems, ...result, scenarioCount: files.length - configs.length };
     return await checkFiles(flags, [...files.filter((file) => !configs.includes(file)), ...result.scenarios]);
   } catch (error) {

@@ -26,7 +26,10 @@ export const elasticsearchImporter: ConfigFileImporter = {
     OWN_SETTING.test(text) ||
     (/^discovery *:/m.test(text) && /^ +(seed_hosts *:|type *: *["']?single-node)/m.test(text)) ||
     (/^cluster\.name *:/m.test(text) && /^(network\.host|http\.port|xpack\.security\.\w+) *:/m.test(text)) ||
-    (OWN_NAME.test(file) && /^(cluster\.name|node\.name|network\.host|path\.data) *:/m.test(text)),
+    (OWN_NAME.test(file) &&
+      !/^(apiVersion|services) *:/m.test(text) &&
+      /^(cluster|node|network|path|http|xpack)(\.[\w.]+)? *:/m.test(text)) ||
+    (/^cluster *:/m.test(text) && /^ +initial_(master|cluster_manager)_nodes *:/m.test(text)),
   parse(sources, notes) {
     const nodes = sources.flatMap((source) =>
       parseYamlConfigDocuments(source).map((root) => ({

@@ -1,6 +1,7 @@
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, serializeDuration } from "../../input/units/duration.js";
+import { unique } from "../../kernel/collections.js";
 import { detectNodesOnSameHost } from "../shared/colocatedNodes.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
@@ -47,7 +48,7 @@ function buildService(virtual: ConfigFileDirective, notes: ImportDiagnostics): I
     .flatMap((server) => computeRemovalTime(server, virtual, notes) ?? [])
     .sort((a, b) => b.max - a.max);
   const withoutCheck = servers.filter((server) => servers.length > 1 && !findChecker(server));
-  const text = `These real servers have no health check: ${formatFirstFewNames(withoutCheck.map((block) => block.text))}. A failed server keeps getting requests.`;
+  const text = `These real servers have no health check: ${formatFirstFewNames(unique(withoutCheck.map((block) => block.text)))}. A failed server keeps getting requests.`;
   const unchecked = flattenAndDropFalsy<ConfigFinding>(
     withoutCheck[0] && {
       code: "no-health-check",

@@ -23,6 +23,7 @@ import {
   parseKubernetesNode,
   ZONE_LABEL_KEYS,
 } from "./nodes.js";
+import { looksLikeService } from "./operators/unknownResources.js";
 import { createPodPlacer } from "./placement.js";
 import { listRequiredNodeLabelValues } from "./schedulingRules.js";
 import { addDataStoreFindings, applyDataStore } from "./stateful/applyDataStore.js";
@@ -150,6 +151,12 @@ function createNoWorkloadsError(
   notes: ImportDiagnostics,
 ): UnparsableFileError {
   for (const source of sources) assertTemplateRendered(source);
+  const custom = manifests.filter(looksLikeService);
+  if (custom.length > 0) {
+    const names = formatDistinctNames(custom.map(({ kind, name }) => `the ${kind} ${name}`.trim()));
+    const message = `defines ${names}, whose operator hasim does not know. Check the folder with the workloads that need it, and give its availability in hasim.yaml`;
+    return new NoServicesError(sources[0]!, message);
+  }
   const kinds = manifests.map(({ kind }) => kind);
   const omitted = notes.omissions
     .filter(({ at }) => sources.some(({ file }) => file === at.file))
@@ -160,12 +167,11 @@ function createNoWorkloadsError(
     ? "helm template RELEASE CHART -f VALUES"
     : kinds.includes("Kustomization")
       ? "kubectl kustomize"
-      : KUBECTL_GET;
-  return new NoServicesError(
-    sources[0]!,
-    `has no nodes and no Deployment or StatefulSet that runs pods (${contents})`,
-    `${instead} | hasim check -`,
-  );
+      : manifests.length === 0 && KUBECTL_GET;
+  const message = `has no nodes and no Deployment or StatefulSet that runs pods (${contents})`;
+  return instead
+    ? new NoServicesError(sources[0]!, message, `${instead} | hasim check -`)
+    : new NoServicesError(sources[0]!, `${message}; pass the manifests of the workloads too, or their folder`);
 }
 
 /** Returns the workloads that serve users. The others still consume node resources. */

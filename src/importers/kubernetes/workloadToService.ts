@@ -123,11 +123,12 @@ function buildSettings(
     gracePeriod: getNodeMonitorGracePeriod(eligible),
     toleration:
       notes.parseTime(findNodeUnreachableToleration(workload)?.get("tolerationSeconds"), "s") ?? DEFAULT_TOLERATION,
-    // An operator adds its own probes.
-    livenessProbe:
-      probe.exists || !isWorkloadKind(manifest)
-        ? undefined
-        : { value: false, origin: "no livenessProbe", at: container.at },
+    livenessProbe: probe.exists
+      ? { value: true, origin: "livenessProbe", at: probe.at }
+      : // An operator adds its own probes.
+        isWorkloadKind(manifest)
+        ? { value: false, origin: "no livenessProbe", at: container.at }
+        : undefined,
     probePeriod: unlessZero(notes.parseTime(probe.get("periodSeconds"), "s")),
     probeTimeout: unlessZero(notes.parseTime(probe.get("timeoutSeconds"), "s")),
     probeFailures: unlessZero(notes.parseCount(probe.get("failureThreshold"))),

@@ -10,6 +10,7 @@ import {
 } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
+import { resemblesHelmValues } from "../recognized/unsupportedFiles.js";
 import { createImportedDuration, type ImportDiagnostics } from "../shared/configValueReader.js";
 import {
   assumeNodeCount,
@@ -26,7 +27,8 @@ import { buildPatroniDcsService, type PatroniDcs, parsePatroniDcs } from "./dcsC
 const OWN_SETTING = /(^[ \t]*|["{,] ?)(loop_wait|maximum_lag_on_failover|use_pg_rewind)"?[ \t]*:/m;
 
 /** Recognizes Patroni by its outermost keys. Helm values and Ansible variables have the same words further down. */
-function isPatroniConfig({ text }: ImportedTextFile): boolean {
+function isPatroniConfig(source: ImportedTextFile): boolean {
+  const { text } = source;
   if (!/postgresql|bootstrap|loop_wait|maximum_lag_on_failover/.test(text)) return false;
   if (/^\s*\{/.test(text))
     return (
@@ -36,6 +38,7 @@ function isPatroniConfig({ text }: ImportedTextFile): boolean {
   const keys = [...text.matchAll(/^([ \t]*)"?(\w+)"?[ \t]*:/gm)];
   const outermost = keys.reduce((min, [, indent]) => Math.min(min, indent!.length), Number.POSITIVE_INFINITY);
   const has = (pattern: RegExp) => keys.some(([, indent, key]) => indent!.length === outermost && pattern.test(key!));
+  if (resemblesHelmValues(source) && !has(/^(restapi|bootstrap|loop_wait|etcd3?|consul)$/)) return false;
   return (
     has(/^(loop_wait|maximum_lag_on_failover)$/) ||
     (has(/^(postgresql|bootstrap|dcs)$/) && (has(/^(scope|restapi|retry_timeout|ttl)$/) || OWN_SETTING.test(text)))

@@ -23,7 +23,11 @@ export function adviseOnChaosExperiment(source: ImportedTextFile): string {
     return "No simulated fault matches it, but `hasim drill --platform kubernetes --fault freeze` shows what happens when a pod stops answering.";
   const duration = spec.get("duration").text ?? "";
   const lasts = isTemporary && /^[1-9]\d{0,4}[smh]$/.test(duration) ? ` --for ${duration.replace("m", "min")}` : "";
-  const label = spec.get("selector", "labelSelectors").entries.at(-1)?.text ?? "";
-  const target = /^[\w.-]{1,63}$/.test(label) ? `the workload labeled ${label}` : "the workload that it selects";
+  const { key, text } = spec.get("selector", "labelSelectors").entries.at(-1) ?? {};
+  const label = `${key}=${text}`;
+  const target =
+    text && /^[\w./-]{1,317}=[\w.-]{1,63}$/.test(label)
+      ? `the workload labeled ${label}`
+      : "the workload that it selects";
   return `Simulate it with \`hasim drill FILE --fault ${fault}${lasts}\`, where FILE is the manifest of ${target}.`;
 }

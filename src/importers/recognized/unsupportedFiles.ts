@@ -49,6 +49,18 @@ function isHelmValues(source: ImportedTextFile): boolean {
   return isNamed(source, /(?:^|[-_.])values(?:[-_.][\w.-]{1,60})?\.ya?ml$/) && !READABLE_KEY.test(text);
 }
 
+const HELM_SECTION_KEY =
+  /^ {1,8}(?:enabled *: *(?:true|false)\b|(?:pullPolicy|persistence|storageClass|existingSecret|nodeSelector|tolerations) *:)/m;
+
+/** Whether YAML has the keys that charts usually have. Applications have them too, so this is only a last resort. */
+export const resemblesHelmValues = ({ text }: ImportedTextFile): boolean =>
+  HELM_SECTION_KEY.test(text) && !API_OBJECT.test(text);
+
+export const adviseOnHelmValues = (source: ImportedTextFile): string =>
+  `Render it with its chart: \`helm template CHART -f ${toShellPath(source)} | hasim check -\`.`;
+
+const toShellPath = ({ file }: ImportedTextFile): string => (/^[\w./][\w./-]*$/.test(file) ? file : "FILE");
+
 const importsPackage = (source: ImportedTextFile, pattern: RegExp): boolean =>
   isNamed(source, /\.(?:[cm]?[jt]s|py|go|java|cs)$/) && pattern.test(source.text);
 
@@ -145,13 +157,12 @@ const KINDS: readonly UnsupportedKind[] = [
   {
     kind: "a values file for a Helm chart",
     matches: isHelmValues,
-    advise: (path) => `Render it with its chart: \`helm template CHART -f ${path} | hasim check -\`.`,
+    advise: (_, source) => adviseOnHelmValues(source),
   },
 ];
 
 /** Recognizes a file of a common tool that hasim cannot read, and says what to do instead. Never throws. */
 export function recognizeUnsupportedFile(source: ImportedTextFile): UnsupportedFile | undefined {
   const found = source.importer ? undefined : KINDS.find(({ matches }) => matches(source));
-  const path = /^[\w./][\w./-]*$/.test(source.file) ? source.file : "FILE";
-  return found && { kind: found.kind, advice: found.advise(path, source) };
+  return found && { kind: found.kind, advice: found.advise(toShellPath(source), source) };
 }

@@ -59,8 +59,9 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
       return listFindings(service);
     });
     const summary = summarizeImportedSystem(system);
-    const isWhole = summary.repository || system.services.length > 1 || listNeededUnmodeledServices(system).length > 0;
-    const endToEnd = isWhole ? reviewEndToEnd(system, estimateSystem) : undefined;
+    const isWhole =
+      summary.repository || system.slo || system.services.length > 1 || listNeededUnmodeledServices(system).length > 0;
+    const endToEnd = isWhole ? reviewEndToEnd(withSloAsTarget(system), estimateSystem) : undefined;
     const unreadable = (summary.repository?.unreadable ?? []).map(reportUnreadableFile);
     const ranked = rankFindings([...findings, ...unreadable], endToEnd);
     return {
@@ -77,6 +78,15 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
   }
   return { review, estimateSystem };
 }
+
+/** Makes the SLO among a system's files its availability target. One in hasim.yaml comes later, and so replaces it. */
+const withSloAsTarget = ({ slo, ...system }: ImportedSystem): ImportedSystem =>
+  slo
+    ? {
+        ...system,
+        scenarioFields: [{ path: ["objectives", "availability"], value: slo.slo.target }, ...system.scenarioFields],
+      }
+    : system;
 
 const reportUnreadableFile = ({ file, line, reason }: RepositoryReview["unreadable"][number]): ConfigReviewFinding => ({
   code: "cannot-be-read",

@@ -98,6 +98,19 @@ describe("an SLO file", () => {
     expect(checked).toMatchObject({ code: 0, stdout: expect.stringContaining("checkout-availability, 99.9%") });
   });
 
+  test.each([
+    ["99.9", 0, true],
+    ["99.999", 1, false],
+  ])("of %s%% is the target when check reads it beside a config file", async (objective, code, isMet) => {
+    const given = {
+      "slo.yml": `version: prometheus/v1\nservice: db\nslos: [{name: up, objective: ${objective}}]\n`,
+      "db.tf": 'resource "aws_db_instance" "db" {\n  multi_az = true\n  backup_retention_period = 7\n}\n',
+    };
+    const checked = await runHasim(["check", "slo.yml", "db.tf", "--json"], given);
+    expect(JSON.parse(checked.stdout).review.endToEnd.targets).toMatchObject([{ objective: "availability", isMet }]);
+    expect(checked.code).toBe(code);
+  });
+
   test("is written into the scenario by import", async () => {
     const { stdout } = await runHasim(["import", "patroni.yml", "sloth.yml"], withConfig);
     expect(stdout).toMatch(/^slo:\n {2}target: 99.9%/m);
