@@ -2,6 +2,7 @@ import { firstExistingConfigNode } from "../../../input/configFiles/yamlConfigTr
 import type { KubernetesManifest } from "../manifests.js";
 import {
   appendSuffixes,
+  createNode,
   isFalse,
   isTrue,
   listTexts,
@@ -131,9 +132,20 @@ const zalando: Operator = {
   },
 };
 
-/** Reads the objects of Crunchy Data's PGO, and of Percona's operator, which derives from it. */
+/** What PGO adds to the constraints of each instance set, which also spreads the instances over zones. */
+const PGO_SPREAD = ["kubernetes.io/hostname", "topology.kubernetes.io/zone"].map((topologyKey) => ({
+  maxSkew: "1",
+  topologyKey,
+  whenUnsatisfiable: "ScheduleAnyway",
+}));
+
+/**
+ * Reads the objects of Crunchy Data's PGO, and of Percona's operator, which derives from it. Source: internal/naming and
+ * postgrescluster/topology.go of CrunchyData/postgres-operator.
+ */
 function readPgo({ name, spec }: KubernetesManifest): OperatedStore[] {
   const users = [name, ...spec.get("users").items.flatMap((user) => listTexts(user.get("name")))];
+  const spread = isTrue(spec.get("disableDefaultPodScheduling")) ? [] : PGO_SPREAD;
   return [
     {
       product: "postgres",
@@ -141,8 +153,10 @@ function readPgo({ name, spec }: KubernetesManifest): OperatedStore[] {
       pods: spec.get("instances").items.map((set, i) => ({
         suffix: `-${i + 1}`,
         count: set.get("replicas"),
-        scheduling: [set],
-        antiAffinity: !isTrue(spec.get("disableDefaultPodScheduling")) && { isRequired: false },
+        scheduling: [
+          createNode({ topologySpreadConstraints: [...set.get("topologySpreadConstraints").items, ...spread] }, set.at),
+          set,
+        ],
         resources: set.get("resources"),
         storageClass: set.get("dataVolumeClaimSpec", "storageClassName"),
         config: readNestedSettings(

@@ -9,7 +9,7 @@ import {
   readPods,
 } from "./operator.js";
 
-/** Source of the defaults: api/redisfailover/v1/defaults.go of spotahome/redis-operator. */
+/** Source of the defaults: api/redisfailover/v1/defaults.go and service/generator.go of spotahome/redis-operator. */
 const redisFailover: Operator = {
   name: "Spotahome operator",
   kind: "databases.spotahome.com/RedisFailover",
@@ -19,14 +19,19 @@ const redisFailover: Operator = {
     const config = readEmbeddedFiles(firstExistingConfigNode(sentinel.get("customConfig"), defaults).items);
     const storageClass = redis.get("storage", "persistentVolumeClaim", "spec", "storageClassName");
     const ephemeral = !redis.get("storage", "persistentVolumeClaim").exists && redis;
-    const antiAffinity = !redis.get("affinity").exists && { isRequired: false };
+    const readGroup = (group: YamlConfigNode, rest: Partial<OperatedPods>): OperatedPods =>
+      readPods(group, "replicas", {
+        defaultCount: 3,
+        antiAffinity: !group.get("affinity").exists && { isRequired: false },
+        ...rest,
+      });
     return [
       {
         product: "redis",
         type: "sentinel",
         pods: [
-          readPods(redis, "replicas", { defaultCount: 3, storageClass, ephemeral, antiAffinity }),
-          readPods(sentinel, "replicas", { defaultCount: 3, holdsData: false, votes: true, config }),
+          readGroup(redis, { storageClass, ephemeral }),
+          readGroup(sentinel, { holdsData: false, votes: true, config }),
         ],
         serviceNames: ["rfs", "rfr", "rfrm", "rfrs"].map((prefix) => `${prefix}-${name}`),
       },

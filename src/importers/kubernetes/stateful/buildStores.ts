@@ -198,8 +198,8 @@ function modelUnclusteredPods(
   if (product === "minio" && pods.value >= MIN_DISTRIBUTED_MINIO)
     return {
       need: createAssumedValue(
-        majoritySize(pods.value),
-        "MinIO's erasure sets need more than half of the pods to write",
+        Math.max(majoritySize(pods.value), pods.value - MAX_DEFAULT_MINIO_PARITY),
+        "MinIO's erasure sets need more than half of the pods to write, and survive the loss of at most four",
       ),
       findings: [],
     };
@@ -208,3 +208,4 @@ function modelUnclusteredPods(
 }
 
 const MIN_DISTRIBUTED_MINIO = 4;
+const MAX_DEFAULT_MINIO_PARITY = 4;
