@@ -116,11 +116,31 @@ describe.skipIf(!isInstalled("helm"))("with the real helm", () => {
       render({
         ...SHOP,
         "shop/values-prod.yaml": "password: hunter2",
-        "shop/templates/x.yaml": "\n{{ fail .Values.password }}",
+        "shop/templates/x.yaml": "\n{{ mustFromJson .Values.password }}",
       }),
     );
     expect(error).toMatchObject({ problem: { file: "shop/templates/x.yaml", line: 2 } });
     expect(JSON.stringify(error)).not.toContain("hunter2");
+  });
+
+  it("renders a chart without the values that a pipeline passes at deployment", () => {
+    const { find, omissions } = render({
+      ...SHOP,
+      "shop/templates/deployment.yaml": TEMPLATE.replace("main:1", "main:{{ .Values.image.tag }}"),
+      "shop/templates/secret.yaml": `{{ if not .Values.key }}{{ fail "Set key" }}{{ end }}
+kind: Secret
+metadata: {name: keys}
+data:
+  a: {{ required "Set: key" .Values.key | b64enc }}
+  b: {{ $.Values.auth.admin.password | b64enc | quote }}
+`,
+      "shop/templates/tests/test.yaml": '{{ include "absent" . }}',
+    });
+    expect(find("Deployment shop-shop").get("spec", "replicas")).toMatchObject({
+      text: "3",
+      at: { file: "shop/values-prod.yaml" },
+    });
+    expect(omissions).toEqual([expect.stringMatching(/^shop.templates.secret.yaml:1 .* only at deployment/)]);
   });
 
   it("names a missing library chart", () => {

@@ -12,6 +12,8 @@ const MAX_SUBCHART_DEPTH = 10;
 const ALWAYS_NEEDED = /^((Chart|requirements|values)\.yaml$|\.helmignore$|templates\/|charts\/[^/]+\.tgz$)/;
 /** A schema can refer to a URL, which Helm would fetch. */
 const NEVER_NEEDED = /^(values\.schema\.json$|(Chart|requirements)\.lock$|charts\/|crds\/)/;
+/** Helm evaluates these too, and fails if they do. */
+const NOT_DEPLOYED = /^templates\/(NOTES\.txt|tests\/[^_/][^/]*)$/;
 
 /** Lists the dependencies that are neither a folder nor an archive of the repository. */
 export function listMissingDependencies(chart: Chart): YamlConfigNode[] {
@@ -42,6 +44,7 @@ export function copyChart(root: Chart, files: RepositoryFiles): Map<string, Uint
       ({ path, name }) => name.startsWith("templates/") && files.read(path)?.includes(".Files"),
     );
     for (const { path, name } of paths) {
+      if (NOT_DEPLOYED.test(name)) continue;
       if (!ALWAYS_NEEDED.test(name) && (!readsFiles || NEVER_NEEDED.test(name))) continue;
       const content = /^(Chart|requirements)\.yaml$/.test(name)
         ? removeDependencies(files.read(path) ?? "", missing)

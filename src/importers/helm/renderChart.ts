@@ -21,6 +21,7 @@ import type { RepositoryFiles } from "../repository/project.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { copyChart } from "./chartCopy.js";
 import type { Chart } from "./charts.js";
+import { tolerateMissingValues } from "./lenientTemplates.js";
 import { explainHelmError, type HelmRenderer } from "./renderer.js";
 import { getDependencyName, SourceLocator } from "./sourceLocator.js";
 import { createHelmRelease } from "./unmodeledRelease.js";
@@ -50,12 +51,24 @@ export function renderChart(
     .toLowerCase()
     .match(/[a-z\d]+/g);
   const release = words?.join("-") ?? "release";
-  const result = renderer({
+  const request = {
     files: copyChart(chart, files),
     values: valuesFile && files.read(valuesFile),
     releaseName: release,
-  });
+  };
   const locator = new SourceLocator(chart, valuesFile, files);
+  let result = renderer(request);
+  if ("helmError" in result) {
+    const { source = "", line } = explainHelmError(result.helmError);
+    const lenient = renderer({ ...request, files: tolerateMissingValues(request.files) });
+    if ("output" in lenient) {
+      notes.omit(
+        { file: locator.findTemplate(source).file ?? chart.file, line },
+        `The values of the chart ${release} that are passed only at deployment. It fails here without them, so it was rendered with them empty.`,
+      );
+      result = lenient;
+    }
+  }
   const absent = locator.listAbsentDependencies();
   const folder = toShellWord(chart.folder, "CHART");
   const command = `helm template ${release} ${folder}${valuesFile ? ` -f ${toShellWord(valuesFile, "VALUES")}` : ""}`;

@@ -1,0 +1,50 @@
+import type { HelmRenderRequest } from "./renderer.js";
+
+const TEMPLATE_FILE = /(?:^|\/)templates\/.*\.(?:ya?ml|tpl)$/;
+const ACTION = /\{\{[^{}]{1,2000}\}\}/g;
+/** What stands for a value that is not set. The importers take it for a placeholder. */
+const UNSET = '"$UNSET"';
+
+/** Rewrites of an action that change nothing if its values are set. */
+const REWRITES: readonly (readonly [pattern: RegExp, replace: (whole: string, ...groups: string[]) => string])[] = [
+  // `((.Values.a).b).c` is empty where `.Values.a.b.c` fails.
+  [
+    /(?<=[\s(|{])([$\w.]{0,60}\.Values\.\w+)((?:\.\w+)+)/g,
+    (_, head, rest) =>
+      rest
+        .split(".")
+        .slice(1)
+        .reduce((inner, key) => `(${inner}).${key}`, head),
+  ],
+  [
+    /(?<=[\s(|{])required\s+(?:"(?:[^"\\]|\\.)*"|`[^`]*`)/g,
+    (whole) => `default ${UNSET}${whole.replace(/[^\n]/g, "")}`,
+  ],
+  [/(?<=[\s(|{])required(?=\s+[($])/g, () => "default"],
+  [/(?<=[\s(|{])fail(?=\s+["`($.]|\s*-?\}\})/g, () => 'and ""'],
+  [/\| ?(?=(?:b64enc|b64dec|trim|lower|upper|trunc|replace|n?indent|sha256sum)\b)/g, () => '| default "" | '],
+];
+
+/** An action that prints the last part of an image's name. Without it, the line ends in a colon. */
+const IMAGE_TAG = /^([ -]{0,40}image: .{0,300}:\{\{[^{}\n]{1,300}?)( ?-?\}\})$/gm;
+
+/**
+ * Rewrites a chart's templates so that they render without the values that a pipeline passes at deployment, such as
+ * image tags and passwords. Every line keeps its number.
+ */
+export const tolerateMissingValues = (files: HelmRenderRequest["files"]): HelmRenderRequest["files"] =>
+  new Map(
+    [...files].map(([name, content]) => [
+      name,
+      typeof content === "string" && TEMPLATE_FILE.test(name) ? rewriteTemplate(content) : content,
+    ]),
+  );
+
+const rewriteTemplate = (text: string): string =>
+  text
+    .replace(ACTION, (action) =>
+      REWRITES.reduce((current, [pattern, replace]) => current.replace(pattern, replace), action),
+    )
+    .replace(IMAGE_TAG, (whole, start: string, end: string) =>
+      /\{\{-? ?end$/.test(start) ? whole : `${start} | default ${UNSET}${end}`,
+    );
