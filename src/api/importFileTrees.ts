@@ -1,5 +1,9 @@
 import type { HelmRenderer } from "../importers/helm/renderer.js";
-import type { ImportedRepository, RepositoryImportOptions } from "../importers/repository/importRepository.js";
+import {
+  type ImportedRepository,
+  type RepositoryImportOptions,
+  SECONDARY_COMPOSE_REASON,
+} from "../importers/repository/importRepository.js";
 import { listProjectFormats } from "../importers/repository/projectFormats.js";
 import {
   importRepositoryWithSettings,
@@ -55,13 +59,17 @@ const MAX_LISTED_FILES = 5;
 
 /** Explains why a repository has no service, and says what it holds instead. */
 export function explainEmptyRepository({ repository, files, omissions }: ImportedRepository): Problem[] {
-  const { roots, scenarios, unsupported, unreadable, environment } = repository;
+  const { roots, scenarios, unsupported, unreadable, skipped, environment } = repository;
   const folder = { file: roots.join(", "), path: "" };
   if (scenarios[0] && files.length === 0)
     return [{ ...folder, message: "is a folder of scenarios; pass one of them", suggestion: scenarios[0] }];
   const causes = [
     ...unreadable,
     ...new Map(unsupported.map(({ file, reason }) => [reason, { file, path: "", message: reason }])).values(),
+    ...skipped
+      .filter(({ reason }) => reason === SECONDARY_COMPOSE_REASON)
+      .slice(0, 1)
+      .map(({ file, reason }) => ({ file, path: "", message: `skipped: ${reason}` })),
     ...omissions.map(({ at, text }) => ({ ...at, path: "", message: `not modeled: ${text}` })),
   ].slice(0, MAX_LISTED_FILES);
   const where = environment?.others[0]

@@ -22,7 +22,7 @@ const NOT_CALLED_KEY =
   anyWord(`cors origins? allow(?:ed)? trusted whitelist allowlist csrf csp cookie audience referr?er
   redirects? callback return logout advertised? announce listen listeners? bind no-proxy self virtual letsencrypt
   (?:front-?end|client|site|ui|web|app|root|home|docs)-(?:base-)?ur[il]s?$ ^(?:base|nextauth)-url$ ^host-?name$`);
-const PUBLIC_KEY = anyWord("public external");
+const PUBLIC_KEY = anyWord("(?:public|external)(?:ur[il]|host)?");
 /** Build tools put these variables into the code that browsers run. */
 const BROWSER_KEY = /^(?:vite|react-app|vue-app|(?:next|nuxt|expo)-public)-/;
 

@@ -43,6 +43,7 @@ const listNeeds = ({ dependsOn = [] }: Service): string[] =>
   dependsOn.filter(({ isSoft }) => !isSoft).map(({ name }) => name);
 
 const FRONT_END = anyWord("front-?end front ui client (?:api-?)?gateway");
+const WEB_SERVER = anyWord("web(?:app)? www nginx");
 const BACK_END = anyWord("back-?end api server");
 
 /** If no exposed application is seen to call another, the front ends call those that have a Kubernetes Service. */
@@ -60,7 +61,9 @@ function assumeBackends(services: readonly Service[]): AssumedEdge[] {
       service.isBackground === false && !service.exposedBy && !called.has(service.name) && !isWorker(service),
   );
   return exposed.flatMap((front) => {
-    const isFrontEnd = FRONT_END.test(toWords(front.name));
+    // A `web` beside one or two other Services is usually the application itself.
+    const isFrontEnd =
+      FRONT_END.test(toWords(front.name)) || (WEB_SERVER.test(toWords(front.name)) && backends.length > 2);
     const isOwnBackEnd = ({ name }: Service): boolean =>
       listNeeds(front).length === 0 && /^(?:back-?end|api)$/.test(listDistinctiveWords(name).at(-1) ?? "");
     return backends
@@ -117,17 +120,25 @@ function assumeSoleStores(services: readonly Service[]): AssumedEdge[] {
   const applications = services.filter(isApplication);
   const stores = new Set(services.filter(getStoreKind).map(({ name }) => name));
   if (applications.some((service) => listCalledServices(service).some((name) => stores.has(name)))) return [];
-  const needed = listNeededServices(
-    services,
-    findEntryPoints(services).map(({ name }) => name),
-  );
+  const entries = findEntryPoints(services).map(({ name }) => name);
+  const needed = listNeededServices(services, entries);
   const names = new Set(applications.map(({ name }) => name));
   const last = applications.filter(
     (service) => needed.has(service.name) && !listCalledServices(service).some((name) => names.has(name)),
   );
   const backends = last.filter(({ name }) => !FRONT_END.test(toWords(name)));
   const callers = backends.length > 0 ? backends : last;
-  if (callers.length > MAX_ASSUMED_CALLERS) return [];
+  if (callers.length > MAX_ASSUMED_CALLERS) {
+    // Whichever of them uses a store, their only entry point needs it.
+    const front = entries.length === 1 && applications.find(({ name }) => name === entries[0]);
+    return front
+      ? listUnusedStores(services).map((store) => [
+          front,
+          store,
+          `no file shows which service behind ${front.name} uses it`,
+        ])
+      : [];
+  }
   return [...groupBy(listUnusedStores(services), (store) => getStoreKind(store)!.family)]
     .filter(([, { length }]) => length === 1)
     .flatMap(([family, [store]]) =>

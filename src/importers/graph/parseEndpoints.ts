@@ -58,6 +58,9 @@ const CONNECTION_STRINGS: readonly (readonly [scheme: string, pattern: RegExp])[
   ],
 ];
 
+/** The number before a member of a list: Kafka's `1@host:9093`, Pgpool's `0:host:5432`. */
+const MEMBER_ID = /^\d+(?:@|:(?=[a-z][\w.-]*:\d))/;
+
 /** Finds the hosts in a URL, a connection string, or a list of URLs or of `host:port`. */
 export function parseEndpoints(value: string): Endpoint[] {
   for (const [scheme, pattern] of CONNECTION_STRINGS) {
@@ -73,5 +76,5 @@ export function parseEndpoints(value: string): Endpoint[] {
   const end = items.findIndex((item) => item.includes("="));
   return (end < 0 ? items : items.slice(0, end))
     .flatMap((item) => (/:\d+ /.test(item) ? item.split(" ") : [item]))
-    .flatMap((item) => parseHostAndPort(item.replace(/^\d+@/, "").split("/")[0]!));
+    .flatMap((item) => parseHostAndPort(item.replace(MEMBER_ID, "").split("/")[0]!));
 }

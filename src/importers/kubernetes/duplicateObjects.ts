@@ -32,7 +32,9 @@ export function resolveDuplicateObjects<Item extends Definition>(
   renderedFiles: ReadonlySet<string>,
   notes: ImportDiagnostics,
 ): { readonly definition: Item; readonly tree: YamlConfigNode }[] {
-  const groups = [...groupBy(definitions, getIdentity).values()].flatMap(splitByNamespace);
+  const groups = [...groupBy(definitions, getIdentity).values()].flatMap((group) =>
+    splitByNamespace(group, renderedFiles),
+  );
   const rankFile = createFileRanking(
     groups.flatMap((group) => (group.length > 1 ? group.map(getFile) : [])),
     renderedFiles,
@@ -87,12 +89,24 @@ function getIdentity({ kind, name, tree }: Definition): string {
   return `${kind} ${name} ${group.includes(".") && !group.endsWith(".k8s.io") ? group : ""}`;
 }
 
-/** A patch often leaves out the namespace, or is the only one to name it. */
-function splitByNamespace<Item extends Definition>(group: readonly Item[]): Item[][] {
+/**
+ * A patch often leaves out the namespace, or is the only one to name it. So does a loose copy of what Kustomize or Helm
+ * builds.
+ */
+function splitByNamespace<Item extends Definition>(
+  group: readonly Item[],
+  renderedFiles: ReadonlySet<string>,
+): Item[][] {
   const byNamespace = [...groupBy(group, ({ namespace }) => namespace).values()];
   const best = measureCompleteness(maxBy(group, measureCompleteness));
   const complete = byNamespace.filter((items) => items.some((item) => measureCompleteness(item) === best));
-  const isOneObject = complete.length === 1 && (byNamespace.length === 2 || complete[0]![0].namespace === undefined);
+  const isLooseCopy =
+    byNamespace.length === 2 &&
+    byNamespace.every(
+      (items) => items.some((item) => renderedFiles.has(getFile(item))) === (items[0].namespace !== undefined),
+    );
+  const isOneObject =
+    isLooseCopy || (complete.length === 1 && (byNamespace.length === 2 || complete[0]![0].namespace === undefined));
   return isOneObject && byNamespace.some(([first]) => first.namespace === undefined) ? [[...group]] : byNamespace;
 }
 

@@ -12,6 +12,7 @@ import {
   selectEnvironment,
 } from "./environments.js";
 import { findDeployables, type RepositoryDeployable } from "./findDeployables.js";
+import { getFileName } from "./paths.js";
 import type { ProjectFormat } from "./project.js";
 import type { Repository, SkippedFile } from "./walkTree.js";
 
@@ -62,8 +63,13 @@ export function importRepository(
   const withoutCompose = candidates.filter(
     ({ format, environment }) => format !== composeImporter.name || (environment === "prod" && !hasManifests),
   );
+  // A chart is the deployment even if it is not rendered. The figures of a laptop must not stand in for it.
+  const hasCharts =
+    candidates.some(({ format }) => format === "Helm") ||
+    contents.unsupported.some((item) => isDeployed(item) && getFileName(item.file) === "Chart.yaml");
   const isComposeSecondary =
-    withoutCompose.length < candidates.length && withoutCompose.some(({ format }) => PRIMARY_FORMAT.test(format));
+    withoutCompose.length < candidates.length &&
+    (hasCharts || withoutCompose.some(({ format }) => PRIMARY_FORMAT.test(format)));
   const attempt = (deployables: readonly RepositoryDeployable[]): ImportedRepository | EnvironmentError => {
     const environment = selectEnvironment(deployables, options.environment);
     if (environment && "message" in environment) return environment;
@@ -73,7 +79,7 @@ export function importRepository(
     const considered = new Set(deployables);
     const explain = (item: RepositoryDeployable): string => {
       if (!isDeployed(item)) return `in a folder named ${item.sideFolder}; pass that folder to check it`;
-      if (!considered.has(item)) return "a Compose file beside the real deployment; pass the file to check it";
+      if (!considered.has(item)) return SECONDARY_COMPOSE_REASON;
       return item.environment
         ? `belongs to the environment ${item.environment}`
         : `replaced by its variant for ${environment?.name}`;
@@ -101,9 +107,13 @@ export function importRepository(
   };
   const first = attempt(isComposeSecondary ? withoutCompose : candidates);
   const isComposeNeeded =
-    "message" in first ? options.environment !== undefined : first.services.every(({ auxiliaryRole }) => auxiliaryRole);
+    "message" in first
+      ? options.environment !== undefined
+      : !hasCharts && first.services.every(({ auxiliaryRole }) => auxiliaryRole);
   return isComposeSecondary && isComposeNeeded ? attempt(candidates) : first;
 }
+
+export const SECONDARY_COMPOSE_REASON = "a Compose file beside the real deployment; pass the file to check it";
 
 const PRIMARY_FORMAT = /Kubernetes|Kustomize|Helm|Terraform|CloudFormation/;
 

@@ -1,0 +1,79 @@
+import { describe, expect, it } from "vitest";
+import { explainEmptyRepository } from "../../src/api/importFileTrees.js";
+import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
+import { linkServices } from "../../src/importers/graph/linkServices.js";
+import { parseEndpoints } from "../../src/importers/graph/parseEndpoints.js";
+import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
+import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
+import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
+import { createUnmodeledService } from "../../src/importers/shared/importedService.js";
+
+import { describeGraph, writeApp, writeEnv, writeIngress } from "./graphHelpers.js";
+import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";
+
+const read = (files: TestFiles) =>
+  importRepository({ roots: ["."], files: createRepositoryFiles(files), skipped: [] }, loadPresetCatalog(), {
+    formats: listProjectFormats(),
+  }) as ImportedRepository;
+
+const readGraph = (...objects: string[]) => describeGraph(read({ "all.yaml": objects.join("") }));
+
+describe("what a repository deploys", () => {
+  it("is not the Compose file beside a chart that is not rendered", () => {
+    const system = read({ "chart/Chart.yaml": "name: shop", "compose.yaml": "services: {web: {image: shop}}" });
+    expect(system.services).toEqual([]);
+    expect(explainEmptyRepository(system).map(({ file }) => file)).toEqual([".", "chart/Chart.yaml", "compose.yaml"]);
+  });
+
+  it("counts a loose copy of what an overlay builds once", () => {
+    const system = read({
+      "base/kustomization.yaml": { resources: ["web.yaml"] },
+      "base/web.yaml": writeApp("web"),
+      "overlays/prod/kustomization.yaml": { namespace: "shop", resources: ["../../base"] },
+      "release/web.yaml": writeApp("web"),
+    });
+    expect(system.services.map(({ name, at }) => [name, at.file])).toEqual([["web", "base/web.yaml"]]);
+  });
+});
+
+describe("dependencies", () => {
+  it("reads the hosts of Pgpool's numbered backends", () => {
+    expect(parseEndpoints("0:db-0.db:5432,1:db-1.db:5432,").map(({ host }) => host)).toEqual(["db-0.db", "db-1.db"]);
+  });
+
+  it("puts silent services and their stores behind the only exposed web server", () => {
+    const { entries, needed } = readGraph(
+      writeIngress("web"),
+      ...["web", "cart", "catalog", "payment", "user"].map((name) => writeApp(name)),
+      ...["mysql", "mongo"].map((image) => writeApp(image, { image })),
+    );
+    expect(entries).toEqual(["web"]);
+    expect(needed).toEqual(["cart", "catalog", "mongo", "mysql", "payment", "user", "web"]);
+  });
+
+  it("takes a monitoring stack for the application only if it is alone", () => {
+    const monitoring = [
+      writeIngress("grafana"),
+      writeApp("grafana", { container: writeEnv({ GF_DATABASE_HOST: "db:5432" }) }),
+      writeApp("db", { image: "postgres" }),
+    ];
+    expect(readGraph(...monitoring)).toMatchObject({ entries: ["grafana"], needed: ["db", "grafana"] });
+    expect(readGraph(...monitoring, writeApp("shop"))).toMatchObject({ entries: ["shop"], needed: ["shop"] });
+  });
+
+  it("lets the only API gateway among cloud services call the others, unless it is seen to call one", () => {
+    const at = { file: "main.tf", line: 1 };
+    const listCalled = (...seen: string[]) =>
+      linkServices(
+        ["api-gateway", "orders", "users", "mail-worker"].map((name, i) => ({
+          ...createUnmodeledService(name, at, name),
+          stub: undefined,
+          format: "Terraform",
+          dependsOn: i === 0 ? seen.map((target) => ({ name: target, at, origin: "URL" })) : [],
+        })),
+        new ImportDiagnostics(),
+      ).services[0]!.dependsOn!.map(({ name }) => name);
+    expect(listCalled()).toEqual(["orders", "users"]);
+    expect(listCalled("users")).toEqual(["users"]);
+  });
+});
