@@ -2,14 +2,18 @@ import { appendFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect, it } from "vitest";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { commitAll } from "../repositoryImport/repositoryHelpers.js";
 
 const root = resolve(import.meta.dirname, "../..");
 
+/** Lists the code blocks of a page. A block quote after a command is its Markdown output, and counts as text. */
 const listCodeBlocks = (page: string) =>
-  [...readFileSync(join(root, page), "utf8").matchAll(/^```(\w+)\n(.*?)^```$/gms)].map(([, language, text]) => ({
-    language: language!,
-    text: text!,
-  }));
+  [...readFileSync(join(root, page), "utf8").matchAll(/^```(\w+)\n(.*?)^```$(?:\n\n((?:>[^\n]*\n)+))?/gms)].flatMap(
+    ([, language, text, quote]) => [
+      { language: language!, text: text! },
+      ...(quote ? [{ language: "text", text: quote.replace(/^> ?/gm, "") }] : []),
+    ],
+  );
 
 const splitShellWords = (line: string) => [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
 
@@ -26,22 +30,27 @@ function expectQuotation(output: string, quotation: string) {
 
 /**
  * Follows a page as a reader would: runs each `hasim` command, compares its output with the `text` block after it,
- * applies a `diff` block to patroni.yml and appends a `yaml` block to `scenario`. Returns the exit codes.
+ * applies a `diff` block to the file that it names or else to patroni.yml, and appends a `yaml` block to `scenario`.
+ * Returns the exit codes.
  */
 async function followPage(page: string, folder: string, scenario = "orders.yaml") {
   const codes: number[] = [];
   let output = "";
+  let current = folder;
   for (const { language, text } of listCodeBlocks(page)) {
-    if (language === "sh" && text.startsWith("npx hasim ")) {
-      const { code, stdout, stderr } = await runHasim(splitShellWords(text).slice(2), {}, folder);
+    const [, cd, command] = /^(?:cd (\S+)\n)?npx hasim (.*)/s.exec(text) ?? [];
+    if (language === "sh" && command) {
+      current = join(current, cd ?? "");
+      const { code, stdout, stderr } = await runHasim(splitShellWords(command), {}, current);
       expect(stderr).toBe("");
       codes.push(code);
       output = stdout;
     } else if (language === "text") expectQuotation(output, text);
     else if (language === "yaml") appendFileSync(join(folder, scenario), text);
     else if (language === "diff") {
-      const file = join(folder, "patroni.yml");
-      const [before, after] = [/^\+.*\n|^-/gm, /^-.*\n|^\+/gm].map((other) => text.replace(other, ""));
+      const file = join(current, /^--- (.+)/.exec(text)?.[1] ?? "patroni.yml");
+      const change = text.replace(/^--- .+\n/, "");
+      const [before, after] = [/^\+.*\n|^-/gm, /^-.*\n|^\+/gm].map((other) => change.replace(other, ""));
       expect(readFileSync(file, "utf8")).toContain(before);
       writeFileSync(file, readFileSync(file, "utf8").replace(before!, after!));
     }
@@ -50,7 +59,9 @@ async function followPage(page: string, folder: string, scenario = "orders.yaml"
 }
 
 it("the README shows what its commands print", { tags: "deep" }, async () => {
-  expect(await followPage("README.md", root)).toEqual([1, 0, 0, 0]);
+  const clone = createTempFolder();
+  cpSync(join(root, "scenarios"), join(clone, "scenarios"), { recursive: true });
+  expect(await followPage("README.md", commitAll(clone))).toEqual([1, 0, 1, 0, 0, 0]);
 });
 
 it("the guide to whole applications shows what its commands print", { tags: "deep" }, async () => {
