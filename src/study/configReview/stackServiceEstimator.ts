@@ -30,7 +30,8 @@ export const withoutProbeSettings = (service: ImportedService): ImportedService 
 
 /**
  * Creates a function that estimates the annual downtime of a managed service or of a workload on a pool, without its
- * dependencies, from the fault tree. It returns undefined if the service is invalid.
+ * dependencies, from the fault tree. It returns undefined if the service is invalid. Outages of a whole region are left
+ * out, because they would hide the service's own share; the end-to-end figure counts them once.
  *
  * A workload of the system gets the figure that it has in the stack. Evaluating that stack again for each patch would take
  * too long, so a patch adds the difference that it makes to the workload alone on its pool, unless it changes the pool.
@@ -41,8 +42,11 @@ export function createStackServiceEstimator(
 ): (service: ImportedService) => Estimate | undefined {
   const evaluate = memoize((text: string): ((name: string) => number) | undefined => {
     const parsed = parseScenario(text, "service", catalog);
-    const query = "problems" in parsed ? undefined : buildStackClusterDesigns(parsed.scenario, parsed.scenario.stack!);
-    if (!query || "validationErrors" in query) return undefined;
+    if ("problems" in parsed) return undefined;
+    const stack = parsed.scenario.stack!;
+    const sites = stack.sites.map((site) => (site.kind === "region" ? { ...site, fails: undefined } : site));
+    const query = buildStackClusterDesigns(parsed.scenario, { ...stack, sites });
+    if ("validationErrors" in query) return undefined;
     const diagram = buildEstimatedDiagram(query, Number.POSITIVE_INFINITY);
     const indexes = new Map(query.stack.members.map(({ name }, member) => [name, member]));
     return (name) => YEAR * diagram.getMeans({ service: indexes.get(name)!, part: "own" }).share;
@@ -57,10 +61,9 @@ export function createStackServiceEstimator(
     const alone = patchImportedService({ ...simplify(service), name: "service", pool: unlimited }, { fields });
     return evaluateStack([alone])?.(alone.name);
   };
-  // Managed services bring the region, whose outages count for all.
   const neighbors = memoize(() =>
     services
-      .filter(({ pool, fields }) => pool ?? fields.managed)
+      .filter(({ pool }) => pool)
       .map(toPlaceholder)
       .map(simplify),
   );

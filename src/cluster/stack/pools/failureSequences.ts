@@ -1,4 +1,5 @@
 import { range } from "../../../kernel/collections.js";
+import { BoundedCache, getOrCompute } from "../../../kernel/memoize.js";
 import { murmurMix32 } from "../../../kernel/random/indexedStreams.js";
 import type { CompiledPool } from "./hostPool.js";
 import { type PlacementState, type ReplicaScheduler, WAITING } from "./replicaPlacement.js";
@@ -6,18 +7,27 @@ import { type PlacementState, type ReplicaScheduler, WAITING } from "./replicaPl
 /** The number of sequences is limited so that sequences × failures × replicas stays near `work`. */
 const SEQUENCE_LIMITS = { min: 8, max: 1000, work: 2e6 } as const;
 
+type Sequences = readonly (readonly number[])[];
+
+const knownSequences = new BoundedCache<Sequences>(32);
+
 /**
  * Lists orders in which `length` different hosts of a pool can fail, all equally likely. The list covers every choice
  * of the first hosts equally often, for as many of them as is affordable; the later ones are drawn by a fixed hash.
  */
-export function listFailureSequences({ pool: { hosts }, workloadOf }: CompiledPool, length: number): number[][] {
+export function listFailureSequences({ pool: { hosts }, workloadOf }: CompiledPool, length: number): Sequences {
   const affordable = Math.floor(SEQUENCE_LIMITS.work / (length * workloadOf.length));
   const limit = Math.max(SEQUENCE_LIMITS.min, Math.min(SEQUENCE_LIMITS.max, affordable));
+  return getOrCompute(knownSequences, `${hosts} ${length} ${limit}`, () => generateSequences(hosts, length, limit));
+}
+
+function generateSequences(hosts: number, length: number, limit: number): Sequences {
+  const all = range(hosts);
   let [enumerated, orders] = [0, 1];
   while (enumerated < length && orders * (hosts - enumerated) <= limit) orders *= hosts - enumerated++;
   const count = enumerated === length ? orders : limit - (limit % orders);
   return range(count).map((index) => {
-    const remaining = range(hosts);
+    const remaining = all.slice();
     let digits = index;
     return range(length).map((step) => {
       const choices = hosts - step;
