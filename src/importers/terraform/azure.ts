@@ -25,7 +25,7 @@ import {
   type TerraformResourceReaders,
 } from "./machineGroup.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
-import { findReferencedResources } from "./references.js";
+import { findReferencedResources, findReferringResources } from "./references.js";
 import { findRegion } from "./regions.js";
 
 /**
@@ -96,6 +96,13 @@ function readFlexibleServer(resource: TerraformResource): TerraformMachineGroup 
   };
 }
 
+/** Reads a single server, the retired predecessor of the flexible one. */
+function readSingleServer(resource: TerraformResource): TerraformMachineGroup | string {
+  const group = readFlexibleServer(resource);
+  const fix = 'Migrate to a flexible server with `high_availability { mode = "ZoneRedundant" }`.';
+  return typeof group === "string" ? group : { ...group, label: "Azure single server", fix };
+}
+
 /** Reads an Azure SQL database. It always has a spare node, which is not charged for. */
 function readSqlDatabase({ values, at }: TerraformResource): TerraformMachineGroup | string {
   if (values.get("create_mode").text?.endsWith("Secondary")) return READ_REPLICA;
@@ -140,15 +147,17 @@ function readRedisCache(resource: TerraformResource): TerraformMachineGroup {
   };
 }
 
-/** Reads the size from a plan's SKU, such as B1 or P2v3. Each step doubles it. */
-function readPlanSize(sku: YamlConfigNode): ImportedSize {
+/** Reads an app's share of a plan's SKU, such as B1 or P2v3. Each step doubles the size. */
+function readPlanSize(sku: YamlConfigNode, apps: number): ImportedSize {
   const [, step, isLarge] = /^[BSPI](\d)(m?v[3-9])?/i.exec(sku.text ?? "") ?? [];
   const cores = (isLarge ? [1, 2, 4, 8] : [1, 1, 2, 4])[Number(step)] ?? Number.NaN;
-  return createSize(sku, cores, cores * (isLarge ? 4 : 1.75));
+  return createSize(sku, cores / apps, (cores / apps) * (isLarge ? 4 : 1.75));
 }
 
+const PLAN_KEYS = ["service_plan_id", "app_service_plan_id"];
+
 function readWebApp(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
-  const [plan] = ["service_plan_id", "app_service_plan_id"].flatMap((key) =>
+  const [plan] = PLAN_KEYS.flatMap((key) =>
     findReferencedResources(inventory, resource, /^azurerm_(app_)?service_plan$/, key).filter(({ isData }) => !isData),
   );
   const base = {
@@ -160,12 +169,16 @@ function readWebApp(resource: TerraformResource, inventory: TerraformInventory):
   } as const;
   if (!plan)
     return { ...base, nodes: createAssumedValue(2, "2 instances, because its plan is not in the files"), zones: [] };
+  const apps = PLAN_KEYS.flatMap((key) => findReferringResources(inventory, plan, /_(web_app|app_service)$/, key));
   const workers = plan.values.get("worker_count");
   return {
     ...base,
     ...readZoneRedundancy(plan.values.get("zone_balancing_enabled")),
     nodes: readCount(2, workers, getAttribute(plan.values, "sku", "capacity")) ?? createProviderDefault(workers, 1),
-    size: readPlanSize(firstExistingConfigNode(plan.values.get("sku_name"), getAttribute(plan.values, "sku", "size"))),
+    size: readPlanSize(
+      firstExistingConfigNode(plan.values.get("sku_name"), getAttribute(plan.values, "sku", "size")),
+      apps.length,
+    ),
   };
 }
 
@@ -186,6 +199,23 @@ function readContainerApp(resource: TerraformResource, inventory: TerraformInven
     isReplaced: true,
     assumed: listAssumptions(min, max),
     fix: "Set `min_replicas = 2`, in an environment with `zone_redundancy_enabled = true`.",
+  };
+}
+
+/** Reads a container group, which Azure restarts on another host of its zone. */
+function readContainerGroup(resource: TerraformResource): TerraformMachineGroup {
+  const { values, at } = resource;
+  const [cpu, memory] = [getAttribute(values, "container", "cpu"), getAttribute(values, "container", "memory")];
+  return {
+    label: "Container Instances",
+    role: "containers",
+    nodes: { value: 1, origin: "one container group", at },
+    zones: getZones(values, resource),
+    size: createSize(cpu, Number(cpu.text), Number(memory.text)),
+    managed: { zonal: "azure-container-apps" },
+    isReplaced: true,
+    assumed: ["a container group fails and costs like a container app with one replica"],
+    fix: "Run a second group in another zone behind a load balancer, or move to Container Apps.",
   };
 }
 
@@ -217,6 +247,8 @@ export const AZURE_TERRAFORM_READERS: TerraformResourceReaders = {
   azurerm_orchestrated_virtual_machine_scale_set: readScaleSet,
   azurerm_postgresql_flexible_server: readFlexibleServer,
   azurerm_mysql_flexible_server: readFlexibleServer,
+  azurerm_postgresql_server: readSingleServer,
+  azurerm_mysql_server: readSingleServer,
   azurerm_mssql_database: readSqlDatabase,
   azurerm_sql_database: readSqlDatabase,
   azurerm_redis_cache: readRedisCache,
@@ -224,6 +256,7 @@ export const AZURE_TERRAFORM_READERS: TerraformResourceReaders = {
   azurerm_linux_web_app: readWebApp,
   azurerm_windows_web_app: readWebApp,
   azurerm_container_app: readContainerApp,
+  azurerm_container_group: readContainerGroup,
   azurerm_kubernetes_cluster: readNodePool,
   azurerm_kubernetes_cluster_node_pool: readNodePool,
 };

@@ -13,6 +13,7 @@ import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
 import type { TerraformMachineGroup } from "./machineGroup.js";
 import { buildUsageBasedForm } from "./managedForm.js";
+import { OTHER_TERRAFORM_READERS } from "./otherProviders.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
 import { findResourceByAddress } from "./references.js";
 import { type CloudRegion, createRegionLookup, findCommonestRegion, findRegion } from "./regions.js";
@@ -54,6 +55,7 @@ export const MACHINE_GROUP_READERS = new Map(
     ...AWS_DATABASE_TERRAFORM_READERS,
     ...AZURE_TERRAFORM_READERS,
     ...GCP_TERRAFORM_READERS,
+    ...OTHER_TERRAFORM_READERS,
   }),
 );
 
@@ -80,7 +82,14 @@ function listDrafts(root: TerraformRoot, notes: ImportDiagnostics): Draft[] {
   const groups = inventory.resources
     .flatMap((resource) => (resource.isData ? [] : readMachineGroups(resource, inventory, notes)))
     .sort((a, b) => ROLE_ORDER[a.role] - ROLE_ORDER[b.role]);
-  const grouped = [...groupBy(groups, ({ partOf, resource }) => partOf ?? resource.address)].map(([address, same]) => {
+  const tiers = [...groupBy(groups, ({ partOf, resource }) => partOf ?? resource.address)].flatMap(
+    ([address, same]) => {
+      const isGuessed = same[0].role === "machines" && !findResourceByAddress(inventory, address);
+      const parts = [...groupBy(same, ({ resource }) => isGuessed && describePurpose(resource)).values()];
+      return parts.map((part) => [parts.length > 1 ? part[0].resource.address : address, part] as const);
+    },
+  );
+  const grouped = tiers.map(([address, same]) => {
     const members = same.map(({ resource }) => resource);
     const owner = same[0].role === "machines" ? undefined : findResourceByAddress(inventory, address);
     const isKeyed = same.length === 1 && same[0].role === "machines" && !findResourceByAddress(inventory, address);
@@ -95,16 +104,25 @@ function listDrafts(root: TerraformRoot, notes: ImportDiagnostics): Draft[] {
     const type = resource.values.exists ? findServiceType(resource) : undefined;
     return type ? [{ resource, type }] : [];
   });
-  // The tables of one count or for_each are one database.
-  const byBlock = groupBy(typed, ({ resource: { address }, type }) =>
-    type.managed && type.kind === "database" ? address.replace(/\[[^\]]*\]/g, "") : address,
-  );
+  // The tables of one count or for_each are one database, and the machines of one count are one application.
+  const byBlock = groupBy(typed, ({ resource: { address }, type }) => {
+    if (type.managed) return type.kind === "database" ? address.replace(/\[[^\]]*\]/g, "") : address;
+    return type.kind === "application" ? address.replace(/\[\d+\]/g, "") : address;
+  });
   const others = [...byBlock].map(([block, same]) => {
     const resources = same.map(({ resource }) => resource);
     return { root, address: block, resources, groups: [], type: same[0].type };
   });
   return [...grouped, ...others];
 }
+
+/** Machines with numbered keys are no replicas if they are in different regions, or have different words in their names. */
+function describePurpose(resource: TerraformResource): string {
+  const words = toWords(listKnownNames(resource.values.get("name"))[0] ?? "").split(/[-\d]+/);
+  return `${findRegion(resource)} ${words.filter((word) => word.length > 1 && !REPLICA_WORD.test(word))}`;
+}
+
+const REPLICA_WORD = /^(?:primary|secondary|standby|replica|blue|green|one|two|three)$/;
 
 function readMachineGroups(
   resource: TerraformResource,

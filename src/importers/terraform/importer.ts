@@ -102,7 +102,8 @@ function withGatewayFindings(
 const SERVING_TYPE =
   /_(lb|(nat|application)_gateway|accelerator|cluster|instance(_v\d)?|server|virtual_machine|domain|broker|cache|function|app|api|release|deployment|state_machine|user_pool)$/;
 /** Types that match, but are parts of a service that is read. */
-const PART_TYPE = /^(aws_(ecs|docdb)_cluster|aws_api_gateway_deployment|aws_codedeploy_app|azurerm_mssql_server)$/;
+const PART_TYPE =
+  /^(aws_(ecs|docdb)_cluster|aws_api_gateway_deployment|aws_codedeploy_app|azurerm_(ms)?sql_server|azurerm_api_management_api|\w+_(custom|pool)_domain)$/;
 
 /**
  * Says what a root holds that is not modeled. Source code without any service is normal, as for a network or IAM.

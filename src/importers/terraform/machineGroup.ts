@@ -73,10 +73,12 @@ export const READ_REPLICA = "read replica, promoted only manually";
 const REPLICA_SUFFIX =
   /(?:^|[-_. ])(?:[a-z]{2}-[a-z]{4,9}-\d[a-z]|[a-z]{2,15}-[a-z]{4,9}\d{1,2}-[a-z]|(?:az|zone)?[-_]?\d?[a-f])$|[-_. ]?\d{1,4}$/;
 
+const NUMBERED_REGION = /^(?:eastus|westus|australiacentral)\d$/;
+
 /** Returns the address without the indexes of `count`, and without what only numbers the keys of `for_each`. */
 const findTierAddress = (address: string): string =>
   address.replace(/\[\d+\]/g, "").replace(/\["([^"]{0,100})"\]/g, (_, key: string) => {
-    const stem = key.replace(REPLICA_SUFFIX, "");
+    const stem = NUMBERED_REGION.test(key) ? key : key.replace(REPLICA_SUFFIX, "");
     return stem && `["${stem}"]`;
   });
 

@@ -60,6 +60,8 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   azurerm_application_gateway: managed("front", "azure-application-gateway"),
   "azurerm_cdn_frontdoor_profile azurerm_frontdoor": managed("front", "azure-front-door"),
   azurerm_cdn_endpoint: managed("front", "azure-cdn"),
+  "azurerm_static_web_app azurerm_static_site": managed("front", "azure-cdn", { label: "Static Web Apps, as a CDN" }),
+  azurerm_traffic_manager_profile: managed("front", "azure-dns", { label: "Traffic Manager, as Azure DNS" }),
   azurerm_api_management: managed("front", "azure-api-management"),
   "azurerm_function_app azurerm_linux_function_app azurerm_windows_function_app azurerm_function_app_flex_consumption":
     managed("function", "azure-functions"),
@@ -67,10 +69,7 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   azurerm_servicebus_namespace: managed("queue", "azure-service-bus"),
   azurerm_storage_account: managed("storage", "azure-blob-storage", { label: "Azure Storage" }),
   azurerm_eventhub_namespace: { ...unmodeled("queue", "Event Hubs"), isOptional: true },
-  "azurerm_postgresql_server azurerm_mysql_server": unmodeled("database", "an Azure single server", "database"),
   azurerm_mssql_managed_instance: unmodeled("database", "Azure SQL Managed Instance", "sqlserver"),
-  "azurerm_static_web_app azurerm_static_site": unmodeled("application", "Static Web Apps"),
-  azurerm_container_group: unmodeled("application", "Container Instances"),
 
   // A load balancer is a chain of resources. The URL map stands for an HTTP one, and the forwarding rule for any other.
   "google_compute_url_map google_compute_region_url_map google_compute_forwarding_rule": managed(
@@ -86,15 +85,16 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   google_storage_bucket: managed("storage", "gcp-cloud-storage"),
   google_filestore_instance: { ...unmodeled("storage", "Filestore"), isOptional: true },
   google_alloydb_cluster: unmodeled("database", "AlloyDB", "postgres"),
+  google_managed_kafka_cluster: unmodeled("queue", "Managed Service for Apache Kafka", "kafka"),
   google_redis_cluster: unmodeled("cache", "Memorystore for Redis Cluster", "redis"),
   "google_app_engine_standard_app_version google_app_engine_flexible_app_version": unmodeled(
     "application",
     "App Engine",
   ),
 
-  [`digitalocean_droplet hcloud_server linode_instance vultr_instance scaleway_instance_server oci_core_instance
-    openstack_compute_instance_v2 vsphere_virtual_machine proxmox_vm_qemu proxmox_virtual_environment_vm libvirt_domain
-    yandex_compute_instance alicloud_instance`]: unmodeled("application", "a virtual machine of another provider"),
+  [`oci_core_instance openstack_compute_instance_v2 vsphere_virtual_machine proxmox_vm_qemu proxmox_virtual_environment_vm
+    proxmox_lxc proxmox_virtual_environment_container libvirt_domain yandex_compute_instance alicloud_instance`]:
+    unmodeled("application", "a machine on a platform that hasim has no failure data for"),
   "digitalocean_kubernetes_cluster linode_lke_cluster scaleway_k8s_cluster oci_containerengine_cluster": unmodeled(
     "application",
     "a Kubernetes cluster of another provider",
@@ -163,7 +163,9 @@ export function isPublicResource({ type, values }: TerraformResource, kind: Serv
   if (/^azurerm_(lb|application_gateway)$/.test(type))
     return read("frontend_ip_configuration").items.some((block) => !block.get("subnet_id").text);
   if (type === "azurerm_container_app") return isAttributeTrue(read("ingress", "external_enabled"));
-  if (/^azurerm_(\w+_web_app|app_service|static_site)$/.test(type))
+  if (type === "azurerm_container_group") return read("ip_address_type").text?.toLowerCase() === "public";
+  // A function app's triggers are in its code, but one with CORS settings answers browsers.
+  if (/^azurerm_(\w+_web_app|app_service)$/.test(type) || (kind === "function" && read("site_config", "cors").items[0]))
     return read("public_network_access_enabled").text !== "false";
   if (type === "google_cloud_run_v2_service") return isAttributeTrue(read("invoker_iam_disabled"));
   if (/^aws_(apprunner_service|elastic_beanstalk_environment|amplify_app)$/.test(type)) return true;

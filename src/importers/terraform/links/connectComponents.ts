@@ -5,6 +5,7 @@ import type { CloudComponent, TerraformRoot } from "../components.js";
 import { callsOthers } from "../serviceTypes.js";
 import { explainUnknownValue } from "../valueMarkers.js";
 import { addAssumedEdges } from "./assumedEdges.js";
+import { findDeadLetterQueues } from "./deadLetterQueues.js";
 import {
   addAdmittedEdges,
   addPermittedEdges,
@@ -15,7 +16,7 @@ import {
 import { addDnsRouting } from "./dnsRouting.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
 import { ResourceLinks } from "./resourceLinks.js";
-import { ACCESS_HOST, admitsOnlyAdmins, findAuxiliaryRole, findExposure } from "./roles.js";
+import { ACCESS_HOST, admitsOnlyAdmins, DEAD_LETTER_QUEUE, findAuxiliaryRole, findExposure } from "./roles.js";
 import { readIngressRules } from "./securityGroups.js";
 import { ServiceGraph } from "./serviceGraph.js";
 
@@ -37,7 +38,9 @@ export function connectComponents(
   const dns = addDnsRouting(graph, edges);
   const components = [...own, ...dns];
   const isRouted = (component: CloudComponent) => edges.listCallers(component).some(({ kind }) => kind === "front");
+  const deadLetterQueues = findDeadLetterQueues(roots, graph);
   const roles = assignRoles(own, (component) => {
+    if (deadLetterQueues.has(component)) return DEAD_LETTER_QUEUE;
     if (component.kind === "storage" && isRouted(component)) return undefined;
     const isAccessHost = edges.listCallers(component).length === 0 && admitsOnlyAdmins(component, rules.get(component));
     const hasWork = edges.listFrom(component).some(({ isSoft }) => !isSoft);

@@ -4,6 +4,7 @@ import { anyWord, toWords } from "../../graph/words.js";
 import type { ImportEvidence } from "../../shared/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
+import type { TerraformResource } from "../parseResources.js";
 import { callsOthers } from "../serviceTypes.js";
 import { BACKEND_POOLS, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
 import type { IngressRule } from "./securityGroups.js";
@@ -67,9 +68,14 @@ export function addReferencedEdges(
     }
 }
 
+/** An Azure gateway lists its pools in its own resource, so its targets are known to be interchangeable if it has one. */
+const isBackendPool = ({ type, values }: TerraformResource): boolean =>
+  BACKEND_POOLS.test(type) ||
+  ["backend_address_pool", "backend_pool"].some((key) => values.get(key).items.length === 1);
+
 function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
   if (!callsOthers(to.kind) && to.kind !== "storage" && to.kind !== "queue") return undefined;
-  const pool = links.findLast(({ from }) => BACKEND_POOLS.test(from.type))?.from;
+  const pool = links.findLast(({ from }) => isBackendPool(from))?.from;
   const { at, key } = pool ? links.at(-1)! : links[0]!;
   const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : key;
   return { to, at, origin, pool };

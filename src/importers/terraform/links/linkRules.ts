@@ -33,7 +33,9 @@ export const PART_OF: readonly ReferencePattern[] = [
   reference("aws_eip(?:_association)?", "instance instance_id", "aws_instance"),
   reference("aws_(?:docdb|rds)_cluster_instance", "cluster_identifier", "aws_(?:docdb|rds)_cluster"),
   reference("azurerm_lb_backend_address_pool", "loadbalancer_id", "azurerm_lb"),
-  reference("azurerm_cdn_frontdoor_\\w+", "cdn_frontdoor_(?:profile|origin_group)_id", "azurerm_cdn_frontdoor_\\w+"),
+  reference("azurerm_cdn_frontdoor_origin_group", "cdn_frontdoor_profile_id", "azurerm_cdn_frontdoor_profile"),
+  reference("azurerm_static_web_app_function_app_registration", "static_web_app_id", "azurerm_static_web_app"),
+  reference("azurerm_virtual_machine_\\w*extension", "virtual_machine_\\w*id", "azurerm_\\w*virtual_machine\\w*"),
   reference("azurerm_api_management_(?:api|backend)", "api_management_name", "azurerm_api_management"),
   reference("azurerm_\\w+_flexible_(?:server_)?database", "server_id server_name", "azurerm_\\w+_flexible_server"),
   reference("azurerm_servicebus_\\w+", "namespace_id queue_id topic_id", "azurerm_servicebus_\\w+"),
@@ -61,7 +63,19 @@ export const REVERSED: readonly ReferencePattern[] = [
   reference("\\w+_secret_version", "secret_id secret", "aws_secretsmanager_secret google_secret_manager_secret"),
   reference("aws_iam_(?:role_)?policy(?:_attachment)?", "roles?", "aws_iam_role"),
   reference("google_(?:storage|pubsub|spanner)_\\w+_iam_(?:member|binding)", "members?", "google_service_account"),
-  reference("azurerm_mssql_database", "server_id", "azurerm_mssql_server"),
+  reference("google_compute_(?:instance|forwarding_rule)", "network_interface ip_address", "google_compute_address"),
+  reference("azurerm_(?:ms)?sql_database", "server_(?:id|name)", "azurerm_(?:ms)?sql_server"),
+  reference("azurerm_(?:cosmosdb_sql_)?role_assignment", "principal_id", "azurerm_\\w+"),
+  reference("azurerm_cdn_frontdoor_origin", "cdn_frontdoor_origin_group_id", "azurerm_cdn_frontdoor_origin_group"),
+  reference("azurerm_traffic_manager_\\w*endpoint", "profile_(?:id|name)", "azurerm_traffic_manager_profile"),
+  reference("azurerm_lb_backend_address_pool_address", "backend_address_pool_id", "azurerm_lb_backend_address_pool"),
+  reference(
+    "azurerm_(?:lb|application_gateway|network_interface)",
+    "(?:frontend_)?ip_configuration",
+    "azurerm_public_ip",
+  ),
+  reference("azurerm_kubernetes_cluster", "ingress_application_gateway", "azurerm_application_gateway"),
+  reference("hcloud_load_balancer_target", "load_balancer_id", "hcloud_load_balancer"),
   reference("azurerm_\\w*virtual_machine", "network_interface_ids", "azurerm_network_interface"),
   reference(
     "azurerm_\\w+_scale_set azurerm_network_interface_\\w+_pool_association",
@@ -78,24 +92,30 @@ export const LAUNCH_SETTINGS = anyType(`aws_launch_(?:template|configuration) aw
 export const CONNECTORS = anyType(`aws_a?lb_target_group(?:_attachment)? aws_(?:autoscaling|elb)_attachment
   aws_lambda_permission aws_route53_record aws_service_discovery_service aws_cloudfront_vpc_origin aws_db_proxy\\w*
   aws_secretsmanager_secret(?:_version)? aws_ssm_parameter template_file (?:template_)?cloudinit_config
-  azurerm_key_vault_secret azurerm_mssql_server azurerm_network_interface(?:_\\w+_pool_association)?
+  azurerm_key_vault_secret azurerm_(?:ms)?sql_server azurerm_network_interface(?:_\\w+_pool_association)?
+  azurerm_public_ip azurerm_private_endpoint azurerm_cdn_frontdoor_origin azurerm_traffic_manager_\\w*endpoint
+  azurerm_lb_backend_address_pool_address hcloud_load_balancer_target google_compute_address
   google_compute_(?:region_)?(?:backend_(?:service|bucket)|network_endpoint_group) google_compute_(?:instance_group|target_pool)
   google_secret_manager_secret(?:_version)?`);
 
 /** Connectors whose targets are interchangeable. */
 export const BACKEND_POOLS = anyType(`aws_a?lb_target_group aws_elb azurerm_lb_backend_address_pool
-  azurerm_cdn_frontdoor_origin_group google_compute_(?:region_)?backend_service google_compute_target_pool`);
+  azurerm_cdn_frontdoor_origin_group google_compute_(?:region_)?backend_service google_compute_target_pool
+  azurerm_traffic_manager_profile hcloud_load_balancer digitalocean_loadbalancer`);
 
 /** Resources through which a service is allowed to use another one. */
 export const PERMISSIONS = anyType(`aws_iam_(?:instance_profile|role|policy|role_policy|policy_document)
-  aws_iam_(?:role_)?policy_attachment google_service_account google_(?:storage|pubsub|spanner)_\\w+_iam_(?:member|binding)`);
+  aws_iam_(?:role_)?policy_attachment google_service_account google_(?:storage|pubsub|spanner)_\\w+_iam_(?:member|binding)
+  azurerm_user_assigned_identity azurerm_role_assignment`);
 
-export const IDENTITIES = anyType("aws_iam_role google_service_account");
+export const IDENTITIES = anyType(
+  "aws_iam_role google_service_account azurerm_user_assigned_identity azurerm_role_assignment",
+);
 
 /** Attributes whose references are no dependencies: labels, log targets, deployment packages and the like. */
 export const IGNORED_ATTRIBUTES =
   anyType(`tags? tags_all labels description comment depends_on provisioner connection lifecycle
-  access_logs connection_logs logging_config access_log_settings dead_letter_config destination_config aliases
+  access_logs connection_logs logging_config access_log_settings dead_letter_\\w+ destination_config aliases
   s3_bucket s3_key code build_config source_archive_\\w+ storage_account_(?:name|access_key) boot_diagnostics
   execution_role_arn assume_role_policy lambda_function_association cors_configuration cors`);
 

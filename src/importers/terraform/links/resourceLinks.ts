@@ -35,11 +35,21 @@ const NAMED_TYPES: ReadonlyMap<string, RegExp> = new Map(
     google_storage_bucket: /bucket|gcs|gs:/i,
     aws_sqs_queue: /queue|sqs/i,
     google_pubsub_topic: /topic/i,
+    google_sql_database_instance: /:[a-z]{2,15}-[a-z]{4,9}\d{1,2}:/,
+    azurerm_storage_account: /\.core\.windows\.net|storage_?account/i,
+    azurerm_cosmosdb_account: /\.(?:documents|cosmos)\.azure\.com/,
+    azurerm_redis_cache: /\.redis\.cache\.windows\.net/,
+    azurerm_servicebus_namespace: /\.servicebus\.windows\.net/,
+    "azurerm_mssql_server azurerm_sql_server": /\.database\.windows\.net/,
+    "azurerm_postgresql_flexible_server azurerm_postgresql_server": /\.postgres\.database\.azure\.com/,
+    "azurerm_mysql_flexible_server azurerm_mysql_server": /\.mysql\.database\.azure\.com/,
+    "azurerm_linux_web_app azurerm_windows_web_app azurerm_app_service azurerm_linux_function_app azurerm_windows_function_app":
+      /\.azurewebsites\.net/,
     aws_ssm_parameter: /param|ssm|^\S+ \//i,
     aws_secretsmanager_secret: /secret/i,
     aws_route53_record: /host|url|uri|endpoint|addr|^domain_name /i,
     aws_service_discovery_service: /host|url|uri|endpoint|addr|:\/\//i,
-  }),
+  }).flatMap(([types, context]) => types.split(" ").map((type) => [type, context])),
 );
 
 /** The keys of attributes whose value may be an id that is a mere word, such as the name of a role. */
@@ -47,6 +57,13 @@ const ID_ATTRIBUTE = /(?:^|_)(?:ids?|arns?|names?|roles?|profile|groups|instance
 
 const findName = ({ values }: TerraformResource): string | undefined =>
   NAME_KEYS.map((key) => values.get(key).text).find((name) => name && listResourceReferences(name).length === 0);
+
+/** Returns the name that an attribute has in the user's file. Those of a CloudFormation template are in Pascal case. */
+function formatKey({ translatedFrom }: TerraformResource, key: string): string {
+  if (translatedFrom?.syntax !== "yaml") return key;
+  const names = translatedFrom.attributeNames;
+  return Object.hasOwn(names, key) ? names[key]! : key.replace(/(?:^|_)([a-z])/g, (_, letter) => letter.toUpperCase());
+}
 
 /** Finds the references between the resources of a system: by address, by id, by name and through remote state. */
 export class ResourceLinks {
@@ -93,21 +110,39 @@ export class ResourceLinks {
       const inValues = this.listSettings(from).flatMap((setting) =>
         this.findTargets(setting, inventory).map((to) => ({ ...setting, to })),
       );
+      const byPath = groupBy(this.listSettings(from), ({ path }) => path.join());
       const declared = listDeclaredReferences(inventory, from)
         .filter(
           ({ path, attribute = "" }) => !IGNORED_ATTRIBUTES.test(path[0]!) && !INCIDENTAL_ATTRIBUTES.test(attribute),
         )
         .map(({ path, to, at }) => {
           const keys = path.filter((key) => /^[A-Za-z_][\w.-]{0,79}$/.test(key));
-          return { path, to, at, key: keys.findLast((key) => key !== "value") ?? "", isVariable: false };
+          // A script has several settings at one path.
+          const [setting, another] = byPath.get(path.join()) ?? [];
+          const variable = setting?.isVariable && !another ? setting.key : undefined;
+          return {
+            path,
+            to,
+            at,
+            key: variable ?? keys.findLast((key) => key !== "value") ?? "",
+            isVariable: variable !== undefined,
+          };
         });
       const seen = new Set(inValues.map(({ path, to }) => `${path[0]} ${to.address}`));
-      return [...inValues, ...declared.filter(({ path, to }) => !seen.has(`${path[0]} ${to.address}`))]
+      // A name is located where it is defined, but its reference where it is used.
+      const uses = new Map(declared.map(({ path, to, at }) => [`${path.join()} ${to.address}`, at]));
+      const located = inValues.map((link) => {
+        const use = listResourceReferences(link.text)[0]
+          ? undefined
+          : uses.get(`${link.path.join()} ${link.to.address}`);
+        return { ...link, at: use ?? link.at };
+      });
+      return [...located, ...declared.filter(({ path, to }) => !seen.has(`${path[0]} ${to.address}`))]
         .map(({ path, key, isVariable, at, to }) => ({
           from,
           to: this.resolveDataSource(to),
           path,
-          key,
+          key: isVariable ? key : formatKey(from, key),
           isVariable,
           at,
         }))
@@ -147,7 +182,7 @@ export class ResourceLinks {
   private findMentioned({ text, key, path, isVariable }: ResourceSetting): TerraformResource[] {
     if (path.length === 1 && (key === "name" || ID_KEYS.includes(key)) && key !== "uri") return [];
     const words = text.split(/[\s"',;=@?&()]+/).flatMap((word) => {
-      const host = word.replace(/^\w{1,20}:\/\//, "");
+      const host = word.replace(/^\w{1,20}:\/\/|^tcp:/, "");
       return [word, word.replace(/\/\*$|:\d+$/, ""), host.split(/[:/]/)[0]!, word.split(":").slice(0, 7).join(":")];
     });
     const isIdAttribute = !isVariable && ID_ATTRIBUTE.test(key);
@@ -156,7 +191,13 @@ export class ResourceLinks {
     const inArn = (word: string) => word.slice(word.lastIndexOf(":") + 1).replace(/^table\/|^parameter(?=\/)/, "");
     // A service in a namespace, or a bucket, is the first label of its host name.
     const labels = words.flatMap((word) => /^[\w-]+(?=\.)/.exec(word)?.[0] ?? []);
-    const names = new Set([text, ...words, ...labels, ...words.filter((word) => word.startsWith("arn:")).map(inArn)]);
+    // An ARN ends in a name, and so does the connection name of Cloud SQL, PROJECT:REGION:NAME.
+    const names = new Set([
+      text,
+      ...words,
+      ...labels,
+      ...words.filter((word) => word.split(":")[2] !== undefined).map(inArn),
+    ]);
     const context = `${key} ${text.slice(0, 200)}`;
     return [
       ...[...ids].flatMap((id) => this.byId.get(id) ?? []),

@@ -9,6 +9,7 @@ import type { IngressRule } from "./securityGroups.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
 export const ACCESS_HOST = "a bastion or VPN host";
+export const DEAD_LETTER_QUEUE = "a dead-letter queue";
 
 /** What a resource is for, by its kind and the words of its name. */
 const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], words: RegExp])[] = [
@@ -37,7 +38,7 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
     anyWord("artifacts? (?:code)?pipeline codebuild codedeploy deploy(?:ments?)? releases"),
   ],
   ["backups", ["storage"], anyWord("backups? velero")],
-  ["a dead-letter queue", ["queue", "topic"], anyWord("dlq dead-?letter")],
+  [DEAD_LETTER_QUEUE, ["queue", "topic"], anyWord("\\w*dlq dead-?letter")],
   ["alerts", ["topic", "queue"], anyWord("alarms? alerts? alerting karpenter interruption")],
 ];
 
