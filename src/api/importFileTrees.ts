@@ -73,7 +73,7 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
     ...omissions.map(({ at, text }) => ({ ...at, path: "", message: `not modeled: ${text}` })),
   ].slice(0, MAX_LISTED_FILES);
   const where = environment?.others[0]
-    ? ` in the environment ${environment.name} (others: ${environment.others.join(", ")})`
+    ? ` in the environment ${environment.name} (others, for --env: ${environment.others.join(", ")})`
     : "";
   const message =
     causes.length + files.length > 0

@@ -5,6 +5,7 @@ import { composeImporter } from "../compose/importer.js";
 import { type ImportedSystem, importReadableFiles } from "../importSystem.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { ImportDiagnostics } from "../shared/configValueReader.js";
+import type { ImportedService } from "../shared/importedService.js";
 import {
   type EnvironmentError,
   filterByEnvironment,
@@ -89,7 +90,7 @@ export function importRepository(
       .map((item) => ({ file: item.file, reason: explain(item) }));
     const unsupported = filterByEnvironment(
       contents.unsupported
-        .filter(isDeployed)
+        .filter((item) => isDeployed(item) && !read.has(item.file))
         .map((item) => ({ ...item, format: "", origin: item.file, environment: environment && item.environment })),
       environment?.name,
     );
@@ -106,6 +107,10 @@ export function importRepository(
     };
   };
   const first = attempt(isComposeSecondary ? withoutCompose : candidates);
+  // Even the Compose file for production is only another way to run what the cloud's container service runs.
+  const others = withoutCompose.filter(({ format }) => format !== composeImporter.name);
+  if (others.length < withoutCompose.length && !("message" in first) && first.services.some(runsCloudContainers))
+    return attempt(others);
   const isComposeNeeded =
     "message" in first
       ? options.environment !== undefined
@@ -114,6 +119,9 @@ export function importRepository(
 }
 
 export const SECONDARY_COMPOSE_REASON = "a Compose file beside the real deployment; pass the file to check it";
+
+const runsCloudContainers = ({ kubernetesNodes, fields }: ImportedService): boolean =>
+  kubernetesNodes !== undefined || /aws-ecs|cloud-run|container-apps/.test(String(fields.managed?.value));
 
 const PRIMARY_FORMAT = /Kubernetes|Kustomize|Helm|Terraform|CloudFormation/;
 

@@ -186,7 +186,7 @@ function qualifyDuplicateNames(drafts: readonly Draft[], names: readonly string[
   const counts = groupBy(names, String);
   return names.map((name, i) => {
     const { file, isSource } = drafts[i]!.root;
-    const path = /\.(tf|tofu)(\.json)?$/.test(file) ? getFolder(file) : getFileName(file).replace(/\.\w+$/, "");
+    const path = /\.(tf|tofu|hcl)(\.json)?$/.test(file) ? getFolder(file) : getFileName(file).replace(/\.\w+$/, "");
     return isSource && counts.get(name)!.length > 1 && path !== "." ? `${path}/${name}` : name;
   });
 }

@@ -41,7 +41,7 @@ describe("variable files", () => {
       "env/prod.backend.tfvars": 'name = "state"',
     };
     expect(listProjects(files)).toEqual([". with env/dev.tfvars", ". with env/prod.tfvars"]);
-    expect(evaluateFiles(files, "env/prod.tfvars").values).toEqual({ "module.app.a_b.c": { size: "3", name: "shop" } });
+    expect(evaluateFiles(files, "env/prod.tfvars").values).toEqual({ "a_b.c": { size: "3", name: "shop" } });
   });
 
   it("are matched to the root module beside them that declares their variables", () => {
@@ -109,7 +109,7 @@ describe("Terragrunt", () => {
   it("applies a local module with the inputs of a unit and its includes", () => {
     const { values, resources } = evaluateFiles(files, "live/prod/app");
     expect(listProjects(files)).toEqual(["live/prod/app"]);
-    expect(values).toEqual({ "a_b.c": { size: "3", name: "shop" } });
+    expect(values).toEqual({ "module.app.a_b.c": { size: "3", name: "shop" } });
     expect(resources["module.app.a_b.c"]!.values.get("size").at).toEqual({
       file: "live/prod/app/terragrunt.hcl",
       line: 3,
