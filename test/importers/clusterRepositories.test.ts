@@ -25,6 +25,15 @@ describe("what a repository deploys", () => {
     expect(explainEmptyRepository(system).map(({ file }) => file)).toEqual([".", "chart/Chart.yaml", "compose.yaml"]);
   });
 
+  it("includes manifests in which a pipeline substitutes words, but no other templates", () => {
+    const system = read({
+      "k8s/web-production.tmpl": writeApp("web", { image: "acme/web:__TAG__" }),
+      "k8s/api.yaml.tpl": `{{ if .api }}\n${writeApp("api")}{{ end }}`,
+    });
+    expect(system.services.map(({ name }) => name)).toEqual(["web"]);
+    expect(system.repository.unreadable).toEqual([]);
+  });
+
   it("counts a loose copy of what an overlay builds once", () => {
     const system = read({
       "base/kustomization.yaml": { resources: ["web.yaml"] },
@@ -33,6 +42,66 @@ describe("what a repository deploys", () => {
       "release/web.yaml": writeApp("web"),
     });
     expect(system.services.map(({ name, at }) => [name, at.file])).toEqual([["web", "base/web.yaml"]]);
+  });
+});
+
+describe("charts from elsewhere", () => {
+  const release = (values: object) => ({
+    apiVersion: "helm.toolkit.fluxcd.io/v2",
+    kind: "HelmRelease",
+    metadata: { name: "wiki", namespace: "apps" },
+    spec: { values },
+  });
+  const database = {
+    apiVersion: "postgresql.cnpg.io/v1",
+    kind: "Cluster",
+    metadata: { name: "pg", namespace: "apps" },
+    spec: { instances: 3 },
+  };
+
+  it("finds a release's Ingress and stores in its values, except in disabled sections", () => {
+    const system = read({
+      "wiki.yaml": release({
+        ingress: { enabled: true },
+        externalDatabase: { existingSecret: "pg-app" },
+        extraEnv: [{ name: "CACHE_URL", value: "redis://cache" }],
+        search: { enabled: false, url: "http://index:9200" },
+      }),
+      "pg.yaml": database,
+      "others.yaml": writeApp("cache", { image: "redis" }) + writeApp("index"),
+    });
+    expect(describeGraph(system)).toMatchObject({ unknown: ["wiki"], edges: ["wiki -> cache", "wiki -> pg"] });
+    expect(system.entryPoints).toContainEqual(expect.objectContaining({ name: "wiki", origin: "ingress.enabled" }));
+  });
+
+  it("models a release of app-template from its values", () => {
+    const image = { repository: "acme/wiki", tag: "1" };
+    const env = {
+      DB_URL: { valueFrom: { secretKeyRef: { name: "pg-app", key: "uri" } } },
+      API_URL: "http://{{ .Release.Name }}-api",
+    };
+    const system = read({
+      "wiki.yaml": release({
+        controllers: {
+          wiki: { replicas: 2, containers: { app: { image, env } } },
+          api: { containers: { app: { image } } },
+          old: { enabled: false, containers: { app: { image } } },
+        },
+        service: { wiki: { controller: "wiki" }, api: { controller: "api" } },
+        ingress: { app: { hosts: [{ paths: [{ service: { identifier: "wiki" } }] }] } },
+        persistence: { data: { accessMode: "ReadWriteOnce", advancedMounts: { api: {} } } },
+      }),
+      "pg.yaml": database,
+    });
+    expect(describeGraph(system)).toMatchObject({
+      entries: ["wiki"],
+      unknown: [],
+      edges: ["wiki -> pg", "wiki -> wiki-api"],
+    });
+    const listWith = (code: string) =>
+      system.services.filter(({ findings }) => findings.some((one) => one.code === code)).map(({ name }) => name);
+    expect(listWith("single-replica")).toEqual(["wiki-api"]);
+    expect(listWith("stays-on-lost-node")).toEqual(["wiki-api"]);
   });
 });
 

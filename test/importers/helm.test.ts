@@ -96,7 +96,7 @@ describe.skipIf(!isInstalled("helm"))("with the real helm", () => {
       "Deployment shop-queue",
       "Deployment shop-sessions",
       "Deployment shop-shop",
-      "HelmRelease postgresql",
+      "HelmRelease shop-postgresql",
     ]);
     const replicas = ["shop", "queue", "sessions"].map((name) =>
       find(`Deployment shop-${name}`).get("spec", "replicas"),

@@ -294,7 +294,7 @@ helmCharts: [{name: redis, releaseName: cache}]
 patches: [{patch: "{kind: Deployment, metadata: {name: remote}}"}]
 `,
   });
-  expect(names).toEqual(["Deployment web", "HelmRelease redis"]);
+  expect(names).toEqual(["Deployment web", "HelmRelease cache"]);
   expect(problems.map(({ file }) => file)).toEqual(["top/broken.yaml"]);
   expect(omissions).toEqual([
     "top/kustomization.yaml:4 The remote resource example.com/org/repo//base, because hasim fetches nothing.",

@@ -161,7 +161,12 @@ export function findAddressesInFile({ key: file, text = "", at: start }: Located
     if (directive)
       return findAddressesInVariable({ key: "proxy-upstream", text: target!.replace(/(?<=\w)\$.*/, ""), at })
         .filter(({ host = "", port }) => port !== undefined || !upstreams.has(host))
-        .map((call) => ({ ...call, origin: `${directive.split(" ")[0]} in ${file}` }));
+        .map((call) => ({
+          ...call,
+          origin: `${directive.split(" ")[0]} in ${file}`,
+          // A bare name may be an upstream of another file.
+          isUncertain: call.isUncertain || (call.port === undefined && !call.host?.includes(".")) || undefined,
+        }));
     const section = /^\[{1,2}([\w.-]{1,100})\]{1,2}$/.exec(line)?.[1];
     // The items of a YAML list may be indented no deeper than its key.
     const indent = section ? -1 : raw.search(/\S/) + Number(line.startsWith("- "));

@@ -23,7 +23,7 @@ import { copyChart } from "./chartCopy.js";
 import type { Chart } from "./charts.js";
 import { tolerateMissingValues } from "./lenientTemplates.js";
 import { explainHelmError, type HelmRenderer } from "./renderer.js";
-import { getDependencyName, SourceLocator } from "./sourceLocator.js";
+import { SourceLocator } from "./sourceLocator.js";
 import { createHelmRelease } from "./unmodeledRelease.js";
 
 /** A chart with the values of one environment. */
@@ -85,7 +85,7 @@ export function renderChart(
       );
     throw new UnparsableFileError(
       at,
-      `cannot be rendered without its dependencies (${joinWithAnd(absent.map(getDependencyName))}), which hasim does not fetch. Commit them in charts/, or render the chart yourself`,
+      `cannot be rendered without its dependencies (${joinWithAnd(absent.map(({ name }) => name))}), which hasim does not fetch. Commit them in charts/, or render the chart yourself`,
       `helm dependency build ${folder} && ${command} | hasim check -`,
     );
   }
@@ -101,8 +101,14 @@ export function renderChart(
     notes.omit(locate({ file: chart.file, line: 1 }), "The output of this template, which cannot be read as YAML.");
     return [];
   });
-  const releases = absent.map((dependency) =>
-    createHelmRelease(dependency.at, { chart: getDependencyName(dependency), release, installer: "Helm" }),
+  const releases = absent.map(({ dependency, name, values }) =>
+    createHelmRelease(dependency.at, {
+      chart: name,
+      name: nameDependency(release, name, rendered.length > 0 || absent.length > 1),
+      release,
+      values,
+      installer: "Helm",
+    }),
   );
   return [...groupBy([...rendered, ...releases], ({ at }) => at.file)].map(([file, documents]) => ({
     file,
@@ -111,6 +117,10 @@ export function renderChart(
     documents,
   }));
 }
+
+/** Names a dependency as its Services are named, or after the release if the chart only wraps it. */
+const nameDependency = (release: string, chart: string, isPart: boolean): string =>
+  release.includes(chart) || !isPart ? release : `${release}-${chart}`;
 
 /** Returns a path for a suggested command, or a placeholder if a shell would give its characters a meaning. */
 const toShellWord = (path: string, placeholder: string): string => (/^[\w./][\w./-]*$/.test(path) ? path : placeholder);

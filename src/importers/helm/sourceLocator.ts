@@ -19,7 +19,7 @@ interface ChartScope {
 }
 
 /** The name under which a dependency is installed and gets its values. */
-export const getDependencyName = (dependency: YamlConfigNode): string =>
+const getDependencyName = (dependency: YamlConfigNode): string =>
   extractLeadingIdentifier(dependency.get("alias").text ?? dependency.get("name").text) ?? "chart";
 
 /** Finds the files and lines behind Helm's output. */
@@ -42,7 +42,7 @@ export class SourceLocator {
   }
 
   /** Lists the dependencies that are enabled but are not in the repository. */
-  listAbsentDependencies(scope = this.root): YamlConfigNode[] {
+  listAbsentDependencies(scope = this.root): { dependency: YamlConfigNode; name: string; values: YamlConfigNode[] }[] {
     const { chart, values } = scope;
     if (!chart) return [];
     const isEnabled = (dependency: YamlConfigNode): boolean =>
@@ -52,7 +52,12 @@ export class SourceLocator {
         .find(Boolean) !== "false";
     const disabled = new Set(chart.dependencies.filter((one) => !isEnabled(one)).map(getDependencyName));
     return [
-      ...listMissingDependencies(chart).filter(isEnabled),
+      ...listMissingDependencies(chart)
+        .filter(isEnabled)
+        .map((dependency) => {
+          const name = getDependencyName(dependency);
+          return { dependency, name, values: values.map((node) => node.get(name)) };
+        }),
       ...chart.subcharts.flatMap(({ name }) =>
         disabled.has(name) ? [] : this.listAbsentDependencies(this.enter(scope, name)),
       ),

@@ -23,6 +23,7 @@ import {
   parseKubernetesNode,
   ZONE_LABEL_KEYS,
 } from "./nodes.js";
+import { expandAppTemplates } from "./operators/appTemplate.js";
 import { looksLikeService } from "./operators/unknownResources.js";
 import { createPodPlacer } from "./placement.js";
 import { listRequiredNodeLabelValues } from "./schedulingRules.js";
@@ -64,7 +65,7 @@ function parseServices(
   configured: ConfiguredNodes = {},
 ): ImportedService[] {
   for (const source of sources) assertApiObjects(source);
-  const manifests = parseKubernetesManifests(sources, notes);
+  const manifests = expandAppTemplates(parseKubernetesManifests(sources, notes));
   const nodes = manifests.filter(({ kind }) => kind === "Node").map((manifest) => parseKubernetesNode(manifest, notes));
   const { workloads, unmodeled, unread } = resolveDataStores(
     parseKubernetesWorkloads(manifests, notes),
@@ -150,7 +151,8 @@ function createNoWorkloadsError(
   manifests: readonly KubernetesManifest[],
   notes: ImportDiagnostics,
 ): UnparsableFileError {
-  for (const source of sources) assertTemplateRendered(source);
+  // What a tool has built can hold templates only as text, such as the message of an alert.
+  for (const source of sources) if (!("documents" in source)) assertTemplateRendered(source);
   const custom = manifests.filter(looksLikeService);
   if (custom.length > 0) {
     const names = formatDistinctNames(custom.map(({ kind, name }) => `the ${kind} ${name}`.trim()));
@@ -207,7 +209,8 @@ function filterServingWorkloads(
   return workloads.filter(({ manifest }) => !omitted.has(manifest));
 }
 
-const isOperatorResource = ({ spec }: KubernetesManifest): boolean =>
+const isOperatorResource = ({ kind, spec }: KubernetesManifest): boolean =>
+  kind !== "Certificate" &&
   [spec, ...spec.entries].some(({ entries }) =>
     entries.some(({ key }) =>
       /^(replicas|instances|numberOfInstances|members|size|nodeSets|minReplicaCount|chart)$/.test(key),

@@ -165,7 +165,10 @@ class Builder {
       for (const config of this.context.readReferencedDocuments(reference, folder))
         for (const entry of config.get("nameReference").items) objects.nameReferences.push(entry);
     runGenerators(objects, kustomization, folder);
-    for (const chart of list("helmCharts", "helmChartInflationGenerator")) objects.add(describeChart(chart));
+    for (const chart of list("helmCharts", "helmChartInflationGenerator")) {
+      const file = chart.get("valuesFile").text;
+      objects.add(describeChart(chart, file ? this.context.readDocuments(joinPath(folder, file)) : []));
+    }
     for (const { at } of list("generators"))
       this.context.notes.omit(at, "This generator, because hasim runs no plugins.");
     for (const reference of list("components")) this.include(objects, reference, way, true);
@@ -234,10 +237,12 @@ function findBranch(from: string, to: string, objectName: string): EnvironmentBr
   return environment ? { environment, folder: index < 0 ? undefined : parts.slice(0, index + 1).join("/") } : undefined;
 }
 
-const describeChart = (entry: YamlConfigNode): YamlConfigNode =>
+const describeChart = (entry: YamlConfigNode, valuesFromFile: readonly YamlConfigNode[]): YamlConfigNode =>
   createHelmRelease(entry.at, {
     chart: entry.get("name").text ?? entry.get("chartName").text ?? "chart",
+    name: entry.get("releaseName").text,
     release: entry.get("releaseName").text,
     namespace: entry.get("namespace").text,
+    values: [entry.get("valuesInline"), ...valuesFromFile],
     installer: "Kustomize",
   });

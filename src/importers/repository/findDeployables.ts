@@ -75,11 +75,13 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
     for (const item of found.skipped ?? []) unsupported.push({ ...item, ...locate(item.file) });
   }
   for (const file of files.paths) {
-    if (claimed.has(file) || !isConfigFileName(file) || isSettingsFile(file)) continue;
+    const isTemplate = MANIFEST_TEMPLATE.test(file);
+    if (claimed.has(file) || !(isConfigFileName(file) || isTemplate) || isSettingsFile(file)) continue;
     try {
       const source = createImportedTextFile(file, files.read(file)!);
       if (holdsOnlyComments(source.text)) continue;
       const format = recognizeFormat(source);
+      if (isTemplate && (format !== kubernetesImporter.name || /\$‹|\{%|%\{/.test(source.text))) continue;
       if (format) {
         // A manifest for one environment may be a patch, so it does not replace the file of the same name.
         const origin = format === kubernetesImporter.name ? file : stripEnvironmentFromPath(file);
@@ -97,6 +99,9 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
   }
   return { deployables, unsupported, unused, unreadable, scenarios };
 }
+
+/** Files that are read if they are manifests in which a pipeline only substitutes words, as with `envsubst`. */
+const MANIFEST_TEMPLATE = /\.(tmpl|tpl|envsubst)$/;
 
 const SCENARIO_KEY = /^(architecture|stack|needs|drill|experiment):/m;
 

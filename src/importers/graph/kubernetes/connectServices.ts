@@ -14,6 +14,7 @@ import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../storeKinds
 import { indexConfigSources } from "./configSources.js";
 import { NamespacedIndex } from "./namespacedIndex.js";
 import { type ConfigReference, PodAddressReader } from "./podAddresses.js";
+import { getTargetNamespace, searchReleaseValues } from "./releaseValues.js";
 import { type ExternalRoute, listExternalRoutes } from "./routes.js";
 import { isService, ServiceDirectory } from "./serviceDirectory.js";
 
@@ -39,16 +40,14 @@ export function connectKubernetesServices(
   const selected = new Set(manifests.filter(isService).flatMap((service) => directory.select(service)));
   const exposures = findExposures(manifests, directory, names);
 
-  const connect = (service: ImportedService, workload: ResolvedWorkload): ImportedService => {
-    const clues = { ...workload.manifest, image: workload.container.get("image").text };
-    const controller = findIngressControllerKind(clues);
-    if (controller) return { ...service, aliases: [formatIngressHost(controller), formatIngressHost()] };
-    const { namespace } = workload.manifest;
-    const found = unique([workload, ...(workload.store?.members ?? [])]).map((part) => reader.read(part));
-    const references = found.flatMap(({ references }) => references);
+  const resolve = (
+    addresses: readonly CalledAddress[],
+    references: readonly Pick<ConfigReference, "label" | "at" | "origin">[],
+    namespace: string | undefined,
+  ) => {
     const edges: ImportedDependency[] = [];
     const calls: CalledAddress[] = [];
-    for (const call of found.flatMap(({ calls }) => calls)) {
+    for (const call of addresses) {
       const target = call.host === undefined ? undefined : directory.resolve(call.host, namespace);
       // A workload that is not a service, such as a DaemonSet, adds no edge and no unknown service.
       const [name, ...fallbacks] = target?.names.filter((other) => names.has(other)) ?? [];
@@ -60,6 +59,19 @@ export function connectKubernetesServices(
     for (const { label, at, origin } of references)
       for (const name of secretOwners.get(namespace, label).filter((owner) => names.has(owner)))
         edges.push({ name, at, origin });
+    return { edges, calls };
+  };
+  const connect = (service: ImportedService, workload: ResolvedWorkload): ImportedService => {
+    const clues = { ...workload.manifest, image: workload.container.get("image").text };
+    const controller = findIngressControllerKind(clues);
+    if (controller) return { ...service, aliases: [formatIngressHost(controller), formatIngressHost()] };
+    const found = unique([workload, ...(workload.store?.members ?? [])]).map((part) => reader.read(part));
+    const references = found.flatMap(({ references }) => references);
+    const { edges, calls } = resolve(
+      found.flatMap(({ calls }) => calls),
+      references,
+      workload.manifest.namespace,
+    );
     const exposure = exposures.get(service.name);
     const auxiliaryRole = service.auxiliaryRole ?? classifyAuxiliaryRole(clues);
     return {
@@ -75,15 +87,21 @@ export function connectKubernetesServices(
   const missing = [...exposures]
     .filter(([name]) => !names.has(name))
     .map(([name, { at, origin }]) => createUnmodeledService(name, at, `${name}, the backend of ${origin}`));
+  const byLocation = new Map(manifests.map((manifest) => [manifest.metadata.at, manifest]));
   return [...services, ...missing].map((service) => {
     const workload = workloads.get(service.name);
     if (workload) return connect(service, workload);
     if (!service.stub?.isUnmodeled) return service;
     const exposure = exposures.get(service.name);
+    const manifest = byLocation.get(service.at);
+    const values = manifest && searchReleaseValues(manifest);
+    const namespace = manifest && getTargetNamespace(manifest);
+    const { edges } = resolve(values?.calls ?? [], values?.secrets ?? [], namespace);
     return {
       ...service,
-      exposedBy: service.exposedBy ?? (exposure && { at: exposure.at, origin: exposure.origin }),
-      auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole(service),
+      dependsOn: [...(service.dependsOn ?? []), ...edges],
+      exposedBy: service.exposedBy ?? (exposure && { at: exposure.at, origin: exposure.origin }) ?? values?.exposedBy,
+      auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole({ name: service.name, namespace }),
     };
   });
 }
