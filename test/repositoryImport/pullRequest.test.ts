@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../src/input/units/timeConstants.js";
 import { checkAsJson, commitAll, git, runIn, workload, writeRepository } from "./repositoryHelpers.js";
@@ -83,6 +85,17 @@ describe("check --base", () => {
     ]);
   });
 
+  it("blames a deleted line in the base", async () => {
+    const api = workload("api", 2).replace("          env:", "          resources: {requests: {cpu: 1}}\n$&");
+    const { comparison } = await checkAsJson(change(SHOP, { ...SHOP, "k8s/api.yaml": api }), "--base main");
+    expect(comparison.changes).toMatchObject([{ subject: "api", line: 13, isRemoval: true }]);
+  });
+
+  it("gives only the title of a new note", async () => {
+    const { stdout } = await comment(change(SHOP, { ...SHOP, "k8s/api.yaml": workload("api", 1) }));
+    expect(stdout).toContain("- **Note:** No PodDisruptionBudget: api (`k8s/api.yaml:3`)\n");
+  });
+
   it("follows a service that is renamed and changed at once", async () => {
     const files = {
       "k8s/api.yaml": workload("core", 1),
@@ -111,6 +124,11 @@ describe("check --base", () => {
     expect(stdout).not.toMatch(/year|Resolved/);
     const repaired = change({ "k8s/api.yaml": good }, { ...SHOP, "k8s/api.yaml": broken });
     expect((await comment(repaired)).stdout).toContain("The figures for main leave out k8s/api.yaml");
+  });
+
+  it("says in the headline that a removed service is still needed", async () => {
+    const { stdout } = await comment(change({ "k8s/api.yaml": null }));
+    expect(stdout).toMatch(/^### hasim: .*\(not counting api\)[\s\S]*api, still needed, but no longer modeled/);
   });
 
   it("names the files that it did not read, even if nothing moved", async () => {
@@ -159,10 +177,7 @@ describe("check --base", () => {
   });
 
   it.each([
-    [
-      "--base mian",
-      'is not a branch, tag or commit in this clone; if the clone is shallow, fetch it first; try "main"',
-    ],
+    ["--base mian", 'is not a branch, tag or commit in this clone; try "main"'],
     ["--base=--output=x", "is not a branch"],
     ["--fail-on new-finding", "needs a revision to compare with"],
     ["--base main --fail-on warnign", 'try "warning"'],
@@ -170,6 +185,29 @@ describe("check --base", () => {
   ])("rejects %s", async (flags, message) => {
     const { code, stderr } = await runIn(change({}), `check . ${flags}`);
     expect([code, stderr]).toEqual([2, expect.stringContaining(message)]);
+  });
+
+  it("reads a committed file on both sides, even if .gitignore matches it", async () => {
+    const folder = commitAll(writeRepository(SHOP));
+    writeRepository({ ".gitignore": "k8s/\n" }, folder);
+    git(commitAll(folder), "config", "core.fsmonitor", "touch ran");
+    writeRepository({ "k8s/api.yaml": workload("api", 1), "k8s/untracked.yaml": workload("other", 1) }, folder);
+    const { comparison } = await checkAsJson(folder, "--base main");
+    expect(comparison.changes).toMatchObject([{ subject: "api", text: "2 pods → 1 pod" }]);
+    expect(existsSync(join(folder, "ran"))).toBe(false);
+  });
+
+  it("says how to fetch a base that a shallow clone lacks, and that works", async () => {
+    const origin = change({ "k8s/api.yaml": workload("api", 1) });
+    git(origin, "checkout", "-qb", "feature");
+    git(origin, "commit", "-qam", "Scale down");
+    const clone = writeRepository({});
+    git(clone, "clone", "-q", "--depth=1", `file://${origin}`, ".");
+    const { code, stderr } = await comment(clone);
+    expect([code, stderr]).toEqual([2, expect.stringContaining("is not in this shallow clone")]);
+    const [, fetch] = /try "git (.*)"/.exec(stderr)!;
+    git(clone, ...fetch!.replaceAll("'", "").split(" "));
+    expect((await comment(clone)).stdout).toContain("2 pods → 1 pod");
   });
 
   it("needs a git repository", async () => {

@@ -1,7 +1,9 @@
 import { type Dirent, existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
+import { getFolder } from "../../importers/repository/paths.js";
 import type { FileTree, TreeEntry } from "../../importers/repository/walkTree.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { runGit } from "./runGit.js";
 
 /** Writes a path with forward slashes. */
 export const toPortablePath = (path: string): string => path.split(sep).join("/");
@@ -17,6 +19,7 @@ export function openDiskTree(root: string): FileTree {
       throw new UnparsableFileError({ file: toPortablePath(join(root, path)) }, `cannot be read ${reason}`);
     }
   };
+  let tracked: ReadonlySet<string> | undefined;
   return {
     root: toPortablePath(root),
     list: (folder) =>
@@ -30,7 +33,18 @@ export function openDiskTree(root: string): FileTree {
     readBytes: (path) => access(path, (file) => readFileSync(file)),
     readLink: (path) => access(path, (file) => toPortablePath(readlinkSync(file))),
     outerIgnoreFiles: readOuterIgnoreFiles(root),
+    isTracked(path) {
+      tracked ??= listTrackedPaths(root);
+      return tracked.has(path);
+    },
   };
+}
+
+/** Lists the files in git's index and the folders above them. Outside a git repository, there are none. */
+function listTrackedPaths(root: string): Set<string> {
+  const paths = new Set(runGit(root, ["ls-files", "-z"])?.toString().split("\0"));
+  for (const path of paths) paths.add(getFolder(path));
+  return paths;
 }
 
 function classifyEntry(entry: Dirent, folder: string): TreeEntry["kind"] {
@@ -40,7 +54,7 @@ function classifyEntry(entry: Dirent, folder: string): TreeEntry["kind"] {
 }
 
 /** Reads the `.gitignore` files between the top of a git repository and a folder in it, outermost first. */
-export function readOuterIgnoreFiles(root: string): NonNullable<FileTree["outerIgnoreFiles"]> {
+function readOuterIgnoreFiles(root: string): NonNullable<FileTree["outerIgnoreFiles"]> {
   const start = realpathSync(root);
   const parents: string[] = [];
   for (let folder = start; !existsSync(join(folder, ".git")); folder = dirname(folder)) {

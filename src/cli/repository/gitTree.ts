@@ -1,36 +1,11 @@
-import { spawnSync } from "node:child_process";
 import { createInputError } from "../../api/inputError.js";
 import { indexByFolder } from "../../importers/repository/memoryTree.js";
 import { type FileTree, isConfigFileName, type TreeEntry } from "../../importers/repository/walkTree.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { readOuterIgnoreFiles, toPortablePath } from "./diskTree.js";
-
-const MAX_GIT_OUTPUT_BYTES = 512 * 1024 * 1024;
-
-/**
- * Runs a git command that only reads objects, so that no hook, filter or file system monitor of the repository runs and
- * nothing is fetched. Returns undefined if it fails.
- */
-function runGit(folder: string, args: readonly string[], input?: string): Buffer | undefined {
-  const { status, stdout, error } = spawnSync(
-    "git",
-    ["-c", "core.fsmonitor=false", "-c", "protocol.allow=never", ...args],
-    {
-      cwd: folder,
-      env: { ...process.env, GIT_NO_LAZY_FETCH: "1", GIT_TERMINAL_PROMPT: "0" },
-      maxBuffer: MAX_GIT_OUTPUT_BYTES,
-      ...(input !== undefined && { input }),
-    },
-  );
-  if (error && "code" in error && error.code === "ENOENT")
-    throw createInputError(
-      "--base",
-      "needs git, which is not installed; install it, or compare with --save and --diff",
-    );
-  return status === 0 ? stdout : undefined;
-}
+import { toPortablePath } from "./diskTree.js";
+import { runGit } from "./runGit.js";
 
 const readGitLine = (folder: string, ...args: string[]): string | undefined => runGit(folder, args)?.toString().trim();
 
@@ -43,18 +18,26 @@ export function resolveBaseCommit(folder: string, revision: string): string {
   if (readGitLine(folder, "rev-parse", "--is-inside-work-tree") !== "true")
     throw createInputError(
       "--base",
-      `needs a git repository, but git finds none that it may use at ${folder}; run git status there to see why, or compare with --save and --diff`,
+      !runGit(folder, ["--version"])
+        ? "needs git, which is not installed; install it, or compare with --save and --diff"
+        : `needs a git repository, but git finds none that it may use at ${folder}; run git status there to see why, or compare with --save and --diff`,
     );
   const resolve = (name: string): string | undefined =>
     name.startsWith("-") ? undefined : readGitLine(folder, "rev-parse", "--verify", "--quiet", `${name}^{commit}`);
   const commit = resolve(revision) ?? resolve(`origin/${revision}`);
   if (commit) return readGitLine(folder, "merge-base", commit, "HEAD") ?? commit;
   const names = readGitLine(folder, "for-each-ref", "--format=%(refname:short)")?.split("\n") ?? [];
+  if (readGitLine(folder, "rev-parse", "--is-shallow-repository") === "true")
+    throw createInputError(
+      "--base",
+      `${quoteValueForMessage(revision)} is not in this shallow clone; fetch it with its history first (in GitHub Actions, set fetch-depth: 0)`,
+      "git fetch --unshallow origin '+refs/heads/*:refs/remotes/origin/*'",
+    );
   const closest =
     findClosestMatch(revision, names) ?? names.find((name) => /^(origin\/)?(main|master|trunk)$/.test(name));
   throw createInputError(
     "--base",
-    `${quoteValueForMessage(revision)} is not a branch, tag or commit in this clone; if the clone is shallow, fetch it first`,
+    `${quoteValueForMessage(revision)} is not a branch, tag or commit in this clone`,
     closest,
   );
 }
@@ -102,7 +85,7 @@ export function openGitTree(root: string, commit: string): FileTree {
     list: indexByFolder(entries),
     readBytes,
     readLink: (path) => new TextDecoder().decode(readBytes(path)),
-    outerIgnoreFiles: readOuterIgnoreFiles(root),
+    isTracked: () => true,
   };
 }
 

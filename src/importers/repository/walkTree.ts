@@ -17,6 +17,8 @@ export interface FileTree {
   readLink(path: string): string;
   /** The `.gitignore` files above it in its git repository, each with the path from there down to the root. */
   readonly outerIgnoreFiles?: readonly { readonly text: string; readonly prefix: string }[];
+  /** Whether git tracks a file, or one in a folder. As in git, `.gitignore` does not apply to it then. */
+  isTracked?(path: string): boolean;
 }
 
 export interface TreeEntry {
@@ -139,7 +141,7 @@ function walkTree(tree: FileTree, extraRules: Ignore) {
       const skip = (reason: string): void => {
         if (entry.kind !== "file" || isConfigFileName(file)) skipped.push({ file, reason });
       };
-      if (isIgnored(scopes, pattern)) skip("ignored by .gitignore");
+      if (isIgnored(scopes, pattern) && !tree.isTracked?.(file)) skip("ignored by .gitignore");
       else if (extraRules.ignores(pattern)) skip("ignored by hasim.yaml");
       else if (entry.kind === "file") files.set(file, { target: file, entry });
       else if (entry.kind === "link") links.push(file);

@@ -138,10 +138,7 @@ export function buildComparisonSections(
       ? []
       : buildChangesSection(changes, base, currency),
     newFindingsSection,
-    titledSection(
-      "Resolved findings",
-      list(listFindings(resolvedFindings, (group) => describeResolvedFindings(group, base))),
-    ),
+    titledSection("Resolved findings", list(listFindings(resolvedFindings, (group) => summarizeFindings(group, base)))),
     [paragraph(muted(footer.join(" ")))],
   ];
 }
@@ -214,7 +211,9 @@ function listFindings(findings: readonly ConfigReviewFinding[], describe: (group
   ];
 }
 
-function describeNewFindings([first, ...others]: FindingGroup, style: TerminalStyle): Inline {
+function describeNewFindings(group: FindingGroup, style: TerminalStyle): Inline {
+  const [first, ...others] = group;
+  if (first.severity === "note") return [strong("Note:"), " ", ...summarizeFindings(group)];
   const severity = first.severity[0]!.toUpperCase() + first.severity.slice(1);
   const likewise = others
     .slice(0, MAX_LISTED)
@@ -223,7 +222,7 @@ function describeNewFindings([first, ...others]: FindingGroup, style: TerminalSt
   return [
     strong(`${severity}:`),
     " ",
-    ...markCodeSpans(first.text.replace(/\.$/, ""), style),
+    ...markCodeSpans(first.text.replace(/\. The effect below .*|\.$/, ""), style),
     " (",
     code(formatSourceLocation(first)),
     "). Fix: ",
@@ -233,8 +232,12 @@ function describeNewFindings([first, ...others]: FindingGroup, style: TerminalSt
   ];
 }
 
-const describeResolvedFindings = (group: FindingGroup, base: string): Inline => [
+/**
+ * Gives the rule's title, the services and the first line.
+ * @param base the revision that the line is in, unless it is the current one.
+ */
+const summarizeFindings = (group: FindingGroup, base?: string) => [
   `${describeConfigReviewRule(group[0].code).title}: ${group.length > 5 ? formatDistinctNames(group.map(({ service }) => service)) : joinWithAnd(group.map(({ service, file }) => service || file))} (`,
   code(formatSourceLocation(group[0])),
-  ` in ${base})`,
+  base ? ` in ${base})` : ")",
 ];

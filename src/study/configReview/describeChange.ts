@@ -36,7 +36,13 @@ function listChangedFields(before: Described, after: Described) {
     .map((path) => {
       const { at, origin = "" } = after.fields[path] ?? {};
       const setting = /^[\w.-]+$/.test(origin) ? origin : undefined;
-      return { path, at, setting, text: `${old.get(path) ?? "default"} → ${now.get(path) ?? "default"}` };
+      return {
+        path,
+        at,
+        oldAt: before.fields[path]?.at,
+        setting,
+        text: `${old.get(path) ?? "default"} → ${now.get(path) ?? "default"}`,
+      };
     });
 }
 
@@ -68,6 +74,8 @@ function listFieldChanges(fields: ReturnType<typeof listChangedFields>): string 
 
 /** Describes how a service differs from its earlier version, or returns undefined if its model is the same. */
 export function describeServiceChange(before: ImportedService, after: ImportedService): ChangeDescription | undefined {
+  if (after.stub?.isUnmodeled && !before.stub?.isUnmodeled)
+    return { text: "still needed, but no longer modeled", at: after.at };
   const listMissing = (from: ImportedService, other: ImportedService): ImportedDependency[] =>
     (from.dependsOn ?? []).filter(
       (edge) => !other.dependsOn?.some((known) => describeEdge(known) === describeEdge(edge)),
@@ -92,7 +100,8 @@ export function describeServiceChange(before: ImportedService, after: ImportedSe
     lost.length > 0 && `no longer depends on ${joinWithAnd(lost.map(describeEdge))}`,
   ).join("; ");
   const at = fields.find((field) => field.at)?.at ?? gained[0]?.at;
-  return !at && isSameModel ? { text, at: lost[0]!.at, isRemoval: true } : { text, at: at ?? after.at };
+  const removedAt = fields.find(({ oldAt }) => oldAt)?.oldAt ?? lost[0]?.at;
+  return !at && removedAt ? { text, at: removedAt, isRemoval: true } : { text, at: at ?? after.at };
 }
 
 /** Returns the values that enter the system's model, without those that follow from the service's pool. */
@@ -101,10 +110,19 @@ const getEffectiveValues = (service: ImportedService): Described => ({
   domains: service.pool ? undefined : service.domains,
 });
 
-/** Shortens "Deployment with 3 pods" and "Deployment with 1 pod" to "3 pods → 1 pod". */
+/** Shortens "Kubernetes Deployment with 3 pods" and "Kubernetes Deployment with 1 pod" to "3 pods → 1 pod". */
 function describeTextChange(before: string, after: string): string {
-  const [old, now] = [before.split(" "), after.split(" ")];
-  const common = old.findIndex((word, i) => word !== now[i]);
-  const start = /^(with|in|of|on)$|,$/.test(old[common - 1] ?? "") && common < now.length ? common : 0;
-  return `${old.slice(start).join(" ")} → ${now.slice(start).join(" ")}`;
+  const [old, now] = [before.split(PHRASE_START), after.split(PHRASE_START)];
+  const common = old.findIndex((phrase, i) => phrase !== now[i]);
+  const start = common > 0 && common < now.length && old[0]!.includes(" ") ? common : 0;
+  return [old, now]
+    .map((phrases) =>
+      phrases
+        .slice(start)
+        .join("")
+        .replace(/^(,| with| in| on) /, ""),
+    )
+    .join(" → ");
 }
+
+const PHRASE_START = /(?=, | (?:with|in|on) )/;
