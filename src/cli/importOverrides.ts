@@ -1,7 +1,7 @@
 import { createInputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import type { ImportedSystem } from "../importers/importSystem.js";
-import { overrideNodeCount, overridePlatformSettings } from "../importers/serviceOverrides.js";
+import { overrideNodeCount, overridePlatformSettings, overridePoolSizes } from "../importers/serviceOverrides.js";
 import type { ImportedService } from "../importers/shared/importedService.js";
 import { formatDistinctNames } from "../importers/shared/replicaZonesAndFindings.js";
 import { formatServicesAsScenario } from "../importers/toScenario.js";
@@ -39,12 +39,13 @@ export function applyOverridesToSystem<System extends ImportedSystem>(system: Sy
   return { ...system, services };
 }
 
-function applyNodesFlag(services: readonly ImportedService[], flag: unknown): ImportedService[] {
+function applyNodesFlag(all: readonly ImportedService[], flag: unknown): ImportedService[] {
   const nodes = parseIntegerFlag("--nodes", flag, 1);
+  const services = overridePoolSizes(all, nodes);
   const clusters = services.filter(({ design }) => design);
   const targets =
     clusters.length === 1 ? clusters : clusters.filter(({ fields }) => fields.nodes?.origin.includes("--nodes"));
-  if (targets.length === 0)
+  if (targets.length === 0 && services.every((service, i) => service === all[i]))
     throw createInputError(
       "--nodes",
       clusters.length === 0

@@ -3,13 +3,20 @@ import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.j
 import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { formatDuration } from "../input/units/duration.js";
+import { memoize } from "../kernel/memoize.js";
 import type { PlatformName } from "../platforms/registry.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/schemasByPlatform.js";
 import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../scenario/parseScenario.js";
+import { resizeSwarm } from "./compose/swarmPool.js";
 import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
 import { checkSentinelCount } from "./sentinel/importer.js";
-import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "./shared/importedService.js";
+import type {
+  ConfigFinding,
+  ImportedPool,
+  ImportedService,
+  ImportedValueWithOrigin,
+} from "./shared/importedService.js";
 import { checkVoterCount } from "./shared/quorumService.js";
 import { getServiceNodeCount, patchImportedService, serviceToScenarioValues } from "./toScenario.js";
 
@@ -39,6 +46,14 @@ export function overrideNodeCount(service: ImportedService, nodes: number): Impo
     service.design === "majorityDecides" && checkVoterCount(nodes, service.at, "The cluster", "member"),
   );
   return { ...patched, findings };
+}
+
+/** Applies `--nodes` to the pools whose assumed size suggests that flag, as a swarm's does. */
+export function overridePoolSizes(services: readonly ImportedService[], nodes: number): ImportedService[] {
+  const resize = memoize((pool: ImportedPool) => resizeSwarm(pool, { value: nodes, origin: "set by --nodes" }));
+  return services.map((service) =>
+    service.pool?.fields.hosts?.origin.includes("--nodes") ? { ...service, pool: resize(service.pool) } : service,
+  );
 }
 
 const SETTINGS = "platform.settings";

@@ -41,7 +41,10 @@ export const summarizeImportedService = (service: ImportedService): string =>
     service.summary,
     service.design &&
       !isImportedWorkload(service) &&
-      formatCountWithNoun(getServiceNodeCount(service), service.pool ? "pod" : "node"),
+      formatCountWithNoun(
+        getServiceNodeCount(service),
+        service.isGuest ? "container" : service.pool?.fields["platform.name"] ? "pod" : "node",
+      ),
   ).join(", ");
 
 /** Returns the fields that a service has in a stack. */

@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { composeProjectFormat } from "../../src/importers/compose/projectFormat.js";
 import { interpolate, parseEnvFile } from "../../src/importers/compose/variables.js";
 import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
+import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
+import { overridePoolSizes } from "../../src/importers/serviceOverrides.js";
+import { buildStackDocument } from "../../src/importers/toScenario.js";
 
 /** Imports a repository that holds these files. */
 function importFolder(texts: Readonly<Record<string, string>>, environment?: string) {
@@ -14,7 +16,7 @@ function importFolder(texts: Readonly<Record<string, string>>, environment?: str
     readBytes: () => undefined,
   };
   const system = importRepository({ roots: ["."], files, skipped: [] }, loadPresetCatalog(), {
-    formats: [composeProjectFormat],
+    formats: listProjectFormats(),
     environment: environment ? { name: environment, by: "--env" } : undefined,
   }) as ImportedRepository;
   const find = (name: string) => system.services.find((service) => service.name === name)!;
@@ -133,5 +135,119 @@ describe("Compose files in a repository", () => {
     });
     expect(names).toEqual(["Docker host", "web", "db"]);
     expect(repository.unreadable).toMatchObject([{ file: "b/compose.yaml" }]);
+  });
+});
+
+const compose = (text: string) => `services: {${text}}\n`;
+const APP = ["Docker host", "web", "db"];
+
+describe("several Compose projects", () => {
+  it("leaves out add-ons and the files of single components, but not a project on the main network", () => {
+    const { names, repository } = importFolder({
+      "compose.yaml": `${BASE}networks: {edge: {}}\n`,
+      "web/compose.yaml": BASE,
+      "addons/search.yml": compose("search: {image: x}"),
+      "blog/compose.yaml": `${compose("blog: {image: x}")}networks: {shop_edge: {external: true}}\n`,
+    });
+    expect(names.toSorted()).toEqual([...APP, "blog"].sort());
+    expect(repository.skipped.map(({ file }) => file)).toEqual(["addons/search.yml", "web/compose.yaml"]);
+  });
+
+  it.each(["deploy/compose.yaml", "docker/prod/compose.yaml", "ops/compose.prod.yaml"])("prefers %s", (path) => {
+    const system = importFolder({ "compose.yaml": BASE, [path]: BASE });
+    expect(system.names).toEqual(APP);
+    expect(system.find("web").at.file).toBe(path);
+  });
+
+  it("reads the largest of several alternatives", () => {
+    const files = { "small.yml": BASE, "full.yml": `${BASE}  search: {image: x}\n` };
+    expect(importFolder(files).names).toEqual([...APP, "search"]);
+    expect(importFolder(files, "small").names).toEqual(APP);
+  });
+
+  it("joins the parts of a production deployment", () => {
+    const [app, db] = [compose("web: {image: shop, depends_on: [db]}"), compose("db: {image: postgres}")];
+    const system = importFolder({ "compose.yaml": BASE, "compose.prod.app.yaml": app, "compose.prod.db.yaml": db });
+    expect(system.listEdges("web")).toEqual(["db compose.prod.app.yaml:1"]);
+  });
+});
+
+describe("entry points of a Compose project", () => {
+  const listEntries = (text: string) =>
+    importFolder({ "compose.yaml": compose(text) }).entryPoints.map(({ name }) => name);
+
+  it.each([
+    ["8000:8000", ["ui"]],
+    ["127.0.0.1:80:80", ["ui"]],
+    ["443:8000", ["api", "ui"]],
+  ])("with %s published behind a front end are %j", (port, names) => {
+    const text = `ui: {image: a, ports: ['3000:80'], depends_on: [api]}, api: {image: b, ports: ['${port}']}`;
+    expect(listEntries(text)).toEqual(names);
+  });
+
+  it("are only the API gateway, which needs its config server only to start", () => {
+    const system = importFolder({
+      "compose.yaml": compose(`api-gateway: {image: a, ports: ['8080:8080'], depends_on: [config-server]},
+  config-server: {image: b, ports: ['8888:8888']}, orders: {image: c, ports: ['8081:8081']}, orders-mongodb: {image: d}`),
+    });
+    expect(system.entryPoints.map(({ name }) => name)).toEqual(["api-gateway"]);
+    expect(system.find("api-gateway").dependsOn![0]).toMatchObject({ name: "config-server", isSoft: true });
+    expect(system.listEdges("orders")).toEqual(["orders-mongodb compose.yaml:2"]);
+  });
+});
+
+describe("the machines of a Compose project", () => {
+  const toStack = ({ services }: Pick<ImportedRepository, "services">) => buildStackDocument(services).stack;
+
+  it("charges for the host, and not for each container", () => {
+    expect(toStack(importFolder({ "compose.yaml": BASE }))).toMatchObject({
+      services: { web: { price: "$0/y" }, db: { price: "$0/y" } },
+    });
+  });
+
+  it("puts a swarm's services on one pool, which --nodes resizes", () => {
+    const system = importFolder({
+      "stack.yml": compose(`web: {image: shop, deploy: {replicas: 2}},
+  db: {image: postgres, deploy: {placement: {constraints: [node.hostname == a]}}}`),
+    });
+    const pool = "Swarm nodes";
+    expect(toStack(system)).toMatchObject({
+      pools: { [pool]: { hosts: 3 } },
+      services: { web: { pool, replicas: 2 }, db: { pool, pinnedTo: "host" } },
+    });
+    expect(toStack({ services: overridePoolSizes(system.services, 5) })).toMatchObject({
+      pools: { [pool]: { hosts: 5 } },
+    });
+  });
+
+  it("needs every replica of a database that does not replicate", () => {
+    const { fields, findings } = importFolder({
+      "stack.yml": compose("db: {image: postgres, deploy: {replicas: 3}}"),
+    }).find("db");
+    expect(fields["pods.need"]!.value).toBe(3);
+    expect(findings![0]!.text).toContain("its own data");
+  });
+});
+
+describe("config files that describe no cluster of their own", () => {
+  const sample = "broker.id=0\nlog.dirs=/tmp/kafka-logs\nzookeeper.connect=localhost:2181\n";
+
+  it("are neither services nor invalid", () => {
+    const { names, repository } = importFolder({
+      "compose.yaml": BASE,
+      "kafka/config/server.properties": sample,
+      "kafka/config/zookeeper.properties": "dataDir=/tmp/zookeeper\nclientPort=2181\n",
+      "etc/mongod.conf": "replication:\n  replSetName: rs0\n",
+      "etc/my.cnf": "[mysqld]\nport=3306\n",
+    });
+    expect(names).toEqual(APP);
+    expect(repository.unreadable).toEqual([]);
+  });
+
+  it("include those of a daemon that runs in a container, unless they are for production", () => {
+    const files = { "compose.yaml": compose("kafka1: {image: custom}") };
+    const text = sample.replace("localhost", "zk");
+    expect(importFolder({ ...files, "image/server.properties": text }).names).toEqual(["Docker host", "kafka1"]);
+    expect(importFolder({ ...files, "prod/server.properties": text }).names).toContain("kafka");
   });
 });

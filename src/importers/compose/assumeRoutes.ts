@@ -3,22 +3,31 @@ import { anyWord, toWords } from "../graph/words.js";
 import type { ImportedService } from "../shared/importedService.js";
 
 const PROXY = anyWord("nginx haproxy caddy envoy traefik httpd router proxy gateway lb (?:load-?)?balancer");
+/** Unlike `payment-gateway`, these names mean a front door even if other services publish ports too. */
+const API_GATEWAY = /(?:^|api-?)gateway(?:-(?:service|server))?$/;
 
 const listTargets = ({ dependsOn = [], calls = [] }: ImportedService): string[] => [
   ...dependsOn.map(({ name }) => name.toLowerCase()),
   ...calls.flatMap(({ host }) => host ?? []),
 ];
 
+/** Finds the only exposed API gateway, or else a proxy that is the only exposed service. */
+function findFrontDoor(services: readonly ImportedService[]): ImportedService | undefined {
+  const exposed = services.filter(({ exposedBy, auxiliaryRole }) => exposedBy && !auxiliaryRole);
+  const gateways = exposed.filter(({ name }) => API_GATEWAY.test(toWords(name)));
+  if (gateways.length === 1) return gateways[0];
+  return exposed.length === 1 && PROXY.test(toWords(exposed[0]!.name)) ? exposed[0] : undefined;
+}
+
 /**
- * If an application's only entry is a proxy whose routes are built into its image, assumes that it routes to the
- * services that nothing else calls. Otherwise the end-to-end figures would cover only the proxy.
+ * If users enter through a proxy whose routes are built into its image, assumes that it routes to the services that
+ * nothing else calls. Otherwise the end-to-end figures would cover only the proxy.
  */
 export function assumeProxyRoutes(services: readonly ImportedService[]): ImportedService[] {
   const applications = services.filter((service) => isApplication({ ...service, format: "Compose" }));
   const names = new Set(applications.map(({ name }) => name.toLowerCase()));
-  const [proxy, other] = services.filter(({ exposedBy, auxiliaryRole }) => exposedBy && !auxiliaryRole);
-  if (!proxy || other || !PROXY.test(toWords(proxy.name)) || listTargets(proxy).some((name) => names.has(name)))
-    return [...services];
+  const proxy = findFrontDoor(services);
+  if (!proxy || listTargets(proxy).some((name) => names.has(name))) return [...services];
   const called = new Set(
     applications.filter((service) => !listTargets(service).includes(proxy.name)).flatMap(listTargets),
   );

@@ -9,7 +9,7 @@ import type { ComposeContainer, ComposeDeployment } from "./containers.js";
 import type { ComposeReplicaGroup } from "./replicaGroups.js";
 
 /** How a service is connected to users and to other services. */
-type Connections = Pick<ImportedService, "calls" | "aliases" | "exposedBy"> & {
+type Connections = Pick<ImportedService, "calls" | "aliases" | "exposedBy" | "mayBeInternal"> & {
   readonly dependsOn: ImportedDependency[];
 };
 
@@ -60,6 +60,9 @@ function findRoute({ get }: ComposeContainer): (ImportEvidence & { readonly prox
     return setting ? [{ at: setting.at, origin, proxy }] : [];
   })[0];
 }
+
+/** Matches a mapping from a host port below 1000 that is not bound to localhost. */
+const WELL_KNOWN_PORT = /^(?!127\.)([\d.]*:)?[1-9]\d{0,2}:\d+(\/\w+)?$/;
 
 const listWords = (node: YamlConfigNode): readonly YamlConfigNode[] => (node.isList ? node.items : [node]);
 
@@ -129,14 +132,16 @@ export function connectComposeGroups(
     );
   };
 
-  const findExposure = (group: ComposeReplicaGroup): ImportEvidence | undefined => {
+  const findExposure = (group: ComposeReplicaGroup): Pick<Connections, "exposedBy" | "mayBeInternal"> => {
     const route = routes.get(group);
-    if (routingProxies.has(group) || group.role === "sentinels" || group.members[0].software.product) return undefined;
-    if (route) return { at: route.at, origin: route.origin };
-    const [port] = group.members
+    if (routingProxies.has(group) || group.role === "sentinels" || group.members[0].software.product) return {};
+    if (route) return { exposedBy: { at: route.at, origin: route.origin } };
+    const ports = group.members
       .flatMap(({ get }) => get("ports").entries)
       .filter(({ key }) => !findStoreKindByPort(Number(key.split(":").at(-1))));
-    return port && { at: port.at, origin: "published port" };
+    const wellKnown = ports.find(({ text = "" }) => WELL_KNOWN_PORT.test(text));
+    const port = wellKnown ?? ports[0];
+    return port ? { exposedBy: { at: port.at, origin: "published port" }, mayBeInternal: !wellKnown } : {};
   };
 
   return new Map(
@@ -145,7 +150,7 @@ export function connectComposeGroups(
       {
         dependsOn: listEdges(group),
         calls: listCalls(group),
-        exposedBy: findExposure(group),
+        ...findExposure(group),
         aliases: unique([getName(group).toLowerCase(), ...group.members.flatMap(listHostNames)]),
       },
     ]),

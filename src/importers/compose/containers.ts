@@ -87,7 +87,7 @@ export function parseComposeDeployment(
       name,
       at: service.at,
       get: (...path) => service.get(...path),
-      software: classifyContainerImage(service.get("image").text),
+      software: classifySoftware(service),
       replicas: countReplicas(service, name, mounted !== undefined, notes),
       environment: listVariables(service, application),
       configFiles: mounted?.get(service.key) ?? [],
@@ -100,6 +100,14 @@ export function parseComposeDeployment(
     ...sortByLifetime(containers, listActiveProfiles(application), notes),
     isSwarm: isForSwarm(application, containers),
   };
+}
+
+/** A custom image of a service named `kafka1` or `redis` runs that product. */
+function classifySoftware(service: YamlConfigNode): ContainerImageTraits {
+  const [byImage, byName] = [service.get("image").text, service.key.replace(/[-_]?\d{1,4}$/, "")].map((text) =>
+    classifyContainerImage(text),
+  );
+  return !byImage!.product && byName!.hasData ? byName! : byImage!;
 }
 
 function countReplicas(

@@ -3,7 +3,7 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { type ConfigFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../shared/importedService.js";
 import { checkVoterCount } from "../shared/quorumService.js";
 import type { ComposeContainer } from "./containers.js";
-import type { ComposeReplicaGroup } from "./replicaGroups.js";
+import { type ComposeReplicaGroup, hasUnsharedData } from "./replicaGroups.js";
 
 type MaybeFinding = ConfigFinding | false | undefined;
 
@@ -28,6 +28,13 @@ export function listComposeFindings(group: ComposeReplicaGroup, isSwarm: boolean
   );
   return flattenAndDropFalsy<ConfigFinding>(
     hostFindings.map((finding) => (isSwarm ? finding : { ...finding, effect: undefined })),
+    hasUnsharedData(group) && {
+      code: "no-automatic-failover",
+      severity: software.isCache ? "warning" : "error",
+      at: replicas.at ?? at,
+      text: `${name} runs ${replicas.value} containers, but nothing in these files replicates data between them. Each has its own data, and clients reach any of them.`,
+      change: "Run one replica, or set up replication with automatic failover.",
+    },
     checkRestartPolicy(group, isSwarm),
     !isSwarm && checkRestartOnFailure(group),
     ...members.flatMap((container) => [

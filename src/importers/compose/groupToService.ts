@@ -11,10 +11,12 @@ import {
 import { assumeMinHealthyReplicas, singleReplicaFinding } from "../shared/replicaZonesAndFindings.js";
 import { ASSUMED_SWARM_NODE_COUNT, type ComposeContainer } from "./containers.js";
 import { findSwarmPlacementConstraint, hasContainerRestartPolicy, listComposeFindings } from "./findings.js";
-import type { ComposeReplicaGroup } from "./replicaGroups.js";
+import { type ComposeReplicaGroup, hasUnsharedData } from "./replicaGroups.js";
 
 const PRESET = { value: {}, origin: "" };
 export const HOST_FAILURES: ImportedScenarioFields = { "node.failures.hardware": PRESET, "node.failures.os": PRESET };
+
+const STORE_NAME = /(?:^|[-_])(db|database|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis|memcached?)$/;
 
 const DESIGNS = {
   replicas: "sharesLoad",
@@ -35,25 +37,34 @@ export function composeGroupToService(
   const { name, members, replicas, role, hasPromoter } = group;
   const [first] = members;
   const product = formatPlatformName(String(platform?.["platform.name"]?.value ?? ""));
+  const need = hasUnsharedData(group)
+    ? { ...replicas, origin: "each container has its own data" }
+    : assumeMinHealthyReplicas(replicas.value);
   const service: ImportedService = {
     name,
     at: first.at,
-    summary: `${name} (${formatCountWithNoun(replicas.value, "container")}${isSwarm ? " in a swarm" : ""})${product && `, ${product}`}`,
+    summary: flattenAndDropFalsy(
+      isSwarm ? `Swarm service with ${formatCountWithNoun(replicas.value, "container")}` : "Compose service",
+      product,
+    ).join(", "),
     design: DESIGNS[role],
     fields: {
       nodes: replicas,
       state: { value: first.software.hasData || first.localVolume ? "stateful" : "stateless", origin: "" },
-      "service.need": role === "replicas" && replicas.value > 1 ? assumeMinHealthyReplicas(replicas.value) : undefined,
+      "service.need": role === "replicas" && replicas.value > 1 ? need : undefined,
       coverage: role === "standbys" && !hasPromoter ? { value: "0%", origin: "nothing promotes a replica" } : undefined,
       "node.failures.application": buildCrashMode(first, isSwarm),
       ...platform,
     },
-    engine: first.software.hasData ? first.software.name : /(^|[-_])(db|database)$/.test(name) ? "database" : undefined,
+    engine: first.software.hasData ? first.software.name : STORE_NAME.exec(name)?.[1]?.replace(/^db$/, "database"),
     auxiliaryRole: classifyAuxiliaryRole({ name, image: first.get("image").text }),
     findings: listComposeFindings(group, isSwarm),
   };
-  return isSwarm ? adaptToSwarm(service, group) : { ...service, isGuest: true };
+  return isSwarm ? adaptToSwarm(service, group) : { ...service, isGuest: true, stackFields: ON_SHARED_HOST };
 }
+
+const ON_SHARED_HOST = { price: { value: "$0/y", origin: "it runs on the Docker host" } };
+export const SWARM_RESTART = { value: { detection: "5s" }, origin: "Swarm's default restart delay" };
 
 const MANUAL_RESTART = createAssumedValue(
   { repair: { lognormal: { mean: "90min", sigma: 0.6 } } },
@@ -64,13 +75,17 @@ function buildCrashMode(container: ComposeContainer, isSwarm: boolean): Imported
   if (!hasContainerRestartPolicy(container, isSwarm)) return MANUAL_RESTART;
   if (!isSwarm) return PRESET;
   const { text = "", at } = container.get("deploy", "restart_policy", "delay");
-  if (!/^(\d{1,4}(ms|s|m|h))+$/.test(text))
-    return { value: { detection: "5s" }, origin: "Swarm's default restart delay" };
+  if (!/^(\d{1,4}(ms|s|m|h))+$/.test(text)) return SWARM_RESTART;
   return { value: { detection: text.replace(/m(?!s)/, "min") }, origin: "delay", at };
 }
 
 /** Source: swarmkit, manager/dispatcher, DefaultHeartBeatPeriod and defaultGracePeriodMultiplier. */
-const HEARTBEAT = { value: { heartbeat: { every: "5s", misses: 3 } }, origin: "Swarm's default heartbeat" };
+export const HEARTBEAT = { value: { heartbeat: { every: "5s", misses: 3 } }, origin: "Swarm's default heartbeat" };
+
+/** A pool has one restart delay for all its workloads, so a service with one of a minute or more keeps its own model. */
+const restartsPromptly = (container: ComposeContainer): boolean =>
+  hasContainerRestartPolicy(container, true) &&
+  !/^\d+(m(?!s)|h)|^([6-9]\d|\d{3,})s/.test(container.get("deploy", "restart_policy", "delay").text ?? "");
 
 /**
  * Adapts a service to a swarm. Replicas move to other nodes unless they are pinned; voters and standbys get a node
@@ -96,8 +111,11 @@ function adaptToSwarm(
     hasState
       ? "Add a standby with data replication and automatic failover."
       : "Set `replicas: 2`, and run them on different nodes.",
-    { design: hasState ? "standbysFollow" : "sharesLoad", fields: { nodes: 2, pods: undefined } },
+    hasState
+      ? { design: "standbysFollow", fields: { nodes: 2, pods: undefined } }
+      : { design: "placesPods", fields: { nodes: 3, pods: { count: 2, need: 1, perNode: 1 } } },
   );
+  const asWorkload = { "pool.replicas": restartsPromptly(first) ? replicas : undefined };
   const findings = flattenAndDropFalsy<ConfigFinding>(
     service.findings,
     (pinnedBy || replicas.value === 1) && singleFinding,
@@ -108,6 +126,7 @@ function adaptToSwarm(
       findings,
       fields: {
         ...fields,
+        ...asWorkload,
         "service.need": undefined,
         nodes: { value: 1, origin: "the service is tied to one node", at: pinnedBy.at },
       },
@@ -121,6 +140,7 @@ function adaptToSwarm(
     findings,
     fields: {
       ...fields,
+      ...asWorkload,
       nodes:
         nodes > ASSUMED_SWARM_NODE_COUNT.value
           ? createAssumedValue(nodes, "as many nodes as max_replicas_per_node requires")
@@ -128,7 +148,7 @@ function adaptToSwarm(
       "service.need": undefined,
       "pods.count": replicas,
       "pods.perNode": max.exists ? { value: perNode, origin: max.key, at: max.at } : { value: perNode, origin: "" },
-      "pods.need": assumeMinHealthyReplicas(replicas.value),
+      "pods.need": service.fields["service.need"] ?? assumeMinHealthyReplicas(replicas.value),
     },
   };
 }

@@ -7,7 +7,6 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createAssumedValue, type ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { withoutBeforeAfterSpec } from "../shared/listHelpers.js";
-import { SHARED_NODES_UNMODELED_NOTE } from "../shared/replicaZonesAndFindings.js";
 import { assumeProxyRoutes } from "./assumeRoutes.js";
 import { connectComposeGroups } from "./connections.js";
 import {
@@ -22,6 +21,7 @@ import { loadComposeApplication } from "./loadApplication.js";
 import { readMountedConfigs } from "./mountedConfigs.js";
 import { buildComposePlatformFields } from "./platforms.js";
 import { type ComposeReplicaGroup, groupComposeReplicas } from "./replicaGroups.js";
+import { placeOnSwarm } from "./swarmPool.js";
 
 /** Matches a top-level `services:` mapping. In a CI file, `services` is a list. */
 const SERVICES = /^["']?services["']? *:(?![ \t]*\n\s*-)|^\s{0,200}\{[\s\S]{0,5000}?"services" *: *\{/m;
@@ -43,7 +43,7 @@ export const composeImporter: ConfigFileImporter = {
   parse: parseServices,
 };
 
-const HOST = "Docker host";
+export const DOCKER_HOST = "Docker host";
 
 /** Imports each project of a repository on its own, and named files as one. All share one host or swarm. */
 function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
@@ -70,14 +70,14 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
       namesakes.get(name)!.length > 1 ? `${nameProject(file)}-${name}` : name,
     ),
   );
-  for (const isSwarm of [false, true])
-    noteUnmodeledItems(
-      projects.flatMap(({ deployment }) => (deployment.isSwarm === isSwarm ? deployment.containers : [])),
-      isSwarm,
-      notes,
-    );
-  const guests = projects.flatMap(({ deployment }) => (deployment.isSwarm ? [] : deployment.containers));
-  return flattenAndDropFalsy<ImportedService>(guests[0] && buildHostService(guests[0].at, guests.length), services);
+  const listContainers = (isSwarm: boolean) =>
+    projects.flatMap(({ deployment }) => (deployment.isSwarm === isSwarm ? deployment.containers : []));
+  for (const isSwarm of [false, true]) noteUnmodeledItems(listContainers(isSwarm), isSwarm, notes);
+  const guests = listContainers(false);
+  return flattenAndDropFalsy<ImportedService>(
+    guests[0] && buildHostService(guests[0].at, guests.length),
+    placeOnSwarm(services, listContainers(true)),
+  );
 }
 
 /** Names a project after its file or, if that has a usual name, after its folder. */
@@ -116,7 +116,7 @@ function buildServices(
       ...(isPart ? { stub: { formats: [], isUnmodeled: true }, auxiliaryRole: "a failover manager" } : others),
       dependsOn: flattenAndDropFalsy(
         dependsOn,
-        !isSwarm && { name: HOST, at: service.at, origin: "runs on the Docker host" },
+        !isSwarm && { name: DOCKER_HOST, at: service.at, origin: "runs on the Docker host" },
       ),
       findings: [...service.findings!, ...listConfigFindings(daemons)],
     };
@@ -136,14 +136,18 @@ function noteUnmodeledItems(containers: readonly ComposeContainer[], isSwarm: bo
   const check = containers.map(({ get }) => get("healthcheck")).find(({ exists }) => exists);
   const remark = isSwarm ? "" : " Outside a swarm, Docker does not restart unhealthy containers.";
   if (check) notes.omit(check.at, `Hung processes, and the healthcheck that detects them.${remark}`);
-  if (isSwarm && containers.length > 1) notes.omit(containers[0]!.at, SHARED_NODES_UNMODELED_NOTE);
+  if (isSwarm && containers.length > 1)
+    notes.omit(
+      containers[0]!.at,
+      "The swarm's managers, constraints on a node's role or labels, and differences between restart delays of under a minute.",
+    );
   const manual = containers.find((container) => !hasContainerRestartPolicy(container, isSwarm));
   if (manual)
     notes.omit(manual.at, "The time until an operator starts containers without a restart policy after a reboot.");
 }
 
 const buildHostService = (at: SourceLocation, count: number): ImportedService => ({
-  name: HOST,
+  name: DOCKER_HOST,
   at,
   summary: `Docker host for ${formatCountWithNoun(count, "Compose service")}`,
   design: "standbysFollow",

@@ -1,6 +1,6 @@
-import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
+import { type ImportedTextFile, isLoopbackOrWildcardHost } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { unique } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { elasticsearchImporter } from "../elasticsearch/importer.js";
 import { etcdImporter } from "../etcd/importer.js";
 import { galeraImporter } from "../galera/importer.js";
@@ -10,7 +10,9 @@ import { kafkaImporter } from "../kafka/importer.js";
 import { listNginxTargets, nginxImporter } from "../nginx/importer.js";
 import { patroniImporter } from "../patroni/importer.js";
 import { rabbitmqImporter } from "../rabbitmq/importer.js";
-import { getFileName, getFolder, joinPath } from "../repository/paths.js";
+import { isKafkaSample } from "../recognized/clusterlessFiles.js";
+import { inferEnvironment } from "../repository/environments.js";
+import { getFileName, getFolder, joinPath, listOuterFolders } from "../repository/paths.js";
 import { sentinelImporter } from "../sentinel/importer.js";
 import { ImportDiagnostics } from "../shared/configValueReader.js";
 import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
@@ -65,11 +67,14 @@ export function listMountedConfigs(
     const folders = [...mounts, ...(context ? [getFolder(joinPath(context, dockerfile))] : [])].filter(
       (path) => path !== getFolder(service.at.file),
     );
-    const inFolders = folders.flatMap((path) => [...folder.list(path), ...folder.list(`${path}/conf.d`)]);
-    return unique([
+    const listIn = (path: string) =>
+      [...folder.list(path), ...folder.list(`${path}/conf.d`)].filter((file) => DAEMON_FILE.test(file));
+    const found = unique([
       ...[...mounts, ...named].filter((path) => CONFIG_FILE.test(path)),
-      ...inFolders.filter((path) => DAEMON_FILE.test(path)),
+      ...folders.flatMap(listIn),
     ]);
+    // A stack file names a finished image, which is usually built from the folder of the service's name.
+    return found[0] || context ? found : listIn(joinPath(getFolder(service.at.file), service.key));
   };
   return new Map(
     services.map((service) => [
@@ -81,6 +86,39 @@ export function listMountedConfigs(
   );
 }
 
+/**
+ * Lists the config files in a project's folder for a daemon that one of its containers runs. They would describe that
+ * daemon a second time. Those of a named environment may be for other machines, and stay.
+ */
+export function listUnmountedConfigs(
+  paths: readonly string[],
+  applications: readonly ComposeApplication[],
+  folder: ComposeFolder,
+): { file: string; reason: string }[] {
+  const names = new Map(
+    [...groupBy(applications, ({ sources }) => getFolder(sources[0]!.file))].map(([path, group]) => [
+      path,
+      group
+        .flatMap(({ services }) => services.map((one) => `${one.key} ${one.get("image").text}`.toLowerCase()))
+        .join(),
+    ]),
+  );
+  return paths.flatMap((file) => {
+    const home =
+      DAEMON_FILE.test(file) || file.endsWith(".properties")
+        ? listOuterFolders(file).find((path) => names.has(path))
+        : undefined;
+    const source = home && ignoreUnparsable(() => folder.open(file));
+    const daemon = source && findDaemonImporter(source)?.name;
+    if (!daemon || !names.get(home)!.includes(daemon.toLowerCase().split(" ").at(-1)!)) return [];
+    const inner = getFolder(file)
+      .split("/")
+      .slice(home === "." ? 0 : home.split("/").length);
+    const reason = `${daemon} runs in a container that does not mount it; pass the file to check it`;
+    return inferEnvironment(inner, getFileName(file)) ? [] : [{ file, reason }];
+  });
+}
+
 /** What the config files of a service's containers say. */
 export interface MountedConfig {
   readonly calls: readonly CalledAddress[];
@@ -90,7 +128,10 @@ export interface MountedConfig {
 
 /** Reads a service's config files. Many are templates that an entrypoint fills in, so one that is invalid is passed over. */
 export function readMountedConfigs(sources: readonly ImportedTextFile[]): MountedConfig {
-  const parts = groupByKey(sources, findDaemonImporter).map((group): MountedConfig => {
+  const parts = groupByKey(
+    sources.filter((source) => !isKafkaSample(source)),
+    findDaemonImporter,
+  ).map((group): MountedConfig => {
     const importer = findDaemonImporter(group[0]);
     if (importer === nginxImporter)
       return { calls: ignoreUnparsable(() => listNginxTargets(group)) ?? [], daemons: [] };
@@ -98,7 +139,11 @@ export function readMountedConfigs(sources: readonly ImportedTextFile[]): Mounte
     const daemons = ignoreUnparsable(() => importer.parse(group, new ImportDiagnostics())) ?? [];
     const origin = importer === haproxyImporter ? "backend" : importer.name;
     const calls = daemons.flatMap(({ stub, hosts = [], at }) =>
-      stub ? hosts.map((host) => ({ host, at, origin, isUncertain: true })) : [],
+      stub
+        ? hosts
+            .filter((host) => !isLoopbackOrWildcardHost(host))
+            .map((host) => ({ host, at, origin, isUncertain: true }))
+        : [],
     );
     return { calls, daemons };
   });

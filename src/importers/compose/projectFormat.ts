@@ -1,5 +1,4 @@
 import { createImportedTextFile, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
-import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { recognizeUnsupportedFile } from "../recognized/unsupportedFiles.js";
@@ -10,14 +9,9 @@ import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import type { RenderedComposeFile } from "./containers.js";
 import { composeImporter } from "./importer.js";
 import { type ComposeApplication, type ComposeFolder, loadComposeApplication, readEnvFile } from "./loadApplication.js";
-import { findDaemonImporter, listMountedConfigs } from "./mountedConfigs.js";
+import { findDaemonImporter, listMountedConfigs, listUnmountedConfigs } from "./mountedConfigs.js";
+import { BASE_NAMES, planComposeProjects } from "./planProjects.js";
 
-/** In the order in which Compose looks for them. */
-const BASE_NAMES = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
-const OVERRIDE_NAME = /^(docker-)?compose\.override\.ya?ml$/;
-/** Beside a base file, these are what runs in production. */
-const DEPLOYMENT_NAME = /(^|[-_.])(stack|swarm|deploy|release|live)\.ya?ml$/;
-const PRODUCTION_NAME = /(^|[-_.])(prod|production|prd)[-_.]/;
 /** Matches a top-level key that no Compose file has, as in a CI pipeline with `services:`. */
 const FOREIGN_KEY =
   /^(?!(version|name|services|networks|volumes|configs|secrets|include|models) *:|x-)[a-z][\w-]* *:/im;
@@ -56,15 +50,25 @@ export const composeProjectFormat: ProjectFormat = {
         return [path, application];
       }),
     );
-    const projects = [...groupBy(findRoots(parts), getFolder).values()]
-      .flatMap((paths) => planProjects(paths, applications))
-      .map(
-        ({ merged, ...project }): Project => ({
-          ...project,
-          render: (tracked, notes) => [renderProject(merged, openFolder(tracked), notes)],
-        }),
-      );
-    return { projects, claimed: [...claimed] };
+    const roots = findRoots(parts);
+    const plans = planComposeProjects(roots, applications);
+    const projects = plans.map(
+      ({ merged, ...project }): Project => ({
+        ...project,
+        render: (tracked, notes) => [renderProject(merged, openFolder(tracked), notes)],
+      }),
+    );
+    const planned = new Set(plans.flatMap(({ merged }) => merged));
+    const reason = "the main Compose file does not include it; pass it to check it";
+    const unused = [
+      ...roots.filter((file) => !planned.has(file)).map((file) => ({ file, reason })),
+      ...listUnmountedConfigs(
+        files.paths.filter((path) => !claimed.has(path)),
+        [...planned].flatMap((path) => applications.get(path) ?? []),
+        folder,
+      ),
+    ];
+    return { projects, unused, claimed: [...claimed, ...unused.map(({ file }) => file)] };
   },
 };
 
@@ -93,45 +97,6 @@ function createFolderOpener({ paths }: RepositoryFiles): (reader: RepositoryFile
     },
     list: (folder) => byFolder.get(folder) ?? [],
   });
-}
-
-type ProjectPlan = Omit<Project, "render"> & { readonly merged: readonly string[] };
-
-/** Decides which of a folder's Compose files are used together. */
-function planProjects(
-  paths: readonly string[],
-  applications: ReadonlyMap<string, ComposeApplication | undefined>,
-): ProjectPlan[] {
-  const findNamed = (isMatch: (name: string) => boolean) => paths.find((path) => isMatch(getFileName(path)));
-  const base =
-    BASE_NAMES.map((wanted) => findNamed((name) => name === wanted)).find(Boolean) ??
-    findNamed((name) => /(^|[-_.])(base|common)\.ya?ml$/.test(name));
-  const listServices = (path: string) => applications.get(path)?.services ?? [];
-  if (base === undefined) return paths.map((path) => ({ path, merged: [path] }));
-  const override = findNamed((name) => OVERRIDE_NAME.test(name));
-  const others = paths.filter((path) => path !== base && path !== override && !BASE_NAMES.includes(getFileName(path)));
-  const deployment = findNamed((name) => PRODUCTION_NAME.test(name))
-    ? undefined
-    : findNamed((name) => DEPLOYMENT_NAME.test(name));
-  return [
-    { path: base, merged: override ? [base, override] : [base] },
-    ...others.map((variant) => ({
-      path: base,
-      variant,
-      environment: DEPLOYMENT_NAME.test(getFileName(variant)) ? (variant === deployment ? "prod" : "stack") : undefined,
-      merged: standsAlone(listServices(variant), listServices(base)) ? [variant] : [base, variant],
-    })),
-  ];
-}
-
-/** Whether a variant is complete: it can start all its services, needs no others, and is more than an addition. */
-function standsAlone(services: readonly YamlConfigNode[], base: readonly YamlConfigNode[]): boolean {
-  const names = new Set(services.map(({ key }) => key));
-  const isComplete = (service: YamlConfigNode) =>
-    firstExistingConfigNode(service.get("image"), service.get("build")).exists &&
-    service.get("depends_on").entries.every(({ key }) => names.has(key));
-  const shared = base.filter(({ key }) => names.has(key)).length;
-  return services.every(isComplete) && shared > 0 && 2 * services.length > base.length;
 }
 
 /** Loads files with the variables of `.env`, and of `.env.prod` for `compose.prod.yml`. */

@@ -28,6 +28,15 @@ const getSoftwareKey = ({ software, get }: ComposeContainer): string =>
 const isSentinel = ({ name, software }: ComposeContainer): boolean =>
   /sentinel(?!.*(exporter|dashboard))/.test(`${name} ${software.name}`);
 
+/** Whether a group is copies of one database container, which do not replicate. Each then holds a part of the data. */
+export const hasUnsharedData = ({ members, replicas, role }: ComposeReplicaGroup): boolean =>
+  role === "replicas" &&
+  members.length === 1 &&
+  replicas.value > 1 &&
+  members[0].configFiles.length === 0 &&
+  /^(postgres|mysql|mariadb|mongo|redis)(:|$)/.test(members[0].get("image").text ?? "") &&
+  !/repl|cluster|slave|wsrep/i.test(getCommandText(members[0]));
+
 /** Returns a container's command as one text. */
 export const getCommandText = ({ get }: ComposeContainer): string =>
   [get("entrypoint"), get("command")]

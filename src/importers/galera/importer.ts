@@ -2,9 +2,9 @@ import {
   extractHost,
   type ImportedTextFile,
   type LocatedConfigEntry,
+  NoServicesError,
   parseKeyValueLines,
   splitConfigLines,
-  UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, parseDuration } from "../../input/units/duration.js";
@@ -28,7 +28,7 @@ export const galeraImporter: ConfigFileImporter = {
     const files = sources.map((source) => parseOptions(source, notes));
     const nodeFiles = files.filter((options) => options.some(({ key }) => key === "wsrep_cluster_address"));
     if (nodeFiles.length === 0)
-      throw new UnparsableFileError(
+      throw new NoServicesError(
         sources[0]!,
         "is a MySQL config file without wsrep_cluster_address in a server section; for a Galera cluster, pass the file that sets it",
       );

@@ -20,7 +20,8 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
     anyWord(`grafana prometheus alertmanager pushgateway thanos mimir victoria-?metrics vm(?:agent|alert) exporter$
       kube-state-metrics metrics-server cadvisor jaeger(?:tracing)? zipkin tempo pyroscope otel(?:col|collector)?(?!-demo)
       opentelemetry-?collector (?:dog)?statsd telegraf datadog newrelic netdata zabbix nagios uptime-kuma gatus kiali
-      apm-server wavefront grafana-alloy glitchtip signoz chronograf metricbeat goldilocks kubecost opencost`),
+      apm-server wavefront grafana-alloy glitchtip signoz chronograf metricbeat goldilocks kubecost opencost
+      ^monitoring$ turbine-stream hystrix-dashboard`),
   ],
   [
     "logging",
@@ -31,7 +32,14 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
     anyWord(`pgadmin4? phpmyadmin adminer pgweb cloudbeaver mongo-express redis-?commander redis-?insight kafdrop akhq
       kafka-(?:ui|manager) kowl redpanda(?:data)?-console control-center opensearch-dashboards cerebro flower$ portainer
       kubernetes-dashboard dashboard-metrics-scraper headlamp swagger-ui (?:docker|swarm)-visualizer dockersamples-visualizer
-      temporal(?:io)?-(?:ui|admin-tools) netshoot dnsutils`),
+      temporal(?:io)?-(?:ui|admin-tools) netshoot dnsutils spring-boot-admin`),
+  ],
+  // Spring Cloud's clients keep what they have fetched, and need these only to start.
+  [
+    "configuration or service discovery",
+    anyWord(
+      "^config$ config-?server eureka(?:server)? discovery-?server service-?(?:registry|discovery) naming-?server",
+    ),
   ],
   ["a test mail server", anyWord("mailhog mailpit maildev mailcatcher smtp4dev inbucket")],
   [

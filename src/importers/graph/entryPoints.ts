@@ -25,10 +25,11 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
   const applications = new Set(serving.filter(isApplication).map(({ name }) => name));
   const leadsToApplication = ({ dependsOn = [] }: ImportedService): boolean =>
     dependsOn.some(({ name }) => applications.has(name));
-  const exposed = serving
+  const open = serving
     .filter(({ exposedBy }) => exposedBy)
     .filter((service) => applications.size === 0 || !isBackingStore(service))
     .filter((service) => applications.size === 0 || !isIngressController(service) || leadsToApplication(service));
+  const exposed = dropInternalServices(services, open);
   const reached = listNeededServices(
     services,
     exposed.map(({ name }) => name),
@@ -50,6 +51,21 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
     ...exposed.map(({ name, exposedBy }) => ({ name, ...exposedBy! })),
     ...uncalled.map(({ name, at }) => ({ name, at, origin: "no other service calls it" })),
   ].sort(compareNames);
+}
+
+/** Drops the services with a debugging port that users reach through another one. Those in a cycle stay. */
+function dropInternalServices<Service extends ImportedService>(
+  services: readonly Service[],
+  exposed: readonly Service[],
+): Service[] {
+  const listBehind = (fronts: readonly Service[]): Set<string> =>
+    listNeededServices(
+      services,
+      fronts.flatMap(({ dependsOn = [] }) => dependsOn.flatMap(({ name, isSoft }) => (isSoft ? [] : name))),
+    );
+  const called = listBehind(exposed);
+  const behind = listBehind(exposed.filter(({ name, mayBeInternal }) => !mayBeInternal || !called.has(name)));
+  return exposed.filter(({ name, mayBeInternal }) => !mayBeInternal || !behind.has(name));
 }
 
 /** A store with a published port is open to its administrators. A bucket may serve a website. */

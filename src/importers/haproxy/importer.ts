@@ -1,7 +1,7 @@
 import {
   type ImportedTextFile,
   isLoopbackOrWildcardHost,
-  UnparsableFileError,
+  NoServicesError,
 } from "../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
@@ -34,10 +34,7 @@ export const haproxyImporter: ConfigFileImporter = {
 function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
   const proxies = parseHaproxyProxies(sources, notes);
   if (!proxies[0])
-    throw new UnparsableFileError(
-      sources[0]!,
-      "is an HAProxy config file without a frontend, backend or listen section",
-    );
+    throw new NoServicesError(sources[0]!, "is an HAProxy config file without a frontend, backend or listen section");
   const routes = proxies.filter(({ key }) => key !== "backend").flatMap(listHaproxyRoutes);
   const pools = filterServingPools(
     proxies.flatMap((proxy) => parseHaproxyServerPool(proxy, proxies, notes) ?? []),

@@ -1,4 +1,4 @@
-import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { type ImportedTextFile, NoServicesError } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
@@ -48,7 +48,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   );
   const pools = parseLvsServerPools(files, notes);
   if (clusters.length + pools.length === 0)
-    throw new UnparsableFileError(
+    throw new NoServicesError(
       sources[0]!,
       "is a keepalived config file without a vrrp_instance or real_server; pass the file that defines them",
     );

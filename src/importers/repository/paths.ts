@@ -5,6 +5,12 @@ export const getFileName = (path: string): string => path.slice(path.lastIndexOf
 export const getFolder = (path: string): string =>
   path.includes("/") ? path.slice(0, path.lastIndexOf("/")) || "/" : ".";
 
+/** Lists the folders that contain a file or folder, the nearest first. */
+export function listOuterFolders(path: string): string[] {
+  const folder = getFolder(path);
+  return folder === path ? [] : [folder, ...listOuterFolders(folder)];
+}
+
 /** Resolves a path against a folder. The result may lie outside the repository, where it names no file. */
 export function joinPath(folder: string, path: string): string {
   const whole = path.startsWith("/") ? path : `${folder}/${path}`;

@@ -4,6 +4,7 @@ import { createHelmFormat } from "../helm/format.js";
 import type { HelmRenderer } from "../helm/renderer.js";
 import { kustomizeFormat } from "../kustomize/format.js";
 import { nginxProjectFormat } from "../nginx/projectFormat.js";
+import { clusterlessFileFormat } from "../recognized/clusterlessFiles.js";
 import type { HclParser } from "../terraform/source/syntax/ast.js";
 import { createTerraformFormat } from "../terraform/source/terraformFormat.js";
 import type { ProjectFormat } from "./project.js";
@@ -24,4 +25,5 @@ export const listProjectFormats = ({ hclParser, helmRenderer }: ProjectTools = {
   cloudFormationProjectFormat,
   composeProjectFormat,
   nginxProjectFormat,
+  clusterlessFileFormat,
 ];

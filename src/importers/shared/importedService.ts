@@ -124,6 +124,8 @@ export interface ImportedService {
   readonly isBackground?: boolean | undefined;
   /** Set if the files show that users reach it directly, as through an Ingress or a public load balancer. */
   readonly exposedBy?: ImportEvidence | undefined;
+  /** Set if it may be exposed only for debugging. It is then no entry point if another exposed service needs it. */
+  readonly mayBeInternal?: boolean | undefined;
   /** What it is, if it does not serve the application's users: "monitoring", "a load generator", "a bastion host". */
   readonly auxiliaryRole?: string | undefined;
   /** The names and addresses of its machines, by which other files refer to it. */
@@ -133,6 +135,8 @@ export interface ImportedService {
    * service.
    */
   readonly isGuest?: true;
+  /** Set for plain virtual machines, of which the files do not say what they run. */
+  readonly isVirtualMachine?: boolean | undefined;
   readonly stub?: ServiceStub | undefined;
   /** The path of the field to shorten if failover takes longer than the RTO. */
   readonly timeoutPath?: string | undefined;

@@ -94,7 +94,3 @@ export function checkAllNodesInOneZone(
     },
   };
 }
-
-/** The unmodeled item to report for services that a scheduler places on the same nodes. */
-export const SHARED_NODES_UNMODELED_NOTE =
-  "Nodes shared between services. Each service is modeled on its own nodes, which overstates their combined downtime and cost.";

@@ -79,6 +79,7 @@ export function buildServiceFromMachineGroups(
     at,
     summary: first.managed && nodes.isAssumed ? first.label : first.label + where + units,
     engine: first.engine,
+    isVirtualMachine: first.role === "machines" || undefined,
     kubernetesNodes: first.role === "kubernetes" ? describeKubernetesNodes(groups, main, zones) : undefined,
     assumptions: flattenAndDropFalsy<string>(
       !isKnown && UNKNOWN_ZONES,

@@ -1,0 +1,159 @@
+// Decides which Compose files are used together, which are alternatives, and which the repository does not deploy.
+
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { groupBy, unique } from "../../kernel/collections.js";
+import { findSideFolder, inferEnvironment } from "../repository/environments.js";
+import { getFileName, getFolder, listOuterFolders } from "../repository/paths.js";
+import type { Project } from "../repository/project.js";
+import { classifyContainerImage } from "../shared/classifyContainerImage.js";
+import type { ComposeApplication } from "./loadApplication.js";
+
+/** In the order in which Compose looks for them. */
+export const BASE_NAMES = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
+const OVERRIDE_NAME = /^(docker-)?compose\.override\.ya?ml$/;
+/** Beside a base file, these are what runs in production. */
+const DEPLOYMENT_NAME = /(^|[-_.])(stack|swarm|deploy|release|live)\.ya?ml$/;
+const DEPLOYMENT_FOLDER = /^(deploy(ments?)?|infra(structure)?|(dev)?ops|swarm|stack|release)$/;
+const PRODUCTION_NAME = /(^|[-_.])(prod|production|prd)[-_.]/;
+
+type ProjectPlan = Omit<Project, "render"> & { readonly merged: readonly string[] };
+type Applications = ReadonlyMap<string, ComposeApplication | undefined>;
+type ServiceLister = (path: string) => readonly YamlConfigNode[];
+
+const canStart = (service: YamlConfigNode): boolean =>
+  firstExistingConfigNode(service.get("image"), service.get("build")).exists;
+
+function countShared(services: readonly YamlConfigNode[], others: readonly YamlConfigNode[]): number {
+  const names = new Set(services.map(({ key }) => key));
+  return others.filter(({ key }) => names.has(key)).length;
+}
+
+/**
+ * Plans the projects of a repository. A file that is in none of them is not deployed.
+ * @param paths the Compose files that are not part of another.
+ */
+export function planComposeProjects(paths: readonly string[], applications: Applications): ProjectPlan[] {
+  const listServices: ServiceLister = (path) => applications.get(path)?.services ?? [];
+  const byFolder = new Map(
+    [...groupBy(paths, getFolder)].map(([folder, files]) => [folder, planFolder(files, listServices)]),
+  );
+  const runsApplication = (path: string) =>
+    listServices(path).some((one) => canStart(one) && !classifyContainerImage(one.get("image").text).product);
+  const mainFolders = new Set(
+    [...byFolder].flatMap(([folder, [base]]) =>
+      BASE_NAMES.includes(getFileName(base!.path)) && runsApplication(base!.path) ? folder : [],
+    ),
+  );
+  return [...byFolder].flatMap(([folder, plans]) => {
+    const outer = listOuterFolders(folder).findLast((other) => mainFolders.has(other));
+    return outer === undefined ? plans : planNested(plans, byFolder.get(outer)!, applications, listServices);
+  });
+}
+
+function planFolder(paths: readonly string[], listServices: ServiceLister): ProjectPlan[] {
+  const findNamed = (isMatch: (name: string) => boolean) => paths.find((path) => isMatch(getFileName(path)));
+  const base =
+    BASE_NAMES.map((wanted) => findNamed((name) => name === wanted)).find(Boolean) ??
+    findNamed((name) => /(^|[-_.])(base|common)\.ya?ml$/.test(name));
+  if (base === undefined) return planWithoutBase(paths, listServices);
+  const override = findNamed((name) => OVERRIDE_NAME.test(name));
+  const others = paths.filter((path) => path !== base && path !== override && !BASE_NAMES.includes(getFileName(path)));
+  const production = others.filter((path) => PRODUCTION_NAME.test(getFileName(path)));
+  const deployment = production[0] ? undefined : findNamed((name) => DEPLOYMENT_NAME.test(name));
+  const planVariant = (files: readonly string[], environment: string | undefined): ProjectPlan => ({
+    path: base,
+    variant: files[0],
+    environment,
+    merged: standsAlone(files.flatMap(listServices), listServices(base)) ? files : [base, ...files],
+  });
+  const parts = areParts(production, listServices) ? production : [];
+  const nameEnvironment = (variant: string) =>
+    DEPLOYMENT_NAME.test(getFileName(variant)) ? (variant === deployment ? "prod" : "stack") : undefined;
+  return [
+    { path: base, merged: override ? [base, override] : [base] },
+    ...(parts[0] ? [planVariant(parts, "prod")] : []),
+    ...others.filter((path) => !parts.includes(path)).map((path) => planVariant([path], nameEnvironment(path))),
+  ];
+}
+
+/** Whether several files each start services of their own, as `compose.prod.app.yml` and `compose.prod.db.yml` do. */
+function areParts(paths: readonly string[], listServices: ServiceLister): boolean {
+  const started = paths.map((path) => listServices(path).flatMap((service) => (canStart(service) ? service.key : [])));
+  return paths.length > 1 && started.every(([name]) => name) && unique(started.flat()).length === started.flat().length;
+}
+
+/** Whether a variant is complete: it can start all its services, needs no others, and is more than an addition. */
+function standsAlone(services: readonly YamlConfigNode[], base: readonly YamlConfigNode[]): boolean {
+  const names = new Set(services.filter(canStart).map(({ key }) => key));
+  const isComplete = (service: YamlConfigNode) =>
+    [service, ...service.get("depends_on").entries].every(({ key }) => names.has(key));
+  return services.every(isComplete) && countShared(services, base) > 0 && 2 * names.size > base.length;
+}
+
+/** Makes files that define mostly the same services variants of one: that for production, or else the largest. */
+function planWithoutBase(paths: readonly string[], listServices: ServiceLister): ProjectPlan[] {
+  const rank = (name: string) => (PRODUCTION_NAME.test(name) ? 0 : inferEnvironment([], name) ? 2 : 1);
+  const ranked = paths.toSorted(
+    (a, b) => rank(getFileName(a)) - rank(getFileName(b)) || listServices(b).length - listServices(a).length,
+  );
+  const identify = (service: YamlConfigNode): string =>
+    service.get("container_name").text ?? `${service.key} ${classifyContainerImage(service.get("image").text).name}`;
+  const owners = new Map<string, string>();
+  const plans = new Map<string, ProjectPlan>();
+  for (const path of ranked) {
+    const services = listServices(path);
+    const [main] = [...groupBy(services, (service) => owners.get(identify(service)))].flatMap(([owner, shared]) =>
+      owner &&
+      (2 * shared.length > Math.min(services.length, listServices(owner).length) ||
+        shared.some((service) => service.get("container_name").exists))
+        ? owner
+        : [],
+    );
+    plans.set(path, { path: main ?? path, variant: main && path, merged: [path] });
+    for (const key of services.map(identify)) if (!owners.has(key)) owners.set(key, main ?? path);
+  }
+  return paths.map((path) => plans.get(path)!);
+}
+
+/**
+ * Plans the projects in a folder below a main project. One for an environment is a variant of the main project, and one
+ * that joins its network runs beside it. The others are add-ons, or run one component for its developers.
+ */
+function planNested(
+  plans: readonly ProjectPlan[],
+  main: readonly ProjectPlan[],
+  applications: Applications,
+  listServices: ServiceLister,
+): ProjectPlan[] {
+  const base = main[0]!.path;
+  const depth = getFolder(base) === "." ? 0 : getFolder(base).split("/").length;
+  const folders = getFolder(plans[0]!.path).split("/").slice(depth);
+  if (findSideFolder(folders)) return [...plans];
+  const getEnvironment = ({ path, variant, environment }: ProjectPlan, within: readonly string[]) =>
+    environment ?? inferEnvironment(within, getFileName(path), variant && getFileName(variant));
+  const taken = new Set(main.map((plan) => getEnvironment(plan, [])));
+  const isDeployment =
+    folders.some((name) => DEPLOYMENT_FOLDER.test(name)) &&
+    plans.every((plan) => getEnvironment(plan, folders) !== "prod");
+  const listNetworks = (path: string) =>
+    (applications.get(path)?.documents ?? []).flatMap((file) => file.get("networks").entries);
+  const getName = (network: YamlConfigNode): string =>
+    firstExistingConfigNode(network.get("name"), network.get("external", "name")).text ?? network.key;
+  // Compose prefixes a network's name with that of its project.
+  const own = new Set(["default", ...listNetworks(base).map(getName)]);
+  const joinsNetwork = (path: string) =>
+    listNetworks(path)
+      .filter((network) => network.get("external").exists)
+      .map(getName)
+      .some((name) => own.has(name) || own.has(name.slice(name.indexOf("_") + 1)));
+  return plans.flatMap((plan) => {
+    const named = getEnvironment(plan, folders);
+    const services = plan.merged.flatMap(listServices);
+    const shared = countShared(services, listServices(base));
+    const environment = named ?? (isDeployment && 2 * shared >= listServices(base).length ? "prod" : undefined);
+    if (shared > 0 && environment && !taken.has(environment))
+      return [{ ...plan, path: base, variant: plan.variant ?? plan.path, environment }];
+    const isUnreadable = !applications.get(plan.path);
+    return isUnreadable || (shared === 0 && (named || plan.merged.some(joinsNetwork))) ? [plan] : [];
+  });
+}
