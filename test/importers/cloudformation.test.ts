@@ -307,6 +307,15 @@ describe("several templates in one folder", () => {
     expect(listFiles({ "primary.yml": whole, "dr.yml": whole })).toHaveLength(2);
   });
 
+  it("does not take a template's values from a sample", () => {
+    const texts: Record<string, string> = {
+      "app.yml": `Parameters:\n  Size: { Type: Number }\n${service}`,
+      "samples/values.json": '[{ "ParameterKey": "Size", "ParameterValue": "1" }]',
+    };
+    const files = { paths: Object.keys(texts), read: (path: string) => texts[path] } as unknown as RepositoryFiles;
+    expect(cloudFormationProjectFormat.find(files).projects).toEqual([]);
+  });
+
   it("takes no appspec file for a template", () => {
     const appspec = "version: 0.0\nResources:\n  - TargetService:\n      Type: AWS::ECS::Service\n";
     expect(isCloudFormationTemplate(appspec)).toBe(false);

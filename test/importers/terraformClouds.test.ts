@@ -56,6 +56,36 @@ describe("Azure systems", () => {
     expect(edges).toEqual(["gw -> aks: gateway_id"]);
   });
 
+  it("takes the size of a plan from its autoscaler", () => {
+    const { values } = read(`azurerm_service_plan.p { }${webApp("a", "service_plan_id = azurerm_service_plan.p.id")}
+      azurerm_monitor_autoscale_setting.s { target_resource_id = azurerm_service_plan.p.id; profile { capacity { minimum = 3;};} }`);
+    expect(values).toMatchObject({ nodes: 3 });
+  });
+
+  it.each([
+    ["", []],
+    ["high_availability = null", ["no-standby"]],
+    ['high_availability = { mode = "SameZone" }', ["one-zone"]],
+  ])("reads the verified module for PostgreSQL with `%s`", (setting, codes) => {
+    const source = 'source = "Azure/avm-res-dbforpostgresql-flexibleserver/azurerm"';
+    expect(read(`module "db" {\n${source}\n${setting}\n}`).codes).toEqual(codes);
+  });
+
+  it("reads the pools of the verified module for AKS", () => {
+    const { services } = read(`module "aks" {
+      source = "Azure/avm-res-containerservice-managedcluster/azurerm"
+      default_agent_pool = { availability_zones = ["1", "2", "3"] }
+      agent_pools = { user = { min_count = 2, availability_zones = ["1", "2"] } }
+    }`);
+    expect(services).toMatchObject([{ summary: "AKS in 3 zones", fields: { nodes: { value: 5 } } }]);
+  });
+
+  it("starts at an application in a remote module, and not at its stores", () => {
+    const { exposed } = read(`azurerm_redis_cache.cache { }
+      module "web" {\nsource = "github.com/acme/modules//app-service"\nhost = azurerm_redis_cache.cache.hostname\n}`);
+    expect(exposed).toEqual(["web"]);
+  });
+
   it("puts a static web app before the only function app", () => {
     const { edges, exposed } = read("azurerm_static_web_app.site { }\nazurerm_linux_function_app.api { }");
     expect([exposed, edges]).toEqual([["site"], ["site -> api: assumed: its only likely target"]]);

@@ -19,6 +19,8 @@ interface ParameterFile {
   readonly parameters: YamlConfigNode;
 }
 
+const SAMPLE = /(^|\/)(examples?|samples?)\//;
+
 /** Templates that have parameter files, such as `params/prod.json`. Any other template is read on its own. */
 export const cloudFormationProjectFormat: ProjectFormat = {
   name: cloudFormationImporter.name,
@@ -29,9 +31,11 @@ export const cloudFormationProjectFormat: ProjectFormat = {
     const parameterFiles = texts.flatMap(parseParameterFile);
     if (parameterFiles.length === 0) return { projects: [], claimed: [] };
     const findTemplate = indexByParameter(texts.filter(({ text }) => isCloudFormationTemplate(text)));
-    const groups = [...groupBy(parameterFiles, findTemplate)].flatMap(([template, variants]) =>
-      template ? [{ source: template.source, variants }] : [],
-    );
+    const groups = [...groupBy(parameterFiles, findTemplate)].flatMap(([template, all]) => {
+      // A template that is deployed does not take its values from a sample.
+      const variants = all.filter(({ file }) => !SAMPLE.test(file) || SAMPLE.test(template?.source.file ?? ""));
+      return template && variants[0] ? [{ source: template.source, variants }] : [];
+    });
     return {
       projects: groups.flatMap(({ source, variants }) => listProjects(source, variants)),
       claimed: groups.flatMap(({ source, variants }) => [source.file, ...variants.map(({ file }) => file)]),

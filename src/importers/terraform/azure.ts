@@ -60,10 +60,23 @@ function readVirtualMachine(resource: TerraformResource, inventory: TerraformInv
   };
 }
 
-const readScaleSet = (resource: TerraformResource): TerraformMachineGroup => ({
+/** Lists the minimum capacity of an autoscaler's first profile, which overrides the size of what it scales. */
+const listAutoscaleMinimums = (target: TerraformResource, inventory: TerraformInventory): YamlConfigNode[] =>
+  findReferringResources(inventory, target, /^azurerm_monitor_autoscale_setting$/, "target_resource_id")
+    .filter(({ values }) => values.get("enabled").text !== "false")
+    .map(({ values }) => getAttribute(values, "profile", "capacity", "minimum"));
+
+const formatScaleFix = (minimums: readonly YamlConfigNode[], key: string): string =>
+  minimums[0] ? "`minimum = 2` in the autoscale setting" : `\`${key} = 2\``;
+
+const readScaleSet = (resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup => ({
   label: "Azure scale set",
   role: "machines",
-  nodes: readNodeCount(resource.values.get("instances"), getAttribute(resource.values, "sku", "capacity")),
+  nodes: readNodeCount(
+    ...listAutoscaleMinimums(resource, inventory),
+    resource.values.get("instances"),
+    getAttribute(resource.values, "sku", "capacity"),
+  ),
   zones: getZones(resource.values, resource),
   size: readInstanceType(
     firstExistingConfigNode(
@@ -73,7 +86,7 @@ const readScaleSet = (resource: TerraformResource): TerraformMachineGroup => ({
     ),
   ),
   isReplaced: true,
-  fix: 'Set `instances = 2` and `zones = ["1", "2"]`.',
+  fix: `Set ${formatScaleFix(listAutoscaleMinimums(resource, inventory), "instances")} and \`zones = ["1", "2"]\`.`,
   spreadFix: 'Set `zones = ["1", "2", "3"]`.',
   isSpot: isSpot(resource),
 });
@@ -160,12 +173,13 @@ function readWebApp(resource: TerraformResource, inventory: TerraformInventory):
   const [plan] = PLAN_KEYS.flatMap((key) =>
     findReferencedResources(inventory, resource, /^azurerm_(app_)?service_plan$/, key).filter(({ isData }) => !isData),
   );
+  const minimums = plan ? listAutoscaleMinimums(plan, inventory) : [];
   const base = {
     label: "App Service",
     role: "containers",
     managed: { zonal: "azure-app-service" },
     isReplaced: true,
-    fix: "Set `worker_count = 2` and `zone_balancing_enabled = true` on its plan, which must be a Premium one.",
+    fix: `Set ${formatScaleFix(minimums, "worker_count")} and \`zone_balancing_enabled = true\` on its plan, which must be a Premium one.`,
   } as const;
   if (!plan)
     return { ...base, nodes: createAssumedValue(2, "2 instances, because its plan is not in the files"), zones: [] };
@@ -174,7 +188,10 @@ function readWebApp(resource: TerraformResource, inventory: TerraformInventory):
   return {
     ...base,
     ...readZoneRedundancy(plan.values.get("zone_balancing_enabled")),
-    nodes: readCount(2, workers, getAttribute(plan.values, "sku", "capacity")) ?? createProviderDefault(workers, 1),
+    spreadFix: "Set `zone_balancing_enabled = true` on its plan, which must be a Premium one.",
+    nodes:
+      readCount(2, ...minimums, workers, getAttribute(plan.values, "sku", "capacity")) ??
+      createProviderDefault(workers, 1),
     size: readPlanSize(
       firstExistingConfigNode(plan.values.get("sku_name"), getAttribute(plan.values, "sku", "size")),
       apps.length,

@@ -11,7 +11,7 @@ import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
 import { AZURE_TERRAFORM_READERS } from "./azure.js";
 import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
-import type { TerraformMachineGroup } from "./machineGroup.js";
+import { findTierAddress, type TerraformMachineGroup } from "./machineGroup.js";
 import { buildUsageBasedForm } from "./managedForm.js";
 import { OTHER_TERRAFORM_READERS } from "./otherProviders.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
@@ -104,10 +104,10 @@ function listDrafts(root: TerraformRoot, notes: ImportDiagnostics): Draft[] {
     const type = resource.values.exists ? findServiceType(resource) : undefined;
     return type ? [{ resource, type }] : [];
   });
-  // The tables of one count or for_each are one database, and the machines of one count are one application.
-  const byBlock = groupBy(typed, ({ resource: { address }, type }) => {
+  // The tables of one count or for_each are one database, and numbered machines are one application.
+  const byBlock = groupBy(typed, ({ resource: { address, type: resourceType }, type }) => {
     if (type.managed) return type.kind === "database" ? address.replace(/\[[^\]]*\]/g, "") : address;
-    return type.kind === "application" ? address.replace(/\[\d+\]/g, "") : address;
+    return type.kind === "application" && resourceType !== "module" ? findTierAddress(address) : address;
   });
   const others = [...byBlock].map(([block, same]) => {
     const resources = same.map(({ resource }) => resource);
@@ -170,7 +170,7 @@ function checkDatabaseReplaced(
 function nameDrafts(drafts: readonly Draft[]): string[] {
   const short = drafts.map(({ root, address, resources }) => {
     const { translatedFrom } = findResourceByAddress(root.inventory, address) ?? resources[0]!;
-    const pattern = /\bmodule\.|\[0\]|\.(aws|azurerm|google)_\w+(\.this(?![\w-]))?/g;
+    const pattern = /\bmodule\.|\[0\]|\.(aws|azurerm|google|hcloud|digitalocean|proxmox)_\w+(\.this(?![\w-]))?/g;
     return (translatedFrom?.name ?? address).replace(pattern, "");
   });
   const byName = groupBy(drafts.keys(), (i) => short[i]);
@@ -193,7 +193,7 @@ function qualifyDuplicateNames(drafts: readonly Draft[], names: readonly string[
 
 const DATABASE_HOST = anyWord("db database mysql mariadb postgres(?:ql)? mongo(?:db)?");
 const CACHE_HOST = anyWord("redis valkey memcached");
-const STORE_TOOL = anyWord("client admin proxy bastion migrat\\w+ exporter");
+const STORE_TOOL = anyWord("client admin management mgmt proxy bastion migrat\\w+ exporter");
 const STANDBY_FIX = "Add a standby in another zone, with replication and automatic failover, or use a managed service.";
 
 /** Says whether machines hold a database or a cache, judging by their address. */

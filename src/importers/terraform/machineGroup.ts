@@ -76,7 +76,7 @@ const REPLICA_SUFFIX =
 const NUMBERED_REGION = /^(?:eastus|westus|australiacentral)\d$/;
 
 /** Returns the address without the indexes of `count`, and without what only numbers the keys of `for_each`. */
-const findTierAddress = (address: string): string =>
+export const findTierAddress = (address: string): string =>
   address.replace(/\[\d+\]/g, "").replace(/\["([^"]{0,100})"\]/g, (_, key: string) => {
     const stem = NUMBERED_REGION.test(key) ? key : key.replace(REPLICA_SUFFIX, "");
     return stem && `["${stem}"]`;

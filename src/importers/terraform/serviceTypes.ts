@@ -124,10 +124,20 @@ const MODULE_KINDS: readonly (readonly [ServiceKind | undefined, RegExp])[] = [
       identity logs? monitoring definition autoscaling ecs-cluster pipeline codepipeline backup layer subnets?`),
   ],
   ["cache", anyWord("redis elasticache memorystore memcached")],
-  ["database", anyWord("rds aurora postgres(?:ql)? mysql sql database documentdb mongodb opensearch elasticsearch")],
+  [
+    "database",
+    anyWord(
+      "databaseaccount cosmos(?:db)? rds aurora postgres(?:ql)? mysql sql database documentdb mongodb opensearch elasticsearch",
+    ),
+  ],
   ["queue", anyWord("msk kafka rabbitmq mq")],
-  ["front", anyWord("alb nlb elb lb load-?balancer cloudfront cdn api-?gateway")],
-  ["application", anyWord("ecs fargate eks gke aks kubernetes cloud-run ec2 vm virtual-?machine web-?app app-service")],
+  ["front", anyWord("applicationgateway front-?door alb nlb elb lb load-?balancer cloudfront cdn api-?gateway")],
+  [
+    "application",
+    anyWord(
+      "ecs fargate eks gke aks kubernetes cloud-run ec2 vm virtual-?machine web-?app app-service web-site container-?app virtualmachinescaleset",
+    ),
+  ],
 ];
 
 function classifyModule({ values, translatedFrom }: TerraformResource): ServiceType | undefined {

@@ -82,12 +82,17 @@ export function connectComponents(
     return isOptional && !isCalled(component) && !exposures.has(component) && edges.listFrom(component).length === 0;
   };
   const leftOut = new Set(components.filter(isLeftOut));
+  const isOnlyUnmodeled =
+    exposures.size === 0 &&
+    components.every((other) => !callsOthers(other.kind) || !isServing(other) || other.service.stub);
   const findEntry = (component: CloudComponent): ImportEvidence | undefined => {
     const { at, kubernetesNodes } = component.service;
     if (isCalled(component)) return undefined;
     // A cluster's own load balancers are created by its workloads, and are not in the files.
     if (kubernetesNodes) return { at, origin: "stands for its workloads, which are not in the files" };
-    return exposures.get(component);
+    // Otherwise the stores behind applications in remote modules would be the entry points.
+    const isFirst = isOnlyUnmodeled && callsOthers(component.kind) && edges.listFrom(component).length > 0;
+    return isFirst ? { at, origin: "no other service calls it" } : exposures.get(component);
   };
   const kept = components
     .filter((component) => !leftOut.has(component))

@@ -65,7 +65,11 @@ export const REVERSED: readonly ReferencePattern[] = [
   reference("google_(?:storage|pubsub|spanner)_\\w+_iam_(?:member|binding)", "members?", "google_service_account"),
   reference("google_compute_(?:instance|forwarding_rule)", "network_interface ip_address", "google_compute_address"),
   reference("azurerm_(?:ms)?sql_database", "server_(?:id|name)", "azurerm_(?:ms)?sql_server"),
-  reference("azurerm_(?:cosmosdb_sql_)?role_assignment", "principal_id", "azurerm_\\w+"),
+  reference(
+    "azurerm_(?:cosmosdb_sql_)?role_assignment",
+    "principal_id",
+    "azurerm_\\w+_(?:app|service|machine|set|identity|consumption)",
+  ),
   reference("azurerm_cdn_frontdoor_origin", "cdn_frontdoor_origin_group_id", "azurerm_cdn_frontdoor_origin_group"),
   reference("azurerm_traffic_manager_\\w*endpoint", "profile_(?:id|name)", "azurerm_traffic_manager_profile"),
   reference("azurerm_lb_backend_address_pool_address", "backend_address_pool_id", "azurerm_lb_backend_address_pool"),

@@ -4,13 +4,20 @@ import { formatUnknownValue } from "../valueMarkers.js";
 import { AWS_COMPUTE_MODULES } from "./awsCompute.js";
 import { AWS_DATA_MODULES } from "./awsData.js";
 import { AWS_NETWORK_MODULES } from "./awsNetwork.js";
+import { AZURE_VERIFIED_MODULES } from "./azureVerified.js";
 import { GOOGLE_AND_AZURE_MODULES } from "./googleAndAzure.js";
 import type { RegistryModuleCall, TranslatedModule } from "./moduleCall.js";
 import { type ModuleDefinition, SECURITY_GROUP } from "./moduleDefinition.js";
 import { ModuleInputs } from "./moduleInputs.js";
 
 const DEFINITIONS = new Map(
-  Object.entries({ ...AWS_NETWORK_MODULES, ...AWS_COMPUTE_MODULES, ...AWS_DATA_MODULES, ...GOOGLE_AND_AZURE_MODULES }),
+  Object.entries({
+    ...AWS_NETWORK_MODULES,
+    ...AWS_COMPUTE_MODULES,
+    ...AWS_DATA_MODULES,
+    ...GOOGLE_AND_AZURE_MODULES,
+    ...AZURE_VERIFIED_MODULES,
+  }),
 );
 
 /** Modules that create nothing that serves traffic, by namespace. A bare name includes the module's submodules. */
@@ -23,7 +30,8 @@ const PASSIVE_MODULES = new Set(
     "aws-ia": "eks-blueprints-addons eks-blueprints-addon eks-blueprints-teams",
     "terraform-google-modules":
       "network project-factory iam service-accounts kms cloud-nat cloud-router cloud-dns address log-export org-policy folders gcloud github-actions-runners secret-manager kubernetes-engine//auth kubernetes-engine//workload-identity sql-db//private_service_access sql-db//backup",
-    azure: "naming vnet network subnets network-security-group",
+    azure:
+      "naming vnet network subnets network-security-group regions avm-utl-regions avm-res-resources-resourcegroup avm-res-network-virtualnetwork avm-res-network-networksecuritygroup avm-res-network-privatednszone avm-res-keyvault-vault avm-res-containerregistry-registry avm-res-operationalinsights-workspace avm-res-managedidentity-userassignedidentity",
     hashicorp: "subnets dir",
   }).flatMap(([namespace, names]) => names.split(" ").map((name) => `${namespace}/${name}`)),
 );
