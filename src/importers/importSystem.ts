@@ -30,7 +30,8 @@ import { createUnmodeledService, type ImportedService } from "./shared/importedS
 import type { ConfigFileImporter, ConfiguredNodes } from "./shared/importerInterface.js";
 import { extractSlosFromFiles } from "./slo/extractSlosFromFiles.js";
 import type { ImportedSlo } from "./slo/selectStrictestSlo.js";
-import { REGION_LOSS_UNMODELED_NOTE, terraformImporter } from "./terraform/importer.js";
+import { runsInCloud } from "./stackSites.js";
+import { terraformImporter } from "./terraform/importer.js";
 import { formatServicesAsScenario, listImportedServiceFields, serviceToScenarioValues } from "./toScenario.js";
 
 /** The system that a set of config files describes. */
@@ -71,18 +72,23 @@ export function importSystemFromFiles(
   if (problems.length > 0) return { problems: problems.slice(0, MAX_REPORTED_INPUT_ERRORS) };
   const isPlan =
     files.every((file) => !file.importer) && system.files.some(({ format }) => format === terraformImporter.name);
-  return isPlan ? keepOnlyServiceAsCluster(system) : system;
+  return keepOnlyServiceAsCluster(system, isPlan);
 }
 
+/** The unmodeled item of a single cluster in a cloud, unless its scenario has a cloud environment. */
+export const REGION_LOSS_UNMODELED_NOTE = "The loss of a whole region.";
+
 /**
- * A Terraform plan or state with a single service is a cluster even if that service is managed, because programs read
- * its results by the keys of a cluster.
+ * Makes a system of one service a cluster, which has zones but no region.
+ * @param isPlan whether it comes from a Terraform plan or state. Even a managed service is then a cluster, because
+ * programs read the results of such a file by the keys of a cluster.
  */
-function keepOnlyServiceAsCluster(system: ImportedSystem): ImportedSystem {
+function keepOnlyServiceAsCluster(system: ImportedSystem, isPlan: boolean): ImportedSystem {
   const [only, other] = system.services;
-  if (other || !only?.standalone) return system;
-  const omissions = [...system.omissions, { at: only.at, text: REGION_LOSS_UNMODELED_NOTE }];
-  return { ...system, services: [toStandaloneService(only)], omissions };
+  if (!only || other || !runsInCloud(only)) return system;
+  const cluster = isPlan && only.standalone ? toStandaloneService(only) : only;
+  const note = { at: only.at, text: REGION_LOSS_UNMODELED_NOTE };
+  return cluster.design ? { ...system, services: [cluster], omissions: [...system.omissions, note] } : system;
 }
 
 /** A system, and the problems of the files and services that are left out of it. */
@@ -134,7 +140,7 @@ function importFiles(
   const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, catalog, notes) : [];
   const unmodeled = merged.filter(({ stub }) => stub?.isUnmodeled);
   for (const { at, summary } of unmodeled)
-    notes.omit(at, `Outages of ${summary}, because the files do not describe it in enough detail.`);
+    notes.omit(at, `Outages of ${summary}, which hasim cannot estimate from these files.`);
   for (const { at, stub, format } of imported)
     if (stub?.omission && !unmodeled.some((item) => item.format === format)) notes.omit(at, stub.omission);
   const formatNames = new Map([...byFormat].flatMap(([format, all]) => all.map((source) => [source, format?.name])));

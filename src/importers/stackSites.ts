@@ -1,10 +1,14 @@
 import type { RawFailureDomain } from "../cluster/failureDomains/sitesSection.js";
 import { groupBy } from "../kernel/collections.js";
 import { DEFAULT_REGION } from "../scenario/managed/defaultZones.js";
-import type { ImportedFailureDomain, ImportedService } from "./shared/importedService.js";
+import type { ImportedFailureDomain, ImportedPool, ImportedService } from "./shared/importedService.js";
 
 /** A service or a pool. */
-type Placed = Pick<ImportedService, "fields" | "domains">;
+type Placed = Pick<ImportedService, "fields" | "domains"> & Pick<ImportedPool, "replaces">;
+
+/** Whether infrastructure code shows that a service or pool runs in a cloud. */
+export const runsInCloud = ({ fields, replaces }: Placed): boolean =>
+  fields.managed !== undefined || fields.prices?.value === "cloud" || replaces !== undefined;
 
 const listUsedDomains = ({ domains = [] }: Placed): ImportedFailureDomain[] => domains.filter(({ nodes }) => nodes > 0);
 
@@ -15,8 +19,8 @@ export const formatPlacement = (placed: Placed): string[] | Record<string, numbe
     : Object.fromEntries(listUsedDomains(placed).map(({ name, nodes }) => [name, nodes]));
 
 /**
- * Builds `stack.sites` for the services and pools that are placed in it. Managed services run in regions, so with one of
- * them every zone is nested in its region. A zone whose region is not known is in the one that holds most services.
+ * Builds `stack.sites` for the services and pools that are placed in it. In a cloud, every zone is nested in its
+ * region. A zone whose region is not known is in the one that holds most services.
  */
 export function buildStackSites(placed: readonly Placed[]): RawFailureDomain[] {
   const domains = placed.flatMap(listUsedDomains);
@@ -24,7 +28,7 @@ export function buildStackSites(placed: readonly Placed[]): RawFailureDomain[] {
     (same) => same.find(({ region }) => region) ?? same[0],
   );
   const toSite = ({ name, kind }: ImportedFailureDomain): RawFailureDomain => ({ name, kind });
-  if (!placed.some(({ fields }) => fields.managed)) return byName.map(toSite);
+  if (!placed.some(runsInCloud)) return byName.map(toSite);
   const named = domains.flatMap(({ name, kind, region }) => (kind === "region" ? name : (region ?? [])));
   const regions = [...groupBy(named, String).values()].sort((a, b) => b.length - a.length || (a[0] < b[0] ? -1 : 1));
   const home = regions[0]?.[0] ?? DEFAULT_REGION.name;

@@ -113,6 +113,8 @@ export interface ImportedStackOptions {
   readonly entryPoints?: readonly { readonly name: string }[] | undefined;
   /** The names of the needed services that could not be modeled. */
   readonly unmodeled?: readonly string[] | undefined;
+  /** Whether even a single cluster is written as a stack. */
+  readonly isStack?: boolean | undefined;
   /** The names of the services to write. Default: all. */
   readonly only?: ReadonlySet<string> | undefined;
 }
@@ -130,7 +132,7 @@ export function formatServicesAsScenario(
 ): string {
   const [first] = services;
   const fields =
-    services.length === 1 && first!.design && !options.unmodeled?.length
+    services.length === 1 && first!.design && !options.isStack
       ? buildClusterFields(first!)
       : buildStackFields(services, options);
   return formatCommentedYaml([{ path: ["title"], value: title }, ...topFields, ...fields], heading);

@@ -46,9 +46,6 @@ export const terraformImporter: ConfigFileImporter = {
   parse: parseServices,
 };
 
-/** The unmodeled item reported for a plan unless its scenario has a cloud environment. */
-export const REGION_LOSS_UNMODELED_NOTE = "The loss of a whole region.";
-
 function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
   const roots = sources.map(parseRoot);
   const { kept, leftOut } = connectComponents(roots, readComponents(roots, notes));
@@ -159,8 +156,4 @@ function noteUnmodeledItems(
     );
   const spot = kept.filter(({ isSpot }) => isSpot);
   if (spot[0]) notes.omit(spot[0].service.at, `Interruptions of spot or preemptible instances (${listNames(spot)}).`);
-  // With a managed service, the stack has a region.
-  const [first] = kept.filter(({ service }) => !service.stub);
-  if (first && !kept.some(({ service }) => service.fields.managed))
-    notes.omit(first.service.at, REGION_LOSS_UNMODELED_NOTE);
 }

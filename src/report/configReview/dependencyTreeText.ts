@@ -168,6 +168,8 @@ export function buildDependencySections(
   const hasRegion = endToEnd.sharedCauses.some(({ kind }) => kind === "region");
   const legend = flattenAndDropFalsy<string>(
     `Each figure is for that service alone, without its dependencies${hasRegion ? " or outages of the whole region" : ""}.`,
+    services.some(({ values }) => /^azure-/.test(String(values.managed))) &&
+      "Azure's multi-tenant services are estimated from their SLAs, which gives more downtime than the outage records used for AWS and Google Cloud.",
     "The total counts an outage once, even if it hits several services.",
     rows.length < size && "--details shows the line of every dependency.",
     "To correct this tree, use hasim.yaml.",

@@ -1,6 +1,6 @@
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
-import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
@@ -41,13 +41,17 @@ export function describeTarget({ objective, service, target, result, required }:
 }
 
 /** Lists the single points of failure. It says that there is none only if everything that users need was modeled. */
-function describeSinglePoints({ endToEnd, repository }: ConfigReview): string {
-  const { singlePoints, unmodeled } = endToEnd!;
+function describeSinglePoints({ endToEnd, repository, services }: ConfigReview): string {
+  const { singlePoints, unmodeled, sharedCauses } = endToEnd!;
   const unread = (repository?.unsupported.length ?? 0) + (repository?.unreadable.length ?? 0);
   const isComplete = unmodeled.length + unread === 0;
   if (singlePoints.length > 0)
     return `${isComplete ? "" : "at least "}${singlePoints.length}: ${singlePoints.length > 10 ? formatDistinctNames(singlePoints) : singlePoints.join(", ")}`;
-  if (isComplete) return "none found";
+  const provided = flattenAndDropFalsy<string>(
+    sharedCauses.some(({ kind }) => kind === "region") && "the region",
+    services.some(({ values }) => values.managed) && "the provider's managed services",
+  );
+  if (isComplete) return `none found${provided.length > 0 ? `, apart from ${joinWithAnd(provided)}` : ""}`;
   return `unknown, because ${unmodeled.length > 0 ? "a needed service is not modeled" : "some files were not read"}`;
 }
 

@@ -69,6 +69,10 @@ export function describeFindingEffect({ of, now, mended }: Effect): string {
   return `${label} ${format(now)} → ${format(mended)}${isInconclusive ? " (inconclusive)" : ""}`;
 }
 
+/** Whether the downtime is under a second with and without the fix, so that its figures would say nothing. */
+const isNegligible = ({ of, now, mended }: Effect): boolean =>
+  of === "downtime" && now.mean < 1 && (mended?.mean ?? 0) < 1;
+
 /**
  * Builds a finding: its title, its location, what happens, the fix, and the effect of the fix. Other services with the
  * same finding follow in a line each.
@@ -85,7 +89,7 @@ export function buildFindingSection(
   const description = paragraph(markCodeSpans(text, style), { indent: 2 });
   const rows = flattenAndDropFalsy<{ label: string; value: Span[] }>(
     { label: "Fix", value: markCodeSpans(change, style) },
-    effect && { label: "Effect", value: [{ text: describeFindingEffect(effect) }] },
+    effect && !isNegligible(effect) && { label: "Effect", value: [{ text: describeFindingEffect(effect) }] },
     others.slice(0, maxOthers).map((other, i) => ({
       label: i === 0 || style.markdown ? "Also" : "",
       value: [{ text: `${other.service} (` }, code(formatSourceLocation(other)), { text: ")" }],

@@ -6,6 +6,7 @@ import {
 import type { ImportedSystem } from "../../importers/importSystem.js";
 import { listImportedPools } from "../../importers/pooledServices.js";
 import type { ImportedService } from "../../importers/shared/importedService.js";
+import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import type { SystemEstimator } from "./systemEstimator.js";
 
@@ -76,14 +77,22 @@ const hasNoRedundancy = ({ design, standalone, fields, findings = [] }: Imported
     (fields["pods.count"] ?? (standalone?.fields ?? fields).nodes)?.value === 1) ||
   findings.some(({ code, severity }) => SINGLE_POINT_CODES.has(code) && severity !== "note");
 
-/** Lists the services without redundancy that users need, and for which no other service takes over. */
-function listSinglePoints(system: ImportedSystem): string[] {
-  const withoutAlternatives = (service: ImportedService): ImportedService => ({
-    ...service,
-    dependsOn: service.dependsOn?.filter(({ fallbacks }) => !fallbacks?.length),
-  });
-  const critical = listServicesThatUsersNeed({ ...system, services: system.services.map(withoutAlternatives) });
-  return system.services
-    .filter((service) => critical.has(service.name) && hasNoRedundancy(service))
-    .map(({ name }) => name);
+/** Lists the services without redundancy whose failure alone takes an entry point down. */
+function listSinglePoints({ services, unmodeled, entryPoints }: ImportedSystem): string[] {
+  const byName = new Map([...services, ...unmodeled].map((service) => [service.name, service]));
+  function listCritical(roots: readonly string[]): Set<string> {
+    const critical = new Set(roots);
+    for (const current of critical)
+      for (const { name, fallbacks = [], isSoft } of byName.get(current)?.dependsOn ?? []) {
+        if (isSoft) continue;
+        // Of alternatives, only what they all need is critical.
+        const shared = fallbacks.length === 0 ? [name] : [...getCritical(name)];
+        for (const other of shared)
+          if (fallbacks.every((fallback) => getCritical(fallback).has(other))) critical.add(other);
+      }
+    return critical;
+  }
+  const getCritical = memoize((name: string): ReadonlySet<string> => listCritical([name]));
+  const critical = listCritical(entryPoints.map(({ name }) => name));
+  return services.filter((service) => critical.has(service.name) && hasNoRedundancy(service)).map(({ name }) => name);
 }

@@ -1,8 +1,8 @@
 import { bypassUnmodeledServices, listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
-import type { ImportedSystem } from "../../importers/importSystem.js";
+import { type ImportedSystem, REGION_LOSS_UNMODELED_NOTE } from "../../importers/importSystem.js";
 import { toStandaloneService } from "../../importers/pooledServices.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
-import { REGION_LOSS_UNMODELED_NOTE } from "../../importers/terraform/importer.js";
+import { runsInCloud } from "../../importers/stackSites.js";
 import {
   formatServicesAsScenario,
   listImportedAssumptions,
@@ -33,7 +33,7 @@ export const summarizeImportedSystem = (system: ImportedSystem): ConfigImportSum
 /**
  * Summarizes an imported system and generates its scenario.
  * @param isCluster whether the command needs a single cluster. Otherwise a repository's only cluster becomes a stack if
- * it needs an unmodeled service, which only a stack can name.
+ * it needs an unmodeled service or runs in a cloud, because only a stack names the first and has a region.
  */
 export function buildImportSummaryAndScenario(
   system: ImportedSystem,
@@ -45,8 +45,9 @@ export function buildImportSummaryAndScenario(
   const unmodeled = staysCluster ? [] : listNeededUnmodeledServices(system).map(({ name }) => name);
   const { services: modeled, entryPoints } = bypassUnmodeledServices(system);
   const [first, second] = modeled;
-  const services =
-    first?.design && first.pool && !second && unmodeled.length === 0 ? [toStandaloneService(first)] : modeled;
+  const isInCloud = modeled.some((service) => runsInCloud(service) || (service.pool && runsInCloud(service.pool)));
+  const isStack = unmodeled.length > 0 || (!staysCluster && isInCloud);
+  const services = first?.design && first.pool && !second && !isStack ? [toStandaloneService(first)] : modeled;
   const summary = summarizeImportedSystem({ ...system, services });
   const { roots, environment } = summary.repository ?? {};
   const source = roots && `${roots.join(", ")}${environment ? ` (${environment.name})` : ""}`;
@@ -62,7 +63,7 @@ export function buildImportSummaryAndScenario(
   const fields = [...topFields, ...system.scenarioFields];
   return {
     ...summary,
-    scenario: formatServicesAsScenario(services, title, heading, fields, { entryPoints, unmodeled }),
+    scenario: formatServicesAsScenario(services, title, heading, fields, { entryPoints, unmodeled, isStack }),
   };
 }
 
