@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { measureNodeProcess, median, type ProcessUsage } from "./measure.js";
-import { repositoryFiles } from "./repositoryInputs.js";
+import { type RepositoryKind, repositoryFiles } from "./repositoryInputs.js";
 import {
   distinctClustersStack,
   fiveKindsStack,
@@ -44,8 +44,8 @@ const withTimeLimit = (createInput: () => string): Case => ({
   maxSeconds: 6,
 });
 
-const repository = (services: number, maxRatio: number): Case => ({
-  createInput: () => repositoryFiles(services),
+const repository = (services: number, maxRatio: number, kind?: RepositoryKind): Case => ({
+  createInput: () => repositoryFiles(services, kind),
   commands: ["check input --fail-on never"],
   maxRatio,
 });
@@ -65,7 +65,10 @@ const CASES: Readonly<Record<string, Case>> = {
   "max-time-zones": withTimeLimit(() => fiveKindsStack(400, true)),
   "max-time-distinct": withTimeLimit(() => distinctClustersStack(400)),
   repository: repository(40, 10),
+  "repository-k8s": repository(40, 10, "kubernetes"),
+  "repository-tf": repository(40, 10, "terraform"),
   "repository-10x": repository(400, 100),
+  "repository-run": { ...repository(40, 15), commands: ["run input"] },
   "too-many": { createInput: () => kubernetesManifests(10_000, 1, 0), maxRatio: 1, exit: 2 },
 };
 

@@ -59,10 +59,19 @@ describe("the pool of Kubernetes workloads", () => {
     expect(pool.workloads).toMatchObject([{ replicas: 10, need: 5, perHost: 4 }, { replicas: 2 }, { replicas: 1 }]);
   });
 
-  it("has one node more than the requests need, after those of DaemonSets", () => {
+  it("has one node more than the requests need, after those of DaemonSets, and one in eight for gaps", () => {
     const web = deployment("web", 8, requesting("2"));
     expect(getPool(web).hosts).toBe(4 + 1);
-    expect(getPool(web, deployment("agent", 1, requesting("100m"), {}, "DaemonSet")).hosts).toBe(8 + 1);
+    expect(getPool(web, deployment("agent", 1, requesting("100m"), {}, "DaemonSet")).hosts).toBe(8 + 1 + 1);
+  });
+
+  it("has room to lose a zone, so that more replicas do not add downtime", () => {
+    const zonal = (name: string, replicas: number) =>
+      deployment(name, replicas, requesting("1"), spread(name, 1, "topology.kubernetes.io/zone"));
+    const others = ["a", "b", "c", "d", "e"].map((name) => zonal(name, 4));
+    expect(getPool(zonal("web", 4), ...others)).toMatchObject({ hosts: 6 + 3, sites: [0, 1, 2] });
+    for (const replicas of [3, 5, 8])
+      expect(downtimeOf([zonal("web", replicas), ...others], "web", "a", "b", "c", "d", "e")).toBeLessThan(MINUTE);
   });
 
   it("has a node for each pod that needs one to itself", () => {
@@ -110,6 +119,14 @@ describe("the pool of Kubernetes workloads", () => {
       expect(downtimeOf([other, ...shop], "web", "api")).toBeCloseTo(before, 6);
       expect(downtimeOf([...shop, other], "web", "api")).toBeCloseTo(before, 6);
     }
+  });
+
+  it("gives the same end-to-end downtime whatever the size of a workload with spare replicas", () => {
+    const singles = ["a", "b", "c", "d"].map((name) => deployment(name, 1, requesting("100m")));
+    const downtimes = [2, 3, 4, 5].map((replicas) =>
+      downtimeOf([deployment("web", replicas, requesting("1"), spread("web")), ...singles, ...nodes(6)]),
+    );
+    expect(Math.max(...downtimes) - Math.min(...downtimes)).toBeLessThan(1);
   });
 
   it("is left out for one workload, which stays a cluster", () => {

@@ -23,6 +23,8 @@ import type { KubernetesWorkload } from "./workloads.js";
 import { DEFAULT_TOLERATION } from "./workloadToService.js";
 
 const MIN_ASSUMED_NODES = 3;
+/** Pods that restart one by one leave gaps, so an assumed pool has one more node for this many that are full. */
+const NODES_PER_GAP = 8;
 /** What kube-scheduler counts for a container without requests when it scores nodes. */
 const DEFAULT_REQUESTS: CpuMemoryAmounts = { cpu: 0.1, memory: 200 * MEBIBYTE };
 /** DaemonSets and system pods are taken to leave at least this share of a node. */
@@ -115,6 +117,10 @@ function buildPool(
   };
 }
 
+/**
+ * Assumes enough nodes to lose one, or a whole zone. With fewer, the result would show a shortage that only this
+ * assumption causes, and would change with every repacking of the pods.
+ */
 function assumeNodeCount(
   pool: ImportedPool,
   services: readonly ImportedService[],
@@ -123,11 +129,15 @@ function assumeNodeCount(
 ): ImportedValueWithOrigin<number> {
   const exclusive = pooled.filter(({ placement }) => placement.rules.some(({ strength }) => strength === "exclusive"));
   const widest = Math.max(0, ...exclusive.map(({ workload }) => workload.replicas.value));
-  const count = Math.max(MIN_ASSUMED_NODES, zones.length, widest, countHostsForServices(pool, services) + 1);
+  const full = countHostsForServices(pool, services);
+  const needed = full + Math.floor(full / NODES_PER_GAP);
+  const spare = zones.length > 1 ? Math.ceil(needed / (zones.length - 1)) : 1;
+  const count = Math.max(MIN_ASSUMED_NODES, zones.length, widest, Math.min(MAX_POOLED_COUNT, needed + spare));
   const origin = flattenAndDropFalsy(
     `the pods share ${count} Kubernetes nodes of ${TYPICAL_NODE.cpu} cores and ${TYPICAL_NODE.memory / MEBIBYTE / 1024} GiB`,
     zones.length > 0 ? `in ${formatCountWithNoun(zones.length, "zone")},` : "without zones,",
-    "enough for their requests with a node to spare (to use your nodes, add the output of `kubectl get nodes -o json`)",
+    `enough for their requests with a ${zones.length > 1 ? "zone" : "node"} to spare`,
+    "(to use your nodes, add the output of `kubectl get nodes -o json`)",
   ).join(" ");
   return createAssumedValue(count, origin);
 }

@@ -80,7 +80,7 @@ export const hasSitesInDiagram = (query: ServiceStackWithDesigns, options: Solve
     hasClustersInSharedSites(query) &&
     usesFaultTreeForSites(query, options));
 
-const SITES_IN_FAULT_TREE_NOTE = `In a comparison or sweep, and with more than ${MANY_CLUSTERS} clusters, the response of each cluster to the loss of a site is simulated separately, and the responses are combined analytically. The confidence intervals leave out the sampling error of these responses. To simulate all services together, use --method monte-carlo.`;
+const SITES_IN_FAULT_TREE_NOTE = `In a comparison or sweep, and with more than ${MANY_CLUSTERS} clusters and workloads, the response of each cluster to the loss of a site is simulated separately, and the responses are combined analytically. The confidence intervals leave out the sampling error of these responses. To simulate all services together, use --method monte-carlo.`;
 
 /** Computes what can be known without simulating or solving all services jointly. */
 export function analyzeStackByDecomposition(

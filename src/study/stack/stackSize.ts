@@ -12,9 +12,13 @@ import { findLongestMeanOutage } from "./steadyState.js";
 /** A stack with more clusters, identical or not, is evaluated by methods whose cost hardly depends on their number. */
 export const MANY_CLUSTERS = 10;
 
-/** Checks whether a stack has more than `MANY_CLUSTERS` clusters. */
-export const hasManyClusters = ({ clusters }: ServiceStackWithDesigns): boolean =>
-  clusters.filter(Boolean).length > MANY_CLUSTERS;
+/**
+ * Checks whether a stack has more than `MANY_CLUSTERS` clusters. If it has any, the workloads on its pools count too,
+ * because they would have to be simulated together with it.
+ */
+export const hasManyClusters = ({ clusters, stack }: ServiceStackWithDesigns): boolean =>
+  clusters.some(Boolean) &&
+  stack.members.filter(({ own }, service) => clusters[service] || own?.kind === "pooled").length > MANY_CLUSTERS;
 
 const countClusterNodes = ({ clusters }: ServiceStackWithDesigns): number =>
   sumBy(clusters, (cluster) => cluster?.scenario.spec.nodes ?? 0);

@@ -2,7 +2,7 @@ import { groupBy, range, sum } from "../../../kernel/collections.js";
 import { bisectFirstTrueInteger } from "../../../kernel/math/bisection.js";
 import { BoundedCache, getOrCompute, memoize } from "../../../kernel/memoize.js";
 import { findFailureTolerance } from "./failureSequences.js";
-import { type CompiledPool, compilePool, type HostPool } from "./hostPool.js";
+import { type CompiledPool, compilePool, type HostPool, type PoolWorkload } from "./hostPool.js";
 import { packFullestHostsFirst } from "./minimumSlackPacking.js";
 import { ReplicaScheduler, WAITING } from "./replicaPlacement.js";
 
@@ -96,6 +96,13 @@ function packDecreasing(
 const CHECKED_FAILURES = 3;
 
 /**
+ * Workloads that the loss of one host takes down are placed first. How many hosts they occupy decides the downtime of a
+ * stack, which then does not change with the size of a workload that has a spare replica.
+ */
+const getPlacementTurn = ({ isPlacedLast, replicas, need, perHost = 1 }: PoolWorkload): number =>
+  isPlacedLast ? 2 : Number(replicas - need >= perHost);
+
+/**
  * Returns the scheduler of a pool that has enough hosts. Replicas are spread evenly over all hosts, unless the gaps
  * would then be too small to use: in that case the spare hosts stay empty, like dedicated failover hosts.
  */
@@ -103,10 +110,10 @@ export const getPoolScheduler: (pool: HostPool) => ReplicaScheduler = memoize((p
   const compiled = compilePool(pool);
   const tightest = getTightestPacking(pool);
   const spares = Math.min(CHECKED_FAILURES, pool.hosts - tightest.hosts);
-  const isLast = (replica: number) => Number(pool.workloads[compiled.workloadOf[replica]!]!.isPlacedLast === true);
+  const getTurn = (replica: number) => getPlacementTurn(pool.workloads[compiled.workloadOf[replica]!]!);
   const { sizeOrder } = compiled;
-  const neededFirst = sizeOrder.some(isLast) ? [sizeOrder.toSorted((a, b) => isLast(a) - isLast(b))] : [];
-  for (const order of [...neededFirst, sizeOrder]) {
+  const inTurns = sizeOrder.toSorted((a, b) => getTurn(a) - getTurn(b));
+  for (const order of inTurns.every((replica, i) => replica === sizeOrder[i]) ? [sizeOrder] : [inTurns, sizeOrder]) {
     const even = packDecreasing(compiled, pool.hosts, "emptiest", order);
     const scheduler = even && new ReplicaScheduler(compiled, even);
     if (scheduler && (spares === 0 || findFailureTolerance(scheduler, spares).failures === spares)) return scheduler;
