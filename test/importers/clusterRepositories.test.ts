@@ -34,6 +34,26 @@ describe("what a repository deploys", () => {
     expect(system.repository.unreadable).toEqual([]);
   });
 
+  it("leaves out an Argo CD Application whose only overlay is for development", () => {
+    const system = read({
+      "argocd/search.yaml": {
+        apiVersion: "argoproj.io/v1alpha1",
+        kind: "Application",
+        metadata: { name: "search" },
+        spec: { source: { path: "search/overlays/dev" }, destination: {} },
+      },
+      "search/overlays/dev/all.yaml": writeApp("search"),
+      "web/overlays/prod/all.yaml": writeApp("web"),
+      "skaffold.yaml": "apiVersion: skaffold/v4beta1\nkind: Config",
+      "a-values.yaml": "replicaCount: 1",
+      "b-values.yaml": "replicaCount: 2",
+    });
+    expect(system.services.map(({ name }) => name)).toEqual(["web"]);
+    expect(system.repository.unsupported).toEqual(
+      ["a-values.yaml", "b-values.yaml"].map((file) => ({ file, reason: expect.stringContaining("-f FILE") })),
+    );
+  });
+
   it("counts a loose copy of what an overlay builds once", () => {
     const system = read({
       "base/kustomization.yaml": { resources: ["web.yaml"] },
@@ -118,6 +138,21 @@ describe("dependencies", () => {
     );
     expect(entries).toEqual(["web"]);
     expect(needed).toEqual(["cart", "catalog", "mongo", "mysql", "payment", "user", "web"]);
+  });
+
+  it("puts the services behind a gateway that is seen to call only their registry", () => {
+    const container = writeEnv({ EUREKA_URL: "http://registry:8761", KC_HOSTNAME: "login" });
+    const apps = ["gateway", "blog"].map((name) => writeApp(name, { container }));
+    expect(readGraph(writeIngress("gateway"), writeApp("registry"), ...apps).needed).toEqual([
+      "blog",
+      "gateway",
+      "registry",
+    ]);
+  });
+
+  it("takes no workload for an entry point whose Service is only for metrics", () => {
+    const indexer = writeApp("indexer").replace("spec: {selector:", "spec: {ports: [{name: metrics}], selector:");
+    expect(readGraph(writeApp("shop"), indexer).entries).toEqual(["shop"]);
   });
 
   it("takes a monitoring stack for the application only if it is alone", () => {

@@ -75,7 +75,9 @@ function classifyEndpoint(
   const isCertain =
     Boolean(byScheme) ||
     isClusterHost ||
-    (isAddressKey ? Boolean(store) || key.includes("-") : Boolean(findStoreKindByPort(port)));
+    (isAddressKey
+      ? Boolean(store) || (key.includes("-") && !key.endsWith("-hostname"))
+      : Boolean(findStoreKindByPort(port)));
   return [
     {
       host,

@@ -42,8 +42,10 @@ const MAX_ASSUMED_CALLERS = 3;
 const listNeeds = ({ dependsOn = [] }: Service): string[] =>
   dependsOn.filter(({ isSoft }) => !isSoft).map(({ name }) => name);
 
-const FRONT_END = anyWord("front-?end front ui client (?:api-?)?gateway");
+const FRONT_END = anyWord("front-?end front ui client (?:api-?)?gateway(?:server)?");
 const WEB_SERVER = anyWord("web(?:app)? www nginx");
+/** What a gateway calls to find the services behind it, or to let users in. */
+const PLUMBING = anyWord("registry eureka(?:server)? discovery naming config(?:server)? consul nacos keycloak");
 const BACK_END = anyWord("back-?end api server");
 
 /** If no exposed application is seen to call another, the front ends call those that have a Kubernetes Service. */
@@ -52,8 +54,8 @@ function assumeBackends(services: readonly Service[]): AssumedEdge[] {
   const names = new Set(applications.map(({ name }) => name));
   const exposed = applications.filter(({ exposedBy }) => exposedBy);
   const isSilent = (service: Service): boolean =>
-    !BACK_END.test(toWords(service.name).replace(/api-?gateway/, "")) &&
-    listNeeds(service).every((name) => !names.has(name));
+    !BACK_END.test(toWords(service.name).replace(/api-?gateway|gateway-server/, "")) &&
+    listNeeds(service).every((name) => !names.has(name) || PLUMBING.test(toWords(name)));
   if (exposed.length > MAX_ASSUMED_CALLERS || !exposed.every(isSilent)) return [];
   const called = new Set(applications.flatMap(listCalledServices));
   const backends = applications.filter(

@@ -37,6 +37,7 @@ const STORE_KINDS: readonly StoreKind[] = [
   define("Oracle", "database", "oracle", 1521),
   define("MongoDB", "database", "mongo(?:db)? docdb documentdb", 27017),
   define("Cassandra", "database", "cassandra scylla(?:db)?", 9042),
+  define("Neo4j", "database", "neo4j", 7687, 7474),
   define("ClickHouse", "database", "clickhouse", 8123),
   define("Redis", "cache", "rediss? redishost valkey keydb", 6379, 26379),
   define("Memcached", "cache", "memcached?", 11211),

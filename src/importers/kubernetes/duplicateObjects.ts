@@ -16,6 +16,10 @@ interface Definition {
   readonly tree: YamlConfigNode;
 }
 
+/** Which version of these is used changes no result. */
+const IRRELEVANT_KIND =
+  /^((Cluster)?Role(Binding)?|ServiceAccount|Namespace|NetworkPolicy|(Cluster)?Issuer|Certificate)$/;
+
 const MAX_PATCHES_PER_OBJECT = 20;
 /** How many values are compared or merged in all. Beyond that, duplicates are only chosen from. */
 const MAX_COMPARED_VALUES = 2_000_000;
@@ -76,7 +80,10 @@ export function resolveDuplicateObjects<Item extends Definition>(
     );
     return { definition: base, tree };
   });
-  noteAlternatives(leftOut, notes);
+  noteAlternatives(
+    leftOut.filter(({ other }) => !IRRELEVANT_KIND.test(other.kind)),
+    notes,
+  );
   return resolved;
 }
 

@@ -49,14 +49,16 @@ export function listRootVariants(
         excluded: environments.filter((environment) => environment !== branch.environment),
       }));
     const isNamed = inferEnvironment(root.parts) !== undefined;
-    const chosen = root.branches.find(({ folder }) =>
-      folder ? countEnvironments(getFolder(folder)) > 1 : rivals.has(root),
+    const chosen = root.branches.find(
+      ({ folder }) => rivals.has(root) || (folder && (isOverlay(folder) || countEnvironments(getFolder(folder)) > 1)),
     );
     if (chosen && !isNamed) return [{ ...whole, ...nameBranch(chosen) }];
     const others = rivals.get(root);
     return [others && (isNamed || !root.renames) ? { ...whole, ...nameOverlay(root, others) } : whole];
   });
 }
+
+const isOverlay = (folder: string): boolean => getFileName(getFolder(folder)) === "overlays";
 
 /** Lists one branch for each of the environments that lie side by side. */
 function listAlternativeBranches(branches: readonly EnvironmentBranch[]): EnvironmentBranch[] {

@@ -1,6 +1,7 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { groupBy } from "../../kernel/collections.js";
 import { composeImporter } from "../compose/importer.js";
 import { type ImportedSystem, importReadableFiles } from "../importSystem.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
@@ -88,9 +89,11 @@ export function importRepository(
     const skipped = contents.deployables
       .filter((item) => !selected.has(item) && !read.has(item.file))
       .map((item) => ({ file: item.file, reason: explain(item) }));
+    // Skaffold only deploys the manifests and charts that are read anyway.
     const unsupported = filterByEnvironment(
       contents.unsupported
         .filter((item) => isDeployed(item) && !read.has(item.file))
+        .filter(({ file }) => !(hasManifests && /^skaffold\b/.test(getFileName(file))))
         .map((item) => ({ ...item, format: "", origin: item.file, environment: environment && item.environment })),
       environment?.name,
     );
@@ -100,7 +103,7 @@ export function importRepository(
         roots: repository.roots,
         environment,
         skipped: [...skipped, ...contents.unused, ...repository.skipped],
-        unsupported: unsupported.map(({ file, reason }) => ({ file, reason })),
+        unsupported: generalizeReasons(unsupported),
         unreadable: [...contents.unreadable, ...problems],
         scenarios: contents.scenarios,
       },
@@ -116,6 +119,16 @@ export function importRepository(
       ? options.environment !== undefined
       : !hasCharts && first.services.every(({ auxiliaryRole }) => auxiliaryRole);
   return isComposeSecondary && isComposeNeeded ? attempt(candidates) : first;
+}
+
+/** Puts FILE for the path in the advice that several files share, so that they are listed together. */
+function generalizeReasons(files: readonly SkippedFile[]): SkippedFile[] {
+  const generalize = ({ file, reason }: SkippedFile): string => reason.replace(` ${file} `, " FILE ");
+  const groups = groupBy(files, generalize);
+  return files.map((item) => ({
+    file: item.file,
+    reason: groups.get(generalize(item))!.length > 1 ? generalize(item) : item.reason,
+  }));
 }
 
 export const SECONDARY_COMPOSE_REASON = "a Compose file beside the real deployment; pass the file to check it";

@@ -37,7 +37,9 @@ export function connectKubernetesServices(
   const secretOwners = new NamespacedIndex<string>();
   for (const { name, manifest, store } of allWorkloads)
     for (const secret of store?.secretNames ?? []) secretOwners.add(manifest.namespace, `Secret ${secret}`, name);
-  const selected = new Set(manifests.filter(isService).flatMap((service) => directory.select(service)));
+  const selected = new Set(
+    manifests.filter((one) => isService(one) && !isOnlyForMetrics(one)).flatMap((service) => directory.select(service)),
+  );
   const exposures = findExposures(manifests, directory, names);
 
   const resolve = (
@@ -104,6 +106,12 @@ export function connectKubernetesServices(
       auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole({ name: service.name, namespace }),
     };
   });
+}
+
+/** A worker often has a Service only so that Prometheus finds it. */
+function isOnlyForMetrics({ spec }: KubernetesManifest): boolean {
+  const { items } = spec.get("ports");
+  return items.length > 0 && items.every((port) => /metrics|prometheus/.test(port.get("name").text ?? ""));
 }
 
 /** Finds how users reach each service. A route's backend that is not in the files is listed under its own name. */
