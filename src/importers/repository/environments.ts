@@ -145,11 +145,11 @@ export function selectEnvironment(
       ? [wanted]
       : matches.filter((name) => name !== wanted);
   if (match !== undefined && rivals.length === 0)
-    return select(match, requested ? `selected by ${requested.by}` : "it is the production environment");
+    return select(match, requested ? `${requested.by} selects it` : "it is the production environment");
   const reject = (message: string, suggestion: string | undefined): EnvironmentError => ({ message, suggestion });
   if (match !== undefined)
     return reject(`has several ${wanted} environments (${joinWithAnd([match, ...rivals])}); select one`, match);
-  if (requested && wanted === DEFAULT_ENVIRONMENT) return select(wanted, `selected by ${requested.by}`);
+  if (requested && wanted === DEFAULT_ENVIRONMENT) return select(wanted, `${requested.by} selects it`);
   if (requested)
     return reject(
       `has no environment named ${quoteValueForMessage(requested.name)}; ${names.length > 0 ? `it has ${joinWithAnd(names)}` : `it has only one, so remove ${requested.by}`}`,

@@ -1,0 +1,38 @@
+import { describe, expect, it } from "vitest";
+import { checkAsJson, runIn, writeRepository } from "./repositoryHelpers.js";
+
+const GROUP = `resource "aws_autoscaling_group" "web" {
+  min_size           = 2
+  max_size           = 4
+  availability_zones = ["eu-west-1a", "eu-west-1b"]
+}
+`;
+const BUCKET = 'resource "aws_s3_bucket" "logs" {}\n';
+
+describe("a system in a cloud", () => {
+  it("has the outages of its region with or without a managed service, in check and in run", async () => {
+    const [alone, withBucket] = [GROUP, GROUP + BUCKET].map((text) => writeRepository({ "main.tf": text }));
+    const { endToEnd } = (await checkAsJson(alone)).review;
+    expect(endToEnd.sharedCauses).toContainEqual(expect.objectContaining({ name: "eu-west-1", kind: "region" }));
+    expect((await checkAsJson(withBucket)).review.endToEnd.downtimePerYear).toBeCloseTo(endToEnd.downtimePerYear, 3);
+    expect((await runIn(alone, "import .")).stdout).toMatch(/name: eu-west-1\s+kind: region/);
+  });
+});
+
+describe("single points of failure", () => {
+  it("include what all alternatives need, but not the alternatives", async () => {
+    const services = ["front", "blue", "green", "store"].map(
+      (name) => `  ${name}: {image: shop/${name}, restart: always}\n`,
+    );
+    const folder = writeRepository({
+      "compose.yaml": `services:\n${services.join("")}`,
+      "hasim.yaml": `entryPoints: [front]
+services:
+  front: {dependsOn: [{anyOf: [blue, green]}]}
+  blue: {dependsOn: [store]}
+  green: {dependsOn: [store]}
+`,
+    });
+    expect((await checkAsJson(folder)).review.endToEnd.singlePoints.sort()).toEqual(["Docker host", "front", "store"]);
+  });
+});
