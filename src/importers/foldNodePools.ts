@@ -49,5 +49,10 @@ function toPoolFinding(finding: ConfigFinding): ConfigFinding {
   const { domains, fields } = finding.effect?.fixed ?? {};
   const hosts = fields?.nodes as number | undefined;
   const isKnown = finding.effect?.metric === "downtime" && (domains ?? hosts) !== undefined;
-  return { ...finding, effect: isKnown ? { metric: "downtime", fixed: { pool: { hosts, domains } } } : undefined };
+  const before = finding.effect?.conditions?.domains;
+  const conditions = before && { conditions: { pool: { domains: before } } };
+  return {
+    ...finding,
+    effect: isKnown ? { metric: "downtime", ...conditions, fixed: { pool: { hosts, domains } } } : undefined,
+  };
 }

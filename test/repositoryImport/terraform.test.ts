@@ -14,7 +14,7 @@ async function check(files: Record<string, string>, paths = "."): Promise<string
     ...entryPoints.map(({ name, origin }) => `entry ${name} (${origin})`),
     ...services.flatMap(({ name, dependsOn = [], findings = [], auxiliaryRole }) => [
       ...(auxiliaryRole ? [`${name} (${auxiliaryRole})`] : []),
-      ...dependsOn.map((edge) => `${name} ─ ${edge.name} (${edge.origin})`),
+      ...dependsOn.map((edge) => `${name} ${edge.isSoft ? "~" : "─"} ${edge.name} (${edge.origin})`),
       ...findings.map(({ at, text, change }) => `${relative(folder, at.file)}:${at.line} ${text} ${change}`),
     ]),
     ...repository.skipped.map(({ reason }) => reason),
@@ -99,7 +99,40 @@ describe("edges and entry points on AWS", () => {
   });
 });
 
+describe("machines that serve no requests", () => {
+  it("include the source of an image, and a target without weight", async () => {
+    const target = (name: string): string =>
+      resource(`aws_instance.${name}`) +
+      resource(`aws_lb_target_group.${name}`) +
+      resource(
+        `aws_lb_target_group_attachment.${name}`,
+        `target_group_arn = aws_lb_target_group.${name}.arn; target_id = aws_instance.${name}.id`,
+      );
+    const weigh = (name: string, weight: number): string =>
+      `target_group { arn = aws_lb_target_group.${name}.arn; weight = ${weight};};`;
+    const text = await check({
+      "main.tf":
+        resource("aws_lb.front") +
+        resource(
+          "aws_lb_listener.http",
+          `load_balancer_arn = aws_lb.front.arn; default_action { forward { ${weigh("blue", 100)}${weigh("green", 0)}};}`,
+        ) +
+        target("blue") +
+        target("green") +
+        resource("aws_instance.seed") +
+        resource("aws_ami_from_instance.app", "source_instance_id = aws_instance.seed.id"),
+    });
+    expect(text).toContain("aws_instance.seed (the source of a machine image)");
+    expect(text).toMatch(/─ \S+blue .*~ \S+green /);
+  });
+});
+
 describe("files beside Terraform source", () => {
+  it("skips a committed state, which would count each resource twice", async () => {
+    const text = await check({ "main.tf": database("orders"), "terraform.tfstate": '{"terraform_version": "1.9.0"}' });
+    expect(text).toMatch(/a state or plan beside its source code.*0 unreadable/);
+  });
+
   it("reads neither Packer templates nor the Compose file of what ECS runs", async () => {
     const text = await check({
       "main.tf": resource("aws_ecs_service.api", "desired_count = 2"),

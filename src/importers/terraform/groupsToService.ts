@@ -1,7 +1,7 @@
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { maxBy, sumBy, unique } from "../../kernel/collections.js";
 import { parseInstanceName } from "../../scenario/prices/instanceSizes.js";
-import { buildDefaultZoneSpreadFields, buildOnePodPerNodeFields } from "../kubernetes/nodes.js";
+import { buildOnePodPerNodeFields } from "../kubernetes/nodes.js";
 import {
   type ConfigFinding,
   createAssumedValue,
@@ -171,12 +171,25 @@ function buildClusterForm(
     ...shape,
     fields: {
       ...shape.fields,
-      ...(isKubernetes && nodes.value > 1 && buildDefaultZoneSpreadFields(zones)),
+      ...(isKubernetes && nodes.value > 1 && buildReplacedNodeFields(nodes.value)),
       ...(!group.managed && group.size?.value !== undefined && { size: group.size }),
       ...(group.managed && { "node.failures": group.role === "containers" ? CONTAINER_FAILURES : INSTANCE_FAILURES }),
       ...CLOUD_VM_SCENARIO_FIELDS,
     },
     domains: placeInZones(zones, region),
+  };
+}
+
+/** A node group replaces a lost node, so its pod does not stay on one of the others, as it would in a fixed cluster. */
+function buildReplacedNodeFields(nodes: number): ImportedScenarioFields {
+  const origin =
+    "each Kubernetes node runs one pod of the application, and half of them, rounded down, can carry its load, because no workload manifest was read";
+  return {
+    state: createAssumedValue("stateless", origin),
+    "pods.count": undefined,
+    "pods.reserve": createAssumedValue(0, origin),
+    "pods.perNode": createAssumedValue(1, origin),
+    "pods.need": createAssumedValue(Math.floor(nodes / 2), origin),
   };
 }
 

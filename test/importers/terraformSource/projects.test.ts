@@ -22,7 +22,7 @@ describe("root modules", () => {
       "modules/unused/main.tf": ROOT,
     };
     expect(listProjects(files)).toEqual(["envs/dev", "envs/prod"]);
-    expect(findProjects(files).skipped).toMatchObject([{ file: "modules/unused" }]);
+    expect(findProjects(files).unused).toMatchObject([{ file: "modules/unused" }]);
   });
 
   it("include a module that only its examples call, and a library if there is nothing else", () => {

@@ -63,7 +63,7 @@ export function addAssumedEdges(
     findOnly(({ kind }) => kind === "cache"),
   ];
   for (const to of stores) {
-    if (!to || edges.listCallers(to).some(({ kind }) => kind === "application")) continue;
+    if (!to || edges.listCallers(to).some((from) => from.kind === "application" && serving.includes(from))) continue;
     const applications = listApplications(to);
     if (edges.listCallers(to).length > 0 && applications[0]?.kind === "function") continue;
     const lastTier = applications.filter((other) => !edges.listFrom(other).some((edge) => callsOthers(edge.to.kind)));

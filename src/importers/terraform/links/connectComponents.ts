@@ -39,8 +39,14 @@ export function connectComponents(
   const components = [...own, ...dns];
   const isRouted = (component: CloudComponent) => edges.listCallers(component).some(({ kind }) => kind === "front");
   const deadLetterQueues = findDeadLetterQueues(roots, graph);
+  const imaged = new Set(
+    graph.links.resources
+      .filter(({ type }) => type === "aws_ami_from_instance")
+      .flatMap((image) => graph.findRoutes([image], []).map(({ to }) => to)),
+  );
   const roles = assignRoles(own, (component) => {
     if (deadLetterQueues.has(component)) return DEAD_LETTER_QUEUE;
+    if (imaged.has(component) && !isRouted(component)) return "the source of a machine image";
     if (component.kind === "storage" && isRouted(component)) return undefined;
     const isAccessHost = edges.listCallers(component).length === 0 && admitsOnlyAdmins(component, rules.get(component));
     const hasWork = edges.listFrom(component).some(({ isSoft }) => !isSoft);
@@ -89,7 +95,7 @@ export function connectComponents(
     const { at, kubernetesNodes } = component.service;
     if (isCalled(component)) return undefined;
     // A cluster's own load balancers are created by its workloads, and are not in the files.
-    if (kubernetesNodes) return { at, origin: "stands for its workloads, which are not in the files" };
+    if (kubernetesNodes) return { at, origin: "stands for its workloads, of which none was read" };
     // Otherwise the stores behind applications in remote modules would be the entry points.
     const isFirst = isOnlyUnmodeled && callsOthers(component.kind) && edges.listFrom(component).length > 0;
     return isFirst ? { at, origin: "no other service calls it" } : exposures.get(component);

@@ -7,6 +7,7 @@ import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
 import { callsOthers } from "../serviceTypes.js";
 import { BACKEND_POOLS, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
+import type { ResourceLink } from "./resourceLinks.js";
 import type { IngressRule } from "./securityGroups.js";
 import type { Route, ServiceGraph } from "./serviceGraph.js";
 
@@ -78,8 +79,16 @@ function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
   const pool = links.findLast(({ from }) => isBackendPool(from))?.from;
   const { at, key } = pool ? links.at(-1)! : links[0]!;
   const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : key;
-  return { to, at, origin, pool };
+  return { to, at, origin, pool, isSoft: hasNoWeight(links[0]!) };
 }
+
+/** Whether a listener forwards none of its requests along a link, as to the idle half of a blue-green deployment. */
+const hasNoWeight = ({ from, path }: ResourceLink): boolean =>
+  path.includes("target_group") &&
+  path
+    .slice(0, -1)
+    .reduce((node, key) => node.items[Number(key)] ?? node.get(key), from.values)
+    .get("weight").text === "0";
 
 function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
   const { at, key } =
@@ -108,7 +117,7 @@ export function addAdmittedEdges(
       if (isForAdmins || to.kind === "function" || (callsOthers(to.kind) && peers.length > 1)) return [];
       const edge = { to, at, origin: `admitted by ${formatLocalName(group)}` };
       return sources
-        .filter((admitted) => !admitted.some((from) => edges.has(from, to)))
+        .filter((admitted) => !admitted.some((from) => isServing(from) && edges.has(from, to)))
         .flat()
         .filter((from) => callsOthers(from.kind) && isServing(from))
         .filter((from) => from.kind !== "front" || (callsOthers(to.kind) && edges.listFrom(from).length === 0))

@@ -31,6 +31,7 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
     anyWord("tf-?(?:state|locks?) terraform remote-state state-?lock(?:ing)? locks?"),
   ],
   ["Terraform's state", ["storage"], anyWord("state")],
+  ["logs", ["database"], /(?:^|-)(?:logs|logging)-?$/],
   ["logs", ["storage"], anyWord("logs? logging (?:cloud)?trail audit athena")],
   [
     "build artifacts",

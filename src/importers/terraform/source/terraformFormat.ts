@@ -1,5 +1,5 @@
 import { groupBy } from "../../../kernel/collections.js";
-import { getFolder } from "../../repository/paths.js";
+import { getFileName, getFolder } from "../../repository/paths.js";
 import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../../repository/project.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
 import { evaluateOrUnknown } from "./evaluateExpression.js";
@@ -37,7 +37,8 @@ const BACKEND_BLOCK = /(^|\{)[ \t]*(backend[ \t]+"|cloud[ \t]*\{)/m;
 /** Marks a file that is binary or cannot be read. Its folder is rendered, so that the file is reported. */
 const UNREADABLE = "\0";
 
-const LIBRARY_FOLDER = /(^|\/)_?((tf|terraform)[-_])?modules?(\/|$)/;
+const RESULT_FILE = /\.tfstate$|(^|[/._-])(tf)?(plan|state)([._-][\w-]{1,40})?\.json$/;
+const LIBRARY_FOLDER = /(^|\/)_?(\w{1,20}[-_])?modules?(\/|$)/;
 /** A module that only its examples and tests call is what the repository deploys. */
 const EXAMPLE_FOLDER = /(^|\/)(examples?|tests?|fixtures|wrappers)(\/|$)/;
 
@@ -80,10 +81,17 @@ function findProjects(parser: HclParser, cache: ParseCache, files: RepositoryFil
     ),
   );
   const reason = "a Terraform module that no root module calls; pass its folder to check it with its defaults";
+  const results = files.paths.filter(
+    (path) => RESULT_FILE.test(path) && rootSet.has(getFolder(path.replace(/terraform\.tfstate\.d\/[^/]+\//, ""))),
+  );
   return {
     projects: [...projects, ...terragrunt.projects],
-    claimed: [...files.paths.filter(isTerraformSourceFile), ...(folders.size > 0 ? variableFiles : [])],
-    skipped: [...unused.map((file) => ({ file, reason })), ...terragrunt.skipped],
+    claimed: [...files.paths.filter(isTerraformSourceFile), ...(folders.size > 0 ? variableFiles : []), ...results],
+    skipped: terragrunt.skipped,
+    unused: [
+      ...unused.map((file) => ({ file, reason })),
+      ...results.map((file) => ({ file, reason: "a state or plan beside its source code; pass the file to check it" })),
+    ],
   };
 }
 
@@ -132,7 +140,7 @@ function renderProject(
       const value = evaluateOrUnknown(expression, scope);
       variables.set(
         name,
-        isExampleFile(file) ? addAssumption(value, `Variables are assumed to be as in ${file}`) : value,
+        isExampleFile(file) ? addAssumption(value, `Variables are assumed to be as in ${getFileName(file)}`) : value,
       );
     }
   return evaluateRootModule(loader, budget, {
