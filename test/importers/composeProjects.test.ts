@@ -102,6 +102,19 @@ describe("Compose files in a repository", () => {
     expect(system.listEdges("proxy")).toEqual(["web lb/site.conf:2"]);
   });
 
+  it("needs only one of the different services in an upstream", () => {
+    const system = importFolder({
+      "compose.yaml": compose("lb: {build: lb, ports: ['80:80'], depends_on: [blue, green]}, blue: {build: b}, green: {build: g}"),
+      "lb/site.conf": "upstream a {\nserver blue;\nserver green;\n}\nserver { location / { proxy_pass http://a; } }\n",
+    });
+    expect(system.find("lb").dependsOn).toMatchObject([{ name: "blue", fallbacks: ["green"] }, { name: "Docker host" }]);
+  });
+
+  it("groups lettered replicas, and knows a worker by its command", () => {
+    const text = "web-a: {image: x}, web-b: {image: x}, long: {image: x, command: bench worker --queue long}";
+    expect(importFolder({ "compose.yaml": compose(text) }).entryPoints.map(({ name }) => name)).toEqual(["web"]);
+  });
+
   it("enters through Traefik's routes, and leaves admin tools and jobs out", () => {
     const system = importFolder({
       "compose.yaml": `services:

@@ -6,6 +6,10 @@ const PROXY = anyWord("nginx haproxy caddy envoy traefik httpd router proxy gate
 /** Unlike `payment-gateway`, these names mean a front door even if other services publish ports too. */
 const API_GATEWAY = /(?:^|api-?)gateway(?:-(?:service|server))?$/;
 
+const WEB_SERVER = anyWord("web www app api ui front-?end back-?end service gunicorn uwsgi php(?:-?fpm)?");
+/** Of more services than this, a plain proxy is taken to reach only those that are named like web servers. */
+const MAX_UNNAMED_ROUTES = 5;
+
 const listTargets = ({ dependsOn = [], calls = [] }: ImportedService): string[] => [
   ...dependsOn.map(({ name }) => name.toLowerCase()),
   ...calls.flatMap(({ host }) => host ?? []),
@@ -31,9 +35,12 @@ export function assumeProxyRoutes(services: readonly ImportedService[]): Importe
   const called = new Set(
     applications.filter((service) => !listTargets(service).includes(proxy.name)).flatMap(listTargets),
   );
-  const routes = applications
+  const uncalled = applications
     .filter((service) => service !== proxy && !called.has(service.name.toLowerCase()))
-    .filter((service) => !isWorker(service) && !listTargets(service).includes(proxy.name))
+    .filter((service) => !isWorker(service) && !listTargets(service).includes(proxy.name));
+  const named = uncalled.filter(({ name }) => WEB_SERVER.test(toWords(name)));
+  const isVague = uncalled.length > MAX_UNNAMED_ROUTES && named.length > 0 && !API_GATEWAY.test(toWords(proxy.name));
+  const routes = (isVague ? named : uncalled)
     .map(({ name, at }) => ({ name, at, origin: `assumed: no file shows where ${proxy.name} sends requests` }));
   return services.map((service) =>
     service === proxy ? { ...proxy, dependsOn: [...proxy.dependsOn!, ...routes] } : service,

@@ -2,14 +2,16 @@ import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { findAddressesInCommand, findAddressesInVariable } from "../graph/addresses.js";
+import { listTargets } from "../graph/serviceTraits.js";
 import { findStoreKindByPort } from "../graph/storeKinds.js";
 import type { CalledAddress, ImportEvidence, ImportedDependency, ImportedService } from "../shared/importedService.js";
+import type { BalancedAddress } from "../shared/loadBalancer.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeContainer, ComposeDeployment } from "./containers.js";
-import type { ComposeReplicaGroup } from "./replicaGroups.js";
+import { type ComposeReplicaGroup, getCommandText } from "./replicaGroups.js";
 
 /** How a service is connected to users and to other services. */
-type Connections = Pick<ImportedService, "calls" | "aliases" | "exposedBy" | "mayBeInternal"> & {
+type Connections = Pick<ImportedService, "calls" | "aliases" | "exposedBy" | "mayBeInternal" | "isBackground"> & {
   readonly dependsOn: ImportedDependency[];
 };
 
@@ -25,7 +27,7 @@ const listHostNames = ({ name, get }: ComposeContainer): string[] =>
     .map((host) => host.toLowerCase());
 
 /** An application keeps serving while its mail waits. */
-const MAIL_RELAY = /^(smtp|mailer|mail-?relay)$/;
+const MAIL_RELAY = /^(smtp|mail(er)?|mail-?relay)$/;
 
 /** Lists the services that a container's own keys say that it needs. */
 const listDeclaredDependencies = ({ get }: ComposeContainer): ImportedDependency[] =>
@@ -64,6 +66,9 @@ function findRoute({ get }: ComposeContainer): (ImportEvidence & { readonly prox
 /** Matches a mapping from a host port below 1000 that is not bound to localhost. */
 const WELL_KNOWN_PORT = /^(?!127\.)([\d.]*:)?[1-9]\d{0,2}:\d+(\/\w+)?$/;
 
+/** Matches the command of a queue's consumer, but not an option such as --worker-class. */
+const WORKER_COMMAND = /(?<![\w.-])((rq)?worker|sidekiq|celery|queue:work|horizon)(?![\w.-])/;
+
 const listWords = (node: YamlConfigNode): readonly YamlConfigNode[] => (node.isList ? node.items : [node]);
 
 /**
@@ -75,7 +80,7 @@ export function connectComposeGroups(
   { containers, jobs, inactive }: ComposeDeployment,
   groups: readonly ComposeReplicaGroup[],
   getName: (group: ComposeReplicaGroup) => string,
-  listConfigCalls: (group: ComposeReplicaGroup) => readonly CalledAddress[],
+  listConfigCalls: (group: ComposeReplicaGroup) => readonly BalancedAddress[],
 ): Map<ComposeReplicaGroup, Connections> {
   const byHost = new Map(groups.flatMap((group) => group.members.flatMap(listHostNames).map((host) => [host, group])));
   const jobsByName = new Map(jobs.map((job) => [job.name, job]));
@@ -95,6 +100,15 @@ export function connectComposeGroups(
     ({ key, at }) => `${at.file}:${at.line} ${key}`,
   );
 
+  const findCallee = ({ host = "" }: CalledAddress) => byHost.get(host.replace(/^tasks\./, ""));
+
+  /** Lists an edge for each backend of a proxy whose servers are different services. One of them is enough. */
+  const listBalancedEdges = (group: ComposeReplicaGroup): ImportedDependency[] =>
+    [...groupBy(listConfigCalls(group), ({ backend }) => backend)].flatMap(([backend, calls]) => {
+      const [name, ...fallbacks] = unique(calls.flatMap((call) => findCallee(call) ?? []).map(getName));
+      return backend && name && fallbacks[0] ? [{ name, fallbacks, at: calls[0].at, origin: calls[0].origin }] : [];
+    });
+
   const listCalls = (group: ComposeReplicaGroup): CalledAddress[] =>
     group.members
       .flatMap(({ environment, get }) => [
@@ -106,9 +120,9 @@ export function connectComposeGroups(
         }),
         ...findAddressesInCommand([...listWords(get("entrypoint")), ...listWords(get("command"))]),
       ])
-      .concat(listConfigCalls(group))
+      .concat(listConfigCalls(group).map(({ backend: _, ...call }) => call))
       .flatMap((call) => {
-        const callee = byHost.get(call.host?.replace(/^tasks\./, "") ?? "");
+        const callee = findCallee(call);
         if (!callee) return notRunning.has(call.host ?? "") ? [] : [call];
         return getName(callee) === getName(group) ? [] : [{ ...call, host: getName(callee).toLowerCase() }];
       });
@@ -144,15 +158,16 @@ export function connectComposeGroups(
     return port ? { exposedBy: { at: port.at, origin: "published port" }, mayBeInternal: !wellKnown } : {};
   };
 
-  return new Map(
-    groups.map((group) => [
-      group,
-      {
-        dependsOn: listEdges(group),
-        calls: listCalls(group),
-        ...findExposure(group),
-        aliases: unique([getName(group).toLowerCase(), ...group.members.flatMap(listHostNames)]),
-      },
-    ]),
-  );
+  const connect = (group: ComposeReplicaGroup): Connections => {
+    const balanced = listBalancedEdges(group);
+    const covered = new Set(balanced.flatMap(listTargets).map((name) => name.toLowerCase()));
+    return {
+      dependsOn: [...listEdges(group).filter(({ name }) => !covered.has(name.toLowerCase())), ...balanced],
+      calls: listCalls(group).filter(({ host = "" }) => !covered.has(host)),
+      ...findExposure(group),
+      isBackground: WORKER_COMMAND.test(getCommandText(group.members[0])) || undefined,
+      aliases: unique([getName(group).toLowerCase(), ...group.members.flatMap(listHostNames)]),
+    };
+  };
+  return new Map(groups.map((group) => [group, connect(group)]));
 }

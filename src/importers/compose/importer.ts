@@ -121,7 +121,14 @@ function buildServices(
       findings: [...service.findings!, ...listConfigFindings(daemons)],
     };
   });
-  return assumeProxyRoutes(services);
+  if (monitored?.role !== "standbys") return assumeProxyRoutes(services);
+  // The sentinels are part of the model of the service that they watch.
+  const [watcher, watched] = [sentinels!, monitored].map((group) => services[groups.indexOf(group)]!);
+  return assumeProxyRoutes(
+    services
+      .filter((service) => service !== watcher)
+      .map((one) => (one === watched ? { ...one, findings: [...one.findings!, ...watcher!.findings!.map(withoutBeforeAfterSpec)] } : one)),
+  );
 }
 
 /** The Compose file decides how many containers there are, and where they run. */

@@ -7,6 +7,7 @@ import { galeraImporter } from "../galera/importer.js";
 import { findAddressesInFile } from "../graph/addresses.js";
 import { haproxyImporter } from "../haproxy/importer.js";
 import { kafkaImporter } from "../kafka/importer.js";
+import { keepalivedImporter } from "../keepalived/importer.js";
 import { listNginxTargets, nginxImporter } from "../nginx/importer.js";
 import { patroniImporter } from "../patroni/importer.js";
 import { rabbitmqImporter } from "../rabbitmq/importer.js";
@@ -18,12 +19,14 @@ import { ImportDiagnostics } from "../shared/configValueReader.js";
 import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import type { CalledAddress, ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
+import type { BalancedAddress } from "../shared/loadBalancer.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { zookeeperImporter } from "../zookeeper/importer.js";
 import type { ComposeApplication, ComposeFolder } from "./loadApplication.js";
 
 const DAEMON_IMPORTERS: readonly ConfigFileImporter[] = [
   haproxyImporter,
+  keepalivedImporter,
   patroniImporter,
   zookeeperImporter,
   etcdImporter,
@@ -121,7 +124,7 @@ export function listUnmountedConfigs(
 
 /** What the config files of a service's containers say. */
 export interface MountedConfig {
-  readonly calls: readonly CalledAddress[];
+  readonly calls: readonly BalancedAddress[];
   /** The services that the daemons' importers make of them. */
   readonly daemons: readonly ImportedService[];
 }
@@ -138,11 +141,11 @@ export function readMountedConfigs(sources: readonly ImportedTextFile[]): Mounte
     if (!importer) return { calls: group.flatMap(listPossibleAddresses), daemons: [] };
     const daemons = ignoreUnparsable(() => importer.parse(group, new ImportDiagnostics())) ?? [];
     const origin = importer === haproxyImporter ? "backend" : importer.name;
-    const calls = daemons.flatMap(({ stub, hosts = [], at }) =>
+    const calls = daemons.flatMap(({ name, stub, hosts = [], at }) =>
       stub
         ? hosts
             .filter((host) => !isLoopbackOrWildcardHost(host))
-            .map((host) => ({ host, at, origin, isUncertain: true }))
+            .map((host) => ({ host, at, origin, isUncertain: true, backend: importer === haproxyImporter ? name : undefined }))
         : [],
     );
     return { calls, daemons };

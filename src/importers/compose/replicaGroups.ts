@@ -20,9 +20,9 @@ const STANDBY_WORD = /replica|slave|standby|secondary/;
 const HAS_WORKERS = /jenkins|locust|jmeter|spark|hadoop|hbase|mesos|salt|buildbot/;
 
 const getFamily = ({ software }: ComposeContainer): string => software.name.replace(/^postgresql/, "postgres");
-/** Removes the number from web2, es-01 and node1.example. */
+/** Removes the number or letter from web2, es-01, web-b and node1.example. */
 const getNameStem = ({ name }: ComposeContainer): string =>
-  name.replace(/(?<=\D)[-_]?\d+$|(?<=[a-z]{2})\d+(?=[._-])/, "");
+  name.replace(/(?<=\D)[-_]?\d+$|(?<=.)[-_][a-e]$|(?<=[a-z]{2})\d+(?=[._-])/, "");
 const getSoftwareKey = ({ software, get }: ComposeContainer): string =>
   [software.name, ...["context", "dockerfile", "target"].map((key) => get("build", key).text)].join();
 const isSentinel = ({ name, software }: ComposeContainer): boolean =>
