@@ -12,6 +12,7 @@ import type { PresetCatalog } from "../input/presets/catalog.js";
 import type { CommentedYamlField } from "../input/yaml/commentedYaml.js";
 import { groupBy } from "../kernel/collections.js";
 import { parseScenario } from "../scenario/parseScenario.js";
+import { foldDockerHost } from "./compose/foldHost.js";
 import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
 import { foldNodePools } from "./foldNodePools.js";
 import type { ImportedEntryPoint } from "./graph/entryPoints.js";
@@ -133,7 +134,7 @@ function importFiles(
     services: linked,
     entryPoints,
     unknownNames,
-  } = linkServices(foldNodePools(mergeImportedServices(imported)), notes, settings);
+  } = linkServices(foldDockerHost(foldNodePools(mergeImportedServices(imported))), notes, settings);
   const checked = linked.map((service) => applyDaemonSettingLimits(service, catalog));
   if (settings) notes.problems.push(...validateSettingsInStack(checked, settings, catalog));
   // A service of a named file with errors is incomplete, so more errors about it would only mislead.

@@ -104,10 +104,15 @@ describe("Compose files in a repository", () => {
 
   it("needs only one of the different services in an upstream", () => {
     const system = importFolder({
-      "compose.yaml": compose("lb: {build: lb, ports: ['80:80'], depends_on: [blue, green]}, blue: {build: b}, green: {build: g}"),
+      "compose.yaml": compose(
+        "lb: {build: lb, ports: ['80:80'], depends_on: [blue, green]}, blue: {build: b}, green: {build: g}",
+      ),
       "lb/site.conf": "upstream a {\nserver blue;\nserver green;\n}\nserver { location / { proxy_pass http://a; } }\n",
     });
-    expect(system.find("lb").dependsOn).toMatchObject([{ name: "blue", fallbacks: ["green"] }, { name: "Docker host" }]);
+    expect(system.find("lb").dependsOn).toMatchObject([
+      { name: "blue", fallbacks: ["green"] },
+      { name: "Docker host" },
+    ]);
   });
 
   it("groups lettered replicas, and knows a worker by its command", () => {
@@ -239,6 +244,14 @@ describe("the machines of a Compose project", () => {
     }).find("db");
     expect(fields["pods.need"]!.value).toBe(3);
     expect(findings![0]!.text).toContain("its own data");
+  });
+
+  it("takes the only virtual machine for the Docker host", () => {
+    const template = "Resources:\n  Server:\n    Type: AWS::EC2::Instance\n    Properties: {InstanceType: t3.small}\n";
+    const system = importFolder({ "compose.yaml": BASE, "infra/server.yaml": template });
+    expect(system.names).toEqual(APP);
+    expect(system.find("Docker host").at.file).toBe("infra/server.yaml");
+    expect(system.entryPoints.map(({ name }) => name)).toEqual(["web"]);
   });
 });
 

@@ -1,4 +1,4 @@
-import { isApplication, isWorker } from "../graph/serviceTraits.js";
+import { isApplication, isWorker, listCalledServices } from "../graph/serviceTraits.js";
 import { anyWord, toWords } from "../graph/words.js";
 import type { ImportedService } from "../shared/importedService.js";
 
@@ -10,9 +10,9 @@ const WEB_SERVER = anyWord("web www app api ui front-?end back-?end service guni
 /** Of more services than this, a plain proxy is taken to reach only those that are named like web servers. */
 const MAX_UNNAMED_ROUTES = 5;
 
-const listTargets = ({ dependsOn = [], calls = [] }: ImportedService): string[] => [
-  ...dependsOn.map(({ name }) => name.toLowerCase()),
-  ...calls.flatMap(({ host }) => host ?? []),
+const listTargets = (service: ImportedService): string[] => [
+  ...listCalledServices(service).map((name) => name.toLowerCase()),
+  ...(service.calls ?? []).flatMap(({ host }) => host ?? []),
 ];
 
 /** Finds the only exposed API gateway, or else a proxy that is the only exposed service. */
@@ -40,8 +40,11 @@ export function assumeProxyRoutes(services: readonly ImportedService[]): Importe
     .filter((service) => !isWorker(service) && !listTargets(service).includes(proxy.name));
   const named = uncalled.filter(({ name }) => WEB_SERVER.test(toWords(name)));
   const isVague = uncalled.length > MAX_UNNAMED_ROUTES && named.length > 0 && !API_GATEWAY.test(toWords(proxy.name));
-  const routes = (isVague ? named : uncalled)
-    .map(({ name, at }) => ({ name, at, origin: `assumed: no file shows where ${proxy.name} sends requests` }));
+  const routes = (isVague ? named : uncalled).map(({ name, at }) => ({
+    name,
+    at,
+    origin: `assumed: no file shows where ${proxy.name} sends requests`,
+  }));
   return services.map((service) =>
     service === proxy ? { ...proxy, dependsOn: [...proxy.dependsOn!, ...routes] } : service,
   );

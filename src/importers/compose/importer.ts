@@ -127,7 +127,11 @@ function buildServices(
   return assumeProxyRoutes(
     services
       .filter((service) => service !== watcher)
-      .map((one) => (one === watched ? { ...one, findings: [...one.findings!, ...watcher!.findings!.map(withoutBeforeAfterSpec)] } : one)),
+      .map((one) =>
+        one === watched
+          ? { ...one, findings: [...one.findings!, ...watcher!.findings!.map(withoutBeforeAfterSpec)] }
+          : one,
+      ),
   );
 }
 

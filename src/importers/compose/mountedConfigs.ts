@@ -145,7 +145,13 @@ export function readMountedConfigs(sources: readonly ImportedTextFile[]): Mounte
       stub
         ? hosts
             .filter((host) => !isLoopbackOrWildcardHost(host))
-            .map((host) => ({ host, at, origin, isUncertain: true, backend: importer === haproxyImporter ? name : undefined }))
+            .map((host) => ({
+              host,
+              at,
+              origin,
+              isUncertain: true,
+              backend: importer === haproxyImporter ? name : undefined,
+            }))
         : [],
     );
     return { calls, daemons };

@@ -9,7 +9,7 @@ export interface Endpoint {
 
 const HOST = /^(?=.*[a-z.])[a-z\d_](?:[a-z\d_.-]{0,251}[a-z\d])?$/;
 const PLACEHOLDER = /[$<{%[⟦]|change-?_?(?:me|this)|replace|placeholder|^your[-_.]|^todo$|^x{3,}$/i;
-const KEYWORD = /^(?:true|false|yes|no|on|off|none|null|nil|auto|default|disabled|enabled|\d+\.\d+(?:\.\d+)?)$/;
+const KEYWORD = /^(?:true|false|y|yes|n|no|on|off|none|null|nil|auto|default|disabled|enabled|\d+\.\d+(?:\.\d+)?)$/;
 
 /** Parses `host` or `host:port`. */
 function parseHostAndPort(text: string, scheme?: string): Endpoint[] {

@@ -60,7 +60,9 @@ export const isApplication = (service: ServiceWithConfigFormat): boolean =>
   !getStoreKind(service) &&
   !isInfrastructure(service);
 
-const WORKER = anyWord("workers? consumers? cron(?:job)? scheduler celery sidekiq beat jobs? migrat(?:or|ions?) housekeep(?:er|ing)");
+const WORKER = anyWord(
+  "workers? consumers? cron(?:job)? scheduler celery sidekiq beat jobs? migrat(?:or|ions?) housekeep(?:er|ing)",
+);
 
 /** Whether a service works in the background, and answers no requests. */
 export const isWorker = ({ name, isBackground, exposedBy }: ImportedService): boolean =>

@@ -9,7 +9,12 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { CalledAddress, ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { formatFirstFewNames } from "../shared/listHelpers.js";
-import { addSingleServerFinding, type BalancedAddress, buildBalancerService, MAX_BACKENDS } from "../shared/loadBalancer.js";
+import {
+  addSingleServerFinding,
+  type BalancedAddress,
+  buildBalancerService,
+  MAX_BACKENDS,
+} from "../shared/loadBalancer.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { collectNginxBlocks, type NginxRoute, parseNginxConfig } from "./parseConfig.js";
 import { getNginxServerHost, listNginxServers, nginxUpstreamToService } from "./upstreamToService.js";
@@ -43,7 +48,9 @@ export function listNginxTargets(sources: readonly ImportedTextFile[]): Balanced
   return routes.flatMap((route) => {
     const upstream = byName.get(route.target);
     return upstream
-      ? listNginxServers(upstream).flatMap((line) => toAddress({ line, target: line.text })).map((call) => ({ ...call, backend: upstream.text }))
+      ? listNginxServers(upstream)
+          .flatMap((line) => toAddress({ line, target: line.text }))
+          .map((call) => ({ ...call, backend: upstream.text }))
       : toAddress(route);
   });
 }

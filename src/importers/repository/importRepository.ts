@@ -2,6 +2,7 @@ import { type ImportedTextFile, UnparsableFileError } from "../../input/configFi
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy } from "../../kernel/collections.js";
+import { findSoleMachine } from "../compose/foldHost.js";
 import { composeImporter } from "../compose/importer.js";
 import { type ImportedSystem, importReadableFiles } from "../importSystem.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
@@ -118,7 +119,15 @@ export function importRepository(
     "message" in first
       ? options.environment !== undefined
       : !hasCharts && first.services.every(({ auxiliaryRole }) => auxiliaryRole);
-  return isComposeSecondary && isComposeNeeded ? attempt(candidates) : first;
+  if (!isComposeSecondary) return first;
+  if (isComposeNeeded) return attempt(candidates);
+  if ("message" in first || hasManifests || hasCharts || !findSoleMachine(first.services)) return first;
+  // One bare virtual machine runs the Compose project, unless that has a stand-in for a managed database.
+  const both = attempt(candidates);
+  const hasManagedStore = first.services.some(({ engine }) => engine);
+  return "message" in both || (hasManagedStore && both.services.some(({ isGuest, engine }) => isGuest && engine))
+    ? first
+    : both;
 }
 
 /** Puts FILE for the path in the advice that several files share, so that they are listed together. */

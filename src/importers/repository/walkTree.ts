@@ -181,6 +181,8 @@ const UNRELATED_NAME =
 /** Whether a file's name allows that it describes infrastructure. Other files are read only if one of these refers to them. */
 export function isConfigFileName(path: string): boolean {
   const name = getFileName(path);
+  // An Ansible inventory says how large the clusters are.
+  if (/^(hosts|inventory)(\.ini)?$/.test(name)) return true;
   if (!CONFIG_EXTENSION.test(name) || UNRELATED_NAME.test(name)) return false;
   if (/\.xml$/i.test(name)) return /cib|pacemaker|cluster/i.test(path);
   return !/\.service$/i.test(name) || /etcd/i.test(path);

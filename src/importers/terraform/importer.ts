@@ -33,16 +33,19 @@ const UNSUPPORTED_FORMS = [
 const TERRAFORM_JSON =
   /"(terraform_version|planned_values|resource_changes|lineage)" *:|"@module" *: *"(terraform|tofu)\.ui"|^\{"format_version":"[\d.]+"\}/;
 
+/** Packer and Docker Bake also have `variable` blocks. */
+const OTHER_HCL_FILE = /(\.pkr(vars)?|bake[\w.-]{0,60})\.hcl$/;
+
 export const terraformImporter: ConfigFileImporter = {
   name: "Terraform",
   files: "`terraform show -json` of a plan or a state, `terraform.tfstate`, `terraform plan -json`",
   extracts:
     "load balancers, CDNs, gateways, machines, containers, functions, node pools, databases, caches and queues on AWS, Azure and Google Cloud, with their sizes and zones; the references between them",
-  recognizes: ({ text }) =>
+  recognizes: ({ file, text }) =>
     (TERRAFORM_JSON.test(text) &&
       /^\s*((\/\/|#).*\n\s*)*[{[]/.test(text) &&
       !/^\s*\{\s*"(apiVersion|kind)"/.test(text)) ||
-    UNSUPPORTED_FORMS.some(([pattern]) => pattern.test(text)),
+    (!OTHER_HCL_FILE.test(file) && UNSUPPORTED_FORMS.some(([pattern]) => pattern.test(text))),
   parse: parseServices,
 };
 
