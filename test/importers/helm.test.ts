@@ -143,6 +143,37 @@ data:
     expect(omissions).toEqual([expect.stringMatching(/^shop.templates.secret.yaml:1 .* only at deployment/)]);
   });
 
+  it("renders one chart for each Argo CD Application, with its values and namespace", () => {
+    const helm = { valueFiles: ["/values/base.yaml", "../values/{{name}}.yaml"], values: "labels:\n  tier: gold\n" };
+    const generators = [
+      ["name", "cart", "orders"],
+      ["env", "dev", "prod"],
+    ].map(([key, ...values]) => ({
+      list: { elements: values.map((value) => ({ [key!]: value })) },
+    }));
+    const files = createRepositoryFiles({
+      ...SHOP,
+      "values/base.yaml": "replicaCount: 2",
+      "values/orders.yaml": "replicaCount: 5",
+      "argo/all.yaml": {
+        kind: "ApplicationSet",
+        spec: {
+          generators: [{ matrix: { generators } }],
+          template: {
+            metadata: { name: "{{name}}" },
+            spec: { source: { path: "shop", helm }, destination: { namespace: "{{ .env }}" } },
+          },
+        },
+      },
+    });
+    const { projects } = createHelmFormat(renderWithHelm).find(files);
+    expect(projects.map(({ environment }) => environment)).toEqual(["dev", "prod", "dev", "prod"]);
+    const orders = renderProject(projects[3]!, files).find("Deployment orders-shop");
+    expect(orders.get("spec", "replicas")).toMatchObject({ text: "5", at: { file: "values/orders.yaml" } });
+    expect(orders.get("metadata", "namespace").text).toBe("prod");
+    expect(orders.get("metadata", "labels", "tier").text).toBe("gold");
+  });
+
   it("names a missing library chart", () => {
     const files = {
       ...chart("shop", "shop", [{ name: "common", version: "1.0.0" }]),

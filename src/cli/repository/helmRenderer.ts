@@ -19,17 +19,18 @@ const FAILURES: Readonly<Record<string, string>> = {
  * Runs the user's `helm template` on a temporary copy of a chart. Helm gets no plugins, repositories or cluster, and
  * does not validate against schemas, which can refer to URLs.
  */
-export function renderWithHelm({ files, values, releaseName }: HelmRenderRequest): HelmRenderResult {
+export function renderWithHelm({ files, values, namespace, releaseName }: HelmRenderRequest): HelmRenderResult {
   let folder: string | undefined;
   try {
     folder = mkdtempSync(join(tmpdir(), "hasim-helm-"));
     writeChart(join(folder, "chart"), files);
-    writeFileSync(join(folder, "values.yaml"), values ?? "");
+    for (const [i, text] of values.entries()) writeFileSync(join(folder, `values-${i}.yaml`), text);
     const args = [
       "template",
       releaseName,
       "./chart",
-      "--values=values.yaml",
+      ...values.map((_, i) => `--values=values-${i}.yaml`),
+      ...(namespace ? [`--namespace=${namespace}`] : []),
       "--skip-tests",
       "--skip-schema-validation",
     ];

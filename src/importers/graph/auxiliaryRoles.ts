@@ -12,7 +12,7 @@ interface RoleClues {
 const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
   [
     "a load generator",
-    anyWord(`load-?gen(?:erator)? load-?test(?:er|ing|s)? (?:traffic|load)-?(?:generator|simulator) locust k6 jmeter
+    anyWord(`^load$ load-?gen(?:erator)? load-?test(?:er|ing|s)? (?:traffic|load)-?(?:generator|simulator) locust k6 jmeter
       gatling fortio vegeta artillery virtual-(?:customer|worker|user)`),
   ],
   [

@@ -1,6 +1,7 @@
-import { findSideFolder } from "../repository/environments.js";
+import { findSideFolder, inferEnvironment } from "../repository/environments.js";
 import { countSharedParts } from "../repository/paths.js";
 import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
+import { findArgoReleases } from "./argoReleases.js";
 import { type Chart, findCharts, getPathInChart } from "./charts.js";
 import { type ChartRelease, renderChart } from "./renderChart.js";
 import type { HelmRenderer } from "./renderer.js";
@@ -33,7 +34,9 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
     chart.paths.filter((path) => CHART_FILE.test(getPathInChart(chart, path)) || isOwnValuesFile(chart, path)),
   );
   const valuesFiles = findValuesFiles(charts, files, new Set(own));
-  const claimed = [...own, ...valuesFiles.map(({ file }) => file)];
+  const installed = findArgoReleases(all, files, new Set(own));
+  const used = new Set(installed.flatMap(({ valuesFiles = [] }) => valuesFiles));
+  const claimed = [...own, ...valuesFiles.map(({ file }) => file), ...used];
   if (!renderer) {
     const reason = "It is a Helm chart. Add --render to read it through your own `helm template`.";
     const skipped = charts.map((chart) => ({ file: chart.file, reason }));
@@ -45,9 +48,17 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
     environment: values?.environment,
     render: (tracked, notes) => renderChart(release, renderer, tracked, notes),
   });
+  // Where Argo CD says how a chart is installed, nothing is inferred from the names of files.
+  const managed = new Set(installed.map(({ chart }) => chart));
+  const covered = new Set(installed.map(({ chart, environment = "" }) => `${chart.folder} ${environment}`));
+  const isCovered = ({ chart, file, environment = inferEnvironment([], "", file) }: ValuesFile): boolean =>
+    used.has(file) || [environment, ""].some((name) => covered.has(`${chart.folder} ${name}`));
   const projects = [
-    ...charts.map((chart) => toProject({ chart })),
-    ...valuesFiles.map((values) => toProject({ ...values, valuesFile: values.file }, values)),
+    ...charts.filter((chart) => !managed.has(chart)).map((chart) => toProject({ chart })),
+    ...valuesFiles
+      .filter((values) => !isCovered(values))
+      .map((values) => toProject({ ...values, valuesFiles: [values.file] }, values)),
+    ...installed.map((release) => ({ ...toProject(release), path: release.file, environment: release.environment })),
   ];
   return { projects, claimed };
 }

@@ -9,10 +9,12 @@ import {
   type YamlConfigNode,
 } from "../../input/configFiles/yamlConfigTree.js";
 import {
+  createYamlScalar,
   measureYamlTree,
   relocateYamlTree,
   updateYamlPath,
   withoutYamlKeys,
+  withYamlEntries,
 } from "../../input/configFiles/yamlTreeEdits.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy } from "../../kernel/collections.js";
@@ -29,7 +31,11 @@ import { createHelmRelease } from "./unmodeledRelease.js";
 /** A chart with the values of one environment. */
 export interface ChartRelease {
   readonly chart: Chart;
-  readonly valuesFile?: string | undefined;
+  /** The files that override the chart's values. The last one wins. */
+  readonly valuesFiles?: readonly string[];
+  /** Values that override those files. */
+  readonly inlineValues?: YamlConfigNode;
+  readonly namespace?: string | undefined;
   readonly releaseName?: string | undefined;
 }
 
@@ -41,7 +47,7 @@ const MAX_RELEASE_NAME_LENGTH = 53;
  * @throws UnparsableFileError
  */
 export function renderChart(
-  { chart, valuesFile, releaseName = chart.name }: ChartRelease,
+  { chart, valuesFiles = [], inlineValues, namespace, releaseName = chart.name }: ChartRelease,
   renderer: HelmRenderer,
   files: RepositoryFiles,
   notes: ImportDiagnostics,
@@ -53,10 +59,11 @@ export function renderChart(
   const release = words?.join("-") ?? "release";
   const request = {
     files: copyChart(chart, files),
-    values: valuesFile && files.read(valuesFile),
+    values: [...valuesFiles.map((file) => files.read(file) ?? ""), ...(inlineValues ? [toJson(inlineValues)] : [])],
+    namespace,
     releaseName: release,
   };
-  const locator = new SourceLocator(chart, valuesFile, files);
+  const locator = new SourceLocator(chart, valuesFiles, inlineValues, files);
   let result = renderer(request);
   if ("helmError" in result) {
     const { source = "", line } = explainHelmError(result.helmError);
@@ -71,7 +78,7 @@ export function renderChart(
   }
   const absent = locator.listAbsentDependencies();
   const folder = toShellWord(chart.folder, "CHART");
-  const command = `helm template ${release} ${folder}${valuesFile ? ` -f ${toShellWord(valuesFile, "VALUES")}` : ""}`;
+  const command = `helm template ${release} ${folder}${valuesFiles.map((file) => ` -f ${toShellWord(file, "VALUES")}`).join("")}`;
   if ("failure" in result) throw new UnparsableFileError(chart, `cannot be rendered: ${result.failure}`);
   if ("helmError" in result) {
     const { cause, source, line } = explainHelmError(result.helmError);
@@ -97,7 +104,7 @@ export function renderChart(
     const trees = catchUnparsable(() => parseYamlConfigDocuments(createImportedTextFile(chart.file, text)));
     const isSmall = (tree: YamlConfigNode): boolean => measureYamlTree(tree, text.length) <= text.length;
     if (!(trees instanceof UnparsableFileError) && trees.every(isSmall))
-      return trees.map((tree) => locator.nameReplicaCounts(omitDefaultNamespace(relocateYamlTree(tree, locate))));
+      return trees.map((tree) => locator.nameReplicaCounts(setNamespace(relocateYamlTree(tree, locate), namespace)));
     notes.omit(locate({ file: chart.file, line: 1 }), "The output of this template, which cannot be read as YAML.");
     return [];
   });
@@ -106,6 +113,7 @@ export function renderChart(
       chart: name,
       name: nameDependency(release, name, rendered.length > 0 || absent.length > 1),
       release,
+      namespace,
       values,
       installer: "Helm",
     }),
@@ -125,8 +133,19 @@ const nameDependency = (release: string, chart: string, isPart: boolean): string
 /** Returns a path for a suggested command, or a placeholder if a shell would give its characters a meaning. */
 const toShellWord = (path: string, placeholder: string): string => (/^[\w./][\w./-]*$/.test(path) ? path : placeholder);
 
-/** Helm fills in `default` where the real namespace is chosen at installation. */
-const omitDefaultNamespace = (tree: YamlConfigNode): YamlConfigNode =>
-  updateYamlPath(tree, ["metadata"], (metadata) =>
-    metadata.get("namespace").text === "default" ? withoutYamlKeys(metadata, "namespace") : metadata,
-  );
+/** Puts an object in the release's namespace. Without one, Helm fills in `default` where the real namespace is chosen at installation. */
+const setNamespace = (tree: YamlConfigNode, namespace: string | undefined): YamlConfigNode =>
+  updateYamlPath(tree, ["metadata"], (metadata) => {
+    const own = metadata.get("namespace");
+    if (namespace) return own.exists ? metadata : withYamlEntries(metadata, [createYamlScalar(own, namespace)]);
+    return own.text === "default" ? withoutYamlKeys(metadata, "namespace") : metadata;
+  });
+
+/** Writes values as JSON. A tree keeps no types, so a text that looks like a number or a boolean becomes one. */
+function toJson(node: YamlConfigNode): string {
+  if (node.isList) return `[${node.items.map(toJson).join()}]`;
+  if (node.isMapping)
+    return `{${node.entries.map((entry) => `${JSON.stringify(entry.key)}: ${toJson(entry)}`).join()}}`;
+  const { text = "null" } = node;
+  return /^(true|false|null|0|[1-9]\d{0,8})$/.test(text) ? text : JSON.stringify(text);
+}

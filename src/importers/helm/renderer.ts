@@ -2,8 +2,10 @@
 export interface HelmRenderRequest {
   /** The chart's files, by their paths inside it. */
   readonly files: ReadonlyMap<string, Uint8Array | string>;
-  /** The text of a values file that overrides the chart's own. */
-  readonly values: string | undefined;
+  /** The texts of values files that override the chart's own. The last one wins. */
+  readonly values: readonly string[];
+  /** A valid name of a namespace. */
+  readonly namespace: string | undefined;
   /** A valid name of a release. */
   readonly releaseName: string;
 }

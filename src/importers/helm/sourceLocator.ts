@@ -32,12 +32,12 @@ export class SourceLocator {
 
   constructor(
     chart: Chart,
-    valuesFile: string | undefined,
+    valuesFiles: readonly string[],
+    inlineValues: YamlConfigNode | undefined,
     private readonly files: RepositoryFiles,
   ) {
-    const values = [valuesFile ?? [], joinPath(chart.folder, "values.yaml")]
-      .flat()
-      .map((file) => this.readValues(file));
+    const stored = [joinPath(chart.folder, "values.yaml"), ...valuesFiles].map((file) => this.readValues(file));
+    const values = [...stored, ...(inlineValues ? [inlineValues] : [])].reverse();
     this.root = { chart, values, at: { file: chart.file, line: 1 } };
   }
 
