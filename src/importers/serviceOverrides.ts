@@ -25,6 +25,7 @@ const HOLDS_FOR_NODES: ReadonlyMap<string, (nodes: number) => boolean> = new Map
   ["single-voter", () => false],
   ["even-voters", () => false],
   ["single-replica", (nodes) => nodes === 1],
+  ["no-standby", (nodes) => nodes === 1],
   ["single-server", (nodes) => nodes === 1],
   ["single-balancer", (nodes) => nodes === 1],
   ["strict-without-spare", (nodes: number) => nodes < 3],
@@ -38,7 +39,9 @@ export function overrideNodeCount(service: ImportedService, nodes: number): Impo
       ? { ...domain, nodes: Math.max(0, Math.ceil((nodes - used.indexOf(domain)) / used.length)) }
       : domain,
   );
-  const patched = patchImportedService(service, { domains, fields: { nodes } });
+  // A single machine that is replaced after a zone outage has its zone as a field.
+  const sites = (service.fields.sites?.value as object[] | undefined)?.map((site) => ({ ...site, nodes }));
+  const patched = patchImportedService(service, { domains, fields: { nodes, ...(sites && { sites }) } });
   // The nodes of a scheduler are not its replicas.
   if (nodes === getServiceNodeCount(service) || service.design === "placesPods") return patched;
   const findings = flattenAndDropFalsy<ConfigFinding>(

@@ -186,7 +186,10 @@ describe("the estimate for one workload", () => {
   it("of a hung process follows the liveness probe", () => {
     // Half a period, three timeouts of 30 s, the termination grace period and the start.
     expect(evaluator.failover(api!, "freeze")!.mean.mean).toBeCloseTo(5 + 3 * 30 + 30 + 72.5, -1);
-    expect(web!.fields["platform.settings.livenessProbe"]?.value).toBe(false);
+    expect([api, web].map((service) => service!.fields["platform.settings.livenessProbe"]?.value)).toEqual([
+      true,
+      false,
+    ]);
   });
 });
 

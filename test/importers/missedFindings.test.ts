@@ -80,6 +80,18 @@ describe("Pacemaker resources that nothing ties together", () => {
   });
 });
 
+it("tells how to define a tracked script if keepalived.conf has none", () => {
+  const { findings } = importChecked(readExampleFile("keepalived-a.conf").replace(/vrrp_script[^}]*\}/, ""));
+  expect(findings).toMatchObject([{ code: "unknown-script", change: "Define it above the vrrp_instance." }]);
+});
+
+it("shows the greatest effect of a finding that several Compose services share", () => {
+  const { findings } = importChecked("services:\n  a: {image: a, deploy: {replicas: 3}}\n  b: {image: b}\n").reviewed();
+  const [finding, other] = findings.filter(({ code }) => code === "no-restart");
+  expect([finding?.service, other]).toEqual(["b", undefined]);
+  expect(finding!.effect!.now.mean).toBeGreaterThan(3600);
+});
+
 it("counts the outages of Patroni's only etcd host", () => {
   const { services, scenario } = importChecked(readExampleFile("patroni.yml").replace(",192.0.2.22:2379", ""));
   expect(services.map(({ name, values }) => [name, values.nodes])).toEqual([
@@ -112,6 +124,16 @@ describe("--nodes and --set on config files", () => {
       codes: [],
     });
     expect(apply(readExampleFile("elasticsearch.yml"), { nodes: "4" }).codes).toEqual(["even-voters"]);
+  });
+
+  it.each([
+    ["aws_ecs_service", { desired_count: 1, launch_type: "FARGATE" }],
+    ["aws_db_instance", { backup_retention_period: 7 }],
+  ])("resizes the only %s of a plan", (type, values) => {
+    const resources = [{ address: `${type}.a`, mode: "managed", type, name: "a", values }];
+    const plan = JSON.stringify({ format_version: "1.2", planned_values: { root_module: { resources } } });
+    expect(apply(plan, {}).codes).toHaveLength(1);
+    expect(apply(plan, { nodes: "2" })).toMatchObject({ nodes: 2, codes: [] });
   });
 
   it.each([
