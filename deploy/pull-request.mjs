@@ -117,6 +117,8 @@ function check(host) {
     ...(env.HASIM_FAIL_ON ? [`--fail-on=${env.HASIM_FAIL_ON}`] : []),
   ]);
   if (stderr.trim()) host.print(stderr.trim());
+  if (status === BAD_INPUT && stdout.trim())
+    return { report: `hasim could not check this change.\n\n${stdout.trim()}`, status };
   if ((status !== 0 && status !== 1) || !stdout.trim()) throw new Error("The job's log has the reason.");
   return { report: stdout.trim(), status };
 }

@@ -116,6 +116,12 @@ it("survives a read-only token, and fails on a base that does not exist", async 
   expect(read("summary")).toContain("The base missing could not be fetched");
 });
 
+it("says in the comment why the repository cannot be read", async () => {
+  const { read, run } = setUp("merged");
+  expect((await run({ REPORT: "has several environments", STATUS: "2" })).status).toBe(2);
+  expect(read("request")).toMatch(/could not check this change.*has several environments/);
+});
+
 it("comments on a GitLab merge request", async () => {
   const { start, run } = setUp("feature");
   const written: string[] = [];

@@ -72,11 +72,12 @@ describe("walking a folder", () => {
       writeRepository({
         "clock.yaml": workload("clock", 1),
         "pnpm-lock.yaml": workload("lock", 1),
+        "image.yaml": "\0\x01",
         "infra/main.tf": "\0\x01",
       }),
     );
     expect(listNames(result)).toEqual(["clock"]);
-    expect(result.review.repository.unreadable.map(({ file }) => file)).toEqual(["infra/main.tf"]);
+    expect(result.review.repository.unreadable.map(({ file }) => file)).toEqual(["image.yaml", "infra/main.tf"]);
   });
 
   it("skips examples, and a Compose file beside the real deployment", async () => {

@@ -92,6 +92,7 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
       const known = recognizeUnsupportedFile(source);
       if (known) unsupported.push({ file, reason: `It is ${known.kind}. ${known.advice}`, ...locate(file) });
       else if (/\.ya?ml$/.test(file) && SCENARIO_KEY.test(source.text)) scenarios.push(file);
+      else if (source.text.includes("\0")) throw new UnparsableFileError({ file }, "is not text");
     } catch (error) {
       if (!(error instanceof UnparsableFileError)) throw error;
       if (!locate(file).sideFolder) unreadable.push(error.problem);
