@@ -104,14 +104,16 @@ describe("walking a folder", () => {
   });
 
   it("refuses too many files and too many bytes", () => {
-    const createTree = (count: number, size: number): FileTree => ({
+    const createTree = (count: number, size: number, type = "json"): FileTree => ({
       root: "big",
-      list: () => Array.from({ length: count }, (_, i) => ({ name: `${i}.json`, kind: "file", getSize: () => size })),
+      list: () =>
+        Array.from({ length: count }, (_, i) => ({ name: `${i}.${type}`, kind: "file", getSize: () => size })),
       readBytes: () => new Uint8Array(),
       readLink: () => "",
     });
     expect(() => openRepository([createTree(MAX_REPOSITORY_ENTRIES + 1, 0)])).toThrow("more than 200,000 files");
-    const { files } = openRepository([createTree(5, MAX_REPOSITORY_BYTES / 4)]);
+    expect(() => openRepository([createTree(5, MAX_REPOSITORY_BYTES / 4)])).toThrow("more than 128 MiB");
+    const { files } = openRepository([createTree(5, MAX_REPOSITORY_BYTES / 4, "tgz")]);
     expect(() => files.paths.map(files.read)).toThrow("more than 128 MiB");
   });
 });

@@ -1,5 +1,5 @@
 import ignore, { type Ignore } from "ignore";
-import { normalizeLineEnds, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { catchUnparsable, normalizeLineEnds, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { decodeLeniently } from "../../input/configFiles/decodeText.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { memoize } from "../../kernel/memoize.js";
@@ -91,18 +91,27 @@ export function openRepository(trees: readonly FileTree[], patterns: readonly st
   const found = new Map<string, () => Uint8Array>();
   const skipped: SkippedFile[] = [];
   let bytes = 0;
+  let expectedBytes = 0;
   for (const tree of trees) {
+    const checkTotal = (total: number): void => {
+      if (total > MAX_REPOSITORY_BYTES)
+        throw new RepositoryLimitError(tree.root, `more than ${toMebibytes(MAX_REPOSITORY_BYTES)} of config files`);
+    };
     const walk = walkTree(tree, parseIgnoreRules(patterns.join("\n")));
     for (const item of walk.skipped) skipped.push({ ...item, file: joinPath(tree.root, item.file) });
     for (const [path, { target, entry }] of walk.files) {
       const file = joinPath(tree.root, path);
+      const max = /\.(json|tfstate|tgz)$/.test(path) ? MAX_JSON_BYTES : MAX_TEXT_BYTES;
+      // These files will be read, so too much is refused before the first one is.
+      const expected = isConfigFileName(path) && catchUnparsable(() => entry.getSize());
+      if (typeof expected === "number" && expected <= max) expectedBytes += expected;
+      checkTotal(expectedBytes);
       found.set(file, () => {
-        const [size, max] = [entry.getSize(), /\.(json|tfstate|tgz)$/.test(path) ? MAX_JSON_BYTES : MAX_TEXT_BYTES];
+        const size = entry.getSize();
         if (size > max)
           throw new UnparsableFileError({ file }, `is ${toMebibytes(size)} long; the limit is ${toMebibytes(max)}`);
         bytes += size;
-        if (bytes > MAX_REPOSITORY_BYTES)
-          throw new RepositoryLimitError(tree.root, `more than ${toMebibytes(MAX_REPOSITORY_BYTES)} of config files`);
+        checkTotal(bytes);
         return tree.readBytes(target);
       });
     }
