@@ -292,9 +292,9 @@ describe("several templates in one folder", () => {
 
   it("reads one of those that each build the same system with its network", () => {
     const files = { "main.yml": whole, "main-with-queue.yml": `${whole}  Queue: { Type: "AWS::SQS::Queue" }` };
-    expect(listFiles(files)).toEqual(["main.yml"]);
+    expect(listFiles(files)).toEqual(["main-with-queue.yml"]);
     expect(translate(files).notes.omissions).toMatchObject([
-      { at: { file: "main-with-queue.yml" }, text: expect.stringContaining("another version of main.yml") },
+      { at: { file: "main.yml" }, text: expect.stringContaining("another version of main-with-queue.yml") },
     ]);
   });
 

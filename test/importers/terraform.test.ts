@@ -76,11 +76,7 @@ describe("Terraform's plans and states", () => {
   });
 
   it.each([
-    [
-      "RDS with Multi-AZ in 2 zones, 2 nodes",
-      [],
-      { aws_db_instance: { multi_az: true, backup_retention_period: 7 } },
-    ],
+    ["RDS with Multi-AZ in 2 zones, 2 nodes", [], { aws_db_instance: { multi_az: true, backup_retention_period: 7 } }],
     [
       "Aurora, 2 nodes",
       [],
@@ -154,10 +150,10 @@ describe("Terraform's plans and states", () => {
     [
       "state-two-zones-database",
       ["RDS without Multi-AZ in 1 zone, 1 instance", ...Array(6).fill("EC2 in 1 zone, 1 node")],
-      ["no-standby", "no-backups", "single-replica"],
+      ["no-standby", "no-backups", ...Array(6).fill("single-replica")],
     ],
     ["plan-regional-gke", ["GKE in 3 zones, 6 nodes"], []],
-    ["plan-json-lines", ["EC2, 1 node", "EC2, 1 node"], ["single-replica"]],
+    ["plan-json-lines", ["EC2, 1 node", "EC2, 1 node"], ["single-replica", "single-replica"]],
   ])
     testWithRealSample(`terraform/${name}.json`, (source) => {
       const found = importChecked(source);

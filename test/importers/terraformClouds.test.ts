@@ -86,6 +86,11 @@ describe("Azure systems", () => {
     expect(exposed).toEqual(["web"]);
   });
 
+  it("names no zone for a service that has none", () => {
+    const { findings } = read("azurerm_mssql_database.db { }");
+    expect(findings).toMatchObject([{ code: "one-zone", text: expect.stringContaining("is not spread over zones") }]);
+  });
+
   it("puts a static web app before the only function app", () => {
     const { edges, exposed } = read("azurerm_static_web_app.site { }\nazurerm_linux_function_app.api { }");
     expect([exposed, edges]).toEqual([["site"], ["site -> api: assumed: its only likely target"]]);
@@ -109,6 +114,13 @@ describe("Azure systems", () => {
 });
 
 describe("Google Cloud systems", () => {
+  it("follows a target pool to the instance group that joins it", () => {
+    const { edges } = read(`google_compute_target_pool.pool { }
+      google_compute_forwarding_rule.lb { target = google_compute_target_pool.pool.id }
+      google_compute_region_instance_group_manager.web { target_pools = [google_compute_target_pool.pool.id] }`);
+    expect(edges).toEqual(["lb -> web: target of google_compute_target_pool.pool"]);
+  });
+
   it("names the variable of an edge, and finds Cloud SQL by its connection name", () => {
     const { edges } = read(`
       google_sql_database_instance.a { name = "orders" }

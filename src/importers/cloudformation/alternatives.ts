@@ -36,10 +36,11 @@ function describeTree(stacks: readonly Stack[]): StackTree {
 const mayBeAlternatives = (a: StackTree, b: StackTree): boolean =>
   (a.hasNetwork && b.hasNetwork) || a.isCopy || getStem(a.file) === getStem(b.file);
 
-/** Of several alternatives, the one to read is no copy, has a parameter file, and has the shortest name. */
+/** Of several alternatives, the one to read is no copy, has a parameter file, and has the most resources. */
 const compareTrees = (a: StackTree, b: StackTree): number =>
   Number(a.isCopy) - Number(b.isCopy) ||
   Number(!a.stacks[0]!.template.parameters) - Number(!b.stacks[0]!.template.parameters) ||
+  b.resources.size - a.resources.size ||
   a.file.length - b.file.length;
 
 /**

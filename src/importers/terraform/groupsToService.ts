@@ -58,11 +58,14 @@ export function buildServiceFromMachineGroups(
       ? ` in ${formatCountWithNoun(unique(zones).length, "zone")}`
       : "";
   const units = first.managed ? `, ${formatCountWithNoun(nodes.value, first.managed.unit ?? "instance")}` : "";
+  const unnamedZone = first.zones === 1 && {
+    text: `${name} is not spread over zones, so an outage of one zone can take all its nodes down.`,
+  };
   const oneZone = checkAllNodesInOneZone(at, name, cluster.domains!, formatSpreadFix(first));
   const listRedundancyFindings = (fixed: ImportedServicePatch): ConfigFinding[] =>
     flattenAndDropFalsy<ConfigFinding>(
       nodes.value === 1 && !nodes.isAssumed && reportSingleNode(name, first, usable.length > 1, fixed),
-      isKnown && !nodes.isAssumed && oneZone && { ...oneZone, effect: { metric: "downtime", fixed } },
+      isKnown && !nodes.isAssumed && oneZone && { ...oneZone, ...unnamedZone, effect: { metric: "downtime", fixed } },
     );
   const count = Math.max(2, nodes.value);
   const findings = listRedundancyFindings(buildRedundancyPatch(main, count, region, first.managed !== undefined));

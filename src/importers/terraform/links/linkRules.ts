@@ -63,6 +63,7 @@ export const REVERSED: readonly ReferencePattern[] = [
   reference("\\w+_secret_version", "secret_id secret", "aws_secretsmanager_secret google_secret_manager_secret"),
   reference("aws_iam_(?:role_)?policy(?:_attachment)?", "roles?", "aws_iam_role"),
   reference("google_(?:storage|pubsub|spanner)_\\w+_iam_(?:member|binding)", "members?", "google_service_account"),
+  reference("google_compute_\\w+_group_manager", "target_pools", "google_compute_target_pool"),
   reference("google_compute_(?:instance|forwarding_rule)", "network_interface ip_address", "google_compute_address"),
   reference("azurerm_(?:ms)?sql_database", "server_(?:id|name)", "azurerm_(?:ms)?sql_server"),
   reference(

@@ -16,7 +16,9 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
   [
     ACCESS_HOST,
     ["application"],
-    anyWord("bastion\\w* ssh jump(?:host|box|server)? (?:open)?vpn wireguard tailscale pritunl ssm-(?:host|instance)"),
+    anyWord(
+      "bastion\\w* ssh jump(?:host|box|server)? (?:open)?vpn wireguard tailscale pritunl ssm-(?:host|instance) db-(?:management|mgmt|admin|client)",
+    ),
   ],
   ["a NAT instance", ["application"], anyWord("nat")],
   [
