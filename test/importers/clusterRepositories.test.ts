@@ -54,6 +54,16 @@ describe("what a repository deploys", () => {
     );
   });
 
+  it("is not a tool's settings in the form of a Kubernetes object", () => {
+    const metadata = { name: "shop", annotations: { "config.kubernetes.io/local-config": "true" } };
+    const system = read({
+      "metadata.yaml": { apiVersion: "blueprints.cloud.google.com/v1alpha1", kind: "BlueprintMetadata", metadata },
+      "compose.yaml": "services: {web: {image: shop}}",
+    });
+    expect(system.files.map(({ format }) => format)).toEqual(["Compose"]);
+    expect(system.repository.skipped).toEqual([]);
+  });
+
   it("counts a loose copy of what an overlay builds once", () => {
     const system = read({
       "base/kustomization.yaml": { resources: ["web.yaml"] },

@@ -174,6 +174,27 @@ data:
     expect(orders.get("metadata", "labels", "tier").text).toBe("gold");
   });
 
+  it("renders a chart with the values of a Flux HelmRelease and of its patch for an environment", () => {
+    const release = (spec: object) => ({ kind: "HelmRelease", metadata: { name: "cart" }, spec });
+    const files = createRepositoryFiles({
+      ...SHOP,
+      "apps/base/cart.yaml": release({
+        chart: { spec: { chart: "./shop" } },
+        values: { replicaCount: 2, labels: { tier: "gold" } },
+      }),
+      "apps/production/cart.yaml": release({ values: { replicaCount: 4 } }),
+    });
+    const { projects, unused } = createHelmFormat(renderWithHelm).find(files);
+    expect(projects.map(({ path, environment }) => [path, environment])).toEqual([
+      ["apps/base/cart.yaml", undefined],
+      ["apps/base/cart.yaml", "prod"],
+    ]);
+    expect(unused).toMatchObject([{ file: "shop/values-prod.yaml" }]);
+    const cart = renderProject(projects[1]!, files).find("Deployment cart-shop");
+    expect(cart.get("spec", "replicas")).toMatchObject({ text: "4", at: { file: "apps/production/cart.yaml" } });
+    expect(cart.get("metadata", "labels", "tier").text).toBe("gold");
+  });
+
   it("names a missing library chart", () => {
     const files = {
       ...chart("shop", "shop", [{ name: "common", version: "1.0.0" }]),

@@ -1,8 +1,8 @@
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
 import { countSharedParts } from "../repository/paths.js";
 import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
-import { findArgoReleases } from "./argoReleases.js";
 import { type Chart, findCharts, getPathInChart } from "./charts.js";
+import { findInstalledReleases } from "./installedReleases.js";
 import { type ChartRelease, renderChart } from "./renderChart.js";
 import type { HelmRenderer } from "./renderer.js";
 import { findValuesFiles, isOwnValuesFile, type ValuesFile } from "./valuesFiles.js";
@@ -34,7 +34,7 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
     chart.paths.filter((path) => CHART_FILE.test(getPathInChart(chart, path)) || isOwnValuesFile(chart, path)),
   );
   const valuesFiles = findValuesFiles(charts, files, new Set(own));
-  const installed = findArgoReleases(all, files, new Set(own));
+  const installed = findInstalledReleases(all, files, new Set(own));
   const used = new Set(installed.flatMap(({ valuesFiles = [] }) => valuesFiles));
   const claimed = [...own, ...valuesFiles.map(({ file }) => file), ...used];
   if (!renderer) {
@@ -48,7 +48,7 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
     environment: values?.environment,
     render: (tracked, notes) => renderChart(release, renderer, tracked, notes),
   });
-  // Where Argo CD says how a chart is installed, nothing is inferred from the names of files.
+  // Where Argo CD or Flux says how a chart is installed, nothing is inferred from the names of files.
   const managed = new Set(installed.map(({ chart }) => chart));
   const covered = new Set(installed.map(({ chart, environment = "" }) => `${chart.folder} ${environment}`));
   const isCovered = ({ chart, file, environment = inferEnvironment([], "", file) }: ValuesFile): boolean =>
@@ -60,5 +60,8 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
       .map((values) => toProject({ ...values, valuesFiles: [values.file] }, values)),
     ...installed.map((release) => ({ ...toProject(release), path: release.file, environment: release.environment })),
   ];
-  return { projects, claimed };
+  const unused = valuesFiles
+    .filter((values) => isCovered(values) && !used.has(values.file))
+    .map(({ file }) => ({ file, reason: "a values file that no Application or HelmRelease of its chart names" }));
+  return { projects, claimed, unused };
 }

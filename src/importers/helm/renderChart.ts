@@ -59,7 +59,10 @@ export function renderChart(
   const release = words?.join("-") ?? "release";
   const request = {
     files: copyChart(chart, files),
-    values: [...valuesFiles.map((file) => files.read(file) ?? ""), ...(inlineValues ? [toJson(inlineValues)] : [])],
+    values: [
+      ...valuesFiles.map((file) => files.read(file) ?? ""),
+      ...(inlineValues?.isMapping ? [toJson(inlineValues)] : []),
+    ],
     namespace,
     releaseName: release,
   };

@@ -47,7 +47,7 @@ export function createHelmRelease(
 const MAX_MERGED_VALUES = 5000;
 
 /** Merges as Helm does: mappings key by key, and anything else by replacing it. */
-const mergeValues = (base: YamlConfigNode, override: YamlConfigNode): YamlConfigNode =>
+export const mergeValues = (base: YamlConfigNode, override: YamlConfigNode): YamlConfigNode =>
   base.isMapping && override.isMapping
     ? withYamlEntries(
         base,

@@ -81,7 +81,7 @@ function parseServices(
     configured,
     notes,
   );
-  const releases = gitOpsReleasesToServices(manifests, notes);
+  const releases = gitOpsReleasesToServices(withoutRenderedReleases(manifests, workloads), notes);
   if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
   const [first = buildWorkerNodesService(nodes), ...others] = services;
   const all = flattenAndDropFalsy<ImportedService>(
@@ -129,6 +129,25 @@ function buildServices(
     const findings = listKubernetesWorkloadFindings({ ...workload, ...placement, service });
     return { ...service, findings: addDataStoreFindings(findings, workload) };
   });
+}
+
+/** Leaves out the HelmReleases whose workloads are among the files. Helm labels those with the name of the release. */
+function withoutRenderedReleases(
+  manifests: readonly KubernetesManifest[],
+  workloads: readonly KubernetesWorkload[],
+): KubernetesManifest[] {
+  const rendered = new Set(
+    workloads.flatMap(({ manifest: { metadata } }) =>
+      metadata.get("labels", "app.kubernetes.io/managed-by").text === "Helm"
+        ? metadata.get("labels", "app.kubernetes.io/instance").text
+        : [],
+    ),
+  );
+  // What stands for a chart's missing dependency has the release's name too.
+  return manifests.filter(
+    ({ kind, name, spec }) =>
+      kind !== "HelmRelease" || spec.get("installer").exists || !rendered.has(spec.get("releaseName").text ?? name),
+  );
 }
 
 const isBatchJob = ({ pod }: KubernetesWorkload): boolean =>

@@ -106,10 +106,15 @@ const MANIFEST_TEMPLATE = /\.(tmpl|tpl|envsubst)$/;
 
 const SCENARIO_KEY = /^(architecture|stack|needs|drill|experiment):/m;
 
+/** Whether all objects of a file are settings for a tool, which are never applied to a cluster. */
+const isLocalConfig = (text: string): boolean =>
+  text.includes("local-config") &&
+  text.match(/config\.kubernetes\.io\/local-config: *["']?true/g)?.length === (text.match(/^kind:/gm)?.length ?? 0);
+
 export const isSettingsFile = (path: string): boolean => /^hasim\.ya?ml$/.test(getFileName(path));
 
 function recognizeFormat(source: ImportedTextFile): string | undefined {
-  if (SCENARIO_KEY.test(source.text)) return undefined;
+  if (SCENARIO_KEY.test(source.text) || isLocalConfig(source.text)) return undefined;
   const importer = detectImporter(source);
   // Packer templates and the files that Terragrunt includes only look like Terraform.
   if (importer === terraformImporter && source.file.endsWith(".hcl")) return undefined;

@@ -1,0 +1,201 @@
+import { catchUnparsable } from "../../input/configFiles/configFileText.js";
+import { parseYamlConfigDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import {
+  createYamlMapping,
+  createYamlScalar,
+  mapYamlChildren,
+  measureYamlTree,
+  relocateYamlTree,
+  setYamlPath,
+} from "../../input/configFiles/yamlTreeEdits.js";
+import { groupBy } from "../../kernel/collections.js";
+import { findSideFolder, inferEnvironment } from "../repository/environments.js";
+import { countSharedParts, getFileName, getFolder, joinPath } from "../repository/paths.js";
+import type { RepositoryFiles } from "../repository/project.js";
+import type { Chart } from "./charts.js";
+import type { ChartRelease } from "./renderChart.js";
+import { mergeValues } from "./unmodeledRelease.js";
+
+/** A chart of the repository that Argo CD or Flux installs. */
+export interface InstalledRelease extends ChartRelease {
+  /** The file of the Application or HelmRelease. */
+  readonly file: string;
+  readonly environment: string | undefined;
+}
+
+/** A larger object is not read. Aliases can make a small file describe a vast tree. */
+const MAX_APPLICATION_VALUES = 5000;
+/** The most Applications that one ApplicationSet may generate. */
+const MAX_GENERATED_APPLICATIONS = 200;
+const MAX_GENERATED_VALUES = 500_000;
+const MAX_PATCHES = 20;
+
+/** Finds the Applications, ApplicationSets and HelmReleases that install the repository's own charts, with the values of each. */
+export function findInstalledReleases(
+  charts: readonly Chart[],
+  files: RepositoryFiles,
+  claimed: ReadonlySet<string>,
+): InstalledRelease[] {
+  const byFolder = new Map(charts.map((chart) => [chart.folder, chart]));
+  const objects = files.paths
+    .filter((file) => /\.ya?ml$/.test(file) && !claimed.has(file))
+    .flatMap((file) => {
+      const text = catchUnparsable(() => files.read(file));
+      return typeof text === "string" && /^kind: *["']?(Application(Set)?|HelmRelease)\b/m.test(text)
+        ? parseDocuments(file, text)
+        : [];
+    });
+  const budget = { values: MAX_GENERATED_VALUES };
+  const helmReleases = objects.filter((tree) => tree.get("kind").text === "HelmRelease");
+  return [
+    ...objects
+      .flatMap((tree) =>
+        tree.get("kind").text === "ApplicationSet" ? generateApplications(tree.get("spec"), budget) : tree,
+      )
+      .flatMap((application) =>
+        [application.get("spec", "source"), ...application.get("spec", "sources").items].flatMap(
+          (source) => readApplication(application, source, byFolder, files) ?? [],
+        ),
+      ),
+    ...[...groupBy(helmReleases, (tree) => tree.get("metadata", "name").text).values()].flatMap((versions) =>
+      readHelmReleases(versions, byFolder, files),
+    ),
+  ];
+}
+
+/** Finds the chart that a path names. It is relative to the top of the git repository, which may be any folder above. */
+function findChart({ text, at: { file } }: YamlConfigNode, charts: ReadonlyMap<string, Chart>) {
+  const tops = [getFolder(file)];
+  while (getFolder(tops[0]!) !== tops[0]) tops.unshift(getFolder(tops[0]!));
+  const top = tops.find((folder) => text !== undefined && charts.has(joinPath(folder, text)));
+  return top === undefined ? undefined : { top, chart: charts.get(joinPath(top, text!))! };
+}
+
+const listFolders = (file: string, top: string): string[] =>
+  getFolder(file).split("/").slice(countSharedParts(file, top));
+const inferFromPath = (file: string, top: string) => inferEnvironment(listFolders(file, top), getFileName(file));
+const readNamespace = ({ text = "" }: YamlConfigNode) => /^[a-z\d][a-z\d-]{0,62}$/.exec(text)?.[0];
+
+/** Reads the HelmReleases of one name. One in an environment's folder patches and replaces the one that is in none. */
+function readHelmReleases(
+  versions: readonly YamlConfigNode[],
+  charts: ReadonlyMap<string, Chart>,
+  files: RepositoryFiles,
+): InstalledRelease[] {
+  // A chart from a Helm repository has only a name, which a folder may have too.
+  const locate = (tree: YamlConfigNode) => {
+    const source = tree.get("spec", "chart", "spec");
+    return source.get("sourceRef", "kind").text === "HelmRepository"
+      ? undefined
+      : findChart(source.get("chart"), charts);
+  };
+  const top = versions.map(locate).find(Boolean)?.top;
+  if (top === undefined) return [];
+  const deployed = versions.filter(({ at }) => !findSideFolder(listFolders(at.file, top)));
+  const base = deployed.find((tree) => locate(tree) && !inferFromPath(tree.at.file, top));
+  const byEnvironment = groupBy(deployed, ({ at }) => inferFromPath(at.file, top));
+  return [...byEnvironment].flatMap(([environment, own]) => {
+    const [first, ...patches] = [...new Set([base ?? own.find(locate) ?? own[0], ...own])].slice(0, MAX_PATCHES);
+    const tree = patches.reduce(mergeValues, first!);
+    const [chart, spec] = [locate(tree)?.chart, tree.get("spec")];
+    if (!chart) return [];
+    const [name, namespace] = [tree.get("metadata", "name").text, readNamespace(spec.get("targetNamespace"))];
+    const paths = spec.get("chart", "spec", "valuesFiles").items.map(({ text = "" }) => joinPath(top, text));
+    return {
+      chart,
+      file: first!.at.file,
+      valuesFiles: paths.filter((path) => files.has(path)),
+      inlineValues: spec.get("values"),
+      releaseName: spec.get("releaseName").text ?? (namespace ? `${namespace}-${name}` : name),
+      namespace,
+      environment,
+    };
+  });
+}
+
+function parseDocuments(file: string, text: string): YamlConfigNode[] {
+  const documents = catchUnparsable(() => parseYamlConfigDocuments({ file, text }));
+  return Array.isArray(documents)
+    ? documents.filter((tree) => measureYamlTree(tree, MAX_APPLICATION_VALUES) <= MAX_APPLICATION_VALUES)
+    : [];
+}
+
+/** Lists the sets of parameters that a list generator, or a matrix of two, produces. Other generators need a server. */
+function listParameters(generator: YamlConfigNode): (readonly YamlConfigNode[])[] {
+  const list = (node: YamlConfigNode) =>
+    node
+      .get("list", "elements")
+      .items.slice(0, MAX_GENERATED_APPLICATIONS)
+      .map(({ entries }) => entries);
+  const [rows, columns] = generator.get("matrix", "generators").items.map(list);
+  if (!rows || !columns) return list(generator);
+  return rows.length * columns.length > MAX_GENERATED_APPLICATIONS
+    ? []
+    : rows.flatMap((row) => columns.map((column) => [...row, ...column]));
+}
+
+const generateApplications = (spec: YamlConfigNode, budget: { values: number }): YamlConfigNode[] =>
+  spec
+    .get("generators")
+    .items.flatMap(listParameters)
+    .slice(0, MAX_GENERATED_APPLICATIONS)
+    .flatMap((parameters) => {
+      if (budget.values <= 0) return [];
+      budget.values -= measureYamlTree(spec.get("template"), MAX_APPLICATION_VALUES);
+      const values = new Map(parameters.map(({ key, text }) => [key, text?.slice(0, 200)]));
+      const fillIn = (node: YamlConfigNode): YamlConfigNode =>
+        node.text === undefined
+          ? mapYamlChildren(node, fillIn)
+          : createYamlScalar(
+              node,
+              node.text.replace(/\{\{ ?\.?([\w-]{1,100}) ?\}\}/g, (whole, key) => values.get(key) ?? whole),
+            );
+      return fillIn(spec.get("template"));
+    });
+
+function readApplication(
+  application: YamlConfigNode,
+  source: YamlConfigNode,
+  charts: ReadonlyMap<string, Chart>,
+  files: RepositoryFiles,
+): InstalledRelease | undefined {
+  const [{ file }, helm, found] = [application.at, source.get("helm"), findChart(source.get("path"), charts)];
+  if (!found || findSideFolder(listFolders(file, found.top))) return undefined;
+  const { chart, top } = found;
+  // `/values.yaml` and `$repository/values.yaml` start at the top.
+  const valuesFiles = helm
+    .get("valueFiles")
+    .items.map(({ text = "" }) =>
+      /^[$/]/.test(text) ? joinPath(top, text.replace(/^[^/]*\//, "")) : joinPath(chart.folder, text),
+    )
+    .filter((one) => files.has(one));
+  const name = application.get("metadata", "name").text;
+  const namespace = readNamespace(application.get("spec", "destination", "namespace"));
+  return {
+    chart,
+    file,
+    valuesFiles,
+    inlineValues: readInlineValues(helm),
+    releaseName: helm.get("releaseName").text ?? name,
+    namespace,
+    environment:
+      inferFromPath(file, top) ??
+      valuesFiles.map((one) => inferFromPath(one, top)).findLast(Boolean) ??
+      inferEnvironment([], name) ??
+      inferEnvironment([], namespace),
+  };
+}
+
+/** Reads `valuesObject`, or else `values`, and then `parameters`, which override them. */
+function readInlineValues(helm: YamlConfigNode): YamlConfigNode {
+  const { text = "", at } = helm.get("values");
+  const [written = createYamlMapping(helm, [])] = helm.get("valuesObject").isMapping
+    ? [helm.get("valuesObject")]
+    : parseDocuments(at.file, text).map((tree) =>
+        relocateYamlTree(tree, ({ line }) => ({ ...at, line: at.line + line })),
+      );
+  return helm.get("parameters").items.reduce((values, parameter) => {
+    const name = parameter.get("name").text ?? "";
+    return /^[\w.-]{1,100}$/.test(name) ? setYamlPath(values, name.split("."), parameter.get("value")) : values;
+  }, written);
+}
