@@ -107,7 +107,8 @@ describe("Compose files in a repository", () => {
       "compose.yaml": compose(
         "lb: {build: lb, ports: ['80:80'], depends_on: [blue, green]}, blue: {build: b}, green: {build: g}",
       ),
-      "lb/site.conf": "upstream a {\nserver blue;\nserver green;\n}\nserver { location / { proxy_pass http://a; } }\n",
+      "lb/site.conf":
+        "upstream a {\nserver blue;\nserver green;\nserver __EXTRA_HOST__;\n}\nserver { location / { proxy_pass http://a; } }\n",
     });
     expect(system.find("lb").dependsOn).toMatchObject([
       { name: "blue", fallbacks: ["green"] },

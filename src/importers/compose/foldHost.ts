@@ -29,6 +29,11 @@ export function foldDockerHost(services: ServiceWithConfigFormat[]): ServiceWith
     exposedBy: undefined,
     // The containers account for the crashes of the application.
     fields: { ...machine.fields, ...host.fields, nodes: machine.fields.nodes },
+    findings: machine.findings?.map((finding) =>
+      finding.code === "single-replica"
+        ? { ...finding, change: "Add a second host in another zone, and replicate the containers' data to it." }
+        : finding,
+    ),
     assumptions: [`the containers run on ${machine.name}, the only virtual machine`],
   };
   return services

@@ -57,7 +57,10 @@ export function listNginxTargets(sources: readonly ImportedTextFile[]): Balanced
 
 function toAddress({ line, target }: Pick<NginxRoute, "line" | "target">): CalledAddress[] {
   const host = getNginxServerHost({ text: target });
-  return /^[\w.-]+$/.test(host) && !isLoopbackOrWildcardHost(host) ? [{ host, at: line.at, origin: line.key }] : [];
+  // __API_HOST__ is a placeholder that an entrypoint replaces.
+  return /^(?!_)[\w.-]+$/.test(host) && !isLoopbackOrWildcardHost(host)
+    ? [{ host, at: line.at, origin: line.key }]
+    : [];
 }
 
 function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
