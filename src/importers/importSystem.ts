@@ -87,7 +87,7 @@ export const REGION_LOSS_UNMODELED_NOTE = "The loss of a whole region.";
 function keepOnlyServiceAsCluster(system: ImportedSystem, isPlan: boolean): ImportedSystem {
   const [only, other] = system.services;
   if (!only || other || !runsInCloud(only)) return system;
-  const cluster = isPlan && only.standalone ? toStandaloneService(only) : only;
+  const cluster = isPlan && only.standalone && !only.design ? toStandaloneService(only) : only;
   const note = { at: only.at, text: REGION_LOSS_UNMODELED_NOTE };
   return cluster.design ? { ...system, services: [cluster], omissions: [...system.omissions, note] } : system;
 }

@@ -106,7 +106,7 @@ describe("the pool of Kubernetes workloads", () => {
     const config = { apiVersion: "eksctl.io/v1alpha5", kind: "ClusterConfig", managedNodeGroups };
     expect(getPool(deployment("web"), config)).toMatchObject({
       hosts: 5,
-      sites: [0, 1, 2],
+      sites: [1, 2, 3], // The region is site 0.
       capacity: { cores: 4, memory: 32 * 2 ** 30 },
     });
   });

@@ -8,6 +8,11 @@ import { importChecked, readExampleFile } from "./importHelpers.js";
 const importText = (text: string) =>
   importSystemFromFiles([createImportedTextFile("file", text)], loadPresetCatalog()) as ImportedSystem;
 
+function formatPlan(type: string, values: object): string {
+  const resources = [{ address: `${type}.a`, mode: "managed", type, name: "a", values }];
+  return JSON.stringify({ format_version: "1.2", planned_values: { root_module: { resources } } });
+}
+
 describe("HAProxy backends that stand in for others", () => {
   const backend = (name: string) => `backend ${name}\nserver a ${name}1 check\nserver b ${name}2 check\n`;
   const listEdges = (rules: string, other = "spare") =>
@@ -80,6 +85,11 @@ describe("Pacemaker resources that nothing ties together", () => {
   });
 });
 
+it("replaces the only instance of a plan's scaling group in another zone", () => {
+  const plan = formatPlan("aws_autoscaling_group", { min_size: 1, availability_zones: ["us-east-1a", "us-east-1b"] });
+  expect(importChecked(plan).values.sites).toMatchObject([{ nodes: 1, repair: "2min" }]);
+});
+
 it("tells how to define a tracked script if keepalived.conf has none", () => {
   const { findings } = importChecked(readExampleFile("keepalived-a.conf").replace(/vrrp_script[^}]*\}/, ""));
   expect(findings).toMatchObject([{ code: "unknown-script", change: "Define it above the vrrp_instance." }]);
@@ -130,8 +140,7 @@ describe("--nodes and --set on config files", () => {
     ["aws_ecs_service", { desired_count: 1, launch_type: "FARGATE" }],
     ["aws_db_instance", { backup_retention_period: 7 }],
   ])("resizes the only %s of a plan", (type, values) => {
-    const resources = [{ address: `${type}.a`, mode: "managed", type, name: "a", values }];
-    const plan = JSON.stringify({ format_version: "1.2", planned_values: { root_module: { resources } } });
+    const plan = formatPlan(type, values);
     expect(apply(plan, {}).codes).toHaveLength(1);
     expect(apply(plan, { nodes: "2" })).toMatchObject({ nodes: 2, codes: [] });
   });
