@@ -1,9 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { cloudFormationImporter } from "../../src/importers/cloudformation/importer.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/importSystem.js";
 import { inferEnvironment } from "../../src/importers/repository/environments.js";
 import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
-import { read } from "./terraformSystemHelpers.js";
+import { read, render } from "./terraformSystemHelpers.js";
 
 const webApp = (name: string, more = "") => `\nazurerm_linux_web_app.${name} { name = "shop-${name}"; ${more} }`;
 
@@ -114,6 +116,18 @@ describe("Azure systems", () => {
 });
 
 describe("Google Cloud systems", () => {
+  it("assumes that the database is used even if only a bucket is seen to be", () => {
+    const files = render(`google_sql_database_instance.db { }
+      google_storage_bucket.files { }
+      google_compute_instance.shop { metadata = { files = google_storage_bucket.files.url } }
+      google_compute_instance.worker { }`);
+    const { services } = importSystemFromFiles(files, loadPresetCatalog()) as ImportedSystem;
+    expect(services.find(({ name }) => name.endsWith("shop"))!.dependsOn).toMatchObject([
+      { name: "google_storage_bucket.files" },
+      { name: "google_sql_database_instance.db", origin: expect.stringMatching(/^assumed/) },
+    ]);
+  });
+
   it("follows a target pool to the instance group that joins it", () => {
     const { edges } = read(`google_compute_target_pool.pool { }
       google_compute_forwarding_rule.lb { target = google_compute_target_pool.pool.id }

@@ -120,7 +120,9 @@ function assumeOwnStores(services: readonly Service[]): AssumedEdge[] {
 /** If no application is seen to use any store, the last ones on the request path use the only store of each family. */
 function assumeSoleStores(services: readonly Service[]): AssumedEdge[] {
   const applications = services.filter(isApplication);
-  const stores = new Set(services.filter(getStoreKind).map(({ name }) => name));
+  // That a bucket or a queue is used says nothing about who uses the database.
+  const addressed = services.filter((service) => (getStoreKind(service)?.family ?? "cloud API") !== "cloud API");
+  const stores = new Set(addressed.map(({ name }) => name));
   if (applications.some((service) => listCalledServices(service).some((name) => stores.has(name)))) return [];
   const entries = findEntryPoints(services).map(({ name }) => name);
   const needed = listNeededServices(services, entries);
