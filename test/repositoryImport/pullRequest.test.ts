@@ -91,8 +91,15 @@ describe("check --base", () => {
     expect(comparison.changes).toMatchObject([{ subject: "api", line: 13, isRemoval: true }]);
   });
 
+  it("blames the replicas if the requests change too", async () => {
+    const api = workload("api", 1).replace("          env:", "          resources: {requests: {cpu: 1}}\n$&");
+    const { comparison } = await checkAsJson(change({ "k8s/api.yaml": api }), "--base main");
+    expect(comparison.changes).toMatchObject([{ text: "2 pods → 1 pod", line: 5 }]);
+  });
+
   it("gives only the title of a new note", async () => {
     const { stdout } = await comment(change(SHOP, { ...SHOP, "k8s/api.yaml": workload("api", 1) }));
+    expect(stdout).toContain(", 2 new notes, ");
     expect(stdout).toContain("- **Note:** No PodDisruptionBudget: api (`k8s/api.yaml:3`)\n");
   });
 

@@ -103,7 +103,11 @@ export function buildComparisonSections(
       (newlyUnknown.length > 0 ? ` (not counting ${formatDistinctNames(newlyUnknown)})` : ""),
     cost,
     newlyMissedTargets.length > 0 && `${formatCountWithNoun(newlyMissedTargets.length, "target")} missed`,
-    newFindings.length > 0 && formatCountWithNoun(newFindings.length, "new finding"),
+    newFindings.length > 0 &&
+      formatCountWithNoun(
+        newFindings.length,
+        newFindings.every(({ severity }) => severity === "note") ? "new note" : "new finding",
+      ),
     resolvedFindings.length > 0 && `${formatCountWithNoun(resolvedFindings.length, "finding")} resolved`,
   );
   const known = review.findings.length - newFindings.length;

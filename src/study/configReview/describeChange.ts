@@ -28,10 +28,13 @@ const listValues = (item: Described): Map<string, string> =>
 
 const describeValues = (item: Described): string => JSON.stringify([[...listValues(item)].sort(), item.domains ?? []]);
 
+/** The values that decide redundancy. If several values change, the line of one of these is the cause. */
+const REDUNDANCY_PATHS = ["managed", "replicas", "nodes", "pods.count", "hosts"];
+
 /** Lists the values that differ, with the setting's name and its line if a file sets it. */
 function listChangedFields(before: Described, after: Described) {
   const [old, now] = [listValues(before), listValues(after)];
-  return unique([...now.keys(), ...old.keys()])
+  return unique([...REDUNDANCY_PATHS, ...now.keys(), ...old.keys()])
     .filter((path) => old.get(path) !== now.get(path))
     .map((path) => {
       const { at, origin = "" } = after.fields[path] ?? {};
