@@ -123,7 +123,7 @@ describe("machines that serve no requests", () => {
         resource("aws_ami_from_instance.app", "source_instance_id = aws_instance.seed.id"),
     });
     expect(text).toContain("aws_instance.seed (the source of a machine image)");
-    expect(text).toMatch(/─ \S+blue .*~ \S+green /);
+    expect(text).toMatch(/─ aws_instance\.blue .*~ aws_instance\.green /);
   });
 });
 
@@ -149,6 +149,18 @@ describe("files beside Terraform source", () => {
     await expect(check(files, "k8s prod.tfvars")).rejects.toMatchObject({
       problems: [{ message: expect.stringContaining("--env selects") }],
     });
+  });
+});
+
+describe("the environment", () => {
+  it("is the only one with cloud resources, if the shared code has none", async () => {
+    const text = await check({
+      "bootstrap/main.tf": resource("aws_s3_bucket.state"),
+      "global/ecr/main.tf": resource("aws_ecr_repository.app"),
+      "global/iam/main.tf": resource("aws_iam_role.app"),
+      "live/dev/main.tf": database("orders"),
+    });
+    expect(text).toContain("entry aws_db_instance.orders");
   });
 });
 

@@ -7,7 +7,7 @@ import { getFileName } from "./paths.js";
 const PRODUCTION = "prod";
 
 /** The name under which `--env` selects only the files that belong to no environment. */
-const DEFAULT_ENVIRONMENT = "default";
+export const DEFAULT_ENVIRONMENT = "default";
 
 /** The usual names of environments, each with the spelling that stands for it. */
 const ENVIRONMENT_WORDS: ReadonlyMap<string, string> = new Map(

@@ -1,7 +1,7 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { findSoleMachine } from "../compose/foldHost.js";
 import { composeImporter } from "../compose/importer.js";
 import { type ImportedSystem, importReadableFiles } from "../importSystem.js";
@@ -9,6 +9,7 @@ import type { RepositorySettings } from "../settings/parseSettings.js";
 import { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedService } from "../shared/importedService.js";
 import {
+  DEFAULT_ENVIRONMENT,
   type EnvironmentError,
   filterByEnvironment,
   type SelectedEnvironment,
@@ -73,11 +74,22 @@ export function importRepository(
   const isComposeSecondary =
     withoutCompose.length < candidates.length &&
     (hasCharts || withoutCompose.some(({ format }) => PRIMARY_FORMAT.test(format)));
-  const attempt = (deployables: readonly RepositoryDeployable[]): ImportedRepository | EnvironmentError => {
-    const environment = selectEnvironment(deployables, options.environment);
+  const attempt = (
+    deployables: readonly RepositoryDeployable[],
+    environment = selectEnvironment(deployables, options.environment),
+  ): ImportedRepository | EnvironmentError => {
     if (environment && "message" in environment) return environment;
     const selected = new Set(filterByEnvironment(deployables, environment?.name));
     const { system, problems } = importDeployables([...selected], repository, catalog, options);
+    // Shared files that create nothing in the cloud, such as a state bucket's, only support the one environment that does.
+    const [name, rival] = unique(
+      deployables.flatMap((item) => (item.format === "Terraform" && item.environment) || []),
+    );
+    const isShared = !options.environment && environment?.name === DEFAULT_ENVIRONMENT;
+    if (isShared && name && name !== DEFAULT_ENVIRONMENT && !rival && !system.services.some(isFromTerraform)) {
+      const others = environment.others.filter((other) => other !== name);
+      return attempt(deployables, { name, why: "it is the only one with cloud resources", others });
+    }
     const read = new Set(system.files.map(({ file }) => file));
     const considered = new Set(deployables);
     const explain = (item: RepositoryDeployable): string => {
@@ -141,6 +153,9 @@ function generalizeReasons(files: readonly SkippedFile[]): SkippedFile[] {
 }
 
 export const SECONDARY_COMPOSE_REASON = "a Compose file beside the real deployment; pass the file to check it";
+
+const isFromTerraform = ({ at, pool }: ImportedService): boolean =>
+  pool?.replaces !== undefined || /\.(tf|tofu|hcl|tfvars)(\.json)?$/.test(at.file);
 
 const runsCloudContainers = ({ kubernetesNodes, fields }: ImportedService): boolean =>
   kubernetesNodes !== undefined || /aws-ecs|cloud-run|container-apps/.test(String(fields.managed?.value));

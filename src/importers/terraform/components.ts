@@ -8,6 +8,7 @@ import { type ConfigFinding, createUnmodeledService, type ImportedService } from
 import { getResourceName, listKnownNames } from "./attributes.js";
 import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";
 import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
+import { AWS_BALANCER } from "./awsNetwork.js";
 import { AZURE_TERRAFORM_READERS } from "./azure.js";
 import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
@@ -89,13 +90,22 @@ function listDrafts(root: TerraformRoot, notes: ImportDiagnostics): Draft[] {
       return parts.map((part) => [parts.length > 1 ? part[0].resource.address : address, part] as const);
     },
   );
+  const toBlock = ({ resource }: ResourceMachineGroup): string => resource.address.replace(/\[[^\]]*\]/g, "");
+  const blocks = groupBy(groups, toBlock);
   const grouped = tiers.map(([address, same]) => {
     const members = same.map(({ resource }) => resource);
     const owner = same[0].role === "machines" ? undefined : findResourceByAddress(inventory, address);
     const isKeyed = same.length === 1 && same[0].role === "machines" && !findResourceByAddress(inventory, address);
+    // Machines behind a target group are named after their own block. Plans keep the names that baselines have.
+    const isWholeBlock =
+      root.isSource &&
+      same[0].role === "machines" &&
+      AWS_BALANCER.test(findResourceByAddress(inventory, address)?.type ?? "") &&
+      blocks.get(toBlock(same[0]))!.length === same.length &&
+      same.every((group) => toBlock(group) === toBlock(same[0]));
     return {
       root,
-      address: isKeyed ? members[0]!.address.replace(/\[\d+\]/g, "") : address,
+      address: isWholeBlock ? toBlock(same[0]) : isKeyed ? members[0]!.address.replace(/\[\d+\]/g, "") : address,
       resources: unique([...members, ...(owner ? [owner] : [])]),
       groups: same,
     };

@@ -67,8 +67,9 @@ export function addAssumedEdges(
     const applications = listApplications(to);
     if (edges.listCallers(to).length > 0 && applications[0]?.kind === "function") continue;
     const lastTier = applications.filter((other) => !edges.listFrom(other).some((edge) => callsOthers(edge.to.kind)));
-    const from = pickApplication(lastTier, BACKEND);
-    if (from) edges.add(from, { to, at: to.service.at, origin: `assumed: it is the only ${to.kind}` });
+    const backends = lastTier.filter((other) => hasWord(other, BACKEND));
+    for (const from of backends.length > 0 ? backends : lastTier.length === 1 ? lastTier : [])
+      edges.add(from, { to, at: to.service.at, origin: `assumed: it is the only ${to.kind}` });
   }
   // A platform's stores exist for whatever runs on its only cluster. Those in other regions are for disaster recovery.
   const cluster = findOnly(({ kind }) => kind === "application");

@@ -185,7 +185,11 @@ export function findContainerHosts(
   const guessed = all.length === 0 && groups.length === 1 ? groups : [];
   return tasks.flatMap((from) => {
     const [cluster] = listClusters(from);
-    const own = all.filter(({ clusters }) => clusters.includes(cluster!));
+    const providers = graph
+      .listOutgoing(from.resources[0]!)
+      .filter(({ to }) => to.type === "aws_ecs_capacity_provider");
+    const chosen = providers.flatMap((link) => graph.findRoutes([link.to], []));
+    const own = chosen.length > 0 ? chosen : all.filter(({ clusters }) => clusters.includes(cluster!));
     const origin = guessed[0] ? "assumed: its tasks run on the only Auto Scaling group" : "its tasks run there";
     const hosts = [...(own.length > 0 ? own : all).map(({ to }) => to), ...guessed];
     return hosts.map((to) => ({ from, edge: { to, at: to.service.at, origin, pool: from } }));

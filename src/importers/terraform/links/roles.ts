@@ -91,10 +91,16 @@ export function findExposure(
   if (part) return { at: part.at, origin: formatLocalName(part) };
   if (kind !== "application" || service.kubernetesNodes) return undefined;
   const isTask = service.design === undefined;
-  const hasAddress = ({ values }: TerraformResource): boolean =>
-    isTask
-      ? isAttributeTrue(getAttribute(values, "network_configuration", "assign_public_ip"))
-      : values.get("associate_public_ip_address").text !== "false";
+  const hasAddress = (resource: TerraformResource): boolean => {
+    const { values } = resource;
+    if (isTask) return isAttributeTrue(getAttribute(values, "network_configuration", "assign_public_ip"));
+    const { text } = values.get("associate_public_ip_address");
+    if (text !== undefined || resource.type !== "aws_instance") return text !== "false";
+    const subnet = graph.listOutgoing(resource).find(({ to }) => to.type === "aws_subnet" && !to.isData)?.to;
+    const isPrivate =
+      subnet && /private/i.test(subnet.address) && !isAttributeTrue(subnet.values.get("map_public_ip_on_launch"));
+    return !isPrivate || members.some(({ type }) => type.startsWith("aws_eip"));
+  };
   const open = rules.find(({ isOpenToInternet, isForAdmins }) => isOpenToInternet && !isForAdmins);
   return open && resources.some(hasAddress)
     ? { at: open.at, origin: `${formatLocalName(open.group)} is open to the internet` }
