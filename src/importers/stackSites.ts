@@ -27,7 +27,11 @@ export function buildStackSites(placed: readonly Placed[]): RawFailureDomain[] {
   const byName = [...groupBy(domains, ({ name }) => name).values()].map(
     (same) => same.find(({ region }) => region) ?? same[0],
   );
-  const toSite = ({ name, kind }: ImportedFailureDomain): RawFailureDomain => ({ name, kind });
+  const toSite = ({ name, kind, repair }: ImportedFailureDomain): RawFailureDomain => ({
+    name,
+    kind,
+    ...(repair && { repair }),
+  });
   if (!placed.some(runsInCloud)) return byName.map(toSite);
   const named = domains.flatMap(({ name, kind, region }) => (kind === "region" ? name : (region ?? [])));
   const regions = [...groupBy(named, String).values()].sort((a, b) => b.length - a.length || (a[0] < b[0] ? -1 : 1));

@@ -142,7 +142,15 @@ const buildClusterFields = (service: ImportedService): CommentedYamlField[] =>
   flattenAndDropFalsy<CommentedYamlField>(
     buildServiceFields(service),
     service.domains?.length
-      ? { path: ["sites"], value: service.domains.map(({ name, kind, nodes }) => ({ name, kind, nodes })) }
+      ? {
+          path: ["sites"],
+          value: service.domains.map(({ name, kind, nodes, repair }) => ({
+            name,
+            kind,
+            nodes,
+            ...(repair && { repair }),
+          })),
+        }
       : undefined,
   );
 

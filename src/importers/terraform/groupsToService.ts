@@ -86,6 +86,8 @@ export function buildServiceFromMachineGroups(
     kubernetesNodes: first.role === "kubernetes" ? describeKubernetesNodes(groups, main, zones) : undefined,
     assumptions: flattenAndDropFalsy<string>(
       !isKnown && UNKNOWN_ZONES,
+      form.domains?.[0]?.repair !== undefined &&
+        "if its zone fails, the group launches a replacement in another one after 2 minutes",
       listAssumptions(main.size?.value === undefined ? main.size : undefined, ...groups.map((group) => group.nodes)),
       groups.flatMap(({ assumed = [] }) => assumed),
     ),
@@ -132,7 +134,7 @@ function buildRedundancyPatch(
   return {
     ...(design && { design }),
     domains,
-    fields: { ...(design && { sites: undefined }), ...Object.fromEntries(kept) },
+    fields: Object.fromEntries(kept),
   };
 }
 
@@ -199,11 +201,8 @@ function buildReplacedNodeFields(nodes: number): ImportedScenarioFields {
 /** Gives a single machine that can be replaced in another zone a zone whose outages end with that replacement. */
 function allowReplacement(cluster: ClusterForm, zones: readonly string[]): ClusterForm {
   if (cluster.fields.nodes?.value !== 1 || zones.length < 2) return cluster;
-  const sites = createAssumedValue(
-    [{ name: zones[0], kind: "zone", nodes: 1, repair: "2min" }],
-    "if its zone fails, the group launches a replacement in another one after 2 minutes",
-  );
-  return { ...cluster, fields: { ...cluster.fields, sites }, domains: undefined };
+  const [zone] = cluster.domains!;
+  return { ...cluster, domains: [{ ...zone!, name: `${zone!.name} or another zone`, repair: "2min" }] };
 }
 
 const STATELESS: ImportedScenarioFields = {
