@@ -31,9 +31,11 @@ function describeTolerance({ toleratedFailures, sites, sitesNotTolerated }: Pool
 function listPoolRows(pool: PoolResult): string[][] {
   const { hosts, minimumHosts, toleratedFailures, hostFailuresPerYear, meanRestart, shortPerYear } = pool;
   const used = listUtilizations(pool);
+  const spares = `${formatSpares(hosts - minimumHosts)}, with N = ${minimumHosts}`;
   const short = `${formatRoughDuration(shortPerYear)}/year with ${toleratedFailures + 1} or more hosts down`;
   return [
-    ["Size", `${pool.understood}: ${formatSpares(hosts - minimumHosts)}, with N = ${minimumHosts}`],
+    // Without a spare host, a pool still tolerates a failure if its services can run short of a replica.
+    ["Size", `${pool.understood}: ${spares}${toleratedFailures > hosts - minimumHosts ? " to run every replica" : ""}`],
     ...(used.length > 0 ? [["Reserved", joinWithAnd(used)]] : []),
     [
       "Host failures",
