@@ -175,6 +175,15 @@ describe("dependencies", () => {
     expect(readGraph(...monitoring, writeApp("shop"))).toMatchObject({ entries: ["shop"], needed: ["shop"] });
   });
 
+  it("takes a server in a folder that is named only after a tool for that tool", () => {
+    const servers = ["Jenkins-Server-TF", "jenkins-shop"].map((name) => ({
+      ...createUnmodeledService(name, { file: `${name}/main.tf`, line: 1 }, name),
+      stub: undefined,
+      format: "Terraform",
+    }));
+    expect(linkServices(servers, new ImportDiagnostics()).entryPoints).toMatchObject([{ name: "jenkins-shop" }]);
+  });
+
   it("lets the only API gateway among cloud services call the others, unless it is seen to call one", () => {
     const at = { file: "main.tf", line: 1 };
     const listCalled = (...seen: string[]) =>

@@ -91,6 +91,14 @@ export function classifyAuxiliaryRole({ name, image = "", namespace = "" }: Role
   return (matches[0] ?? ROLE_BY_NAMESPACE.find(([, pattern]) => pattern.test(namespace)))?.[0];
 }
 
+/** Says what the servers of a Terraform folder are if it is named after a tool and nothing else: `Jenkins-Server-TF`. */
+export function classifyFolderRole(folder: string): string | undefined {
+  const [tool, other] = toWords(folder)
+    .split("-")
+    .filter((word) => !/^(?:tf|terraform|server|host|ec2|vm|infra|setup|\d+)$/.test(word));
+  return tool && !other ? classifyAuxiliaryRole({ name: tool }) : undefined;
+}
+
 const INGRESS_CONTROLLERS: readonly (readonly [kind: string, pattern: RegExp])[] = [
   ["nginx", /ingress-nginx(?:-controller|$)|nginx-ingress(?:-controller|$)|nginx-gateway-fabric/],
   ["traefik", /(?:^|-)traefik(?:-ingress(?:-controller)?)?$/],

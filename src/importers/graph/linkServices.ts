@@ -1,14 +1,22 @@
 import { groupBy, minBy } from "../../kernel/collections.js";
+import { getFileName, getFolder } from "../repository/paths.js";
 import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedDependency } from "../shared/importedService.js";
 import { assumeHiddenEdges } from "./assumeEdges.js";
+import { classifyFolderRole } from "./auxiliaryRoles.js";
 import { breakCycles } from "./breakCycles.js";
 import { inferBeforeClusterEdges } from "./clusterEdges.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./entryPoints.js";
 import { resolveCalls } from "./resolveCalls.js";
-import { getStoreKind, isInfrastructure, listCalledServices, type ServiceWithConfigFormat } from "./serviceTraits.js";
+import {
+  getStoreKind,
+  isApplication,
+  isInfrastructure,
+  listCalledServices,
+  type ServiceWithConfigFormat,
+} from "./serviceTraits.js";
 import { dropUnlikelySharedEdges } from "./sharedSettings.js";
 
 type Service = ServiceWithConfigFormat;
@@ -44,7 +52,7 @@ export function linkServices(
 }
 
 function inferEdges(merged: readonly Service[]): Service[] {
-  const resolved = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged)));
+  const resolved = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
   const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
   const tidied = resolved.map((service) => ({ ...service, dependsOn: tidyEdges(service, auxiliary) }));
   return assumeHiddenEdges(dropUncalledUnknowns(tidied, []));
@@ -54,6 +62,11 @@ const toNames = (items: readonly { readonly name: string }[]): string[] => items
 
 const listCalled = (services: readonly Service[]): string[] =>
   services.filter(({ auxiliaryRole }) => !auxiliaryRole).flatMap(listCalledServices);
+
+const addRoleOfFolder = (service: Service): Service =>
+  service.format === "Terraform" && isApplication(service)
+    ? { ...service, auxiliaryRole: classifyFolderRole(getFileName(getFolder(service.at.file))) }
+    : service;
 
 /** In a repository that holds nothing but a monitoring stack or a tool, that is the application. */
 function keepRolesIfNotAlone(services: readonly Service[]): readonly Service[] {
