@@ -77,7 +77,9 @@ export function formatImportSummary(
 ): string {
   const rows = [
     ["Imported", describeImportedSystem(imported)],
-    ...(imported.repository?.environment ? [["Deployment", `${imported.repository.environment.name}. Change it with --env.`]] : []),
+    ...(imported.repository?.environment
+      ? [["Deployment", `${imported.repository.environment.name}. Change it with --env.`]]
+      : []),
     ["Environment", environment],
   ];
   const check = `The files have ${countFindings(findings)}. Run \`hasim check\` on them for details.`;
