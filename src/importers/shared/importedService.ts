@@ -29,7 +29,7 @@ export interface ImportedFailureDomain {
   /** The region of a zone, if the files name it. */
   readonly region?: string | undefined;
   /** How long its outages last for the service, if that moves elsewhere. */
-  readonly repair?: string;
+  readonly repair?: `${number}min`;
 }
 
 /** Why hasim infers something: a line, and what it is, such as "DB_HOST" or "Ingress shop". Never a secret value. */
