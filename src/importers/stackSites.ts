@@ -1,7 +1,11 @@
-import type { RawFailureDomain } from "../cluster/failureDomains/sitesSection.js";
 import { groupBy } from "../kernel/collections.js";
 import { DEFAULT_REGION } from "../scenario/managed/defaultZones.js";
 import type { ImportedFailureDomain, ImportedPool, ImportedService } from "./shared/importedService.js";
+
+/** An entry of `stack.sites`, in scenario notation. */
+interface StackSite extends Pick<ImportedFailureDomain, "name" | "kind" | "repair"> {
+  readonly inside?: readonly StackSite[];
+}
 
 /** A service or a pool. */
 type Placed = Pick<ImportedService, "fields" | "domains"> & Pick<ImportedPool, "replaces">;
@@ -22,12 +26,12 @@ export const formatPlacement = (placed: Placed): string[] | Record<string, numbe
  * Builds `stack.sites` for the services and pools that are placed in it. In a cloud, every zone is nested in its
  * region. A zone whose region is not known is in the one that holds most services.
  */
-export function buildStackSites(placed: readonly Placed[]): RawFailureDomain[] {
+export function buildStackSites(placed: readonly Placed[]): StackSite[] {
   const domains = placed.flatMap(listUsedDomains);
   const byName = [...groupBy(domains, ({ name }) => name).values()].map(
     (same) => same.find(({ region }) => region) ?? same[0],
   );
-  const toSite = ({ name, kind, repair }: ImportedFailureDomain): RawFailureDomain => ({
+  const toSite = ({ name, kind, repair }: ImportedFailureDomain): StackSite => ({
     name,
     kind,
     ...(repair && { repair }),
@@ -38,7 +42,7 @@ export function buildStackSites(placed: readonly Placed[]): RawFailureDomain[] {
   const home = regions[0]?.[0] ?? DEFAULT_REGION.name;
   const cloud = byName.filter(({ kind }) => kind === "region" || kind === "zone");
   const byRegion = groupBy(cloud, ({ name, kind, region }) => (kind === "region" ? name : (region ?? home)));
-  const nested = [...byRegion].map(([name, members]): RawFailureDomain => {
+  const nested = [...byRegion].map(([name, members]): StackSite => {
     const zones = members.filter(({ kind }) => kind === "zone").map(toSite);
     zones.sort((a, b) => (a.name < b.name ? -1 : 1));
     // A service that runs in the whole region needs a zone to fail over to.
