@@ -183,6 +183,13 @@ describe("dependencies between cloud resources", () => {
     expect(read(base + fargate("blog", 2)).edges).toEqual([]);
   });
 
+  it("are assumed from the only application to each of several databases", () => {
+    const { edges } = read(`aws_db_instance.orders { }\naws_db_instance.users { }${SUBNETS}${fargate("shop", 2)}`);
+    expect(edges).toEqual(
+      ["orders", "users"].map((name) => `shop -> ${name}: assumed: no other application can use it`),
+    );
+  });
+
   it("cross root modules through remote state and names", () => {
     const { edges } = read({
       "data/main.tf": `${DATABASE}\naws_dynamodb_table.carts { name = "shop-carts" }\naws_msk_cluster.events { }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { checkAsJson, runIn, writeRepository } from "./repositoryHelpers.js";
+import { checkAsJson, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const GROUP = `resource "aws_autoscaling_group" "web" {
   min_size           = 2
@@ -16,6 +16,15 @@ describe("a system in a cloud", () => {
     expect(endToEnd.sharedCauses).toContainEqual(expect.objectContaining({ name: "eu-west-1", kind: "region" }));
     expect((await checkAsJson(withBucket)).review.endToEnd.downtimePerYear).toBeCloseTo(endToEnd.downtimePerYear, 3);
     expect((await runIn(alone, "import .")).stdout).toMatch(/name: eu-west-1\s+kind: region/);
+  });
+
+  it("does not take a machine beside manifests for an entry point, and agrees with its only service's figure", async () => {
+    const machine = 'resource "aws_instance" "node" {\n  instance_type = "m5.large"\n}\n';
+    const pinned = workload("web", 1).replace("      containers:", "      nodeName: node-1\n      containers:");
+    const { review } = await checkAsJson(writeRepository({ "main.tf": machine, "web.yaml": pinned }));
+    expect(review.endToEnd.entryPoints.map(({ name }) => name)).toEqual(["web"]);
+    const web = review.services.find(({ name }) => name === "web");
+    expect(web.downtimePerYear.mean / review.endToEnd.downtimePerYear).toBeCloseTo(1, 3);
   });
 });
 

@@ -8,6 +8,7 @@ import {
   isIngressController,
   isWorker,
   listCalledServices,
+  runsContainers,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
 
@@ -44,8 +45,11 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
     (service) => service.format !== "" && !service.stub?.isUnmodeled && mayFaceUsers(service),
   );
   const called = new Set(candidates.flatMap(listCalledServices));
+  // Beside exposed containers, cloud machines that nothing exposes are most likely their hosts.
+  const isServedByContainers = exposed.some(({ format }) => runsContainers(format));
   const uncalled = [...groupBy(candidates, ({ format }) => format).values()]
     .filter((group) => !group.some(({ name }) => reached.has(name)))
+    .filter(([{ format }]) => !(isServedByContainers && describesDeployment(format) && !runsContainers(format)))
     .flatMap((group) => group.filter(({ name }) => !called.has(name)));
   return [
     ...exposed.map(({ name, exposedBy }) => ({ name, ...exposedBy! })),

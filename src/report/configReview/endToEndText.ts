@@ -3,7 +3,7 @@ import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
-import { YEAR } from "../../input/units/timeConstants.js";
+import { MINUTE, YEAR } from "../../input/units/timeConstants.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
@@ -40,11 +40,17 @@ export function describeTarget({ objective, service, target, result, required }:
     : `the ${objective.toUpperCase()}${subject} of ${formatDuration(target)} is met in ${formatPercent(result)} of cases; the target is ${formatPercent(required)}`;
 }
 
+/** Lists the files that belong to the deployment but were not read. */
+const listUnreadFiles = ({ repository }: ConfigReview): readonly { file: string; reason: string }[] => [
+  ...(repository?.unsupported ?? []),
+  ...(repository?.unreadable ?? []),
+];
+
 /** Lists the single points of failure. It says that there is none only if everything that users need was modeled. */
-function describeSinglePoints({ endToEnd, repository, services }: ConfigReview): string {
+function describeSinglePoints(review: ConfigReview): string {
+  const { endToEnd, services } = review;
   const { singlePoints, unmodeled, sharedCauses } = endToEnd!;
-  const unread = (repository?.unsupported.length ?? 0) + (repository?.unreadable.length ?? 0);
-  const isComplete = unmodeled.length + unread === 0;
+  const isComplete = unmodeled.length + listUnreadFiles(review).length === 0;
   if (singlePoints.length > 0)
     return `${isComplete ? "" : "at least "}${singlePoints.length}: ${singlePoints.length > 10 ? formatDistinctNames(singlePoints) : singlePoints.join(", ")}`;
   const provided = flattenAndDropFalsy<string>(
@@ -79,13 +85,15 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
   const row = (label: string, value: Inline | false | null | undefined): Inline[][] => (value ? [[label, value]] : []);
   const scope =
     entryPoints.length > 1 ? ` for all entry points at once (${formatSeconds(downtimePerYear ?? 0)}/year down)` : "";
-  const bound = unmodeled.length > 0 ? "at most " : "";
+  // A bound with many nines would say nothing.
+  const availability =
+    downtimePerYear === null || (unmodeled.length > 0 && downtimePerYear < MINUTE)
+      ? undefined
+      : `${unmodeled.length > 0 ? "at most " : ""}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`;
+  const unread = listUnreadFiles(review);
   return [
     table([
-      ...row(
-        "Availability",
-        downtimePerYear !== null && `${bound}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`,
-      ),
+      ...row("Availability", availability),
       ...row("Downtime includes", describeSharedCauses(endToEnd)),
       ...endToEnd.targets.flatMap((target) => row("Target", [verdictMark(target.isMet), ` ${describeTarget(target)}`])),
       ...row(
@@ -93,6 +101,13 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
         unmodeled.length > 0 &&
           warning(
             `${formatDistinctNames(unmodeled.map(({ name }) => name))} (needed; describe ${unmodeled.length > 1 ? "them" : "it"} in hasim.yaml)`,
+          ),
+      ),
+      ...row(
+        "Not read",
+        unread.length > 0 &&
+          warning(
+            `${formatDistinctNames(unread.map(({ file }) => file))} (${unread.some(({ reason }) => reason.includes("--render")) ? "add --render to read Helm charts" : "see below"})`,
           ),
       ),
       ...row("Single points of failure", describeSinglePoints(review)),

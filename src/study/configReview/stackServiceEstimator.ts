@@ -51,8 +51,10 @@ export function createStackServiceEstimator(
     const indexes = new Map(query.stack.members.map(({ name }, member) => [name, member]));
     return (name) => YEAR * diagram.getMeans({ service: indexes.get(name)!, part: "own" }).share;
   });
+  // The system has one price list, which also decides how quickly the hosts of its pools are replaced.
+  const prices = services.find(({ fields }) => fields.prices)?.fields.prices?.value;
   const evaluateStack = (members: readonly ImportedService[]) =>
-    evaluate(JSON.stringify({ environment: "none", ...buildStackDocument(members) }));
+    evaluate(JSON.stringify({ environment: "none", prices, ...buildStackDocument(members) }));
   const simplify = (service: ImportedService): ImportedService => withoutProbeSettings({ ...service, dependsOn: [] });
   const evaluateAlone = (service: ImportedService): number | undefined => {
     const { pool } = service;

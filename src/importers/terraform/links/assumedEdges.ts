@@ -71,15 +71,21 @@ export function addAssumedEdges(
     for (const from of backends.length > 0 ? backends : lastTier.length === 1 ? lastTier : [])
       edges.add(from, { to, at: to.service.at, origin: `assumed: it is the only ${to.kind}` });
   }
-  // A platform's stores exist for whatever runs on its only cluster. Those in other regions are for disaster recovery.
-  const cluster = findOnly(({ kind }) => kind === "application");
-  if (!cluster?.service.kubernetesNodes) return;
+  // Stores exist for the only application, or for what runs on the only cluster. Those in other regions are for disaster
+  // recovery.
+  const only = findOnly(({ kind }) => kind === "application");
+  if (!only) return;
+  const isCluster = only.service.kubernetesNodes !== undefined;
+  const origin = isCluster
+    ? "assumed: only the cluster's workloads can use it"
+    : "assumed: no other application can use it";
   for (const to of serving)
     if (
       /database|cache/.test(to.kind) &&
       !to.isOptional &&
       edges.listCallers(to).length === 0 &&
-      to.region === cluster.region
+      to.region === only.region &&
+      (isCluster || to.root === only.root)
     )
-      edges.add(cluster, { to, at: to.service.at, origin: "assumed: only the cluster's workloads can use it" });
+      edges.add(only, { to, at: to.service.at, origin });
 }

@@ -48,7 +48,7 @@ export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] 
     // A variable is either an entry of a map, or an item of a list with a name and a value.
     if (outer.isVariable) return { key: outer.key, isVariable: true };
     const isInVariables = VARIABLES_KEY.test(outer.key);
-    const hasName = typeof name === "string" && key !== "name";
+    const hasName = typeof name === "string" && key.toLowerCase() !== "name";
     const own = isInVariables && hasName ? name : key;
     const isVariable = isInVariables && !VARIABLES_KEY.test(key) && (hasName || name === undefined);
     return { key: NAME.test(own) ? own : outer.key, isVariable };
@@ -56,7 +56,7 @@ export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] 
   const addJson = (value: unknown, context: Context, depth: number): void => {
     if (typeof value === "string") settings.push({ ...context, text: value });
     if (!isObject(value) || depth > MAX_SETTING_DEPTH) return;
-    const { name } = value as { name?: unknown };
+    const { Name, name = Name } = value as Record<string, unknown>;
     for (const [key, item] of Object.entries(value))
       addJson(item, Array.isArray(value) ? context : { ...context, ...enter(context, key, name) }, depth + 1);
   };
