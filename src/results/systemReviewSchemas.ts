@@ -69,6 +69,9 @@ export const endToEndReviewSchema = z
       .array(z.object({ name: stringSchema, kind: failureDomainResultSchema.shape.kind, downtimePerYear: downtime }))
       .describe("The end-to-end downtime that each region, zone, site and pool of hosts causes."),
     pools: z.array(z.object({ name: stringSchema, understood: stringSchema, ...location })),
+    clustersWithoutWorkloads: stringListSchema.describe(
+      "The needed Kubernetes clusters of which no workload was read. Only their nodes count toward the downtime.",
+    ),
     singlePoints: stringListSchema.describe(
       "The needed services that one failure takes down. Incomplete if unmodeled is not empty, or a file was not read.",
     ),

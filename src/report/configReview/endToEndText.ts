@@ -3,7 +3,7 @@ import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
-import { MINUTE, YEAR } from "../../input/units/timeConstants.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
@@ -24,8 +24,11 @@ export function nameEntryPoints({ entryPoints }: EndToEndReview): string {
 export function describeEndToEnd(endToEnd: EndToEndReview): string {
   const { downtimePerYear, whyNotEstimated, unmodeled, entryPoints } = endToEnd;
   if (downtimePerYear === null) return `End-to-end downtime is unknown: ${whyNotEstimated}.`;
-  const missing =
-    unmodeled.length > 0 ? `, not counting ${formatDistinctNames(unmodeled.map(({ name }) => name))}` : "";
+  const omitted = flattenAndDropFalsy<string>(
+    unmodeled.length > 0 && formatDistinctNames(unmodeled.map(({ name }) => name)),
+    endToEnd.clustersWithoutWorkloads.length > 0 && "its Kubernetes workloads",
+  );
+  const missing = omitted.length > 0 ? `, not counting ${omitted.join(" or ")}` : "";
   const each = entryPoints.flatMap((entry) => entry.downtimePerYear ?? []);
   if (entryPoints.length === 1 || each.length === 0)
     return `Expected downtime of ${nameEntryPoints(endToEnd)}: ${formatSeconds(downtimePerYear)}/year${missing}.`;
@@ -49,8 +52,13 @@ const listUnreadFiles = ({ repository }: ConfigReview): readonly { file: string;
 /** Lists the single points of failure. It says that there is none only if everything that users need was modeled. */
 function describeSinglePoints(review: ConfigReview): string {
   const { endToEnd, services } = review;
-  const { singlePoints, unmodeled, sharedCauses } = endToEnd!;
-  const isComplete = unmodeled.length + listUnreadFiles(review).length === 0;
+  const { singlePoints, unmodeled, sharedCauses, clustersWithoutWorkloads } = endToEnd!;
+  const [gap] = flattenAndDropFalsy<string>(
+    unmodeled.length > 0 && "a needed service is not modeled",
+    clustersWithoutWorkloads.length > 0 && "no Kubernetes workload was read",
+    listUnreadFiles(review).length > 0 && "some files were not read",
+  );
+  const isComplete = gap === undefined;
   if (singlePoints.length > 0)
     return `${isComplete ? "" : "at least "}${singlePoints.length}: ${singlePoints.length > 10 ? formatDistinctNames(singlePoints) : singlePoints.join(", ")}`;
   const provided = flattenAndDropFalsy<string>(
@@ -58,7 +66,7 @@ function describeSinglePoints(review: ConfigReview): string {
     services.some(({ values }) => values.managed) && "the provider's managed services",
   );
   if (isComplete) return `none found${provided.length > 0 ? `, apart from ${joinWithAnd(provided)}` : ""}`;
-  return `unknown, because ${unmodeled.length > 0 ? "a needed service is not modeled" : "some files were not read"}`;
+  return `unknown, because ${gap}`;
 }
 
 /** A shared cause is named if it accounts for at least this share of the downtime. */
@@ -77,24 +85,32 @@ function describeSharedCauses({ sharedCauses, downtimePerYear }: EndToEndReview)
     .join(", ");
 }
 
+const EXCLUDED_CAUSES = "bad releases, config changes and network outages, which usually cause more (see hasim run)";
+
+/** An estimate below this many seconds a year is shown as a bound, because its nines would claim too much. */
+const SIX_NINES = 1e-6 * YEAR;
+
+/** Formats the availability, or returns undefined if the services that are not modeled make it meaningless. */
+function describeAvailability({ downtimePerYear, unmodeled, entryPoints }: EndToEndReview): string | undefined {
+  if (downtimePerYear === null) return undefined;
+  if (downtimePerYear < SIX_NINES) return unmodeled.length > 0 ? undefined : "above 99.9999%";
+  const scope =
+    entryPoints.length > 1 ? ` (at least one entry point is down for ${formatSeconds(downtimePerYear)}/year)` : "";
+  return `${unmodeled.length > 0 ? "at most " : ""}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`;
+}
+
 /** Builds the table of key figures. */
 export function buildEndToEndFacts(review: ConfigReview): Section {
   const endToEnd = review.endToEnd!;
-  const { downtimePerYear, costPerYear, downtimeCostPerYear, currency, unmodeled, entryPoints, pools } = endToEnd;
+  const { downtimePerYear, costPerYear, downtimeCostPerYear, currency, unmodeled, pools } = endToEnd;
   const { environment } = review.repository ?? {};
   const row = (label: string, value: Inline | false | null | undefined): Inline[][] => (value ? [[label, value]] : []);
-  const scope =
-    entryPoints.length > 1 ? ` for all entry points at once (${formatSeconds(downtimePerYear ?? 0)}/year down)` : "";
-  // A bound with many nines would say nothing.
-  const availability =
-    downtimePerYear === null || (unmodeled.length > 0 && downtimePerYear < MINUTE)
-      ? undefined
-      : `${unmodeled.length > 0 ? "at most " : ""}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`;
   const unread = listUnreadFiles(review);
   return [
     table([
-      ...row("Availability", availability),
+      ...row("Availability", describeAvailability(endToEnd)),
       ...row("Downtime includes", describeSharedCauses(endToEnd)),
+      ...row("Downtime excludes", downtimePerYear !== null && EXCLUDED_CAUSES),
       ...endToEnd.targets.flatMap((target) => row("Target", [verdictMark(target.isMet), ` ${describeTarget(target)}`])),
       ...row(
         "Not modeled",

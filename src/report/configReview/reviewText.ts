@@ -100,10 +100,12 @@ function buildServiceSections(review: ConfigReview): Section[] {
 const MAX_FINDING_GROUPS = 12;
 const MAX_ALIKE_FINDINGS = 5;
 
-/** Builds the findings. In the short form, those about services that do not serve users are only counted. */
+/** Builds the findings. In the short form, the notes about services that users do not need are only counted. */
 function buildFindingSections({ findings, endToEnd }: ConfigReview, style: TerminalStyle, isShort: boolean): Section[] {
-  const auxiliary = new Set(endToEnd?.services.flatMap(({ name, role, isNeeded }) => (role && !isNeeded ? name : [])));
-  const groups = groupAlikeFindings(isShort ? findings.filter(({ service }) => !auxiliary.has(service)) : findings);
+  const uncounted = new Set(endToEnd?.services.flatMap(({ name, isNeeded }) => (isNeeded ? [] : name)));
+  const groups = groupAlikeFindings(
+    isShort ? findings.filter(({ service, severity }) => severity !== "note" || !uncounted.has(service)) : findings,
+  );
   const shown = isShort ? groups.filter(([{ severity }], i) => i < MAX_FINDING_GROUPS || severity === "error") : groups;
   const listed = new Set(shown.flat());
   const hidden = findings.filter((finding) => !listed.has(finding));
@@ -128,9 +130,9 @@ export function buildConfigReviewSections(
   isDetailed = false,
 ): Section[] {
   const { endToEnd, repository } = review;
-  const found = `Found ${countFindings(review.findings) || "no problems"} in ${nameConfigFiles(review)}.`;
+  const isGrouped = repository && groupAlikeFindings(review.findings).length < review.findings.length;
+  const found = `Found ${countFindings(review.findings) || "no problems"} in ${nameConfigFiles(review)}${isGrouped ? ", grouped below by their fix" : ""}.`;
   const checked = paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 });
-  const scope = `This counts failures of processes, hosts, zones and managed services. For bad releases and network outages too, see the forecast of \`hasim run\`.`;
   const isShort = repository !== undefined && !isDetailed;
   const opening = endToEnd
     ? [
@@ -148,6 +150,5 @@ export function buildConfigReviewSections(
     ...(isShort ? [buildServiceListSection(review)] : buildServiceSections(review)),
     ...buildImportLimitSections(review, style, isShort),
     ...buildRepositoryFileSections(review, style, isDetailed),
-    endToEnd ? [paragraph(markCodeSpans(scope, style))] : [],
   ];
 }

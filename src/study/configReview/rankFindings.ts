@@ -22,18 +22,25 @@ export const groupAlikeFindings = (
 /**
  * Sorts findings by severity and, within a system of several services, by the downtime that their fix would save users.
  * Findings about a service that does not serve users, such as monitoring, become notes.
+ * @param isRepository whether the warnings about any service that users do not need become notes too.
  */
 export function rankFindings(
   findings: readonly ConfigReviewFinding[],
   endToEnd: EndToEndReview | undefined,
+  isRepository: boolean,
 ): ConfigReviewFinding[] {
   const getRank = ({ severity }: ConfigReviewFinding): number => FINDING_SEVERITIES.indexOf(severity);
   if (!endToEnd) return findings.toSorted((a, b) => getRank(a) - getRank(b));
   const services = new Map(endToEnd.services.map((service) => [service.name, service]));
   const graded = findings.map((finding) => {
     const service = services.get(finding.service);
-    return service?.role && !service.isNeeded ? { ...finding, severity: "note" as const } : finding;
+    const isMinor = service?.role || (isRepository && finding.severity === "warning");
+    return service?.isNeeded === false && isMinor ? { ...finding, severity: "note" as const } : finding;
   });
+  // Among equals, the service with the most callers leads, and then the one that the files name first.
+  const callers = groupBy(endToEnd.dependencies, ({ to }) => to);
+  const order = new Map([...callers].sort(([, a], [, b]) => b.length - a.length).map(([name], i) => [name, i]));
+  const getOrder = ({ service }: ConfigReviewFinding): number => order.get(service) ?? -1;
   const getSaving = ({ service, effect }: ConfigReviewFinding): number => {
     if (services.get(service)?.isNeeded === false) return 0;
     const saved = effect?.of === "downtime" && effect.mended ? (effect.now.mean ?? 0) - (effect.mended.mean ?? 0) : 0;
@@ -41,7 +48,10 @@ export function rankFindings(
     return Math.max(saved, 1e-3);
   };
   return groupAlikeFindings(graded)
-    .map((group) => ({ group: group.toSorted((a, b) => getSaving(b) - getSaving(a)), saving: sumBy(group, getSaving) }))
+    .map((group) => ({
+      group: group.toSorted((a, b) => Math.round(getSaving(b) - getSaving(a)) || getOrder(a) - getOrder(b)),
+      saving: sumBy(group, getSaving),
+    }))
     .sort((a, b) => getRank(a.group[0]!) - getRank(b.group[0]!) || b.saving - a.saving)
     .flatMap(({ group }) => group);
 }

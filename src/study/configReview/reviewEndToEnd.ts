@@ -52,6 +52,9 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
     })),
     sharedCauses: downtime === null ? [] : estimate!.listSharedCauses(),
     pools: listImportedPools(system.services).map(({ name, summary, at }) => ({ name, understood: summary, ...at })),
+    clustersWithoutWorkloads: system.services
+      .filter(({ name, kubernetesNodes }) => kubernetesNodes && needed.has(name))
+      .map(({ name }) => name),
     singlePoints: listSinglePoints(system),
     unmodeled: listNeededUnmodeledServices(system).map(({ name, summary, at }) => ({
       name,

@@ -63,7 +63,7 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
       summary.repository || system.slo || system.services.length > 1 || listNeededUnmodeledServices(system).length > 0;
     const endToEnd = isWhole ? reviewEndToEnd(withSloAsTarget(system), estimateSystem) : undefined;
     const unreadable = (summary.repository?.unreadable ?? []).map(reportUnreadableFile);
-    const ranked = rankFindings([...findings, ...unreadable], endToEnd);
+    const ranked = rankFindings([...findings, ...unreadable], endToEnd, summary.repository !== undefined);
     return {
       ...summary,
       services: system.services.map((service, i) => ({
