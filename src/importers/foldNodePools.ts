@@ -1,4 +1,4 @@
-import { ASSUMED_FOR_CLUSTER } from "./graph/clusterEdges.js";
+import { ASSUMED_FOR_CLUSTER, RUNS_ON_CLUSTER } from "./graph/clusterEdges.js";
 import { findEntryPoints } from "./graph/entryPoints.js";
 import type { ServiceWithConfigFormat } from "./graph/serviceTraits.js";
 import { listImportedPools } from "./pooledServices.js";
@@ -29,7 +29,11 @@ function fold(
   );
   return others.map((service) => {
     const redirected = service.dependsOn?.flatMap((edge) =>
-      edge.name !== nodes.name ? edge : service.pool === pool ? [] : front.map((name) => ({ ...edge, name })),
+      edge.name !== nodes.name
+        ? edge
+        : service.pool === pool || edge.origin === RUNS_ON_CLUSTER
+          ? []
+          : front.map((name) => ({ ...edge, name })),
     );
     const inherited = service.pool === pool && front.includes(service.name) ? edges : [];
     const known = new Set(redirected?.map(({ name }) => name));

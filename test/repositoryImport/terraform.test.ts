@@ -54,7 +54,7 @@ describe("a fix in Terraform source", () => {
 describe("a cluster and its databases", () => {
   it("covers all stores of a platform without workloads, and says so", async () => {
     const text = await check({ "main.tf": CLUSTER + database("orders") + database("users") });
-    expect(text).toContain("stands for its workloads");
+    expect(text).toContain("no manifest shows what runs on it");
     expect(text).toMatch(/─ aws_db_instance\.orders.*─ aws_db_instance\.users/);
   });
 

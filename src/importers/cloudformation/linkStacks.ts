@@ -1,5 +1,6 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { setYamlPath } from "../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, maxBy } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { getFileName, getFolder, joinPath } from "../repository/paths.js";
@@ -21,6 +22,14 @@ export const isNestedStack = (resource: YamlConfigNode): boolean =>
 const listNestedStacks = ({ template }: Stack): YamlConfigNode[] =>
   template.root.get("Resources").entries.filter(isNestedStack);
 
+/** Lists a nested stack once for each template that its conditions choose from. Those not chosen are not deployed. */
+function listBranches(resource: YamlConfigNode): YamlConfigNode[] {
+  const path = ["Properties", "TemplateURL"];
+  const urls = [resource.get(...path)];
+  for (const url of urls) if (urls.length < MAX_NESTED_STACKS) urls.push(...url.get("Fn::If").items.slice(1, 3));
+  return [resource, ...urls.slice(1).map((url) => setYamlPath(resource, path, url.withKey("TemplateURL")))];
+}
+
 /**
  * Turns templates into stacks: one for each template that no other nests, and one for each use as a nested stack. Their
  * imports resolve to each other's exports.
@@ -35,7 +44,13 @@ export function linkStacks(templates: readonly Template[], notes: ImportDiagnost
     const name = getStackName(template.file);
     return new Stack(sameName.get(name)!.length > 1 ? template.file : name, template, links);
   });
-  const nested = new Set(candidates.flatMap((stack) => listNestedStacks(stack).map((use) => findTemplate(stack, use))));
+  const nested = new Set(
+    candidates.flatMap((stack) =>
+      listNestedStacks(stack)
+        .flatMap(listBranches)
+        .map((use) => findTemplate(stack, use)),
+    ),
+  );
   const roots = candidates.filter(({ template }) => !nested.has(template));
   const trees = (roots.length > 0 ? roots : candidates).map((root) => expandStack(root, findTemplate, links));
   const stacks = dropAlternativeStacks(trees, notes);

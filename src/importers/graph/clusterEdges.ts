@@ -6,6 +6,9 @@ type Service = ServiceWithConfigFormat;
 /** The origin of an edge that was assumed for a cluster's nodes, and that its exposed workloads took over. */
 export const ASSUMED_FOR_CLUSTER = "assumed: some workload on the cluster uses it";
 
+/** The origin of an edge from pods that infrastructure code creates to the nodes of their cluster. */
+export const RUNS_ON_CLUSTER = "its pods run there";
+
 const isAssumedForCluster = ({ origin }: ImportedDependency): boolean => origin === ASSUMED_FOR_CLUSTER;
 
 /** Infers edges without those that were assumed for a cluster, and then restores them where no other edge was found. */

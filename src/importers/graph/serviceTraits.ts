@@ -65,7 +65,11 @@ const WORKER = anyWord(
 );
 
 /** Whether a service works in the background, and answers no requests. */
-export const isWorker = ({ name, isBackground, exposedBy }: ImportedService): boolean =>
+export const isWorker = ({
+  name,
+  isBackground,
+  exposedBy,
+}: Pick<ImportedService, "name" | "isBackground" | "exposedBy">): boolean =>
   !exposedBy && (isBackground || WORKER.test(toWords(name)));
 
 export const compareNames = (a: { readonly name: string }, b: { readonly name: string }): number =>

@@ -1,4 +1,5 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { memoize } from "../../kernel/memoize.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createAssumedValue } from "../shared/importedService.js";
 import {
@@ -21,8 +22,10 @@ import {
   findInstanceZones,
   findSubnetZones,
 } from "./awsNetwork.js";
+import { runsOnlyFargatePods } from "./kubernetes/translateWorkloads.js";
+import { EKS_WORKLOAD } from "./kubernetes/workload.js";
 import { createSingleMachineGroup, type TerraformMachineGroup, type TerraformResourceReaders } from "./machineGroup.js";
-import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
+import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";
 
 const SPREAD_FIX = "Give it subnets in two or three zones.";
@@ -135,9 +138,7 @@ function readEcsService(
   const count = minimum?.value ? minimum : readNodeCount(values.get("desired_count"));
   const provider = getAttribute(values, "capacity_provider_strategy", "capacity_provider").text;
   const launchType = provider ?? listKnownNames(values.get("launch_type"))[0];
-  const isForFargate = task && listStringValues(task.values.get("requires_compatibilities")).includes("FARGATE");
-  const isFargate =
-    launchType?.startsWith("FARGATE") ?? (isForFargate || !inventory.resources.some(isAutoScalingGroup));
+  const isFargate = launchType?.startsWith("FARGATE") ?? !mustRunOnInstances(task, inventory);
   const zones = findSubnetZones(inventory, resource, "network_configuration", "subnets");
   // CPU units and MiB, or "1 vCPU" and "2 GB".
   const readAmount = (key: string, { text = "" } = task!.values.get(key)): number =>
@@ -160,6 +161,35 @@ function readEcsService(
         : formatScaleFix(resource, zones, "desired_count"),
     spreadFix: SPREAD_FIX,
     failover: buildReplacementFields(balancer, notes),
+  };
+}
+
+/** Whether a service without a launch type runs on EC2, which is the default, and not on its cluster's Fargate. */
+function mustRunOnInstances(task: TerraformResource | undefined, inventory: TerraformInventory): boolean {
+  const compatible = task ? listKnownNames(task.values.get("requires_compatibilities")) : [];
+  if (compatible.length > 0) return !compatible.includes("FARGATE");
+  return /^(?:bridge|host)$/.test(task?.values.get("network_mode").text ?? "") || hasContainerHosts(inventory);
+}
+
+const hasContainerHosts = memoize(
+  ({ resources }: TerraformInventory): boolean =>
+    resources.some((other) => isAutoScalingGroup(other) || other.values.get("user_data").text?.includes("ECS_CLUSTER")),
+  new WeakMap(),
+);
+
+/** Reads the pods of a Helm release or of the Kubernetes provider, which fail and are replaced as ECS tasks are. */
+function readEksWorkload({ values }: TerraformResource): TerraformMachineGroup {
+  const isFargate = values.get("labels", "fargate").text === "true";
+  return {
+    label: isFargate ? "EKS on Fargate" : "Pods on EKS",
+    role: "containers",
+    nodes: readNodeCount(values.get("replicas")),
+    zones: listKnownNames(values.get("labels", "zones")),
+    managed: { zonal: isFargate ? "aws-ecs-fargate" : "aws-ecs", unit: "pod" },
+    isReplaced: true,
+    assumed: ["pods that Terraform creates are spread over the zones, and fail as often as ECS tasks"],
+    fix: values.get("labels", "fix").text!,
+    spreadFix: "Give the cluster subnets in two or three zones.",
   };
 }
 
@@ -192,12 +222,16 @@ function readEksCluster(resource: TerraformResource, inventory: TerraformInvento
   const hasNodes =
     findReferringResources(inventory, resource, /^aws_eks_node_group$/, "cluster_name").length > 0 ||
     inventory.resources.some((other) => isAutoScalingGroup(other) && findTaggedCluster(inventory, other) === resource);
-  if (hasNodes) return [];
+  const isFargate = runsOnlyFargatePods(inventory);
+  if (hasNodes || (isFargate && inventory.resources.some(({ type }) => type === EKS_WORKLOAD))) return [];
+  const reason = isFargate
+    ? "3 pods on Fargate, each of which counts as a node"
+    : "3 nodes, because the files have no node group for the cluster";
   return [
     {
-      label: "EKS",
+      label: isFargate ? "EKS on Fargate" : "EKS",
       role: "kubernetes",
-      nodes: createAssumedValue(3, "3 nodes, because the files have no node group for the cluster"),
+      nodes: createAssumedValue(3, reason),
       zones: findSubnetZones(inventory, resource, "vpc_config", "subnet_ids"),
       fix: SPREAD_FIX,
     },
@@ -211,4 +245,5 @@ export const AWS_COMPUTE_TERRAFORM_READERS: TerraformResourceReaders = {
   aws_ecs_service: readEcsService,
   aws_eks_node_group: readEksNodeGroup,
   aws_eks_cluster: readEksCluster,
+  [EKS_WORKLOAD]: readEksWorkload,
 };

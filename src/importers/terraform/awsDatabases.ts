@@ -209,7 +209,20 @@ function readCacheCluster(resource: TerraformResource, inventory: TerraformInven
   };
 }
 
+/** Reads a serverless cache, which always has replicas in other zones. */
+const readServerlessCache = ({ values, at }: TerraformResource): TerraformMachineGroup => ({
+  label: "ElastiCache Serverless",
+  role: "cache",
+  engine: listKnownNames(values.get("engine"))[0]?.toLowerCase() ?? "cache",
+  nodes: createAssumedValue(2, "a serverless cache fails and costs like two small ElastiCache nodes in two zones"),
+  zones: 2,
+  size: { value: "cache.t4g.medium", origin: "about the minimum charge", at },
+  managed: { zonal: "aws-elasticache-multi-az", unit: "node" },
+  fix: "",
+});
+
 export const AWS_DATABASE_TERRAFORM_READERS: TerraformResourceReaders = {
+  aws_elasticache_serverless_cache: readServerlessCache,
   aws_db_instance: readRdsInstance,
   aws_rds_cluster: readRdsCluster,
   aws_rds_cluster_instance: readClusterInstance,

@@ -104,7 +104,7 @@ function readFlexibleServer(resource: TerraformResource): TerraformMachineGroup 
     zones: mode.value === "ZoneRedundant" ? 2 : getZones(values, resource),
     size: readInstanceType(values.get("sku_name")),
     managed: { zonal: `azure-${engine}`, redundant: `azure-${engine}-ha` },
-    fix: 'Add `high_availability { mode = "ZoneRedundant" }`.',
+    fix: `Add \`high_availability { mode = "ZoneRedundant" }\`${values.get("sku_name").text?.startsWith("B_") ? ", and choose a General Purpose `sku_name`, because Burstable servers cannot have a standby" : ""}.`,
     failover: SYNC_REPLICATION_FIELDS,
   };
 }
@@ -211,6 +211,7 @@ function readContainerApp(resource: TerraformResource, inventory: TerraformInven
     nodes: min?.value === 1 ? min : countAutoscaledInstances(min, max),
     zones: [],
     ...(environment && !environment.isData && readZoneRedundancy(environment.values.get("zone_redundancy_enabled"))),
+    spreadFix: "Set `zone_redundancy_enabled = true` on its environment, which recreates that, and `min_replicas = 2`.",
     size: createSize(cpu, Number(cpu.text), Number.parseFloat(template("container", "memory").text ?? "")),
     managed: { zonal: "azure-container-apps", unit: "replica" },
     isReplaced: true,

@@ -1,3 +1,4 @@
+import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
@@ -5,20 +6,22 @@ import { anyWord, toWords } from "../graph/words.js";
 import { getFileName, getFolder } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../shared/importedService.js";
-import { getResourceName, listKnownNames } from "./attributes.js";
+import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";
 import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
 import { AWS_BALANCER } from "./awsNetwork.js";
 import { AZURE_TERRAFORM_READERS } from "./azure.js";
 import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
+import { checkSinglePod, isWorkload } from "./kubernetes/workload.js";
 import { findTierAddress, type TerraformMachineGroup } from "./machineGroup.js";
 import { buildUsageBasedForm } from "./managedForm.js";
 import { OTHER_TERRAFORM_READERS } from "./otherProviders.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
 import { findResourceByAddress } from "./references.js";
 import { type CloudRegion, createRegionLookup, findCommonestRegion, findRegion } from "./regions.js";
-import { findServiceType, type ServiceKind, type ServiceType } from "./serviceTypes.js";
+import type { ServiceKind } from "./serviceKind.js";
+import { findServiceType, type ServiceType } from "./serviceTypes.js";
 
 /** A root module, a plan, a state or a CloudFormation template. */
 export interface TerraformRoot {
@@ -111,13 +114,15 @@ function listDrafts(root: TerraformRoot, notes: ImportDiagnostics): Draft[] {
     };
   });
   const typed = inventory.resources.flatMap((resource) => {
-    const type = resource.values.exists ? findServiceType(resource) : undefined;
+    const type = resource.values.exists ? findServiceType(resource, inventory) : undefined;
     return type ? [{ resource, type }] : [];
   });
   // The tables of one count or for_each are one database, and numbered machines are one application.
   const byBlock = groupBy(typed, ({ resource: { address, type: resourceType }, type }) => {
     if (type.managed) return type.kind === "database" ? address.replace(/\[[^\]]*\]/g, "") : address;
-    return type.kind === "application" && resourceType !== "module" ? findTierAddress(address) : address;
+    return type.kind === "application" && !/^(?:module|kubernetes_workload)$/.test(resourceType)
+      ? findTierAddress(address)
+      : address;
   });
   const others = [...byBlock].map(([block, same]) => {
     const resources = same.map(({ resource }) => resource);
@@ -216,6 +221,23 @@ function findHostedStore(address: string): "database" | "cache" | undefined {
 /** The attributes by which other programs' configuration may name a service. */
 const ALIAS_KEYS = ["identifier", "cluster_identifier", "replication_group_id", "cluster_id", "address", "endpoint"];
 
+/** Lists the names under which the other services of its cluster or environment call a service. */
+function listShortNames(resource: TerraformResource): string[] {
+  const { type, values } = resource;
+  if (isWorkload(resource)) return listKnownNames(values.get("labels", "hosts"));
+  if (type === "azurerm_container_app") return listKnownNames(values.get("name"));
+  const services = ["service", "services"].flatMap(
+    (key) => getAttribute(values, "service_connect_configuration", key).items,
+  );
+  return services
+    .flatMap((service) => [
+      getAttribute(service, "client_alias", "dns_name"),
+      getAttribute(service, "client_aliases", "dns_name"),
+      firstExistingConfigNode(service.get("discovery_name"), service.get("port_name")),
+    ])
+    .flatMap(listKnownNames);
+}
+
 function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudComponent {
   const { root, resources, type } = draft;
   const store = draft.groups[0]?.role === "machines" ? findHostedStore(draft.address) : undefined;
@@ -244,7 +266,10 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
         change: fixes?.[finding.code] ?? finding.change,
       })),
       hosts: readNames(["private_ip"]),
-      aliases: kind === "database" || kind === "cache" ? readNames(ALIAS_KEYS) : undefined,
+      aliases:
+        kind === "database" || kind === "cache"
+          ? [...readNames(ALIAS_KEYS), ...listShortNames(resources[0]!)]
+          : listShortNames(resources[0]!),
       assumptions: unique([
         ...(service.assumptions ?? []),
         ...resources.flatMap(({ assumptions = [] }) => assumptions),
@@ -261,7 +286,10 @@ function buildService(
 ): ImportedService {
   const { at } = resources[0]!;
   const { managed, label, engine } = type;
-  if (!managed) return { ...createUnmodeledService(name, at, `${name} (${label})`), engine };
+  if (!managed) {
+    const findings = isWorkload(resources[0]!) ? checkSinglePod(resources[0]!, name) : undefined;
+    return { ...createUnmodeledService(name, at, `${name} (${label})`), engine, findings };
+  }
   const title = label ?? MANAGED_PRODUCTS.get(managed)!.title;
   const summary = resources.length > 1 ? `${title}, ${resources.length} resources` : title;
   return { name, at, summary, engine, ...buildUsageBasedForm({ value: managed, origin: title, at }, region) };

@@ -65,7 +65,9 @@ export function buildServiceFromMachineGroups(
   const listRedundancyFindings = (fixed: ImportedServicePatch): ConfigFinding[] =>
     flattenAndDropFalsy<ConfigFinding>(
       nodes.value === 1 && !nodes.isAssumed && reportSingleNode(name, first, usable.length > 1, fixed),
-      isKnown && !nodes.isAssumed && oneZone && { ...oneZone, ...unnamedZone, effect: { metric: "downtime", fixed } },
+      isKnown &&
+        (!nodes.isAssumed || (first.role === "containers" && first.zones === 1)) &&
+        oneZone && { ...oneZone, ...unnamedZone, effect: { metric: "downtime", fixed } },
     );
   const count = Math.max(2, nodes.value);
   const findings = listRedundancyFindings(buildRedundancyPatch(main, count, region, first.managed !== undefined));
@@ -188,7 +190,7 @@ function buildClusterForm(
 /** A node group replaces a lost node, so its pod does not stay on one of the others, as it would in a fixed cluster. */
 function buildReplacedNodeFields(nodes: number): ImportedScenarioFields {
   const origin =
-    "each Kubernetes node runs one pod of the application, and half of them, rounded down, can carry its load, because no workload manifest was read";
+    "the Kubernetes cluster is up while at least half of its nodes are, because no manifest shows what it needs";
   return {
     state: createAssumedValue("stateless", origin),
     "pods.count": undefined,

@@ -7,6 +7,7 @@ import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { translateName } from "./attributes.js";
 import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
 import { type CloudComponent, MACHINE_GROUP_READERS, readComponents, type TerraformRoot } from "./components.js";
+import { translateWorkloads } from "./kubernetes/translateWorkloads.js";
 import { connectComponents } from "./links/connectComponents.js";
 import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND } from "./parseResources.js";
 import { findServiceType } from "./serviceTypes.js";
@@ -50,7 +51,10 @@ export const terraformImporter: ConfigFileImporter = {
 };
 
 function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
-  const roots = sources.map(parseRoot);
+  const parsed = sources.map(parseRoot);
+  const translated = translateWorkloads(parsed.map(({ inventory }) => inventory));
+  // Plans and states keep the services that saved baselines have.
+  const roots = parsed.map((root, i) => (root.isSource ? { ...root, inventory: translated[i]! } : root));
   const { kept, leftOut } = connectComponents(roots, readComponents(roots, notes));
   const byRoot = groupBy(kept, ({ root }) => root);
   for (const [i, root] of roots.entries()) noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, notes);
@@ -139,9 +143,12 @@ function noteRootLimits(
       SERVING_TYPE.test(resource.type) &&
       !PART_TYPE.test(resource.type) &&
       !MACHINE_GROUP_READERS.has(resource.type) &&
-      !findServiceType(resource),
+      !findServiceType(resource, inventory),
   );
-  if (others[0]) notes.omit(others[0].at, `Outages and cost of ${unique(listTypes(others)).join(", ")}.`);
+  const kinds = listTypes(others).map((type) =>
+    type === "helm_release" ? "the cluster's add-ons (helm_release)" : type,
+  );
+  if (others[0]) notes.omit(others[0].at, `Outages and cost of ${unique(kinds).join(", ")}.`);
 }
 
 function noteUnmodeledItems(

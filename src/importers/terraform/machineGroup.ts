@@ -98,7 +98,7 @@ export function createSingleMachineGroup(
     fix: "Run a second instance in another zone, behind a load balancer.",
     assumed: address.includes('["')
       ? [
-          "machines of one for_each are replicas if their keys differ only in a number or zone, and separate services otherwise",
+          "in a for_each, machines with keys like web-1 and web-2 are replicas, and those with keys like web and db are separate services",
         ]
       : [],
   };
@@ -118,7 +118,7 @@ export function countAutoscaledInstances(
   if (max?.value === 1) return max;
   return min && min.value > 1
     ? min
-    : createAssumedValue(2, "2 instances on average, because it scales with its requests");
+    : createAssumedValue(2, "a service that scales with its requests runs 2 instances on average");
 }
 
 export const SYNC_REPLICATION_FIELDS: ImportedScenarioFields = {

@@ -1,12 +1,10 @@
-import { anyWord, toWords } from "../graph/words.js";
+import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
+import { findStoreKind } from "../graph/storeKinds.js";
 import { getAttribute, isAttributeTrue, listKnownNames } from "./attributes.js";
-import type { TerraformResource } from "./parseResources.js";
-
-/**
- * What a service is to the others. A `front` is a load balancer, gateway or CDN. Fronts, applications and functions call
- * other services; the rest are only called.
- */
-export type ServiceKind = "front" | "application" | "function" | "database" | "cache" | "queue" | "topic" | "storage";
+import { UNMODELED_WORKLOAD } from "./kubernetes/workload.js";
+import type { TerraformInventory, TerraformResource } from "./parseResources.js";
+import { guessModuleKind } from "./remoteModules.js";
+import type { ServiceKind } from "./serviceKind.js";
 
 /** A resource type that is a service by itself, and whose instances, if it has any, are not read. */
 export interface ServiceType {
@@ -50,7 +48,7 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   aws_mq_broker: unmodeled("queue", "Amazon MQ", "broker"),
   "aws_opensearch_domain aws_elasticsearch_domain": unmodeled("database", "Amazon OpenSearch Service", "opensearch"),
   aws_neptune_cluster: unmodeled("database", "Amazon Neptune", "neptune"),
-  "aws_memorydb_cluster aws_elasticache_serverless_cache": unmodeled("cache", "a serverless or durable Redis", "redis"),
+  aws_memorydb_cluster: unmodeled("cache", "Amazon MemoryDB", "redis"),
   aws_apprunner_service: unmodeled("application", "App Runner"),
   aws_elastic_beanstalk_environment: unmodeled("application", "Elastic Beanstalk"),
   "aws_lightsail_instance aws_lightsail_container_service": unmodeled("application", "Lightsail"),
@@ -116,43 +114,33 @@ const EXTERNAL_STORES: readonly (readonly [RegExp, ServiceKind])[] = [
   [/^(?:aws_elasticache_(?:cluster|replication_group)|google_redis_instance|azurerm_redis_cache)$/, "cache"],
 ];
 
-/** What a module that cannot be read creates, by the words of its source. The first match wins. */
-const MODULE_KINDS: readonly (readonly [ServiceKind | undefined, RegExp])[] = [
-  [
-    undefined,
-    anyWord(`iam irsa roles? polic(?:y|ies) labels? security sg kms acm alarms? auth addons? karpenter controller
-      identity logs? monitoring definition autoscaling ecs-cluster pipeline codepipeline backup layer subnets?`),
-  ],
-  ["cache", anyWord("redis elasticache memorystore memcached")],
-  [
-    "database",
-    anyWord(
-      "databaseaccount cosmos(?:db)? rds aurora postgres(?:ql)? mysql sql database documentdb mongodb opensearch elasticsearch",
-    ),
-  ],
-  ["queue", anyWord("msk kafka rabbitmq mq")],
-  ["front", anyWord("applicationgateway front-?door alb nlb elb lb load-?balancer cloudfront cdn api-?gateway")],
-  [
-    "application",
-    anyWord(
-      "ecs fargate eks gke aks kubernetes cloud-run ec2 vm virtual-?machine web-?app app-service web-site container-?app virtualmachinescaleset",
-    ),
-  ],
-];
+function classifyModule(resource: TerraformResource, inventory: TerraformInventory): ServiceType | undefined {
+  const guess = guessModuleKind(resource, inventory);
+  if (!guess) return undefined;
+  const { kind, words } = guess;
+  const label = resource.translatedFrom ? "a nested stack" : "a remote module";
+  const engine = callsOthers(kind) ? undefined : words;
+  if (!guess.managed || resource.translatedFrom)
+    return { ...unmodeled(kind, label, engine), isOptional: kind === "storage" };
+  const { title } = MANAGED_PRODUCTS.get(guess.managed)!;
+  return managed(kind, guess.managed, {
+    label: `${title}, judging by the name of its remote module`,
+    ...(kind === "database" && { engine: "dynamodb" }),
+  });
+}
 
-function classifyModule({ values, translatedFrom }: TerraformResource): ServiceType | undefined {
-  // The host and the owner say nothing about a module, and a URL may hold a token.
-  const [path = ""] = (values.get("source").text ?? "").slice(0, 300).split("?");
-  const words = toWords(path.replace(/^.*?(?:\.[a-z]{2,3}[/:][^/]+|^[\w-]+(?=\/))/, ""));
-  const [kind] = MODULE_KINDS.find(([, pattern]) => pattern.test(words)) ?? [];
-  const engine = kind === "front" || kind === "application" ? undefined : words;
-  return kind && unmodeled(kind, translatedFrom ? "a nested stack" : "a remote module", engine);
+function classifyWorkload({ values }: TerraformResource): ServiceType {
+  const [label, store] = [values.get("labels", "label").text!, values.get("labels", "store").text];
+  const family = findStoreKind(store)?.family;
+  const kind = family === "cache" ? family : family === "message broker" ? "queue" : "database";
+  return store ? unmodeled(kind, `${store}, ${label}`, store) : unmodeled("application", label);
 }
 
 /** Returns what kind of service a resource is, unless it is none or is read as a group of machines. */
-export function findServiceType(resource: TerraformResource): ServiceType | undefined {
+export function findServiceType(resource: TerraformResource, inventory: TerraformInventory): ServiceType | undefined {
   const { type, values, isData } = resource;
-  if (type === "module") return classifyModule(resource);
+  if (type === "module") return classifyModule(resource, inventory);
+  if (type === UNMODELED_WORKLOAD) return classifyWorkload(resource);
   const row = BY_TYPE.get(type);
   if (isData) {
     const [, kind] = EXTERNAL_STORES.find(([pattern]) => pattern.test(type)) ?? [];

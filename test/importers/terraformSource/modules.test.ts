@@ -188,7 +188,7 @@ describe("a root module", () => {
       "module.own.a_b.c": {},
     });
     expect(resources["module.other"]!.type).toBe("module");
-    expect(resources["module.own.a_b.c"]!.assumptions![0]).toContain("assumed to be modules/x of this repository");
+    expect(resources["module.own.a_b.c"]!.assumptions![0]).toContain("folders of the same name in this repository");
   });
 });
 

@@ -107,9 +107,12 @@ describe("Terragrunt", () => {
   };
 
   it("applies a local module with the inputs of a unit and its includes", () => {
-    const { values, resources } = evaluateFiles(files, "live/prod/app");
-    expect(listProjects(files)).toEqual(["live/prod/app"]);
-    expect(values).toEqual({ "module.app.a_b.c": { size: "3", name: "shop" } });
+    const { values, resources } = evaluateFiles(files, "live/prod");
+    expect(listProjects(files)).toEqual(["live/prod"]);
+    expect(values).toEqual({
+      "module.app.a_b.c": { size: "3", name: "shop" },
+      "module.dns": { source: "git::https://example.com/dns.git" },
+    });
     expect(resources["module.app.a_b.c"]!.values.get("size").at).toEqual({
       file: "live/prod/app/terragrunt.hcl",
       line: 3,

@@ -1,10 +1,13 @@
 import { groupBy } from "../../../kernel/collections.js";
 import { anyWord, toWords } from "../../graph/words.js";
 import type { CloudComponent } from "../components.js";
+import { isWorkload } from "../kubernetes/workload.js";
 import { callsOthers } from "../serviceTypes.js";
+import { addNeighborEdges } from "./clusters.js";
 import type { Dependencies } from "./dependencies.js";
+import type { ServiceGraph } from "./serviceGraph.js";
 
-const BACKEND = anyWord("api backend back-end be app application server");
+const BACKEND = anyWord("api backend back-end be app application server was");
 const FRONTEND = anyWord("web front-?end fe ui www nginx");
 
 /** Returns the only one of these applications, or else the only one whose name has one of these words. */
@@ -40,6 +43,7 @@ type ExposureTest = (component: CloudComponent) => boolean;
 export function addAssumedEdges(
   serving: readonly CloudComponent[],
   isExposed: ExposureTest,
+  graph: ServiceGraph,
   edges: Dependencies,
 ): void {
   const byRoot = groupBy(serving, ({ root }) => root);
@@ -57,6 +61,7 @@ export function addAssumedEdges(
   if (front && target)
     edges.add(front, { to: target, at: front.service.at, origin: "assumed: its only likely target" });
   addBackendTier(serving, isExposed, edges);
+  addNeighborEdges(serving, isExposed, graph, edges);
   const isTable = ({ service }: CloudComponent): boolean => service.engine === "dynamodb";
   const stores = [
     findOnly((other) => other.kind === "database" && !isTable(other)) ?? findOnly(({ kind }) => kind === "database"),
@@ -73,9 +78,15 @@ export function addAssumedEdges(
   }
   // Stores exist for the only application, or for what runs on the only cluster. Those in other regions are for disaster
   // recovery.
-  const only = findOnly(({ kind }) => kind === "application");
+  const only =
+    findOnly(({ kind }) => kind === "application") ??
+    findOnly(({ kind, resources }) => kind === "application" && !isWorkload(resources[0]!));
   if (!only) return;
   const isCluster = only.service.kubernetesNodes !== undefined;
+  // If the files name one of an application's databases, they would name the others too.
+  const known = new Set(
+    edges.listFrom(only).flatMap(({ to, origin }) => (origin.startsWith("assumed") ? [] : to.kind)),
+  );
   const origin = isCluster
     ? "assumed: only the cluster's workloads can use it"
     : "assumed: no other application can use it";
@@ -83,6 +94,7 @@ export function addAssumedEdges(
     if (
       /database|cache/.test(to.kind) &&
       !to.isOptional &&
+      (isCluster || !known.has(to.kind)) &&
       edges.listCallers(to).length === 0 &&
       to.region === only.region &&
       (isCluster || to.root === only.root)

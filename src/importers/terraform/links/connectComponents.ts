@@ -1,7 +1,11 @@
 import { groupBy } from "../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../graph/addresses.js";
+import { RUNS_ON_CLUSTER } from "../../graph/clusterEdges.js";
+import { getServiceLabel, isInternalHost } from "../../graph/hostNames.js";
+import { isWorker } from "../../graph/serviceTraits.js";
 import type { CalledAddress, ImportEvidence, ImportedDependency } from "../../shared/importedService.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
+import { isWorkload } from "../kubernetes/workload.js";
 import { callsOthers } from "../serviceTypes.js";
 import { explainUnknownValue } from "../valueMarkers.js";
 import { addAssumedEdges } from "./assumedEdges.js";
@@ -16,7 +20,15 @@ import {
 import { addDnsRouting } from "./dnsRouting.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
 import { ResourceLinks } from "./resourceLinks.js";
-import { ACCESS_HOST, admitsOnlyAdmins, DEAD_LETTER_QUEUE, findAuxiliaryRole, findExposure } from "./roles.js";
+import {
+  ACCESS_HOST,
+  admitsOnlyAdmins,
+  DEAD_LETTER_QUEUE,
+  endsItself,
+  findAuxiliaryRole,
+  findExposure,
+  ONE_OFF,
+} from "./roles.js";
 import { readIngressRules } from "./securityGroups.js";
 import { ServiceGraph } from "./serviceGraph.js";
 
@@ -35,6 +47,7 @@ export function connectComponents(
   const rules = readIngressRules(own, graph);
   const edges = new Dependencies();
   addReferencedEdges(own, graph, edges);
+  addNamedEdges(own, graph, edges);
   const dns = addDnsRouting(graph, edges);
   const components = [...own, ...dns];
   const isRouted = (component: CloudComponent) => edges.listCallers(component).some(({ kind }) => kind === "front");
@@ -47,7 +60,9 @@ export function connectComponents(
   const roles = assignRoles(own, (component) => {
     if (deadLetterQueues.has(component)) return DEAD_LETTER_QUEUE;
     if (imaged.has(component) && !isRouted(component)) return "the source of a machine image";
-    if (component.kind === "storage" && isRouted(component)) return undefined;
+    if (!isRouted(component) && endsItself(component, graph)) return ONE_OFF;
+    const isServed = edges.listCallers(component).some((from) => from.kind === "front" && !findAuxiliaryRole(from));
+    if (component.kind === "storage" && isServed) return undefined;
     const isAccessHost = edges.listCallers(component).length === 0 && admitsOnlyAdmins(component, rules.get(component));
     const hasWork = edges.listFrom(component).some(({ isSoft }) => !isSoft);
     return (
@@ -76,9 +91,11 @@ export function connectComponents(
   addAssumedEdges(
     components.filter((component) => isServing(component) && !hosts.has(component)),
     (component) => exposures.has(component),
+    graph,
     edges,
   );
   for (const { from, edge } of hosted) edges.add(from, edge);
+  const served = addClusterEdges(components.filter(isServing), exposures, edges);
 
   const isCalled = (component: CloudComponent) => edges.listCallers(component).some(isServing);
   const isLeftOut = (component: CloudComponent): boolean => {
@@ -91,13 +108,21 @@ export function connectComponents(
   const isOnlyUnmodeled =
     exposures.size === 0 &&
     components.every((other) => !callsOthers(other.kind) || !isServing(other) || other.service.stub);
+  const reached = edges.findReachable([...exposures.keys(), ...served]);
   const findEntry = (component: CloudComponent): ImportEvidence | undefined => {
     const { at, kubernetesNodes } = component.service;
     if (isCalled(component)) return undefined;
     // A cluster's own load balancers are created by its workloads, and are not in the files.
-    if (kubernetesNodes) return { at, origin: "stands for its workloads, of which none was read" };
+    if (kubernetesNodes) return { at, origin: "the cluster, because no manifest shows what runs on it" };
+    if (served.has(component) && !exposures.has(component)) return { at, origin: "no other service calls it" };
     // Otherwise the stores behind applications in remote modules would be the entry points.
-    const isFirst = isOnlyUnmodeled && callsOthers(component.kind) && edges.listFrom(component).length > 0;
+    const targets = edges.listFrom(component);
+    const isFirst =
+      (isOnlyUnmodeled && callsOthers(component.kind) && targets.length > 0) ||
+      (component.resources[0]?.type === "module" &&
+        !exposures.has(component) &&
+        !isWorker(component.service) &&
+        targets.some(({ to }) => to.kind === "database" && !reached.has(to)));
     return isFirst ? { at, origin: "no other service calls it" } : exposures.get(component);
   };
   const kept = components
@@ -116,6 +141,45 @@ export function connectComponents(
     }));
   // Nobody expects a lock table or a bucket for logs to count.
   return { kept, leftOut: [...leftOut].filter((component) => isServing(component) || component.kind === "function") };
+}
+
+/** Adds the edges for addresses that hold only the short name of a service, such as `http://api:8080`. */
+function addNamedEdges(components: readonly CloudComponent[], graph: ServiceGraph, edges: Dependencies): void {
+  const names = components.flatMap((to) => (to.service.aliases ?? []).map((alias) => ({ to, alias })));
+  const byName = groupBy(
+    names.filter(({ to }) => to.kind === "application" || isWorkload(to.resources[0]!)),
+    ({ alias }) => alias.toLowerCase(),
+  );
+  for (const from of byName.size > 0 ? components : [])
+    for (const { host = "", at, origin, isSoft = false } of listCalls(from, graph, edges)) {
+      const found = byName.get(host) ?? (isInternalHost(host) ? byName.get(getServiceLabel(host)) : undefined);
+      const { to } = found?.find((other) => other.to.root === from.root) ?? found?.[0] ?? {};
+      if (to) edges.add(from, { to, at, origin, isSoft });
+    }
+}
+
+/**
+ * Links the application's pods to the only cluster. If no route leads to any of them, returns those that users are
+ * taken to reach: the ones that use other services.
+ */
+function addClusterEdges(
+  serving: readonly CloudComponent[],
+  exposures: ReadonlyMap<CloudComponent, ImportEvidence>,
+  edges: Dependencies,
+): Set<CloudComponent> {
+  const pods = serving.filter(
+    ({ kind, resources: [resource] }) =>
+      kind === "application" &&
+      (isWorkload(resource!) || /\/(?:kubernetes|helm)$/.test(resource!.values.get("source").text ?? "")),
+  );
+  const reached = edges.findReachable([...exposures.keys()]);
+  const users = pods.filter((pod) => edges.listFrom(pod).length > 0 && !isWorker(pod.service));
+  const entries = new Set(pods.some((pod) => reached.has(pod)) ? [] : users);
+  const [to, other] = serving.filter(({ service }) => service.kubernetesNodes);
+  for (const from of to && !other ? pods : [])
+    if (reached.has(from) || entries.has(from))
+      edges.add(from, { to: to!, at: to!.service.at, origin: RUNS_ON_CLUSTER });
+  return entries;
 }
 
 /** Assigns the auxiliary roles. A repository that runs nothing but tools, such as Jenkins, exists for those. */

@@ -4,6 +4,7 @@ import { anyWord, toWords } from "../../graph/words.js";
 import type { ImportEvidence } from "../../shared/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
+import { isWorkload } from "../kubernetes/workload.js";
 import type { TerraformResource } from "../parseResources.js";
 import { callsOthers } from "../serviceTypes.js";
 import { BACKEND_POOLS, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
@@ -99,7 +100,11 @@ function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
   // A bucket that a boot script mentions is needed to start a machine, not to keep it running.
   const isReadAtBoot =
     to.service.fields.managed?.value === "aws-s3" && links.some(({ path }) => /^user_data/.test(path[0]!));
-  return { to, at, origin: key, isSoft: to.kind === "topic" || isReadAtBoot };
+  const [{ from, path, isVariable }] = links as [ResourceLink];
+  // In a chart's values, `host` says little without its section.
+  const keys = path.slice(1).filter((part) => /^[A-Za-z][\w-]{0,40}$/.test(part));
+  const origin = isWorkload(from) && !isVariable && keys[0] ? keys.slice(-2).join(".") : key;
+  return { to, at, origin, isSoft: to.kind === "topic" || isReadAtBoot };
 }
 
 /**
@@ -139,7 +144,9 @@ export function addPermittedEdges(
     .filter(({ kind }) => kind === "application" || kind === "function")
     .flatMap((from) =>
       graph.findRoutes(graph.listMembers(from), [PERMISSIONS, LAUNCH_SETTINGS, CONNECTORS]).flatMap(({ to, links }) => {
-        const identity = links.find((link) => IDENTITIES.test(link.to.type))?.to;
+        // A remote module creates its own role from the policy that it is given.
+        const policy = links[0]!.from.type === "module" && PERMISSIONS.test(links[0]!.to.type) ? links[0] : undefined;
+        const identity = (links.find((link) => IDENTITIES.test(link.to.type)) ?? policy)?.to;
         return identity && !callsOthers(to.kind) ? [{ from, to, identity, at: links.at(-1)!.at }] : [];
       }),
     );
@@ -161,7 +168,9 @@ export function findContainerHosts(
   components: readonly CloudComponent[],
   graph: ServiceGraph,
 ): { from: CloudComponent; edge: ComponentEdge }[] {
-  const tasks = components.filter(({ service }) => service.fields.managed?.value === "aws-ecs");
+  const tasks = components.filter(
+    ({ service, resources }) => service.fields.managed?.value === "aws-ecs" && !isWorkload(resources[0]!),
+  );
   if (tasks.length === 0) return [];
   const listClusters = (component: CloudComponent) =>
     graph

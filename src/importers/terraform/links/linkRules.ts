@@ -22,7 +22,7 @@ const reference = (from: string, attribute: string, to: string): ReferencePatter
 export const PART_OF: readonly ReferencePattern[] = [
   reference("aws_a?lb_listener(?:_rule)?", "load_balancer_arn listener_arn", "aws_a?lb(?:_listener)? module"),
   reference("aws_api_?gateway\\w+", "rest_api_id api_id", "aws_api_gateway_rest_api aws_apigatewayv2_api"),
-  reference("aws_lambda_(?:alias|function_url|event_source_mapping)", "function_name", "aws_lambda_function"),
+  reference("aws_lambda_(?:alias|function_url|event_source_mapping)", "function_name", "aws_lambda_function module"),
   reference("aws_s3_bucket_website_configuration", "bucket", "aws_s3_bucket"),
   reference("aws_efs_(?:access_point|mount_target)", "file_system_id", "aws_efs_file_system"),
   reference(
@@ -57,6 +57,7 @@ export const REVERSED: readonly ReferencePattern[] = [
     "load_balancers? a?l?b?_?target_group_arns? traffic_source elb",
     "aws_a?lb_target_group aws_elb module",
   ),
+  reference("module", "\\w*target_group\\w* \\w*load_balancers?", "aws_a?lb_target_group"),
   reference("aws_ecs_service", "service_registries", "aws_service_discovery_service"),
   reference("aws_lambda_permission", "source_arn", "aws_api_?gateway\\w+"),
   reference("aws_db_proxy_(?:target|default_target_group)", "db_proxy_name", "aws_db_proxy"),
@@ -101,7 +102,7 @@ export const CONNECTORS = anyType(`aws_a?lb_target_group(?:_attachment)? aws_(?:
   azurerm_public_ip azurerm_private_endpoint azurerm_cdn_frontdoor_origin azurerm_traffic_manager_\\w*endpoint
   azurerm_lb_backend_address_pool_address hcloud_load_balancer_target google_compute_address
   google_compute_(?:region_)?(?:backend_(?:service|bucket)|network_endpoint_group) google_compute_(?:instance_group|target_pool)
-  google_secret_manager_secret(?:_version)?`);
+  google_secret_manager_secret(?:_version)? kubernetes_(?:secret|config_map)(?:_v1)?`);
 
 /** Connectors whose targets are interchangeable. */
 export const BACKEND_POOLS = anyType(`aws_a?lb_target_group aws_elb azurerm_lb_backend_address_pool

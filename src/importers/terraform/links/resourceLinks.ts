@@ -181,10 +181,14 @@ export class ResourceLinks {
   /** Finds the resources whose id or name a setting contains. */
   private findMentioned({ text, key, path, isVariable }: ResourceSetting): TerraformResource[] {
     if (path.length === 1 && (key === "name" || ID_KEYS.includes(key)) && key !== "uri") return [];
-    const words = text.split(/[\s"',;=@?&()]+/).flatMap((word) => {
-      const host = word.replace(/^\w{1,20}:\/\/|^tcp:/, "");
-      return [word, word.replace(/\/\*$|:\d+$/, ""), host.split(/[:/]/)[0]!, word.split(":").slice(0, 7).join(":")];
-    });
+    // An unknown part, such as the account in an ARN, must not split a word.
+    const words = text
+      .replace(/⟦\|[^⟦⟧]*⟧/g, "⟦⟧")
+      .split(/[\s"',;=@?&()]+/)
+      .flatMap((word) => {
+        const host = word.replace(/^\w{1,20}:\/\/|^tcp:/, "");
+        return [word, word.replace(/\/\*$|:\d+$/, ""), host.split(/[:/]/)[0]!, word.split(":").slice(0, 7).join(":")];
+      });
     const isIdAttribute = !isVariable && ID_ATTRIBUTE.test(key);
     const ids = new Set([...(isIdAttribute ? [text] : []), ...words.filter((word) => /[.:/]/.test(word))]);
     // The last part of an ARN is a name, after a word such as table/ or parameter.

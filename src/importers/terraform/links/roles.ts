@@ -3,12 +3,16 @@ import { anyWord, toWords } from "../../graph/words.js";
 import type { ImportEvidence } from "../../shared/importedService.js";
 import { formatLocalName, getAttribute, getResourceName, isAttributeTrue } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
+import { isWorkload } from "../kubernetes/workload.js";
 import type { TerraformResource } from "../parseResources.js";
-import { isPublicResource, type ServiceKind } from "../serviceTypes.js";
+import type { ServiceKind } from "../serviceKind.js";
+import { isPublicResource } from "../serviceTypes.js";
+import { LAUNCH_SETTINGS } from "./linkRules.js";
 import type { IngressRule } from "./securityGroups.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
 export const ACCESS_HOST = "a bastion or VPN host";
+export const ONE_OFF = "a one-off task";
 export const DEAD_LETTER_QUEUE = "a dead-letter queue";
 
 /** What a resource is for, by its kind and the words of its name. */
@@ -20,6 +24,8 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
       "bastion\\w* ssh jump(?:host|box|server)? (?:open)?vpn wireguard tailscale pritunl ssm-(?:host|instance) db-(?:management|mgmt|admin|client)",
     ),
   ],
+  [ONE_OFF, ["application"], /(?:^|-)(?:installer|migrat(?:e|or|ions?)|seeder)-?$/],
+  ["a maintenance page", ["front", "storage"], anyWord("maintenance")],
   ["a NAT instance", ["application"], anyWord("nat")],
   [
     "a build tool",
@@ -62,6 +68,13 @@ export function findAuxiliaryRole({ resources, kind, service }: CloudComponent):
   return role ?? (kind === "function" ? undefined : classifyAuxiliaryRole({ name: label }));
 }
 
+/** Whether the boot script of a machine ends by scaling its group to zero. */
+export const endsItself = (component: CloudComponent, graph: ServiceGraph): boolean =>
+  component.service.isVirtualMachine === true &&
+  graph
+    .listMembersWith(component, LAUNCH_SETTINGS)
+    .some((member) => graph.links.listSettings(member).some(({ text }) => /--desired-capacity[ =]0\b/.test(text)));
+
 /** Whether a machine accepts nothing but logins. */
 export const admitsOnlyAdmins = ({ service }: CloudComponent, rules: readonly IngressRule[] = []): boolean =>
   service.design !== undefined &&
@@ -80,6 +93,10 @@ export function findExposure(
 ): ImportEvidence | undefined {
   const { resources, kind, service } = component;
   if (isPublicResource(resources[0]!, kind)) return { at: service.at, origin: "reachable from the internet" };
+  if (isWorkload(resources[0]!)) {
+    const { text, at } = resources[0]!.values.get("labels", "route");
+    return text ? { at, origin: text } : undefined;
+  }
   const members = graph.listMembers(component);
   const grantsToAll = (part: TerraformResource): boolean =>
     part.type.includes("_iam_") &&

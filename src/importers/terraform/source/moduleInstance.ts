@@ -186,7 +186,9 @@ export class ModuleInstance implements EvaluatedInstance {
     );
     const readProvider: ProviderReader = (name, setting) => this.readProvider(passed.get(name) ?? name, setting);
     const translated = createRegistryModule(call, source, instance, readProvider);
-    const folder = translated ? undefined : findModuleFolder(root.loader.folders, definition.folder, source);
+    const found = translated ? undefined : findModuleFolder(root.loader.folders, definition.folder, source);
+    const isOwn = found !== undefined && (isLocalSource(source) || acceptsCall(root.loader.loadModule(found), call));
+    const folder = isOwn ? found : undefined;
     if (folder === undefined && isLocalSource(source))
       root.loader.notes?.omit(
         call.at,
@@ -198,9 +200,17 @@ export class ModuleInstance implements EvaluatedInstance {
     return new ModuleInstance(root, root.loader.loadModule(folder), {
       address: instance.address,
       depth,
-      assumptions: [...instance.assumptions, ...describeSourceAssumption(source, folder)],
+      assumptions: [...instance.assumptions, ...describeSourceAssumption(source)],
       readVariable: (name) => evaluateMember(call, name, instance.scope),
       readProvider,
     });
   }
+}
+
+const MODULE_META_ARGUMENT = /^(?:source|version|count|for_each|providers|depends_on)$/;
+
+/** Whether a module declares most arguments of a call. If not, the call is for its namesake in another repository. */
+function acceptsCall({ blocks }: ModuleDefinition, call: Block): boolean {
+  const names = [...call.attributes.keys()].filter((name) => !MODULE_META_ARGUMENT.test(name));
+  return 2 * names.filter((name) => blocks.has(`variable.${name}`)).length >= names.length;
 }

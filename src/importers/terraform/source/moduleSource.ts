@@ -58,5 +58,9 @@ export function findModuleFolder(folders: ModuleFolders, caller: string, source:
 }
 
 /** States the assumption that `findModuleFolder` made for a source, if it made one. */
-export const describeSourceAssumption = (source: string, folder: string): string[] =>
-  isLocalSource(source) ? [] : [`The module from git is assumed to be ${folder} of this repository, as it is now`];
+export const describeSourceAssumption = (source: string): string[] =>
+  isLocalSource(source)
+    ? []
+    : [
+        "modules with a git address are read from the folders of the same name in this repository, whatever their `ref`",
+      ];

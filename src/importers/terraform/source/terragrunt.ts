@@ -9,7 +9,7 @@ import { isKnownRegistryModule } from "../registryModules/translateModule.js";
 import { buildEvaluatedFile, instantiateRootModule } from "./evaluateRootModule.js";
 import { EvaluationBudget } from "./limits.js";
 import { findTopFolder, getRelativePath, listAncestors } from "./moduleSource.js";
-import { createRegistryModule } from "./remoteModule.js";
+import { createOpaqueModule, createRegistryModule } from "./remoteModule.js";
 import type { EvaluatedInstance, ProviderReader } from "./resourceInstance.js";
 import type { SourceLoader } from "./sourceLoader.js";
 import type { Block } from "./syntax/ast.js";
@@ -36,14 +36,15 @@ export function findTerragruntUnits(
   const found: TerragruntUnits = { projects: [], modules: [], skipped: [] };
   const files = loader.files.paths.filter(isTerragruntFile);
   const parents = new Set(files.flatMap((file) => listAncestors(getFolder(file)).slice(1)));
-  const units: string[] = [];
+  const [units, readable] = [[] as string[], new Set<string>()];
   for (const file of files.filter((path) => !parents.has(getFolder(path)))) {
     const unit = new TerragruntUnit(loader, file);
     const isStack = file.endsWith(".stack.hcl");
     const module = !isStack && catchUnparsable(() => unit.findModule() ?? isKnownRegistryModule(unit.readSource()));
     if (!module && (isStack || loader.parseFile(file)))
       found.skipped.push({ file, reason: isStack ? STACK_ADVICE : REMOTE_SOURCE_ADVICE });
-    else units.push(file);
+    else readable.add(file);
+    if (!isStack) units.push(file);
     if (typeof module === "object" && !(module instanceof UnparsableFileError)) found.modules.push(module.folder);
   }
   const top = findTopFolder(loader.files.paths);
@@ -51,11 +52,13 @@ export function findTerragruntUnits(
     const folders = getRelativePath(top, folder).split("/");
     return `${inferEnvironment(folders)} ${findSideFolder(folders)}`;
   };
+  // Beside units that can be read, the others are services without a figure.
   for (const [place, same] of groupBy(units, (file) => locate(getFolder(file))))
-    found.projects.push({
-      path: locate(findTopFolder(same)) === place ? findTopFolder(same) : getFolder(same[0]),
-      render: (source, notes) => [renderUnits(createLoader(source, notes), same)],
-    });
+    if (same.some((file) => readable.has(file)))
+      found.projects.push({
+        path: locate(findTopFolder(same)) === place ? findTopFolder(same) : getFolder(same[0]),
+        render: (source, notes) => [renderUnits(createLoader(source, notes), same)],
+      });
   return found;
 }
 
@@ -99,5 +102,6 @@ function instantiateUnit(
   const attributes = new Map([...inputs.keys()].map((name) => [name, { kind: "variable", name, at } as const]));
   const call: Block = { type: "module", labels: [], at, attributes, blocks: [] };
   const scope = { ...unit.createScope(file), lookup: readVariable };
-  return createRegistryModule(call, unit.readSource(), { address, scope, assumptions: [] }, readProvider);
+  const [source, instance] = [unit.readSource(), { address, scope, assumptions: [] }];
+  return createRegistryModule(call, source, instance, readProvider) ?? createOpaqueModule(call, source, instance);
 }

@@ -63,7 +63,7 @@ export class TerragruntUnit {
     const local = this.resolvePath(source);
     if (folders.has(local)) return { folder: local, assumptions: [] };
     const folder = findModuleFolder(folders, this.folder, source);
-    return folder === undefined ? undefined : { folder, assumptions: describeSourceAssumption(source, folder) };
+    return folder === undefined ? undefined : { folder, assumptions: describeSourceAssumption(source) };
   }
 
   /** Reads the `inputs`, and the variable files that override them. */

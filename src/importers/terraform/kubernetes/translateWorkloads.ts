@@ -1,0 +1,127 @@
+import { formatSourceLocation } from "../../../input/configFiles/configFileText.js";
+import { groupBy } from "../../../kernel/collections.js";
+import { listNamePrefixes } from "../../graph/hostNames.js";
+import { findSubnetZones } from "../awsNetwork.js";
+import type { TerraformInventory, TerraformResource } from "../parseResources.js";
+import { buildConfigNode, createTranslatedResource } from "../translatedResource.js";
+import { formatResourceReference } from "../valueMarkers.js";
+import { listReleaseWorkloads } from "./helmReleases.js";
+import { listIngressRoutes, listProviderWorkloads } from "./providerObjects.js";
+import { type DeclaredWorkload, EKS_WORKLOAD, UNMODELED_WORKLOAD } from "./workload.js";
+
+/** The EKS cluster that workloads run on. */
+interface EksCluster {
+  readonly isFargate: boolean;
+  readonly zones: readonly string[];
+}
+
+/** Whether a root runs its pods on Fargate, and has no nodes. */
+export const runsOnlyFargatePods = ({ resources }: TerraformInventory): boolean =>
+  resources.some(({ type }) => type === "aws_eks_fargate_profile") &&
+  !resources.some(
+    ({ type, values }) =>
+      /^aws_(?:eks_node|autoscaling)_group$/.test(type) ||
+      (type === "helm_release" && values.get("chart").text?.includes("karpenter")),
+  );
+
+function findEksCluster(inventories: readonly TerraformInventory[]): EksCluster | undefined {
+  const [found, other] = inventories.flatMap((inventory) =>
+    inventory.resources
+      .filter(({ type, isData }) => type === "aws_eks_cluster" && !isData)
+      .map((cluster) => ({ inventory, zones: findSubnetZones(inventory, cluster, "vpc_config", "subnet_ids") })),
+  );
+  if (!found || other) return undefined;
+  return { isFargate: runsOnlyFargatePods(found.inventory), zones: typeof found.zones === "number" ? [] : found.zones };
+}
+
+/** Replaces the Helm releases, Deployments and StatefulSets of applications with one resource for each workload. */
+export function translateWorkloads(inventories: readonly TerraformInventory[]): TerraformInventory[] {
+  const cluster = findEksCluster(inventories);
+  return inventories.map((inventory) => {
+    const own = inventory.resources.filter(({ type, isData }) => !isData && /^(?:helm|kubernetes)_/.test(type));
+    const declared = [
+      ...own.filter(({ type }) => type === "helm_release").flatMap(listReleaseWorkloads),
+      ...listProviderWorkloads(own),
+    ];
+    if (declared.length === 0) return inventory;
+    const byHost = new Map(declared.flatMap((workload) => (workload.hosts ?? []).map((host) => [host, workload])));
+    // A chart's Services begin with the name of its release.
+    const routes = groupBy(listIngressRoutes(own), ({ service }) =>
+      listNamePrefixes(service.slice(0, 63))
+        .map((name) => byHost.get(name))
+        .find(Boolean),
+    );
+    const workloads = declared.map((workload) => ({ ...workload, route: routes.get(workload)?.[0] ?? workload.route }));
+    const bySource = groupBy(workloads, ({ source }) => source);
+    const resources = inventory.resources.flatMap((resource) => {
+      const parts = bySource.get(resource);
+      return parts ? translateSource(parts, cluster) : resource;
+    });
+    return { ...inventory, resources: [...resources, ...listLoadBalancers([...bySource.values()])] };
+  });
+}
+
+const getAddress = ({ address }: TerraformResource, index: number): string =>
+  index === 0 ? address : `${address}.${index}`;
+
+const getName = ({ address }: TerraformResource): string =>
+  address.replace(/\bmodule\.|\[0\]|\.this(?![\w-])|\b(?:helm_release|kubernetes_\w+)\./g, "");
+
+/** Lists the Application Load Balancers that the AWS controller creates, one for each Ingress. */
+function listLoadBalancers(sources: readonly (readonly DeclaredWorkload[])[]): TerraformResource[] {
+  const targets = sources.flatMap((parts) =>
+    parts.flatMap(({ source, route }, i) =>
+      route?.isAlb ? { source, at: route.at, address: getAddress(source, i) } : [],
+    ),
+  );
+  return [...groupBy(targets, ({ at }) => formatSourceLocation(at)).values()].map((same) =>
+    createTranslatedResource({
+      address: `${same[0].address}.alb`,
+      name: `${getName(same[0].source)}.ingress`,
+      at: same[0].at,
+      type: "aws_lb",
+      syntax: "hcl",
+      attributes: { ingress: same.map(({ address }) => formatResourceReference(address, "id")) },
+    }),
+  );
+}
+
+/** Translates the workloads of one resource. The first keeps its address, so that references to it still hold. */
+function translateSource(parts: readonly DeclaredWorkload[], cluster: EksCluster | undefined): TerraformResource[] {
+  const { source } = parts[0]!;
+  const base = getName(source);
+  const stores = parts.flatMap(({ store, section }, i) =>
+    store && section ? [{ [section]: formatResourceReference(getAddress(source, i), "id") }] : [],
+  );
+  return parts.map(({ section, label, settings, replicas, fix, store, hosts, route }, i) => {
+    const [address, name] = [getAddress(source, i), section ? `${base}.${section}` : base];
+    const at = (section && (replicas ?? settings).at) || source.at;
+    const workload = createTranslatedResource({
+      address,
+      type: cluster && replicas && !store ? EKS_WORKLOAD : UNMODELED_WORKLOAD,
+      at,
+      name,
+      syntax: "hcl",
+      assumptions: source.assumptions ?? [],
+      attributes: {
+        settings: store ? undefined : settings,
+        stores: store ? undefined : stores,
+        replicas,
+        // These are labels, which are never searched for references.
+        labels: {
+          label,
+          fix,
+          store,
+          hosts,
+          release: source.address,
+          zones: cluster?.zones,
+          fargate: cluster?.isFargate,
+          route: route && !route.isAlb ? buildConfigNode("route", route.at, route.origin) : undefined,
+        },
+      },
+    });
+    // A Deployment's references hold even where its values are known, such as the name of a Secret.
+    const references = source.type === "helm_release" ? [] : (source.references ?? []);
+    return { ...workload, references };
+  });
+}

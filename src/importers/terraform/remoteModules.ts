@@ -1,0 +1,82 @@
+import { memoize } from "../../kernel/memoize.js";
+import { anyWord, toWords } from "../graph/words.js";
+import type { TerraformInventory, TerraformResource } from "./parseResources.js";
+import type { ServiceKind } from "./serviceKind.js";
+
+/** What a module that cannot be read most likely creates. */
+interface ModuleGuess {
+  readonly kind: ServiceKind;
+  /** The managed service, if the module's source names one that has no settings to read. */
+  readonly managed?: string | undefined;
+  readonly words: string;
+}
+
+const NO_SERVICE =
+  anyWord(`iam irsa roles? polic(?:y|ies) labels? security sg kms acm alarms? auth addons? karpenter controller
+  identity logs? monitoring definition autoscaling ecs-cluster pipeline codepipeline backup layer subnets?
+  alerts? dashboards? forwarder notify schedule[rd]? cron oidc secrets? key-?vault ecr registry waf dns certificates?`);
+
+/** The first match wins. */
+const KINDS: readonly (readonly [kind: ServiceKind, words: RegExp, managed?: string])[] = [
+  ["function", anyWord("lambda"), "aws-lambda"],
+  ["database", anyWord("dynamo-?db"), "aws-dynamodb"],
+  ["queue", anyWord("sqs"), "aws-sqs"],
+  ["cache", anyWord("redis elasticache memorystore memcached")],
+  [
+    "database",
+    anyWord(`databaseaccount cosmos(?:db)? rds aurora postgres(?:ql)? mysql sql database documentdb mongodb opensearch
+      elasticsearch`),
+  ],
+  ["queue", anyWord("msk kafka rabbitmq mq")],
+  ["front", anyWord("applicationgateway front-?door alb nlb elb lb load-?balancer cloudfront cdn api-?gateway")],
+  ["storage", anyWord("s3"), "aws-s3"],
+  ["function", anyWord("function-?app cloud-?functions?")],
+  [
+    "application",
+    anyWord(`ecs fargate eks gke aks kubernetes cloud-run ec2 vm virtual-?machine web-?app app-service web-site
+      container-?app virtualmachinescaleset`),
+  ],
+];
+
+const KINDS_BY_INPUT: readonly (readonly [ServiceKind, RegExp])[] = [
+  ["function", /^(?:handler|function_name)$/],
+  ["database", /^(?:db_)?(?:instance_class|allocated_storage)$/],
+  [
+    "application",
+    /^(?:(?:container|docker|app)_image|image(?:_uri|_url|_tag)?|container_(?:definitions?|port)|desired_count|replicas)$/,
+  ],
+];
+
+const APPLICATION_NAME = /(?:^|-)(?:app|application|api|backend|frontend|web|server)$/;
+const NETWORK = anyWord("vpc vnet network(?:ing)? route53 zone domain cognito project");
+const ADDRESS_OUTPUT = /(?:^|_)(?:url|uri|endpoint|host|hostname|fqdn|dns_name|invoke_arn)$/;
+
+/** Lists the resources and modules whose address another resource uses. */
+const listAddressed = memoize(
+  ({ resources }: TerraformInventory) =>
+    new Set(
+      resources.flatMap(({ references = [] }) =>
+        references.flatMap(({ address, attribute }) => (ADDRESS_OUTPUT.test(attribute) ? address : [])),
+      ),
+    ),
+  new WeakMap(),
+);
+
+/** Guesses what a module creates: from its source, or else from its name, its inputs and the use of its outputs. */
+export function guessModuleKind(module: TerraformResource, inventory: TerraformInventory): ModuleGuess | undefined {
+  const { values, address } = module;
+  // The host and the owner say nothing about a module, and a URL may hold a token.
+  const [path = ""] = (values.get("source").text ?? "").slice(0, 300).split("?");
+  const source = toWords(path.replace(/^.*?(?:\.[a-z]{2,3}[/:][^/]+|^[\w-]+(?=\/))/, ""));
+  const name = toWords(address.slice(address.lastIndexOf("module.") + "module.".length).split("[")[0]!);
+  for (const words of [source, name]) {
+    if (NO_SERVICE.test(words)) return undefined;
+    const [kind, , managed] = KINDS.find(([, pattern]) => pattern.test(words)) ?? [];
+    if (kind) return { kind, words, managed: words === source ? managed : undefined };
+    if (NETWORK.test(words)) return undefined;
+  }
+  const [kind] = KINDS_BY_INPUT.find(([, input]) => values.entries.some(({ key }) => input.test(key))) ?? [];
+  if (kind) return { kind, words: kind };
+  const isApplication = APPLICATION_NAME.test(source) || APPLICATION_NAME.test(name);
+  return isApplication || listAddressed(inventory).has(address) ? { kind: "application", words: name } : undefined;
+}
