@@ -41,6 +41,7 @@ export const summarizeImportedService = (service: ImportedService): string =>
     service.summary,
     service.design &&
       !isImportedWorkload(service) &&
+      !(service.pool && service.design === "placesPods") &&
       formatCountWithNoun(
         getServiceNodeCount(service),
         service.isGuest ? "container" : service.pool?.fields["platform.name"] ? "pod" : "node",

@@ -59,7 +59,7 @@ describe("entry points", () => {
     const others = [calling("worker", { API_URL: "http://api" }), writeApp("cache", { image: "redis" }), POSTGRES];
     expect(importGraph(calling("api", { DB_HOST: "db" }), ...others)).toMatchObject({
       entries: ["api"],
-      needed: ["api", "db"],
+      needed: ["api", "cache", "db"],
     });
   });
 

@@ -3,17 +3,20 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { findAddressesInCommand, findAddressesInVariable } from "../graph/addresses.js";
 import { listTargets } from "../graph/serviceTraits.js";
-import { findStoreKindByPort } from "../graph/storeKinds.js";
+import { findStoreKind, findStoreKindByPort } from "../graph/storeKinds.js";
+import { anyWord, toWords } from "../graph/words.js";
 import type { CalledAddress, ImportEvidence, ImportedDependency, ImportedService } from "../shared/importedService.js";
-import type { BalancedAddress } from "../shared/loadBalancer.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeContainer, ComposeDeployment } from "./containers.js";
 import { type ComposeReplicaGroup, getCommandText } from "./replicaGroups.js";
 
+type Exposure = Pick<ImportedService, "exposedBy" | "mayBeInternal" | "isLocalOnly">;
+
 /** How a service is connected to users and to other services. */
-type Connections = Pick<ImportedService, "calls" | "aliases" | "exposedBy" | "mayBeInternal" | "isBackground"> & {
-  readonly dependsOn: ImportedDependency[];
-};
+type Connections = Pick<ImportedService, "calls" | "aliases" | "isBackground" | "network"> &
+  Exposure & {
+    readonly dependsOn: ImportedDependency[];
+  };
 
 /** Lists the names under which other containers reach one. */
 const listHostNames = ({ name, get }: ComposeContainer): string[] =>
@@ -58,16 +61,20 @@ function findRoute({ get }: ComposeContainer): (ImportEvidence & { readonly prox
   const settings = [get("labels"), get("deploy", "labels"), get("environment")].flatMap(({ entries }) => entries);
   if (settings.some(({ key, text }) => key === "traefik.enable" && text === "false")) return undefined;
   return ROUTING_PROXIES.flatMap(([proxy, pattern, origin]) => {
-    const setting = settings.find(({ key }) => pattern.test(key));
+    const setting = settings.find(({ key, text }) => pattern.test(key) && (text || key !== "VIRTUAL_HOST"));
     return setting ? [{ at: setting.at, origin, proxy }] : [];
   })[0];
 }
 
-/** Matches a mapping from a host port below 1000 that is not bound to localhost. */
-const WELL_KNOWN_PORT = /^(?!127\.)([\d.]*:)?[1-9]\d{0,2}:\d+(\/\w+)?$/;
+/** Matches a mapping that is not for debugging: from a host port below 1000, or for UDP. */
+const WELL_KNOWN_PORT = /^([\d.]*:)?[1-9]\d{0,2}:\d+(\/\w+)?$|\/udp$/;
+const LOCAL_PORT = /^(?:127\.|localhost:|\[?::1\]?:)/;
 
 /** Matches the command of a queue's consumer, but not an option such as --worker-class. */
 const WORKER_COMMAND = /(?<![\w.-])((rq)?worker|sidekiq|celery|queue:work|horizon)(?![\w.-])/;
+
+/** Containers need not declare their ports, so only a name may show that one answers requests. */
+const SERVER_NAME = anyWord("api back-?end server service svc websockets? db database");
 
 const listWords = (node: YamlConfigNode): readonly YamlConfigNode[] => (node.isList ? node.items : [node]);
 
@@ -80,7 +87,7 @@ export function connectComposeGroups(
   { containers, jobs, inactive }: ComposeDeployment,
   groups: readonly ComposeReplicaGroup[],
   getName: (group: ComposeReplicaGroup) => string,
-  listConfigCalls: (group: ComposeReplicaGroup) => readonly BalancedAddress[],
+  listConfigCalls: (group: ComposeReplicaGroup) => readonly CalledAddress[],
 ): Map<ComposeReplicaGroup, Connections> {
   const byHost = new Map(groups.flatMap((group) => group.members.flatMap(listHostNames).map((host) => [host, group])));
   const jobsByName = new Map(jobs.map((job) => [job.name, job]));
@@ -114,9 +121,10 @@ export function connectComposeGroups(
       .flatMap(({ environment, get }) => [
         ...[...environment.values()].flatMap((entry) => {
           const isShared = lines.get(`${entry.at.file}:${entry.at.line} ${entry.key}`)!.length > group.members.length;
-          return findAddressesInVariable(entry).map((call) =>
-            isShared ? { ...call, importedFrom: entry.at.file } : call,
-          );
+          // A variable without a value only offers the option of a bucket.
+          return findAddressesInVariable(entry)
+            .filter(({ store }) => entry.text !== undefined || findStoreKind(store)?.family !== "cloud API")
+            .map((call) => (isShared ? { ...call, importedFrom: entry.at.file } : call));
         }),
         ...findAddressesInCommand([...listWords(get("entrypoint")), ...listWords(get("command"))]),
       ])
@@ -146,22 +154,32 @@ export function connectComposeGroups(
     );
   };
 
-  const findExposure = (group: ComposeReplicaGroup): Pick<Connections, "exposedBy" | "mayBeInternal"> => {
+  const findExposure = (group: ComposeReplicaGroup): Exposure => {
     const route = routes.get(group);
     if (routingProxies.has(group) || group.role === "sentinels" || group.members[0].software.product) return {};
     if (route) return { exposedBy: { at: route.at, origin: route.origin } };
     const ports = group.members
       .flatMap(({ get }) => get("ports").entries)
       .filter(({ key }) => !findStoreKindByPort(Number(key.split(":").at(-1))));
-    const wellKnown = ports.find(({ text = "" }) => WELL_KNOWN_PORT.test(text));
-    const port = wellKnown ?? ports[0];
-    return port ? { exposedBy: { at: port.at, origin: "published port" }, mayBeInternal: !wellKnown } : {};
+    const open = ports.filter(({ text = "" }) => !LOCAL_PORT.test(text));
+    const wellKnown = open.find(({ text = "" }) => WELL_KNOWN_PORT.test(text));
+    const port = wellKnown ?? open[0] ?? ports[0];
+    if (!port) return {};
+    return { exposedBy: { at: port.at, origin: "published port" }, mayBeInternal: !wellKnown, isLocalOnly: !open[0] };
   };
 
   const connect = (group: ComposeReplicaGroup): Connections => {
     const balanced = listBalancedEdges(group);
     const covered = new Set(balanced.flatMap(listTargets).map((name) => name.toLowerCase()));
+    const { get, software } = group.members[0];
+    const isCallable =
+      software.product ||
+      findStoreKind(software.name) ||
+      SERVER_NAME.test(toWords(getName(group))) ||
+      get("ports").exists ||
+      get("expose").exists;
     return {
+      network: isCallable ? `Compose project ${containers[0]!.at.file}` : undefined,
       dependsOn: [...listEdges(group).filter(({ name }) => !covered.has(name.toLowerCase())), ...balanced],
       calls: listCalls(group).filter(({ host = "" }) => !covered.has(host)),
       ...findExposure(group),

@@ -19,7 +19,6 @@ import { ImportDiagnostics } from "../shared/configValueReader.js";
 import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import type { CalledAddress, ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import type { BalancedAddress } from "../shared/loadBalancer.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { zookeeperImporter } from "../zookeeper/importer.js";
 import type { ComposeApplication, ComposeFolder } from "./loadApplication.js";
@@ -124,7 +123,7 @@ export function listUnmountedConfigs(
 
 /** What the config files of a service's containers say. */
 export interface MountedConfig {
-  readonly calls: readonly BalancedAddress[];
+  readonly calls: readonly CalledAddress[];
   /** The services that the daemons' importers make of them. */
   readonly daemons: readonly ImportedService[];
 }

@@ -23,6 +23,9 @@ type ServiceLister = (path: string) => readonly YamlConfigNode[];
 const canStart = (service: YamlConfigNode): boolean =>
   firstExistingConfigNode(service.get("image"), service.get("build")).exists;
 
+const runsApplication = (services: readonly YamlConfigNode[]): boolean =>
+  services.some((one) => canStart(one) && !classifyContainerImage(one.get("image").text).product);
+
 function countShared(services: readonly YamlConfigNode[], others: readonly YamlConfigNode[]): number {
   const names = new Set(services.map(({ key }) => key));
   return others.filter(({ key }) => names.has(key)).length;
@@ -37,11 +40,9 @@ export function planComposeProjects(paths: readonly string[], applications: Appl
   const byFolder = new Map(
     [...groupBy(paths, getFolder)].map(([folder, files]) => [folder, planFolder(files, listServices)]),
   );
-  const runsApplication = (path: string) =>
-    listServices(path).some((one) => canStart(one) && !classifyContainerImage(one.get("image").text).product);
   const mainFolders = new Set(
     [...byFolder].flatMap(([folder, [base]]) =>
-      BASE_NAMES.includes(getFileName(base!.path)) && runsApplication(base!.path) ? folder : [],
+      BASE_NAMES.includes(getFileName(base!.path)) && runsApplication(listServices(base!.path)) ? folder : [],
     ),
   );
   return [...byFolder].flatMap(([folder, plans]) => {
@@ -64,6 +65,12 @@ function planFolder(paths: readonly string[], listServices: ServiceLister): Proj
     path: base,
     variant: files[0],
     environment,
+    isAddOn:
+      !environment &&
+      !inferEnvironment([], getFileName(files[0]!)) &&
+      runsApplication(listServices(base)) &&
+      files.flatMap(listServices).some(canStart) &&
+      countShared(files.flatMap(listServices).filter(canStart), listServices(base)) === 0,
     merged: standsAlone(files.flatMap(listServices), listServices(base)) ? files : [base, ...files],
   });
   const parts = areParts(production, listServices) ? production : [];

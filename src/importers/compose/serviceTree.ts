@@ -21,7 +21,7 @@ const MAX_DEPTH = 6;
 /** The keys of a service that matter for availability. */
 const KEYS = new Set(
   `image build command entrypoint container_name hostname networks network_mode links depends_on environment env_file labels
-  ports volumes volumes_from configs restart deploy scale profiles extends healthcheck`.split(/\s+/),
+  ports expose volumes volumes_from configs restart deploy scale profiles extends healthcheck`.split(/\s+/),
 );
 
 /** A value that replaces the one in an earlier file instead of being merged with it. */
@@ -90,7 +90,8 @@ function normalizeMount(mount: YamlConfigNode, folder: string): YamlConfigNode {
 }
 
 function normalizePort(port: YamlConfigNode): YamlConfigNode {
-  const short = port.text ?? ["host_ip", "published", "target"].flatMap((key) => port.get(key).text ?? []).join(":");
+  const address = ["host_ip", "published", "target"].flatMap((key) => port.get(key).text ?? []).join(":");
+  const short = port.text ?? address + (port.get("protocol").text === "udp" ? "/udp" : "");
   return new YamlConfigNode(short.replace(/\/tcp$/, ""), port.at, short);
 }
 

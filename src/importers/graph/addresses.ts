@@ -139,7 +139,8 @@ export function findAddressesInCommand(words: readonly Pick<LocatedConfigEntry, 
 
 const PROXY_DIRECTIVE = /(?:^|[\s{;])((?:proxy|grpc|fastcgi|uwsgi)_pass|reverse_proxy|ProxyPass \S+) +([^\s;]+)/;
 /** A server of an nginx upstream, or of an HAProxy backend, where a name comes first. */
-const SERVER_DIRECTIVE = /(?:^|[{;] ?)(server) +(?:[\w.-]+ +)?([\w.-]+:\d+)/;
+const SERVER_DIRECTIVE = /(?:^|[{;] ?)(server(?:-template)?) +(?:[\w.-]+ +){0,2}?([\w.-]+:\d+)/;
+const BACKEND_START = /^(?:upstream|backend|listen) +([a-z][\w.-]{0,100})/i;
 const ASSIGNMENT = /^(?:- |export )?["']?([\w.-]{1,100})["']?\s*(?:=|:(?=\s|$|["'[{]))\s*(.*)$/;
 /** Files whose addresses are not calls: pages, queries, keys and documents. */
 const NOT_CONFIGURATION = /\.(?:html?|css|sql|md|txt|csv|pem|crt|key|svg|py|lua)$/;
@@ -154,18 +155,25 @@ export function findAddressesInFile({ key: file, text = "", at: start }: Located
   if (NOT_CONFIGURATION.test(file)) return [];
   const upstreams = new Set([...text.matchAll(/\bupstream +([\w.-]+)/g)].map(([, name]) => name!.toLowerCase()));
   const parents: { indent: number; key: string }[] = [];
+  let backend: string | undefined;
   return text.split("\n").flatMap((raw, i): CalledAddress[] => {
     const line = raw.trim();
     if (line === "" || line.length > MAX_ADDRESS_VALUE_LENGTH || /^(?:#|;|\/\/)/.test(line)) return [];
     const at = { file: start.file, line: start.line + i };
     if (file.endsWith(".sh")) return findAddressesInCommand([{ text: line, at }]);
+    backend = BACKEND_START.exec(line)?.[1] ?? backend;
     const [, directive, target] = PROXY_DIRECTIVE.exec(line) ?? SERVER_DIRECTIVE.exec(line) ?? [];
     if (directive)
-      return findAddressesInVariable({ key: "proxy-upstream", text: target!.replace(/(?<=\w)\$.*/, ""), at })
+      return findAddressesInVariable({
+        key: "proxy-upstream",
+        text: target!.replace(/^_[\w-]+\._tcp\.|(?<=\w)\$.*/g, ""),
+        at,
+      })
         .filter(({ host = "", port }) => port !== undefined || !upstreams.has(host))
         .map((call) => ({
           ...call,
           origin: `${directive.split(" ")[0]} in ${file}`,
+          ...(backend && directive.startsWith("server") && { backend: `${file} ${backend}` }),
           // A bare name may be an upstream of another file.
           isUncertain: call.isUncertain || (call.port === undefined && !call.host?.includes(".")) || undefined,
         }));

@@ -2,6 +2,7 @@ import { groupBy } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import type { ImportedDependency } from "../shared/importedService.js";
 import { findEntryPoints, listNeededServices } from "./entryPoints.js";
+import { listNamePrefixes } from "./hostNames.js";
 import {
   getManagedName,
   getStoreKind,
@@ -11,6 +12,7 @@ import {
   runsContainers,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
+import { findShardFronts } from "./shards.js";
 import { anyWord, listDistinctiveWords, toWords } from "./words.js";
 
 type Service = ServiceWithConfigFormat;
@@ -21,7 +23,14 @@ type AssumedEdge = readonly [caller: Service, target: Service, reason: string];
  * figures would cover only the front end. The origin of each begins with "assumed".
  */
 export function assumeHiddenEdges(services: readonly Service[]): Service[] {
-  return [assumeBackends, assumeGatewayRoutes, assumeOwnStores, assumeSoleStores].reduce(
+  return [
+    assumeBackends,
+    assumeGatewayRoutes,
+    assumeShardMembers,
+    assumeOwnStores,
+    assumeSoleStores,
+    assumeNeighbors,
+  ].reduce(
     (current, assume) => {
       const added = new Map<Service, ImportedDependency[]>();
       for (const [caller, { name, at }, reason] of assume(current))
@@ -87,11 +96,58 @@ function assumeGatewayRoutes(services: readonly Service[]): AssumedEdge[] {
     .map((backend) => [gateway, backend, `no file shows which services ${gateway.name} calls`]);
 }
 
-/** Lists the databases, caches and brokers that only admin tools, exporters or backups are seen to call. */
-function listUnusedStores(services: readonly Service[]): Service[] {
+/** `shard-0-web` needs the rest of `shard-0`, if it is one of several alternatives. */
+function assumeShardMembers(services: readonly Service[]): AssumedEdge[] {
+  const fronts = findShardFronts(services);
+  const byName = new Map(services.map((service) => [service.name, service]));
+  const called = new Set(services.filter(({ auxiliaryRole }) => !auxiliaryRole).flatMap(listCalledServices));
+  return services
+    .filter(({ name, auxiliaryRole, exposedBy }) => !called.has(name) && !auxiliaryRole && !exposedBy)
+    .filter((service) => !isWorker({ ...service, isBackground: false }))
+    .flatMap((member): AssumedEdge[] => {
+      const shard = listNamePrefixes(member.name).find((prefix) => fronts.has(prefix));
+      const front = shard && byName.get(fronts.get(shard)!);
+      return front && !listCalledServices(member).includes(front.name)
+        ? [[front, member, `it is part of ${shard}`]]
+        : [];
+    });
+}
+
+/**
+ * That no file shows a caller does not make a service unneeded. The entry points need the stores and servers of their
+ * namespace or Compose project that nothing else is seen to call.
+ */
+function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
+  const entries = new Set(findEntryPoints(services).map(({ name }) => name));
+  const called = listUsedServices(services);
+  return [...groupBy(services, ({ network }) => network)].flatMap(([network, neighbors]) => {
+    const fronts = neighbors.filter((service) => entries.has(service.name) && isApplication(service));
+    if (!network || fronts.length > MAX_ASSUMED_CALLERS) return [];
+    const backends = fronts.filter(({ name }) => !FRONT_END.test(toWords(name)));
+    const where = network.startsWith("Compose") ? "Compose project" : "namespace";
+    const isServer = (service: Service): boolean =>
+      isApplication(service) && !isWorker(service) && !listCalledServices(service).some((name) => entries.has(name));
+    return neighbors
+      .filter(({ name, auxiliaryRole }) => !entries.has(name) && !called.has(name) && !auxiliaryRole)
+      .filter((service) => getStoreKind(service) || isServer(service))
+      .flatMap((target) =>
+        (backends[0] ? backends : fronts).map(
+          (front): AssumedEdge => [front, target, `same ${where}, no caller found`],
+        ),
+      );
+  });
+}
+
+/** Lists what is called by something other than admin tools, exporters and backups. */
+function listUsedServices(services: readonly Service[]): Set<string> {
   const isUser = ({ name, auxiliaryRole = "" }: Service): boolean =>
     !/admin|backup|bastion/.test(auxiliaryRole) && !/exporter/.test(name);
-  const used = new Set(services.filter(isUser).flatMap(listCalledServices));
+  return new Set(services.filter(isUser).flatMap(listCalledServices));
+}
+
+/** Lists the databases, caches and brokers that only admin tools, exporters or backups are seen to call. */
+function listUnusedStores(services: readonly Service[]): Service[] {
+  const used = listUsedServices(services);
   return services.filter(
     (service) =>
       !used.has(service.name) &&

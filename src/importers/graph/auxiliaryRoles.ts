@@ -25,7 +25,9 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
   ],
   [
     "logging",
-    anyWord("loki ^seq$ promtail fluentd fluent-?bit logstash filebeat kibana graylog logspout dozzle syslog"),
+    anyWord(
+      "loki ^seq$ promtail fluentd fluent-?bit logstash filebeat kibana graylog vector-agent logspout dozzle syslog",
+    ),
   ],
   [
     "an admin tool",

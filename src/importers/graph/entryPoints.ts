@@ -30,7 +30,11 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
     .filter(({ exposedBy }) => exposedBy)
     .filter((service) => applications.size === 0 || !isBackingStore(service))
     .filter((service) => applications.size === 0 || !isIngressController(service) || leadsToApplication(service));
-  const exposed = dropInternalServices(services, open);
+  const isPublic = open.some(({ isLocalOnly }) => !isLocalOnly);
+  const exposed = dropInternalServices(
+    services,
+    open.filter(({ isLocalOnly }) => !(isPublic && isLocalOnly)),
+  );
   const reached = listNeededServices(
     services,
     exposed.map(({ name }) => name),

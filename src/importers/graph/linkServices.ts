@@ -17,6 +17,7 @@ import {
   listCalledServices,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
+import { dropFindingsOfCopies } from "./shards.js";
 import { dropUnlikelySharedEdges } from "./sharedSettings.js";
 
 type Service = ServiceWithConfigFormat;
@@ -48,7 +49,11 @@ export function linkServices(
     orphans.delete(name);
   const kept = found.filter(({ name }) => !orphans.has(name));
   const entryPoints = [given, kept].find(({ length }) => length > 0) ?? found;
-  return { services, entryPoints, unknownNames: corrected?.unknownNames ?? [] };
+  return {
+    services: dropFindingsOfCopies(services, toNames(entryPoints)),
+    entryPoints,
+    unknownNames: corrected?.unknownNames ?? [],
+  };
 }
 
 function inferEdges(merged: readonly Service[]): Service[] {

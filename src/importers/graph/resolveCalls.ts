@@ -8,6 +8,7 @@ import {
   compareNames,
   getManagedName,
   getStoreKind,
+  isApplication,
   runsContainers,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
@@ -41,6 +42,8 @@ class ServiceIndex {
   private readonly byHost = new Map<string, Service[]>();
   private readonly kinds = new Map<string, StoreKind | undefined>();
   private readonly stores: Service[];
+  /** The namespaces that hold an application. */
+  private readonly occupied: ReadonlySet<string | undefined>;
   private readonly matching = new Map<string, { all: Service[]; byWord: Map<string, Service[]> }>();
 
   constructor(services: readonly Service[]) {
@@ -52,6 +55,7 @@ class ServiceIndex {
         getOrCompute(this.byHost, name, () => []).push(service);
       this.kinds.set(service.name, getStoreKind(service));
     }
+    this.occupied = new Set(services.filter(isApplication).map(({ network }) => network));
     this.stores = services.filter(({ name, auxiliaryRole }) => this.kinds.get(name) && !auxiliaryRole);
   }
 
@@ -105,7 +109,13 @@ class ServiceIndex {
         for (const word of unique(listDistinctiveWords(store.name))) getOrCompute(words, word, () => []).push(store);
       return { all: stores, byWord: words };
     });
-    if (all.length === 1) return { store: all[0]!, reason: `the only ${describeKind(kind)} in the files` };
+    // A store in the namespace of another application is that one's own.
+    const isForeign = ({ network }: Service): boolean =>
+      network !== caller.network &&
+      this.occupied.has(network) &&
+      [network, caller.network].every((one) => /^namespace (?!default$)/.test(one ?? ""));
+    if (all.length === 1 && !isForeign(all[0]!))
+      return { store: all[0]!, reason: `the only ${describeKind(kind)} in the files` };
     for (const clue of [call.host ?? "", call.origin, caller.name]) {
       const named = unique(
         listDistinctiveWords(clue).flatMap((word) => (byWord.get(word)?.length === 1 ? byWord.get(word)! : [])),

@@ -179,7 +179,9 @@ function assumeNodes(workload: KubernetesWorkload, rules: readonly PodSpreadRule
   const isSpread = named.length === 0 && rules.some(({ isZonal }) => isZonal);
   const origin = isSpread
     ? "three zones for pods that are spread by zone, with one node per pod plus a spare"
-    : "one node per pod plus a spare (at least 3), and no zones (to use your nodes, also pass the output of `kubectl get nodes -o json`)";
+    : named.length > 0
+      ? "a workload that names its zones has one node per pod there, plus a spare (at least 3)"
+      : "one node per pod plus a spare (at least 3), and no zones (to use your nodes, also pass the output of `kubectl get nodes -o json`)";
   const nodes = findNodePin(workload) ?? createAssumedValue(Math.max(3, workload.replicas.value + 1), origin);
   return { nodes, zones: assignZonesRoundRobin(nodes.value, isSpread ? PLACEHOLDER_ZONES : named) };
 }

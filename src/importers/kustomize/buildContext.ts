@@ -103,7 +103,8 @@ export class BuildContext {
   findFile(reference: YamlConfigNode, folder = getFolder(reference.at.file)): string | undefined {
     const path = joinPath(folder, reference.text ?? "");
     if (this.files.has(path)) return path;
-    this.notes.omit(reference.at, describeMissingReference(reference.text ?? ""));
+    // Keys and certificates are rightly kept out of git, and change no result.
+    if (!/\.(?:pem|crt|key)$/.test(path)) this.notes.omit(reference.at, describeMissingReference(reference.text ?? ""));
     return undefined;
   }
 
@@ -155,5 +156,5 @@ function describeMissingReference(reference: string): string {
   const name = (isRemote ? address : word).slice(0, MAX_QUOTED_PATH_LENGTH);
   return isRemote
     ? `The remote resource ${name}, because hasim fetches nothing.`
-    : `${name}, which is missing, ignored by git or outside this folder (check a folder that holds it, with --env).`;
+    : `${name}, which is missing, ignored by git or outside this folder (if it is outside, check a folder that holds both).`;
 }

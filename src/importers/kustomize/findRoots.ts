@@ -32,7 +32,8 @@ export interface KustomizeLayout {
 /** Finds out what is deployed, parsing only kustomizations, patches and GitOps objects. */
 export function findBuildRoots(context: BuildContext, index: FolderIndex): KustomizeLayout {
   const { paths } = context.files;
-  const top = paths.length > 0 ? countSharedParts(getFolder(paths[0]!), getFolder(paths.at(-1)!)) : 0;
+  const first = getFolder(paths[0] ?? "");
+  const top = first === "." ? 0 : countSharedParts(first, getFolder(paths.at(-1) ?? ""));
   const split = (path: string): string[] => path.split("/").slice(top);
   const isExample = (folder: string): boolean => findSideFolder(split(folder)) !== undefined;
   const hasSources = memoize((path: string) => mayHaveGitOpsSources(context.readText(path) ?? ""));

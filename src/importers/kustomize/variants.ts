@@ -1,4 +1,4 @@
-import { groupBy, maxBy } from "../../kernel/collections.js";
+import { groupBy, maxBy, unique } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
 import { countSharedParts, getFileName, getFolder } from "../repository/paths.js";
@@ -38,6 +38,12 @@ export function listRootVariants(
     roots.filter((root) => !isExample(root)),
     hasWorkloads,
   );
+  const complements = findComplements(roots, (root) =>
+    [...root.files]
+      .filter(hasWorkloads)
+      .flatMap((file) => context.readDocuments(file))
+      .flatMap((tree) => (WORKLOAD.test(`kind: ${tree.get("kind").text}`) && tree.get("metadata", "name").text) || []),
+  );
   return roots.flatMap((root): RootVariant[] => {
     const whole = { root: root.path, path: root.path, excluded: [] };
     const alternatives = listAlternativeBranches(root.branches);
@@ -48,6 +54,7 @@ export function listRootVariants(
         ...nameBranch(branch),
         excluded: environments.filter((environment) => environment !== branch.environment),
       }));
+    if (complements.has(root)) return [{ ...whole, environment: complements.get(root) }];
     const isNamed = inferEnvironment(root.parts) !== undefined;
     const chosen = root.branches.find(
       ({ folder }) => rivals.has(root) || (folder && (isOverlay(folder) || countEnvironments(getFolder(folder)) > 1)),
@@ -56,6 +63,28 @@ export function listRootVariants(
     const others = rivals.get(root);
     return [others && (isNamed || !root.renames) ? { ...whole, ...nameOverlay(root, others) } : whole];
   });
+}
+
+/**
+ * Finds the roots such as `production-monitoring` that deploy other workloads than `production` and its other
+ * refinements do, each with the environment that it is a part of.
+ */
+function findComplements(
+  roots: readonly BuildRoot[],
+  listWorkloads: (root: BuildRoot) => readonly string[],
+): Map<BuildRoot, string> {
+  const complements = new Map<BuildRoot, string>();
+  for (const [environment, group] of groupBy(roots, ({ parts }) => inferEnvironment([], inferEnvironment(parts)))) {
+    const refined = group.filter(({ parts }) => inferEnvironment(parts) !== environment);
+    if (!environment || refined.length === 0 || refined.length === group.length) continue;
+    const workloads = new Map(group.map((root) => [root, unique(listWorkloads(root))]));
+    const users = groupBy([...workloads.values()].flat(), (name) => name);
+    for (const root of refined) {
+      const own = workloads.get(root)!;
+      if (own.length > 0 && own.every((name) => users.get(name)!.length === 1)) complements.set(root, environment);
+    }
+  }
+  return complements;
 }
 
 const isOverlay = (folder: string): boolean => getFileName(getFolder(folder)) === "overlays";

@@ -9,12 +9,7 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { CalledAddress, ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { formatFirstFewNames } from "../shared/listHelpers.js";
-import {
-  addSingleServerFinding,
-  type BalancedAddress,
-  buildBalancerService,
-  MAX_BACKENDS,
-} from "../shared/loadBalancer.js";
+import { addSingleServerFinding, buildBalancerService, MAX_BACKENDS } from "../shared/loadBalancer.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { collectNginxBlocks, type NginxRoute, parseNginxConfig } from "./parseConfig.js";
 import { getNginxServerHost, listNginxServers, nginxUpstreamToService } from "./upstreamToService.js";
@@ -42,7 +37,7 @@ export const hasBalancedUpstream = (text: string): boolean =>
  * Lists the hosts to which nginx files pass requests, directly or through an upstream.
  * @throws UnparsableFileError
  */
-export function listNginxTargets(sources: readonly ImportedTextFile[]): BalancedAddress[] {
+export function listNginxTargets(sources: readonly ImportedTextFile[]): CalledAddress[] {
   const { upstreams, routes } = collectNginxBlocks(sources.map(parseNginxConfig));
   const byName = new Map(upstreams.map((upstream) => [upstream.text, upstream]));
   return routes.flatMap((route) => {

@@ -109,6 +109,11 @@ const KINDS: readonly UnsupportedKind[] = [
       `Check its output with \`jsonnet ${path.endsWith(".jsonnet") ? path : "main.jsonnet"} | hasim check -\`.`,
   },
   {
+    kind: "Dhall source code",
+    matches: (source) => isNamed(source, /\.dhall$/),
+    advise: (path) => `Check its output with \`dhall-to-yaml --documents --file ${path} | hasim check -\`.`,
+  },
+  {
     kind: "a Nomad job",
     matches: (source) => isNamed(source, /\.nomad(?:\.hcl)?$/) || /^job +"[^"\n]+" *\{/m.test(source.text),
     advise: () => "Simulate how Nomad replaces a lost allocation with `hasim drill --platform nomad --fault hostLoss`.",

@@ -50,6 +50,10 @@ const findEnvironmentWord = (name: string): string | undefined =>
     .map((word) => ENVIRONMENT_WORDS.get(word))
     .findLast(Boolean);
 
+/** Whether an environment is for development or tests, and so has no users. */
+export const isForDevelopers = (name: string): boolean =>
+  /(?:^|-)(?:local|kind|k3d|dev|test|ci|e2e|qa|sandbox|preview|demo)(?:-|$)/.test(name);
+
 /** Whether the folder at `index` of a path is named as one of several environments. */
 const isEnvironmentFolder = (folders: readonly string[], index: number): boolean =>
   ENVIRONMENTS_FOLDER.test(folders[index - 1] ?? "") && !SHARED_FOLDER.test(folders[index]!);

@@ -4,20 +4,23 @@ import {
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { groupBy } from "../../kernel/collections.js";
+import { memoize } from "../../kernel/memoize.js";
 import { cloudFormationImporter } from "../cloudformation/importer.js";
 import { detectImporter } from "../importSystem.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import { outageHistoryFileDetector } from "../outages/detectHistoryFile.js";
 import { holdsOnlyComments, recognizeUnsupportedFile } from "../recognized/unsupportedFiles.js";
+import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import { mentionsSloFormat } from "../slo/detectSloFormat.js";
 import { terraformImporter } from "../terraform/importer.js";
 import { type Deployable, findSideFolder, inferEnvironment, stripEnvironmentFromPath } from "./environments.js";
 import { getFileName, isInFolder } from "./paths.js";
-import type { Project, ProjectFormat } from "./project.js";
+import type { Project, ProjectFormat, RepositoryFiles } from "./project.js";
 import { isConfigFileName, type Repository, type SkippedFile } from "./walkTree.js";
 
 /** A project, or a file that is read on its own. */
-export interface RepositoryDeployable extends Deployable, Pick<Project, "render"> {
+export interface RepositoryDeployable extends Deployable, Pick<Project, "render" | "isAddOn"> {
   /** What stands for it in a list of files. */
   readonly file: string;
   /** The name of the folder of examples, tests or docs that it is in, if any. */
@@ -38,6 +41,7 @@ export interface RepositoryContents {
 
 /** Finds the projects of a repository and the files that an importer recognizes. */
 export function findDeployables({ roots, files }: Repository, formats: readonly ProjectFormat[]): RepositoryContents {
+  const findAddOnFolder = createAddOnFolderFinder(files);
   /** Says where a file or folder stands in the repository. */
   const locate = (path: string, variant?: string, format?: string) => {
     const toRelative = (whole: string): string => {
@@ -51,7 +55,11 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
       (variant === path && i === folders.length - 1);
     return {
       environment: inferEnvironment(folders, fileName, variant && toRelative(variant)),
-      sideFolder: findSideFolder(folders, isDeployed),
+      sideFolder:
+        findSideFolder(folders, isDeployed) ??
+        (/^(?:Kubernetes|Kustomize)$/.test(format ?? "")
+          ? findAddOnFolder(path, folders.length + Number(!!fileName))
+          : undefined),
     };
   };
   const deployables: RepositoryDeployable[] = [];
@@ -62,12 +70,13 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
   for (const { name: format, find } of formats) {
     const found = find({ ...files, paths: files.paths.filter((path) => !claimed.has(path)) });
     for (const path of found.claimed) claimed.add(path);
-    for (const { path, variant, environment, render } of found.projects)
+    for (const { path, variant, environment, isAddOn, render } of found.projects)
       deployables.push({
         format,
         origin: path,
         file: variant ?? path,
         render,
+        isAddOn,
         ...locate(path, variant, format),
         ...(environment && { environment }),
       });
@@ -99,6 +108,25 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
     }
   }
   return { deployables, unsupported, unused, unreadable, scenarios };
+}
+
+/** Returns a function that finds, among the last parts of a path, a folder of options beside a base with workloads. */
+function createAddOnFolderFinder(files: RepositoryFiles): (path: string, depth: number) => string | undefined {
+  const inBases = groupBy(files.paths, (path) => /^(.*\/|)bases?\/.*\.ya?ml$/.exec(path)?.[1]);
+  const hasBase = memoize((parent: string) =>
+    (inBases.get(parent) ?? []).some((path) =>
+      /^kind: *["']?(?:Deployment|StatefulSet)\b/m.test(ignoreUnparsable(() => files.read(path)) ?? ""),
+    ),
+  );
+  return (path, depth) =>
+    path
+      .split("/")
+      .find(
+        (folder, i, parts) =>
+          i >= parts.length - depth &&
+          /^(?:configure|add-?ons?|components|optional)$/i.test(folder) &&
+          hasBase([...parts.slice(0, i), ""].join("/")),
+      );
 }
 
 /** Files that are read if they are manifests in which a pipeline only substitutes words, as with `envsubst`. */

@@ -4,6 +4,7 @@ import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { findSoleMachine } from "../compose/foldHost.js";
 import { composeImporter } from "../compose/importer.js";
+import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
 import { type ImportedSystem, importReadableFiles } from "../importSystem.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { ImportDiagnostics } from "../shared/configValueReader.js";
@@ -16,7 +17,8 @@ import {
   selectEnvironment,
 } from "./environments.js";
 import { findDeployables, type RepositoryDeployable } from "./findDeployables.js";
-import { getFileName } from "./paths.js";
+import { countOwnServices, replaceLeftovers } from "./leftovers.js";
+import { getFileName, getFolder } from "./paths.js";
 import type { ProjectFormat } from "./project.js";
 import type { Repository, SkippedFile } from "./walkTree.js";
 
@@ -60,7 +62,7 @@ export function importRepository(
   const isOnlyExamples = [...contents.deployables, ...contents.unsupported].every(({ sideFolder }) => sideFolder);
   const isDeployed = ({ sideFolder }: Pick<RepositoryDeployable, "sideFolder">): boolean =>
     isOnlyExamples || !sideFolder;
-  const candidates = contents.deployables.filter(isDeployed);
+  const candidates = contents.deployables.filter((item) => isDeployed(item) && (!item.isAddOn || options.environment));
   // Beside manifests, a Compose file is another way to run the same services. Beside cloud resources, it is for
   // development unless its name says otherwise.
   const hasManifests = candidates.some(({ format }) => /Kubernetes|Kustomize|Helm/.test(format));
@@ -68,16 +70,18 @@ export function importRepository(
     ({ format, environment }) => format !== composeImporter.name || (environment === "prod" && !hasManifests),
   );
   // A chart is the deployment even if it is not rendered. The figures of a laptop must not stand in for it.
-  const hasCharts =
-    candidates.some(({ format }) => format === "Helm") ||
-    contents.unsupported.some((item) => isDeployed(item) && getFileName(item.file) === "Chart.yaml");
+  const hasUnreadChart = contents.unsupported.some(
+    (item) => isDeployed(item) && getFileName(item.file) === "Chart.yaml",
+  );
+  const hasCharts = hasUnreadChart || candidates.some(({ format }) => format === "Helm");
   const isComposeSecondary =
     withoutCompose.length < candidates.length &&
     (hasCharts || withoutCompose.some(({ format }) => PRIMARY_FORMAT.test(format)));
   const attempt = (
     deployables: readonly RepositoryDeployable[],
-    environment = selectEnvironment(deployables, options.environment),
+    chosen?: SelectedEnvironment | EnvironmentError,
   ): ImportedRepository | EnvironmentError => {
+    const environment = chosen ?? selectEnvironment(deployables, options.environment);
     if (environment && "message" in environment) return environment;
     const selected = new Set(filterByEnvironment(deployables, environment?.name));
     const { system, problems } = importDeployables([...selected], repository, catalog, options);
@@ -90,10 +94,15 @@ export function importRepository(
       const others = environment.others.filter((other) => other !== name);
       return attempt(deployables, { name, why: "it is the only one with cloud resources", others });
     }
+    const readOther = (other: string): ImportedSystem =>
+      importDeployables(filterByEnvironment(deployables, other), repository, catalog, options).system;
+    const better = environment && !chosen && !options.environment && replaceLeftovers(environment, system, readOther);
+    if (better) return attempt(deployables, better);
     const read = new Set(system.files.map(({ file }) => file));
     const considered = new Set(deployables);
     const explain = (item: RepositoryDeployable): string => {
       if (!isDeployed(item)) return `in a folder named ${item.sideFolder}; pass that folder to check it`;
+      if (item.isAddOn) return "optional, so read only if --env gives its name";
       if (!considered.has(item)) return SECONDARY_COMPOSE_REASON;
       return item.environment
         ? `belongs to the environment ${item.environment}`
@@ -103,20 +112,28 @@ export function importRepository(
       .filter((item) => !selected.has(item) && !read.has(item.file))
       .map((item) => ({ file: item.file, reason: explain(item) }));
     // Skaffold only deploys the manifests and charts that are read anyway.
-    const unsupported = filterByEnvironment(
+    const unread = filterByEnvironment(
       contents.unsupported
         .filter((item) => isDeployed(item) && !read.has(item.file))
         .filter(({ file }) => !(hasManifests && /^skaffold\b/.test(getFileName(file))))
         .map((item) => ({ ...item, format: "", origin: item.file, environment: environment && item.environment })),
       environment?.name,
     );
+    const hasApplication = countOwnServices(system) > 0;
+    const toolFiles = unread.flatMap(({ file }) => {
+      const role = hasApplication && classifyAuxiliaryRole({ name: getFileName(getFolder(file)) });
+      return role ? [{ file, reason: `part of ${role}, which users do not depend on` }] : [];
+    });
+    const isForTool = new Set(toolFiles.map(({ file }) => file));
     return {
       ...system,
+      // The tools beside a chart must not stand in for it.
+      ...(hasUnreadChart && !hasApplication && { services: [], entryPoints: [] }),
       repository: {
         roots: repository.roots,
         environment,
-        skipped: [...skipped, ...contents.unused, ...repository.skipped],
-        unsupported: generalizeReasons(unsupported),
+        skipped: [...skipped, ...toolFiles, ...contents.unused, ...repository.skipped],
+        unsupported: generalizeReasons(unread.filter(({ file }) => !isForTool.has(file))),
         unreadable: [...contents.unreadable, ...problems],
         scenarios: contents.scenarios,
       },

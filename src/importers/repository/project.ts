@@ -29,6 +29,8 @@ export interface Project {
   readonly variant?: string | undefined;
   /** Its environment, if the name of its variant says more than that. */
   readonly environment?: string | undefined;
+  /** Set if its variant only adds optional services. It is then read only if `--env` names it. */
+  readonly isAddOn?: boolean | undefined;
   /**
    * Evaluates it. Is called only if its environment is selected. The files read through `files` are listed as read.
    * A problem in one file goes into `notes.problems`, and the rest is still returned.

@@ -181,7 +181,7 @@ function walkTree(tree: FileTree, extraRules: Ignore) {
 }
 
 const CONFIG_EXTENSION =
-  /\.(ya?ml|json|tf|tofu|tfvars|tfstate|hcl|nomad|conf|cfg|cnf|properties|template|bicep|jsonnet|xml|service)$/i;
+  /\.(ya?ml|json|tf|tofu|tfvars|tfstate|hcl|nomad|conf|cfg|cnf|properties|template|bicep|jsonnet|dhall|xml|service)$/i;
 
 /** Files with such an extension that are known to describe no infrastructure. */
 const UNRELATED_NAME =

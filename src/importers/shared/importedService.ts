@@ -57,6 +57,8 @@ export interface CalledAddress extends Omit<ImportedDependency, "name" | "fallba
   readonly port?: number | undefined;
   /** What answers there, if the scheme, port or variable shows it: "PostgreSQL", "Redis", "database". */
   readonly store?: string | undefined;
+  /** The backend of a proxy that it is a server of. One server of a backend is enough. */
+  readonly backend?: string | undefined;
   /** Set if the value may not be an address at all. It then counts only if it names a service in the files. */
   readonly isUncertain?: boolean | undefined;
 }
@@ -128,6 +130,10 @@ export interface ImportedService {
   readonly exposedBy?: ImportEvidence | undefined;
   /** Set if it may be exposed only for debugging. It is then no entry point if another exposed service needs it. */
   readonly mayBeInternal?: boolean | undefined;
+  /** Set if it is exposed only on localhost. It is then no entry point beside a public one. */
+  readonly isLocalOnly?: boolean | undefined;
+  /** Its Kubernetes namespace or Compose project, if the other services there can call it without being told how. */
+  readonly network?: string | undefined;
   /** What it is, if it does not serve the application's users: "monitoring", "a load generator", "a bastion host". */
   readonly auxiliaryRole?: string | undefined;
   /** The names and addresses of its machines, by which other files refer to it. */

@@ -1,7 +1,7 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
-import { type CalledAddress, type ConfigFinding, createAssumedValue, type ImportedService } from "./importedService.js";
+import { type ConfigFinding, createAssumedValue, type ImportedService } from "./importedService.js";
 import { formatFirstFewNames } from "./listHelpers.js";
 
 /** Together with the balancer, this many backends fill a stack. */
@@ -56,9 +56,4 @@ export function addSingleServerFinding(
     };
     return { ...backend, findings: flattenAndDropFalsy(backend.findings, finding) };
   });
-}
-
-/** An address in a proxy's config. Those of one backend are alternatives. */
-export interface BalancedAddress extends CalledAddress {
-  readonly backend?: string | undefined;
 }

@@ -1,4 +1,4 @@
-import { unique } from "../../../kernel/collections.js";
+import { groupBy, unique } from "../../../kernel/collections.js";
 import type { KubernetesManifest } from "../../kubernetes/manifests.js";
 import type { ResolvedWorkload } from "../../kubernetes/stateful/dataStore.js";
 import {
@@ -16,9 +16,14 @@ import { NamespacedIndex } from "./namespacedIndex.js";
 import { type ConfigReference, PodAddressReader } from "./podAddresses.js";
 import { getTargetNamespace, searchReleaseValues } from "./releaseValues.js";
 import { type ExternalRoute, listExternalRoutes } from "./routes.js";
-import { isService, ServiceDirectory } from "./serviceDirectory.js";
+import { isService, SECONDARY_TRACK, ServiceDirectory } from "./serviceDirectory.js";
 
-type Exposure = ImportEvidence & Partial<Pick<ExternalRoute, "controller">>;
+type Exposure = ImportEvidence &
+  Partial<Pick<ExternalRoute, "controller">> & {
+    /** The Service, and all workloads that it selects. */
+    readonly service: string;
+    readonly names: readonly string[];
+  };
 
 /**
  * Adds to Kubernetes services what they call, how users reach them, and their auxiliary roles. An address that leads to
@@ -37,10 +42,27 @@ export function connectKubernetesServices(
   const secretOwners = new NamespacedIndex<string>();
   for (const { name, manifest, store } of allWorkloads)
     for (const secret of store?.secretNames ?? []) secretOwners.add(manifest.namespace, `Secret ${secret}`, name);
-  const selected = new Set(
-    manifests.filter((one) => isService(one) && !isOnlyForMetrics(one)).flatMap((service) => directory.select(service)),
-  );
+  const selections = manifests
+    .filter((one) => isService(one) && !isOnlyForMetrics(one))
+    .map((one) => directory.select(one));
+  const selected = new Set(selections.flat());
+  const copies = new Set(selections.flatMap((all) => all.slice(1)));
+  for (const [name, other] of selections) if (!other) copies.delete(name!);
   const exposures = findExposures(manifests, directory, names);
+  const balancers = [...exposures].flatMap(([name, exposure]) => {
+    const getImage = (one: string) => workloads.get(one)?.container.get("image").text;
+    const [first, ...fallbacks] = exposure.names.filter(
+      (one) =>
+        names.has(one) && getImage(one) === getImage(name) && !SECONDARY_TRACK.test(one) && !workloads.get(one)?.store,
+    );
+    if (first !== name || !fallbacks[0] || fallbacks.some((one) => exposures.has(one))) return [];
+    exposures.delete(name);
+    const balancer = createBalancer(exposure, name, fallbacks);
+    return {
+      ...balancer,
+      auxiliaryRole: classifyAuxiliaryRole({ ...workloads.get(name)?.manifest, name, image: getImage(name) }),
+    };
+  });
 
   const resolve = (
     addresses: readonly CalledAddress[],
@@ -49,10 +71,21 @@ export function connectKubernetesServices(
   ) => {
     const edges: ImportedDependency[] = [];
     const calls: CalledAddress[] = [];
+    const backends = groupBy(addresses, ({ backend }) => backend);
+    const findTarget = ({ host }: CalledAddress) =>
+      host === undefined ? undefined : directory.resolve(host, namespace);
+    const servers = new Map(
+      [...backends].map(([backend, all]) => [
+        backend,
+        backend ? unique(all.flatMap((one) => findTarget(one)?.names ?? [])) : undefined,
+      ]),
+    );
     for (const call of addresses) {
-      const target = call.host === undefined ? undefined : directory.resolve(call.host, namespace);
+      const target = findTarget(call);
       // A workload that is not a service, such as a DaemonSet, adds no edge and no unknown service.
-      const [name, ...fallbacks] = target?.names.filter((other) => names.has(other)) ?? [];
+      const [name, ...fallbacks] = (servers.get(call.backend) ?? target?.names ?? []).filter((other) =>
+        names.has(other),
+      );
       const { at, origin, isSoft, importedFrom } = call;
       if (name) edges.push({ name, at, origin, isSoft, importedFrom, ...(fallbacks[0] && { fallbacks }) });
       else if (!target?.names[0])
@@ -83,6 +116,7 @@ export function connectKubernetesServices(
       exposedBy: exposure && { at: exposure.at, origin: exposure.origin },
       auxiliaryRole,
       engine: service.engine ?? (auxiliaryRole ? undefined : inferEngine(workload)),
+      network: copies.has(service.name) ? undefined : `namespace ${workload.manifest.namespace ?? "default"}`,
       isBackground: selected.size > 0 && !selected.has(service.name),
     };
   };
@@ -90,7 +124,7 @@ export function connectKubernetesServices(
     .filter(([name]) => !names.has(name))
     .map(([name, { at, origin }]) => createUnmodeledService(name, at, `${name}, the backend of ${origin}`));
   const byLocation = new Map(manifests.map((manifest) => [manifest.metadata.at, manifest]));
-  return [...services, ...missing].map((service) => {
+  return [...services, ...balancers, ...missing].map((service) => {
     const workload = workloads.get(service.name);
     if (workload) return connect(service, workload);
     if (!service.stub?.isUnmodeled) return service;
@@ -106,6 +140,20 @@ export function connectKubernetesServices(
       auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole({ name: service.name, namespace }),
     };
   });
+}
+
+/** Creates the entry point for an exposed Service that selects copies of one workload, of which one is enough. */
+function createBalancer(exposure: Exposure, name: string, fallbacks: readonly string[]): ImportedService {
+  const { at, origin, service } = exposure;
+  return {
+    name: `Service ${service}`,
+    at,
+    summary: `Kubernetes Service for ${fallbacks.length + 1} workloads`,
+    fields: { availability: { value: "100%", origin: "a Service has no process of its own" } },
+    exposedBy: { at, origin },
+    dependsOn: [{ name, fallbacks, at, origin: `selected by Service ${service}` }],
+    calls: callIngressController(exposure),
+  };
 }
 
 /** A worker often has a Service only so that Prometheus finds it. */
@@ -126,7 +174,7 @@ function findExposures(
   const routed = listExternalRoutes(manifests).map((route) => {
     const { names } = directory.resolve(route.host, route.namespace);
     const label = getServiceLabel(route.host);
-    return { ...route, name: names[0] || services.has(label) ? pick(names) : label };
+    return { ...route, names, service: label, name: names[0] || services.has(label) ? pick(names) : label };
   });
   const published = manifests
     .filter(
@@ -134,7 +182,8 @@ function findExposures(
     )
     .map((service) => {
       const { text, at } = service.spec.get("type");
-      return { name: pick(directory.select(service)), at, origin: `${text} Service ${service.name}` };
+      const names = directory.select(service);
+      return { name: pick(names), names, service: service.name, at, origin: `${text} Service ${service.name}` };
     });
   const exposures = new Map<string, Exposure>();
   for (const { name, ...exposure } of [...routed.sort(byOrigin), ...published.sort(byOrigin)])

@@ -18,7 +18,8 @@ interface ResolvedHost {
 }
 
 const MAX_EXTERNAL_NAME_HOPS = 5;
-const SECONDARY_TRACK = /canary|preview|green|shadow/;
+/** Matches the name of a workload that runs beside the main one only during a release. */
+export const SECONDARY_TRACK = /canary|preview|green|shadow/;
 
 /** Resolves host names as the cluster's DNS and its Services would. */
 export class ServiceDirectory {

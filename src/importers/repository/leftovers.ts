@@ -1,0 +1,57 @@
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
+import { isIngressController } from "../graph/serviceTraits.js";
+import type { ImportedSystem } from "../importSystem.js";
+import {
+  DEFAULT_ENVIRONMENT,
+  type EnvironmentError,
+  isForDevelopers,
+  type SelectedEnvironment,
+} from "./environments.js";
+
+/** Files that hold more services than this are a system of their own, whatever the environments add. */
+const MAX_LEFTOVER_SERVICES = 5;
+/** The most environments that are read to see whether they hold the application. */
+const MAX_PROBED_ENVIRONMENTS = 3;
+
+/** Counts the services that are no ingress controller, monitoring or other tool. */
+export const countOwnServices = ({ services, unmodeled }: ImportedSystem): number =>
+  [...services, ...unmodeled].filter(
+    (service) => !service.auxiliaryRole && !isIngressController(service) && !classifyAuxiliaryRole(service),
+  ).length;
+
+/**
+ * Checks whether an environment that nobody asked for holds only what the others leave over. Returns the environment to
+ * read instead, or asks for one, or returns undefined if the choice stands.
+ */
+export function replaceLeftovers(
+  { name, others }: SelectedEnvironment,
+  system: ImportedSystem,
+  read: (environment: string) => ImportedSystem,
+): SelectedEnvironment | EnvironmentError | undefined {
+  const own = countOwnServices(system);
+  const isShared = name === DEFAULT_ENVIRONMENT;
+  if (own > (isShared ? MAX_LEFTOVER_SERVICES : 0) || (!isShared && system.services.length === 0)) return undefined;
+  const holdsApplication = (other: string): boolean => countOwnServices(read(other)) > 2 * own;
+  const findAmong = (names: readonly string[]): string[] =>
+    names.length > MAX_PROBED_ENVIRONMENTS && names.slice(0, MAX_PROBED_ENVIRONMENTS).some(holdsApplication)
+      ? [...names]
+      : names.slice(0, MAX_PROBED_ENVIRONMENTS).filter(holdsApplication);
+  const deployed = findAmong(others.filter((other) => !isForDevelopers(other)));
+  const [first, second] = deployed[0] || own > 0 ? deployed : findAmong(others.filter(isForDevelopers));
+  if (first === undefined) return undefined;
+  if (!isShared)
+    return { message: `has only tools in the environment ${name}; select one with the application`, suggestion: first };
+  if (second !== undefined)
+    return {
+      message: `has the environments ${joinWithAnd(others)}, and none is clearly production; select one`,
+      suggestion: first,
+    };
+  return {
+    name: first,
+    why: others.some((other) => other !== first && isForDevelopers(other))
+      ? "the others are for development or lack the application"
+      : "it is the only one with the application",
+    others: others.filter((other) => other !== first),
+  };
+}
