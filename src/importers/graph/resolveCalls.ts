@@ -113,7 +113,7 @@ class ServiceIndex {
     const isForeign = ({ network }: Service): boolean =>
       network !== caller.network &&
       this.occupied.has(network) &&
-      [network, caller.network].every((one) => /^namespace (?!default$)/.test(one ?? ""));
+      [network, caller.network].every((one) => one?.startsWith("namespace "));
     if (all.length === 1 && !isForeign(all[0]!))
       return { store: all[0]!, reason: `the only ${describeKind(kind)} in the files` };
     for (const clue of [call.host ?? "", call.origin, caller.name]) {
