@@ -67,6 +67,16 @@ describe("the environment that is read", () => {
     expect(listNames(read(files, "pad"))).toContain("pad");
   });
 
+  it("is the larger of two Compose projects that run the same image on the same port", () => {
+    const web = "web: {image: acme/web, ports: ['443:443']}";
+    const system = read({
+      "single/compose.yaml": `services: {${web}}`,
+      "multi/compose.yaml": `services: {${web}, search: {image: acme/search}}`,
+    });
+    expect(listNames(system)).toEqual(["Docker host", "search", "web"]);
+    expect(system.repository.environment?.others).toEqual(["single"]);
+  });
+
   it("is complete without the unread files of a tool", () => {
     const files = { "web/a.yaml": writeApp("web"), "loki/main.jsonnet": "{}", "shop/main.dhall": "{=}" };
     expect(read(files).repository.unsupported.map(({ file }) => file)).toEqual(["shop/main.dhall"]);

@@ -45,10 +45,45 @@ export function planComposeProjects(paths: readonly string[], applications: Appl
       BASE_NAMES.includes(getFileName(base!.path)) && runsApplication(listServices(base!.path)) ? folder : [],
     ),
   );
+  const alternatives = findAlternatives(
+    [...mainFolders].map((folder) => byFolder.get(folder)![0]!.path),
+    listServices,
+  );
   return [...byFolder].flatMap(([folder, plans]) => {
+    const main = alternatives.get(plans[0]!.path);
+    if (main) return [{ ...plans[0]!, path: main, variant: folder }];
     const outer = listOuterFolders(folder).findLast((other) => mainFolders.has(other));
     return outer === undefined ? plans : planNested(plans, byFolder.get(outer)!, applications, listServices);
   });
+}
+
+/**
+ * Maps a project to a larger one in a neighboring folder that runs the same application on the same port, as
+ * `single-node` to `multi-node`. Numbered folders are the hosts of one cluster.
+ */
+function findAlternatives(paths: readonly string[], listServices: ServiceLister): Map<string, string> {
+  const [owners, alternatives] = [new Map<string, string>(), new Map<string, string>()];
+  const candidates = paths
+    .filter((path) => !/\d$/.test(getFolder(path)) && !inferEnvironment(getFolder(path).split("/").slice(-2)))
+    .sort((a, b) => listServices(b).length - listServices(a).length);
+  for (const path of candidates) {
+    const keys = listServices(path)
+      .filter((service) => service.get("image").exists && runsApplication([service]))
+      .flatMap((service) =>
+        service
+          .get("ports")
+          .entries.map(({ key }) => `${getFolder(getFolder(path))} ${service.get("image").text} ${key}`),
+      );
+    const main = keys.map((key) => owners.get(key)).find(Boolean);
+    if (
+      main &&
+      listServices(main).length > listServices(path).length &&
+      2 * keys.filter((key) => owners.get(key) === main).length >= keys.length
+    )
+      alternatives.set(path, main);
+    else for (const key of keys) if (!owners.has(key)) owners.set(key, path);
+  }
+  return alternatives;
 }
 
 function planFolder(paths: readonly string[], listServices: ServiceLister): ProjectPlan[] {

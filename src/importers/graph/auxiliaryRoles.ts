@@ -21,7 +21,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
       kube-state-metrics metrics-server cadvisor jaeger(?:tracing)? zipkin tempo pyroscope otel(?:col|collector)?(?!-demo)
       opentelemetry-?collector (?:dog)?statsd telegraf datadog newrelic netdata zabbix nagios uptime-kuma gatus kiali
       apm-server wavefront grafana-alloy glitchtip signoz chronograf metricbeat goldilocks kubecost opencost
-      ^monitoring$ turbine-stream hystrix-dashboard`),
+      ^monitoring$ kminion ^burrow$ turbine-stream hystrix-dashboard`),
   ],
   [
     "logging",
@@ -32,7 +32,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
   [
     "an admin tool",
     anyWord(`pgadmin4? phpmyadmin adminer pgweb cloudbeaver mongo-express redis-?commander redis-?insight kafdrop akhq
-      kafka-(?:ui|manager) kowl redpanda(?:data)?-console control-center opensearch-dashboards cerebro flower$ portainer
+      kafka-(?:ui|manager) cruise-control kowl redpanda(?:data)?-console control-center opensearch-dashboards cerebro flower$ portainer
       kubernetes-dashboard dashboard-metrics-scraper headlamp swagger-ui (?:docker|swarm)-visualizer dockersamples-visualizer
       temporal(?:io)?-(?:ui|admin-tools) netshoot dnsutils spring-boot-admin`),
   ],
