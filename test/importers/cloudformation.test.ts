@@ -200,6 +200,17 @@ Outputs:
     expect(listAddresses(get("Host", "value").text)).toEqual(["main.Orders.Db"]);
   });
 
+  it("does not deploy the template of the branch that a condition does not take", () => {
+    const { names } = translate({
+      "main.yml": `Conditions: { Big: !Equals [a, b] }
+Resources:
+  Data: { Type: "AWS::CloudFormation::Stack", Properties: { TemplateURL: !If [Big, big.yml, small.yml] } }`,
+      "big.yml": 'Resources: { Cache: { Type: "AWS::ElastiCache::CacheCluster" } }',
+      "small.yml": 'Resources: { Db: { Type: "AWS::RDS::DBInstance" } }',
+    });
+    expect(names).toEqual(["Db"]);
+  });
+
   it("finds an environment in each parameter file", () => {
     const texts = new Map([
       ["params/data-dev.json", '{"Parameters": {"Standby": "false"}}'],

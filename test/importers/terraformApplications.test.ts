@@ -30,6 +30,12 @@ describe("remote modules", () => {
     expect(edges.toSorted()).toEqual(["front -> shop: target of aws_lb_target_group.a", "shop -> db: db"]);
   });
 
+  it("takes a module named after ECS with a number of tasks for an ECS service", () => {
+    const { values, findings } = read(module("shop", "github.com/acme/modules//ecs", "desired_count = 1"));
+    expect(values).toMatchObject({ managed: "aws-ecs-fargate", nodes: 1 });
+    expect(findings.map(({ change }) => change)).toEqual(["Set `desired_count = 2`."]);
+  });
+
   it("does not take a folder with other variables for the module of another repository", () => {
     const { services } = read({
       "app/main.tf": module("users", "github.com/acme/modules//rds", 'username = "a"'),
@@ -105,6 +111,15 @@ describe("containers", () => {
       ${app("tax", inner)}
       ${app("mailer", "")}`);
     expect(edges).toEqual([expect.stringMatching(/^door -> orders: assumed/), "orders -> tax: TAX_URL"]);
+  });
+
+  it.each([
+    ["LRS", "ZRS"],
+    ["RAGRS", "RAGZRS"],
+  ])("advises against %s for storage that an app uses", (type, better) => {
+    const { findings } = read(`azurerm_storage_account.files { account_replication_type = "${type}" }
+      azurerm_linux_web_app.shop { app_settings = { KEY = azurerm_storage_account.files.primary_access_key;} }`);
+    expect(findings.map(({ change }) => change)).toEqual([`Set \`account_replication_type = "${better}"\`.`]);
   });
 
   it("does not count a machine that ends itself, and models a serverless cache", () => {

@@ -27,6 +27,7 @@ import { EKS_WORKLOAD } from "./kubernetes/workload.js";
 import { createSingleMachineGroup, type TerraformMachineGroup, type TerraformResourceReaders } from "./machineGroup.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";
+import { findTaskCount } from "./remoteModules.js";
 
 const SPREAD_FIX = "Give it subnets in two or three zones.";
 
@@ -177,6 +178,26 @@ const hasContainerHosts = memoize(
   new WeakMap(),
 );
 
+/** Reads a remote module whose name and inputs show that it is an ECS service. */
+function readEcsModule(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup[] {
+  const count = findTaskCount(resource, inventory);
+  if (!count) return [];
+  const isFargate = resource.values.get("launch_type").text !== "EC2";
+  const subnets = resource.values.keyedEntries.find(([key]) => /subnet(?:s|_ids)$/.test(key))?.[0];
+  const group: TerraformMachineGroup = {
+    label: isFargate ? "ECS on Fargate" : "ECS on EC2",
+    role: "containers",
+    nodes: readNodeCount(count),
+    zones: subnets ? findSubnetZones(inventory, resource, subnets) : [],
+    managed: { zonal: isFargate ? "aws-ecs-fargate" : "aws-ecs", unit: "task" },
+    isReplaced: true,
+    assumed: ["a remote module that is named after ECS, and is given a number of tasks, is one ECS service"],
+    fix: `Set ${formatSettings(resource, { [count.key]: 2 })}.`,
+    spreadFix: SPREAD_FIX,
+  };
+  return [group];
+}
+
 /** Reads the pods of a Helm release or of the Kubernetes provider, which fail and are replaced as ECS tasks are. */
 function readEksWorkload({ values }: TerraformResource): TerraformMachineGroup {
   const isFargate = values.get("labels", "fargate").text === "true";
@@ -245,5 +266,6 @@ export const AWS_COMPUTE_TERRAFORM_READERS: TerraformResourceReaders = {
   aws_ecs_service: readEcsService,
   aws_eks_node_group: readEksNodeGroup,
   aws_eks_cluster: readEksCluster,
+  module: readEcsModule,
   [EKS_WORKLOAD]: readEksWorkload,
 };

@@ -1,5 +1,5 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { createAssumedValue } from "../shared/importedService.js";
+import { type ConfigFinding, createAssumedValue } from "../shared/importedService.js";
 import {
   createProviderDefault,
   createSize,
@@ -253,6 +253,15 @@ function readNodePool(resource: TerraformResource, inventory: TerraformInventory
     spreadFix: `Set ${formatSettings(resource, { zones: ["1", "2", "3"] })}.`,
     isSpot: isSpot(resource),
   };
+}
+
+/** Reports a storage account whose copies in its own region are all in one zone. */
+export function checkStorageRedundancy(resource: TerraformResource, name: string): ConfigFinding[] {
+  const { text = "", at } = resource.values.get("account_replication_type");
+  if (!/^(?:LRS|(?:RA)?GRS)$/.test(text)) return [];
+  const change = `Set ${formatSettings(resource, { account_replication_type: text.replace(/L?RS$/, "ZRS") })}.`;
+  const problem = `${name} uses ${text}, so it is down whenever one zone fails. Its figure does not include that.`;
+  return [{ code: "one-zone", severity: "warning", at, text: problem, change }];
 }
 
 export const AZURE_TERRAFORM_READERS: TerraformResourceReaders = {

@@ -10,7 +10,7 @@ import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";
 import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
 import { AWS_BALANCER } from "./awsNetwork.js";
-import { AZURE_TERRAFORM_READERS } from "./azure.js";
+import { AZURE_TERRAFORM_READERS, checkStorageRedundancy } from "./azure.js";
 import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
 import { checkSinglePod, isWorkload } from "./kubernetes/workload.js";
@@ -292,5 +292,6 @@ function buildService(
   }
   const title = label ?? MANAGED_PRODUCTS.get(managed)!.title;
   const summary = resources.length > 1 ? `${title}, ${resources.length} resources` : title;
-  return { name, at, summary, engine, ...buildUsageBasedForm({ value: managed, origin: title, at }, region) };
+  const form = buildUsageBasedForm({ value: managed, origin: title, at }, region);
+  return { name, at, summary, engine, ...form, findings: checkStorageRedundancy(resources[0]!, name) };
 }

@@ -1,3 +1,4 @@
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { memoize } from "../../kernel/memoize.js";
 import { anyWord, toWords } from "../graph/words.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
@@ -14,7 +15,8 @@ interface ModuleGuess {
 const NO_SERVICE =
   anyWord(`iam irsa roles? polic(?:y|ies) labels? security sg kms acm alarms? auth addons? karpenter controller
   identity logs? monitoring definition autoscaling ecs-cluster pipeline codepipeline backup layer subnets?
-  alerts? dashboards? forwarder notify schedule[rd]? cron oidc secrets? key-?vault ecr registry waf dns certificates?`);
+  alerts? dashboards? forwarder notify schedule[rd]? cron oidc secrets? key-?vault ecr registry waf dns certificates?
+  fargate-cluster alias baseline workspacer? tfe`);
 
 /** The first match wins. */
 const KINDS: readonly (readonly [kind: ServiceKind, words: RegExp, managed?: string])[] = [
@@ -80,3 +82,18 @@ export function guessModuleKind(module: TerraformResource, inventory: TerraformI
   const isApplication = APPLICATION_NAME.test(source) || APPLICATION_NAME.test(name);
   return isApplication || listAddressed(inventory).has(address) ? { kind: "application", words: name } : undefined;
 }
+
+/** Returns the input that sets the number of tasks, if a remote module is named after ECS and has one. */
+export function findTaskCount(module: TerraformResource, inventory: TerraformInventory): YamlConfigNode | undefined {
+  const guess = module.translatedFrom ? undefined : guessModuleKind(module, inventory);
+  if (guess?.kind !== "application" || !ECS.test(guess.words)) return undefined;
+  const inputs = module.values.keyedEntries.filter(([, { text }]) => text);
+  return TASK_COUNTS.flatMap((pattern) => inputs.filter(([key]) => pattern.test(key)))[0]?.[1];
+}
+
+const ECS = anyWord("ecs fargate");
+/** An autoscaler's minimum overrides the desired count. */
+const TASK_COUNTS = [
+  /^(?:\w*scaling_)?min_(?:capacity|count|tasks|number_of_tasks)$/,
+  /^desired_(?:count|tasks|number_of_tasks)$/,
+];

@@ -3,7 +3,7 @@ import { findStoreKind } from "../graph/storeKinds.js";
 import { getAttribute, isAttributeTrue, listKnownNames } from "./attributes.js";
 import { UNMODELED_WORKLOAD } from "./kubernetes/workload.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
-import { guessModuleKind } from "./remoteModules.js";
+import { findTaskCount, guessModuleKind } from "./remoteModules.js";
 import type { ServiceKind } from "./serviceKind.js";
 
 /** A resource type that is a service by itself, and whose instances, if it has any, are not read. */
@@ -116,7 +116,7 @@ const EXTERNAL_STORES: readonly (readonly [RegExp, ServiceKind])[] = [
 
 function classifyModule(resource: TerraformResource, inventory: TerraformInventory): ServiceType | undefined {
   const guess = guessModuleKind(resource, inventory);
-  if (!guess) return undefined;
+  if (!guess || findTaskCount(resource, inventory)) return undefined;
   const { kind, words } = guess;
   const label = resource.translatedFrom ? "a nested stack" : "a remote module";
   const engine = callsOthers(kind) ? undefined : words;

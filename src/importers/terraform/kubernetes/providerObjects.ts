@@ -5,7 +5,7 @@ import { getAttribute, listKnownNames } from "../attributes.js";
 import type { TerraformResource } from "../parseResources.js";
 import { getOriginalKey } from "../translatedResource.js";
 import { findStoreProduct, isAddOn } from "./helmReleases.js";
-import type { DeclaredWorkload, WorkloadRoute } from "./workload.js";
+import { type DeclaredWorkload, getNamespace, type WorkloadRoute } from "./workload.js";
 
 const read = ({ values }: TerraformResource, ...path: string[]): YamlConfigNode => getAttribute(values, ...path);
 
@@ -22,12 +22,15 @@ const isAlb = (ingress: TerraformResource): boolean =>
   read(ingress, "metadata", "annotations").entries.some(({ key }) => key.startsWith("alb.ingress."));
 
 /** Lists the Services that the Ingresses of the Kubernetes provider route to. */
-export const listIngressRoutes = (resources: readonly TerraformResource[]): (WorkloadRoute & { service: string })[] =>
+export const listIngressRoutes = (
+  resources: readonly TerraformResource[],
+): (WorkloadRoute & { service: string; namespace: string })[] =>
   resources
     .filter(({ type }) => /^kubernetes_ingress(?:_v1)?$/.test(type))
     .flatMap((ingress) =>
       listBackends(ingress.values.get("spec")).map((service) => ({
         service,
+        namespace: getNamespace(ingress),
         at: ingress.at,
         origin: ingress.type,
         isAlb: isAlb(ingress),
@@ -39,7 +42,10 @@ export function listProviderWorkloads(resources: readonly TerraformResource[]): 
   const byType = groupBy(resources, ({ type }) => type.replace(/^kubernetes_|_v\d\w*$/g, ""));
   const listLabels = (node: YamlConfigNode): string[] => node.keyedEntries.map(([key, { text }]) => `${key}=${text}`);
   const listSelectors = (service: TerraformResource): string[] => listLabels(read(service, "spec", "selector"));
-  const byLabel = groupBy(byType.get("service") ?? [], (service) => listSelectors(service)[0]);
+  const byLabel = groupBy(
+    byType.get("service") ?? [],
+    (service) => `${getNamespace(service)}/${listSelectors(service)[0]}`,
+  );
   const scalers = groupBy(
     byType.get("horizontal_pod_autoscaler") ?? [],
     (scaler) => read(scaler, "spec", "scale_target_ref", "name").text,
@@ -47,10 +53,10 @@ export function listProviderWorkloads(resources: readonly TerraformResource[]): 
   return ["deployment", "stateful_set"].flatMap((type) =>
     (byType.get(type) ?? []).flatMap((source): DeclaredWorkload[] => {
       const [name, pod] = [getName(source), read(source, "spec", "template")];
-      if (isAddOn(name, read(source, "metadata", "namespace").text)) return [];
+      if (isAddOn(name, getNamespace(source))) return [];
       const labels = listLabels(getAttribute(pod, "metadata", "labels"));
       const services = labels
-        .flatMap((label) => byLabel.get(label) ?? [])
+        .flatMap((label) => byLabel.get(`${getNamespace(source)}/${label}`) ?? [])
         .filter((service) => listSelectors(service).every((label) => labels.includes(label)));
       const open = services.find((service) => read(service, "spec", "type").text === "LoadBalancer");
       const [scaler] = scalers.get(name) ?? [];

@@ -7,7 +7,7 @@ import { buildConfigNode, createTranslatedResource } from "../translatedResource
 import { formatResourceReference } from "../valueMarkers.js";
 import { listReleaseWorkloads } from "./helmReleases.js";
 import { listIngressRoutes, listProviderWorkloads } from "./providerObjects.js";
-import { type DeclaredWorkload, EKS_WORKLOAD, UNMODELED_WORKLOAD } from "./workload.js";
+import { type DeclaredWorkload, EKS_WORKLOAD, getNamespace, UNMODELED_WORKLOAD } from "./workload.js";
 
 /** The EKS cluster that workloads run on. */
 interface EksCluster {
@@ -44,11 +44,15 @@ export function translateWorkloads(inventories: readonly TerraformInventory[]): 
       ...listProviderWorkloads(own),
     ];
     if (declared.length === 0) return inventory;
-    const byHost = new Map(declared.flatMap((workload) => (workload.hosts ?? []).map((host) => [host, workload])));
+    const byHost = new Map(
+      declared.flatMap((workload) =>
+        (workload.hosts ?? []).map((host) => [`${getNamespace(workload.source)}/${host}`, workload]),
+      ),
+    );
     // A chart's Services begin with the name of its release.
-    const routes = groupBy(listIngressRoutes(own), ({ service }) =>
+    const routes = groupBy(listIngressRoutes(own), ({ service, namespace }) =>
       listNamePrefixes(service.slice(0, 63))
-        .map((name) => byHost.get(name))
+        .map((name) => byHost.get(`${namespace}/${name}`))
         .find(Boolean),
     );
     const workloads = declared.map((workload) => ({ ...workload, route: routes.get(workload)?.[0] ?? workload.route }));
@@ -90,8 +94,10 @@ function listLoadBalancers(sources: readonly (readonly DeclaredWorkload[])[]): T
 function translateSource(parts: readonly DeclaredWorkload[], cluster: EksCluster | undefined): TerraformResource[] {
   const { source } = parts[0]!;
   const base = getName(source);
-  const stores = parts.flatMap(({ store, section }, i) =>
-    store && section ? [{ [section]: formatResourceReference(getAddress(source, i), "id") }] : [],
+  const stores = parts.flatMap(({ store, section, settings }, i) =>
+    store && section
+      ? [{ [section]: buildConfigNode(section, settings.at, formatResourceReference(getAddress(source, i), "id")) }]
+      : [],
   );
   return parts.map(({ section, label, settings, replicas, fix, store, hosts, route }, i) => {
     const [address, name] = [getAddress(source, i), section ? `${base}.${section}` : base];
@@ -113,6 +119,7 @@ function translateSource(parts: readonly DeclaredWorkload[], cluster: EksCluster
           fix,
           store,
           hosts,
+          namespace: getNamespace(source),
           release: source.address,
           zones: cluster?.zones,
           fargate: cluster?.isFargate,

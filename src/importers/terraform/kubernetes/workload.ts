@@ -1,5 +1,6 @@
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import type { ConfigFinding, ImportEvidence } from "../../shared/importedService.js";
+import { getAttribute } from "../attributes.js";
 import type { TerraformResource } from "../parseResources.js";
 
 export interface WorkloadRoute extends ImportEvidence {
@@ -50,3 +51,7 @@ export function checkSinglePod({ values }: TerraformResource, name: string): Con
     },
   ];
 }
+
+/** Returns the namespace of a Helm release or of an object of the Kubernetes provider. */
+export const getNamespace = ({ type, values }: TerraformResource): string =>
+  (type === "helm_release" ? values.get("namespace") : getAttribute(values, "metadata", "namespace")).text ?? "default";

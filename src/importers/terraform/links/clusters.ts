@@ -53,7 +53,7 @@ export function addNeighborEdges(
         edges.add(from!, {
           to,
           at: to.service.at,
-          origin: "assumed: it accepts requests, and no file shows from whom",
+          origin: "assumed: nothing else calls it",
         });
   }
 }

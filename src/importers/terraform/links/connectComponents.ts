@@ -150,10 +150,14 @@ function addNamedEdges(components: readonly CloudComponent[], graph: ServiceGrap
     names.filter(({ to }) => to.kind === "application" || isWorkload(to.resources[0]!)),
     ({ alias }) => alias.toLowerCase(),
   );
+  const getNamespace = ({ resources }: CloudComponent) => resources[0]!.values.get("labels", "namespace").text;
   for (const from of byName.size > 0 ? components : [])
     for (const { host = "", at, origin, isSoft = false } of listCalls(from, graph, edges)) {
       const found = byName.get(host) ?? (isInternalHost(host) ? byName.get(getServiceLabel(host)) : undefined);
-      const { to } = found?.find((other) => other.to.root === from.root) ?? found?.[0] ?? {};
+      const { to } =
+        found?.find((other) => other.to.root === from.root && getNamespace(other.to) === getNamespace(from)) ??
+        found?.[0] ??
+        {};
       if (to) edges.add(from, { to, at, origin, isSoft });
     }
 }

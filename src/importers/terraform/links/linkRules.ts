@@ -57,7 +57,11 @@ export const REVERSED: readonly ReferencePattern[] = [
     "load_balancers? a?l?b?_?target_group_arns? traffic_source elb",
     "aws_a?lb_target_group aws_elb module",
   ),
-  reference("module", "\\w*target_group\\w* \\w*load_balancers?", "aws_a?lb_target_group"),
+  reference(
+    "module",
+    "\\w*target_group\\w* \\w*load_balancers? \\w*listener\\w*",
+    "aws_a?lb_(?:target_group|listener) module",
+  ),
   reference("aws_ecs_service", "service_registries", "aws_service_discovery_service"),
   reference("aws_lambda_permission", "source_arn", "aws_api_?gateway\\w+"),
   reference("aws_db_proxy_(?:target|default_target_group)", "db_proxy_name", "aws_db_proxy"),
