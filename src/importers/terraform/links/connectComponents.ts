@@ -239,6 +239,9 @@ function listDependencies(
 function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Dependencies): CalledAddress[] {
   if (!callsOthers(component.kind)) return [];
   const usesStore = edges.listFrom(component).some(({ to }) => to.kind === "database" || to.kind === "cache");
+  const linked = new Set(
+    edges.listFrom(component).flatMap(({ to }) => (to.kind === "application" && to.service.aliases) || []),
+  );
   return graph
     .listMembersWith(component, LAUNCH_SETTINGS)
     .flatMap((resource) => graph.links.listSettings(resource))
@@ -248,6 +251,8 @@ function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Depend
       // An address that is not in the files most likely belongs to the store that the service is already linked to.
       if (!isKnown)
         return usesStore ? [] : findAddressesInVariable({ key, text: undefined, at }).filter(({ store }) => store);
-      return findAddressesInVariable({ key, text, at });
+      return findAddressesInVariable({ key, text, at }).filter(
+        ({ host = "" }) => !(isInternalHost(host) && linked.has(getServiceLabel(host))),
+      );
     });
 }

@@ -30,7 +30,9 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
   [
     "a build tool",
     ["application"],
-    anyWord("ci cicd runners? build(?:er|kite)? jenkins sonar(?:qube)? nexus ansible gitlab devops-agent"),
+    anyWord(
+      "ci cicd (?<!jobs?-|task-)runners? build(?:er|kite)? jenkins sonar(?:qube)? nexus ansible gitlab devops-agent",
+    ),
   ],
   ["monitoring", ["application", "front"], anyWord("monitor(?:ing)? observability")],
   [
