@@ -79,7 +79,7 @@ export function createImportedServiceEvaluator(
   const estimateInStack = createStackServiceEstimator(catalog, services);
   return {
     downtime: (service) =>
-      isImportedWorkload(service) || service.fields.managed
+      isImportedWorkload(service) || service.fields.managed || service.fields.availability
         ? estimateInStack(service)
         : down(serviceToScenarioValues(service))?.downtimePerYear,
     splitBrains: (service) => split(serviceToScenarioValues(service))?.splitBrain.incidentsPerYear,
