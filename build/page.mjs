@@ -78,6 +78,13 @@ async function bundleScript(input, packages, patches) {
   return code;
 }
 
+/** Concatenates the style sheets without their comments. The shared ones come first, so that the others override them. */
+function bundleStyles() {
+  const names = new Set(["base.css", "layout.css", ...readdirSync("src/web/styles").sort()]);
+  const sheets = [...names].map((name) => readFileSync(join("src/web/styles", name), "utf8"));
+  return sheets.join("").replace(/(?:\/\*.*?\*\/|\s)+/gs, " ");
+}
+
 /** Reads a package's license file or, if it has none, the end of its README. */
 function readLicense(folder) {
   const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name));
@@ -100,7 +107,7 @@ export async function buildPage() {
     ["dist/web/main.js", "dist/web/engine/worker.js"].map((input) => bundleScript(input, packages, patches)),
   );
   patches.assertAllMatched("build/page.mjs");
-  const style = readFileSync("src/web/page.css", "utf8").replace(/(?:\/\*.*?\*\/|\s)+/gs, " ");
+  const style = bundleStyles();
   const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
   const licences = [...packages]
     .sort()

@@ -28,7 +28,8 @@ export function FailoverExplorerPage() {
       <main aria-busy={isBusy}>
         {play && (
           <>
-            <div class="column">
+            {/* The user's config files and their findings */}
+            <div class="workspace">
               <section class="card theatre" aria-label="Failure simulation">
                 <ExampleFaultButtons play={play} />
                 <AnimatedClusterDiagram play={play} />
@@ -37,18 +38,16 @@ export function FailoverExplorerPage() {
                 <PlaybackTimeline play={play} />
                 <PlaybackEventLogPanel play={play} />
               </section>
+              <div class="column">
+                <section class="card" aria-label="Design and long-term results">
+                  <DesignControls play={play} />
+                  <LongRunMetricsPanel play={play} />
+                </section>
+                <ScenarioEditAndExportPanel play={play} />
+              </div>
             </div>
-            <div class="column">
-              <section class="card" aria-label="Design and long-term results">
-                <DesignControls play={play} />
-                <LongRunMetricsPanel play={play} />
-              </section>
-              <ScenarioEditAndExportPanel play={play} />
-            </div>
-            <div class="column">
-              <ScenarioComparisonPanel play={play} />
-              <PlannerFormPanel />
-            </div>
+            <ScenarioComparisonPanel play={play} />
+            <PlannerFormPanel />
           </>
         )}
         <Notice />
