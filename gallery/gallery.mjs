@@ -16,7 +16,8 @@ import {
 } from "../dist/index.js";
 import { planCapacity } from "../dist/planner/capacity/planCapacity.js";
 import * as charts from "../dist/report/charts/chartsByCommand.js";
-import { renderChartFigures, renderHtmlPage } from "../dist/report/charts/style/htmlPage.js";
+import { renderChartFigures } from "../dist/report/charts/style/htmlPage.js";
+import { renderHtmlPage } from "../dist/report/format/renderHtmlPage.js";
 import { listSweepPoints, runParameterSweep } from "../dist/study/compare/parameterSweep.js";
 import { simulateChaosExperiment } from "../dist/study/drill/simulateExperiment.js";
 

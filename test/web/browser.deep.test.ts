@@ -1,6 +1,5 @@
 // @module-tag deep
 import { copyFileSync, readFileSync } from "node:fs";
-import { createServer } from "node:http";
 import { join } from "node:path";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -15,6 +14,7 @@ import {
   keyboardInput,
   mouseInput,
   readInnerText,
+  servePage,
   visitPage,
   waitForFinalMetrics,
   waitForPlayback,
@@ -45,14 +45,8 @@ describe.skipIf(skipBrowserTests)("the page in Chromium", () => {
   }
 
   it("plays a failure and computes the metrics without input, from disk and from a server", async () => {
-    const requested: string[] = [];
-    const server = createServer((request, response) => {
-      requested.push(request.url);
-      response.setHeader("content-type", "text/html").end(readFileSync(new URL(DEFAULT_PAGE_URL)));
-    });
-    await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
-    onTestFinished(() => void server.close());
-    for (const address of [DEFAULT_PAGE_URL, `http://127.0.0.1:${server.address().port}/`]) {
+    const { address: hosted, requested } = await servePage();
+    for (const address of [DEFAULT_PAGE_URL, hosted]) {
       const page = await openPage(address, { reducedMotion: "no-preference" });
       await findButton(page, "Faster").click({ clickCount: 3 });
       await findButton(page, "node-2 (active)").waitFor();
@@ -128,7 +122,7 @@ describe.skipIf(skipBrowserTests)("the page in Chromium", () => {
     });
 
     it("shares the state as a link and as a file", async () => {
-      const page = await openPage(DEFAULT_PAGE_URL, display);
+      const page = await openPage((await servePage()).address, display);
       await press(findButton(page, "Partition the network"));
       await raise(page.getByLabel("Nodes"));
       await press(findButton(page, "Step forward"));
@@ -165,7 +159,7 @@ describe.skipIf(skipBrowserTests)("the page in Chromium", () => {
     await page.getByText("Enter your requirements").click();
     for (const [answer, selector] of [
       ["soon", ".decide .complaint"],
-      ["2min", ".advice h3"],
+      ["2min", ".advice table"],
     ]) {
       await page.getByLabel("RTO (maximum time").fill(answer);
       await page.keyboard.press("Enter");

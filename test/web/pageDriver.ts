@@ -1,8 +1,23 @@
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
+import { onTestFinished } from "vitest";
 
 export const DEFAULT_PAGE_URL = pathToFileURL(resolve(import.meta.dirname, "../../dist/page/hasim.html")).href;
+
+/** Hosts the page on 127.0.0.1 until the test ends. `requested` collects the paths that the server is asked for. */
+export async function servePage(): Promise<{ address: string; requested: string[] }> {
+  const requested: string[] = [];
+  const server = createServer((request, response) => {
+    requested.push(request.url);
+    response.setHeader("content-type", "text/html").end(readFileSync(new URL(DEFAULT_PAGE_URL)));
+  });
+  await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
+  onTestFinished(() => void server.close());
+  return { address: `http://127.0.0.1:${server.address().port}/`, requested };
+}
 
 /** Only a guard against hanging. */
 const TIMEOUT_MS = 120_000;

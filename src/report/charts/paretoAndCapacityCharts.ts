@@ -27,11 +27,14 @@ import {
 export type PlanChartData = InferReadonlySchemaType<typeof planResultSchema>;
 
 const [PLOT_WIDTH, PLOT_HEIGHT] = [MAX_CHART_WIDTH - 80, 260];
-const CANDIDATE_KINDS = ["Recommended", "Meets the requirements", "Inconclusive", "Misses a target"];
+/** What a candidate's marker says about it. `CANDIDATE_COLORS` has the color of each kind. */
+export const CANDIDATE_KINDS = ["Recommended", "Meets the requirements", "Inconclusive", "Misses a target"];
+export const CANDIDATE_COLORS = [CHART_COLORS[9], CHART_COLORS[0], CHART_COLORS[4], CHART_COLORS[2]];
+export const PARETO_FRONT_NOTE = "The dashed line is the Pareto front: the lowest downtime available at each cost";
 /** A diagonal cross, as an SVG path. */
-const X_SHAPE = "M-1-.6L-.6-1L0-.4L.6-1L1-.6L.4 0L1 .6L.6 1L0 .4L-.6 1L-1 .6L-.4 0Z";
+export const X_SHAPE = "M-1-.6L-.6-1L0-.4L.6-1L1-.6L.4 0L1 .6L.6 1L0 .4L-.6 1L-1 .6L-.4 0Z";
 /** The maximum number of legend rows. A Pareto front can have dozens of nearly identical candidates. */
-const MAX_LEGEND_ROWS = 14;
+export const MAX_LEGEND_ROWS = 14;
 
 /**
  * Creates a scatter plot of each candidate's infrastructure cost against its downtime. A line joins the Pareto front,
@@ -86,12 +89,7 @@ export function createParetoChart({ scenario, currency, candidates, pareto, reco
         { type: "point", filled: true, opacity: 1, size: 110 },
         {
           ...at,
-          color: createCategoryStyleEncoding("kind", CANDIDATE_KINDS, [
-            CHART_COLORS[9],
-            CHART_COLORS[0],
-            CHART_COLORS[4],
-            CHART_COLORS[2],
-          ]),
+          color: createCategoryStyleEncoding("kind", CANDIDATE_KINDS, CANDIDATE_COLORS),
           shape: createCategoryStyleEncoding("kind", CANDIDATE_KINDS, ["diamond", "circle", "triangle-up", X_SHAPE]),
         },
       ),
@@ -107,11 +105,7 @@ export function createParetoChart({ scenario, currency, candidates, pareto, reco
     ],
   };
   return {
-    title: createChartTitle(
-      describeFeasibleCount(candidates),
-      getScenarioTitle(scenario),
-      "The dashed line is the Pareto front: the lowest downtime available at each cost",
-    ),
+    title: createChartTitle(describeFeasibleCount(candidates), getScenarioTitle(scenario), PARETO_FRONT_NOTE),
     spacing: 16,
     resolve: { scale: { color: "independent", shape: "independent" } },
     vconcat: [
@@ -124,7 +118,8 @@ export function createParetoChart({ scenario, currency, candidates, pareto, reco
   };
 }
 
-function describeFeasibleCount(candidates: PlanChartData["candidates"]): string {
+/** Says how many of the candidates meet the requirements. */
+export function describeFeasibleCount(candidates: PlanChartData["candidates"]): string {
   const feasible = candidates.filter((candidate) => candidate.feasible).length;
   const inconclusive = candidates.filter(({ unclear }) => unclear).length;
   const count = `${feasible} of ${formatCountWithNoun(candidates.length, "option")} ${feasible === 1 ? "meets" : "meet"}`;

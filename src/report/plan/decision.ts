@@ -40,10 +40,6 @@ export function describeDecision({ recommendation, candidates }: PlanResult): st
     : `Recommendation: ${STRATEGY_LABELS[strategy]}, with ${design}.`;
 }
 
-/** States the decision, followed by the obstacle if no option meets the requirements. */
-export const formatPlanHeadline = (plan: PlanResult): string =>
-  [describeDecision(plan), ...(plan.obstacle ? [plan.obstacle.text] : [])].join(" ");
-
 /** Names an option that is as good as the recommendation, and what would break the tie; empty if there is none. */
 export function describeTies(plan: PlanResult): string[] {
   const { recommendation, candidates, currency } = plan;

@@ -42,7 +42,9 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
     conclusion: { tone: recommendation ? "pass" : "fail", sentences },
     firstPage: [
       ...buildStrategyComparison(plan, rows),
-      ...(recommendation && chosen ? buildRecommendation(plan, recommendation, chosen, room) : buildObstacles(plan)),
+      ...(recommendation && chosen
+        ? buildRecommendation(plan, recommendation, chosen, room)
+        : buildObstacles(plan, FULL_WIDTH_LIST_ROOM)),
       ...(assumed ? [paragraph(muted(`${DEFAULTS_NOTE} ${toSentence(assumed)}`))] : []),
     ],
     appendices: [
@@ -72,7 +74,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
 const computeListRoom = (tableRows: number, openingLength: number): number =>
   Math.max(300, 1400 - 150 * tableRows - 0.75 * openingLength);
 
-const MAX_REASONS = 2;
+export const MAX_REASONS = 2;
 
 /** Returns the main reasons for the decision. */
 function explainDecision(plan: PlanResult): string[] {
@@ -113,8 +115,8 @@ function buildRecommendation(
   ];
 }
 
-const CHANGES_TITLE = "What would change the decision";
-const NO_CHANGE_FOUND = "None of the changes that were tested leads to a different recommendation.";
+export const CHANGES_TITLE = "What would change the decision";
+export const NO_CHANGE_FOUND = "None of the changes that were tested leads to a different recommendation.";
 
 function buildCosts({ currency }: PlanResult, recommendation: Recommendation, chosen: CandidateResult): ReportBlock[] {
   const [first, annual] = [computeFirstYearCost(recommendation), chosen.infrastructure].map((amount) =>
@@ -135,20 +137,16 @@ function buildCosts({ currency }: PlanResult, recommendation: Recommendation, ch
   ];
 }
 
-/** Builds the lower part of the first page for a plan in which no option meets the requirements. */
-function buildObstacles(plan: PlanResult): ReportBlock[] {
+/** Builds the lists for a plan in which no option meets the requirements, each of at most `room` characters. */
+export function buildObstacles(plan: PlanResult, room: number): ReportBlock[] {
   const relaxations = describeConstraintRelaxations(plan.obstacle);
   const obstacles = listPlanInfeasibilityReasons(plan).filter(
     (reason) => reason !== plan.obstacle?.searchEnd && !plan.obstacle?.text.includes(reason),
   );
   return [
-    ...buildShortList("Other obstacles", obstacles, FULL_WIDTH_LIST_ROOM),
+    ...buildShortList("Other obstacles", obstacles, room),
     ...(relaxations.length > 0
-      ? buildShortList(
-          `${CHANGES_TITLE}${relaxations.length > 1 ? " (any one is enough)" : ""}`,
-          relaxations,
-          FULL_WIDTH_LIST_ROOM,
-        )
+      ? buildShortList(`${CHANGES_TITLE}${relaxations.length > 1 ? " (any one is enough)" : ""}`, relaxations, room)
       : titledSection(CHANGES_TITLE, list(["No single change to the requirements was found to be enough."]))),
   ];
 }

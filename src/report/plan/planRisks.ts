@@ -1,8 +1,8 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { toSentence } from "../../planner/explanation/sentences.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
-import type { Section } from "../format/document.js";
-import { buildShortList } from "../html/sharedReportParts.js";
+import { list, type Section, titledSection } from "../format/document.js";
+import { buildShortList, listWarningSentences } from "../html/sharedReportParts.js";
 import { describeEnvironmentDowntime, listUncoveredRiskRows } from "./decision.js";
 
 /** The business risk behind a warning. The text of a warning is for the scenario's author, and is in the appendix. */
@@ -15,13 +15,25 @@ const RISKS_BY_WARNING_CODE: ReadonlyMap<string, string> = new Map([
   ["witness-shares-fate", "The witness can fail together with the nodes that depend on it."],
 ]);
 
-/** Builds the list of the risks that a recommendation leaves open, those of losing data first. */
-export function buildUncoveredRisksSection(plan: PlanResult, room: number): Section {
+/** Builds the list of the risks that a recommendation leaves open, as many as fit in `room` characters. */
+export const buildUncoveredRisksSection = (plan: PlanResult, room: number): Section =>
+  buildShortList(RISKS_TITLE, listUncoveredRisks(plan), room, listTechnicalWarnings(plan).length);
+
+/** Builds the full list of the risks that a recommendation leaves open, with the warnings for the scenario's author. */
+export const buildAllRisksSection = (plan: PlanResult): Section =>
+  titledSection(RISKS_TITLE, list([...listUncoveredRisks(plan), ...listWarningSentences(listTechnicalWarnings(plan))]));
+
+const RISKS_TITLE = "Risks not covered";
+
+const listTechnicalWarnings = ({ recommendation }: PlanResult) =>
+  recommendation?.warnings.filter(({ code }) => !RISKS_BY_WARNING_CODE.has(code)) ?? [];
+
+/** Lists the risks in business terms, those of losing data first. */
+function listUncoveredRisks(plan: PlanResult): string[] {
   const { warnings = [], safeguards } = plan.recommendation ?? {};
-  const translated = warnings.flatMap(({ code }) => RISKS_BY_WARNING_CODE.get(code) ?? []);
   const risks = flattenAndDropFalsy(
     safeguards?.waived.map(({ risk }) => toSentence(risk)),
-    translated,
+    warnings.flatMap(({ code }) => RISKS_BY_WARNING_CODE.get(code) ?? []),
     listUncoveredRiskRows(plan).map(([risk, remedy], i) =>
       plan.notCovered![i]!.extraCostPerYear === null
         ? `${risk}: no option recovers within the targets.`
@@ -29,10 +41,5 @@ export function buildUncoveredRisksSection(plan: PlanResult, room: number): Sect
     ),
     describeEnvironmentDowntime(plan),
   );
-  return buildShortList(
-    "Risks not covered",
-    risks.length > 0 ? risks : ["Only the failures described in the scenario were evaluated."],
-    room,
-    warnings.length - translated.length,
-  );
+  return risks.length > 0 ? risks : ["Only the failures described in the scenario were evaluated."];
 }

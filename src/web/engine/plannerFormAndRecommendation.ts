@@ -10,11 +10,10 @@ import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { createPlan } from "../../planner/createPlan.js";
-import { formatPlanHeadline, listDecisionChanges, listPlanInfeasibilityReasons } from "../../report/plan/decision.js";
 import { formatPlanSummary } from "../../report/plan/planText.js";
 import { formatRecommendedScenario } from "../../report/plan/recommendedScenario.js";
-import { describeConstraintRelaxations } from "../../report/plan/safeguardsText.js";
 import { PLAIN_TEXT_STYLE } from "./parseScenarioText.js";
+import { type RecommendationHtml, renderRecommendation } from "./recommendationHtml.js";
 
 export interface PlannerFormQuestion extends Pick<InitQuestion, "question" | "answer" | "ifBlank"> {
   readonly name: string;
@@ -47,10 +46,8 @@ export function buildPlannerQuestionnaire(inputs: Readonly<Record<string, string
   return { questions, needs: formatInitScenario("plan", fields) };
 }
 
-export interface PlannerRecommendation {
+export interface PlannerRecommendation extends RecommendationHtml {
   readonly needs: string;
-  readonly sentence: string;
-  readonly lists: readonly (readonly [title: string, items: readonly string[]])[];
   /** The output of `hasim plan`. */
   readonly text: string;
   /** The scenario of the recommended design, or null if none meets the requirements. */
@@ -65,18 +62,11 @@ export function computePlannerRecommendation(needs: string): PlannerRecommendati
   const plan = unwrapOrThrowInputError(
     createPlan({ text: needs, fileName: "needs.yaml", catalog: loadPresetCatalog(), overrides: {} }),
   );
-  const { recommendation, obstacle } = plan;
-  const lists = Object.entries({
-    Why: recommendation?.because.map(({ text }) => text) ?? [],
-    "What would change the recommendation": listDecisionChanges(plan),
-    Obstacles: listPlanInfeasibilityReasons(plan).filter((reason) => !obstacle?.text.includes(reason)),
-    "Any one of these changes would be enough": describeConstraintRelaxations(obstacle),
-  }).filter(([, items]) => items.length > 0);
+  const escaped = escapeControlCharsDeep(plan);
   return {
+    ...renderRecommendation(escaped, needs),
     needs,
-    sentence: formatPlanHeadline(plan),
-    lists,
-    text: formatPlanSummary(escapeControlCharsDeep(plan), PLAIN_TEXT_STYLE),
+    text: formatPlanSummary(escaped, PLAIN_TEXT_STYLE),
     scenario: formatRecommendedScenario(plan),
   };
 }

@@ -1,4 +1,6 @@
 import { useSignal } from "@preact/signals";
+import { useRef } from "preact/hooks";
+import { download } from "../downloadFile.js";
 import type { PlannerFormQuestion, PlannerRecommendation } from "../engine/plannerFormAndRecommendation.js";
 import {
   clearPlannerRecommendation,
@@ -6,11 +8,13 @@ import {
   plannerRecommendation,
   requestPlannerRecommendation,
 } from "../state/plannerState.js";
+import { currentPlayback } from "../state/playbackState.js";
 import { playScenarioFromStart, quickCallEngineWorker } from "../state/scenarioAndFaultActions.js";
 import { EquivalentCliCommand } from "./scenarioEditAndExportPanel.js";
 
 export function PlannerFormPanel() {
   const fields = useSignal<readonly PlannerFormQuestion[]>([]);
+  const advice = useRef<HTMLDivElement>(null);
   const refresh = async () => {
     const { questions, needs } = await quickCallEngineWorker.call(
       "buildPlannerQuestionnaire",
@@ -23,11 +27,17 @@ export function PlannerFormPanel() {
     event.preventDefault();
     const needs = await refresh();
     if (needs === undefined) plannerRecommendation.value = "Correct the marked answers first.";
-    else requestPlannerRecommendation(needs);
+    else {
+      await requestPlannerRecommendation(needs);
+      // The result appears below the form, which may fill the screen.
+      requestAnimationFrame(() => advice.current?.scrollIntoView({ block: "nearest" }));
+    }
   };
+  const result = plannerRecommendation.value;
   return (
     <section class="card decide" aria-label="Plan">
       <h2>Plan</h2>
+      <StackPlanNote />
       <details onToggle={refresh}>
         <summary>Enter your requirements to get a recommended design</summary>
         <form onSubmit={submit} onChange={refresh}>
@@ -41,12 +51,11 @@ export function PlannerFormPanel() {
           </button>
         </form>
       </details>
-      <div role="status" class="advice">
-        {typeof plannerRecommendation.value === "string" ? (
-          plannerRecommendation.value
-        ) : (
-          <Recommendation {...plannerRecommendation.value} />
-        )}
+      <p role="status" class={typeof result === "string" ? "" : "spoken"}>
+        {typeof result === "string" ? result : "The plan is ready."}
+      </p>
+      <div class="advice" ref={advice}>
+        {typeof result !== "string" && <Recommendation {...result} />}
       </div>
     </section>
   );
@@ -83,32 +92,48 @@ function Question({ name, question, answer, ifBlank, complaint: validationError 
   );
 }
 
-function Recommendation({ sentence, lists, scenario, needs, text }: PlannerRecommendation) {
+function Recommendation({ headline, reasons, evidence, report, scenario, needs, text }: PlannerRecommendation) {
   return (
     <>
-      <p class="row">
-        <b>{sentence}</b>
-        {scenario !== null && (
-          <button type="button" onClick={() => playScenarioFromStart({ scenario }).then(() => scrollTo(0, 0))}>
-            Simulate this design
-          </button>
-        )}
-      </p>
-      {lists.map(([title, items]) => (
-        <div key={title}>
-          <h3>{title}</h3>
-          <ul>
-            {items.map((item) => (
-              <li key={item}>{item}</li>
-            ))}
-          </ul>
+      <div class={`conclusion ${scenario === null ? "bad" : "good"}`}>
+        <div>
+          <h3>{headline}</h3>
+          {reasons.map((reason) => (
+            <p key={reason}>{reason}</p>
+          ))}
         </div>
-      ))}
+        <div class="row">
+          <button type="button" class="main" onClick={() => download("plan.html", report)}>
+            Download report
+          </button>
+          {scenario !== null && (
+            <button type="button" onClick={() => playScenarioFromStart({ scenario }).then(() => scrollTo(0, 0))}>
+              Simulate this design
+            </button>
+          )}
+        </div>
+      </div>
+      <div dangerouslySetInnerHTML={{ __html: evidence }} />
+      <EquivalentCliCommand name="plan" file="needs.yaml" text={needs} />
       <details>
-        <summary>Full plan, with alternatives and warnings</summary>
+        <summary>Output of this command</summary>
         <pre>{text}</pre>
       </details>
-      <EquivalentCliCommand name="plan" file="needs.yaml" text={needs} />
     </>
+  );
+}
+
+/** Says how to plan for a stack. The page leaves out that planner, which would make it too large. */
+function StackPlanNote() {
+  const play = currentPlayback.value;
+  if (!play?.services.length) return null;
+  return (
+    <div class="change">
+      <p>
+        The form below plans one service on its own. To find the best changes to this whole application, save the
+        scenario and run this command, which writes the report.
+      </p>
+      <EquivalentCliCommand name="plan --report plan.html" file="stack.yaml" text={play.setting.scenario} />
+    </div>
   );
 }

@@ -1,26 +1,20 @@
 import { useSignal } from "@preact/signals";
+import { download } from "../downloadFile.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { encodeShareLink } from "../shareLink.js";
 import { metricsByScenario } from "../state/longRunMetrics.js";
 import { applyScenarioText, capturePageState, userNoticeMessage } from "../state/scenarioAndFaultActions.js";
 
-function download(file: string, text: string): void {
-  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
-  Object.assign(document.createElement("a"), { href, download: file }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
-}
+/** Whether the page has an address that others can open. A page opened from disk does not. */
+const IS_HOSTED = /^https?:$/.test(location.protocol);
 
 async function copyLink(): Promise<void> {
   history.replaceState(null, "", await encodeShareLink(capturePageState()));
-  const local =
-    location.protocol === "file:"
-      ? " It points to a file on this computer. To share it with others, choose Save page and send them the file."
-      : "";
   try {
     await navigator.clipboard.writeText(location.href);
-    userNoticeMessage.value = `Link copied. It includes the scenario, the seed and the playback time.${local}`;
+    userNoticeMessage.value = "Link copied. It includes the scenario, the seed and the playback time.";
   } catch {
-    userNoticeMessage.value = `Copy the link from the address bar.${local}`;
+    userNoticeMessage.value = "Copy the link from the address bar.";
   }
 }
 
@@ -30,16 +24,19 @@ function savePage(): void {
   copy.querySelector("#page")!.replaceChildren();
   copy.querySelector("#given")!.textContent = JSON.stringify(capturePageState()).replaceAll("<", "\\u003c");
   download("failover.html", `<!doctype html>\n${copy.outerHTML}`);
+  userNoticeMessage.value = "Send the downloaded file to anyone. It opens offline, at this scenario and playback time.";
 }
 
 export const ShareButtons = () => (
   <div class="row last">
-    <button type="button" onClick={savePage}>
+    <button type="button" class={IS_HOSTED ? "" : "main"} onClick={savePage}>
       Save page
     </button>
-    <button type="button" class="main" onClick={copyLink}>
-      Copy link
-    </button>
+    {IS_HOSTED && (
+      <button type="button" class="main" onClick={copyLink}>
+        Copy link
+      </button>
+    )}
   </div>
 );
 

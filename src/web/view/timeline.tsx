@@ -1,5 +1,4 @@
 import { formatRoughDuration } from "../../input/units/duration.js";
-import type { ChaosExperimentResult } from "../../results/drillResult.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { formatPlaybackTime } from "../formatTimeAndMetricChanges.js";
 import {
@@ -14,47 +13,16 @@ import {
   togglePlayback,
 } from "../state/playbackState.js";
 import { changeDesignControlAndReplay, swapWithPreviousPlayback } from "../state/scenarioAndFaultActions.js";
-import { describeClientImpact, TIMELINE_STATE_STYLES } from "./timelineStateStyles.js";
-
-interface Segment {
-  readonly from: number;
-  readonly to: number;
-  readonly tone: string;
-  readonly sign: string;
-  readonly text: string;
-}
-
-const MAX_LANES = 12;
+import { TimelineLanes } from "./timelineLanes.js";
 
 export function PlaybackTimeline({ play }: { play: ExperimentPlayback }) {
   const other = previousPlayback.value;
-  const lanes = play.result.lanes.filter(
-    ({ name, spans }) => name.startsWith("node") || (name !== "writers" && spans.length > 1),
-  );
-  const jumps = playbackTimeScale.value
-    .jumps()
-    .map(({ from, to }) => ({ from, to, tone: "jump", sign: "»", text: formatRoughDuration(to - from) }));
   return (
     <>
       <PlaybackControls />
-      <div class="lanes">
-        {lanes.slice(0, MAX_LANES).map(({ name, spans }) => (
-          <Lane
-            key={name}
-            name={name.replace(" to node-", "–")}
-            segments={spans.map((span) => ({
-              ...span,
-              tone: TIMELINE_STATE_STYLES[span.state][0],
-              sign: TIMELINE_STATE_STYLES[span.state][1],
-              text: play.stateLabels[span.state],
-            }))}
-          />
-        ))}
-        <Lane name="requests" segments={listClientSegments(play.result)} />
-        {other && <Lane name="(before)" segments={listClientSegments(other.result)} />}
-        <Lane name={jumps.length > 0 ? "time skip" : ""} segments={jumps} />
+      <TimelineLanes play={play} other={other}>
         <Cursor />
-      </div>
+      </TimelineLanes>
       <div class="outcome" role="status">
         <p class="row">
           <b>{play.outcome.text}</b>
@@ -96,41 +64,6 @@ function NextStep({
     <button type="button" onClick={() => changeDesignControlAndReplay("stalls", "every 7d")}>
       Add a freeze every week
     </button>
-  );
-}
-
-/**
- * Lists the segments of what clients experience, overlaid with the periods of split brain, which they do not notice.
- */
-function listClientSegments({ requests, lanes }: ChaosExperimentResult): Segment[] {
-  const changes = requests
-    .map((span) => ({ from: span.from, ...describeClientImpact(span) }))
-    .filter(({ text }, i, all) => text !== all[i - 1]?.text);
-  const splits = lanes.flatMap(({ spans }) => spans).filter(({ state }) => state === "two at once");
-  return [
-    ...changes.map((change, i) => ({ ...change, to: changes[i + 1]?.from ?? Number.POSITIVE_INFINITY })),
-    ...splits.map((span) => ({ ...span, tone: "alarm", sign: "!!", text: "split brain" })),
-  ];
-}
-
-function Lane({ name, segments }: { name: string; segments: readonly Segment[] }) {
-  const percent = (time: number) => (100 * playbackTimeScale.value.toPosition(time)) / playbackTimeScale.value.length;
-  return (
-    <div class="lane" aria-hidden="true">
-      <span>{name}</span>
-      <div>
-        {segments.map(({ from, to, tone, sign, text }) => (
-          <span
-            key={`${from} ${tone}`}
-            class={tone}
-            style={{ left: `${percent(from)}%`, right: `${100 - percent(to)}%` }}
-          >
-            <span>{sign}</span>
-            <span>{text}</span>
-          </span>
-        ))}
-      </div>
-    </div>
   );
 }
 

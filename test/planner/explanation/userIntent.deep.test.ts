@@ -1,6 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { describeTies, formatPlanHeadline } from "../../../src/report/plan/decision.js";
+import { describeDecision, describeTies } from "../../../src/report/plan/decision.js";
 import { formatPlanSummary } from "../../../src/report/plan/planText.js";
 import { cachedPlan } from "../planHelpers.js";
 
@@ -17,9 +17,7 @@ describe("every given input is used", () => {
       planFor(`prices: [{like: own-hardware, server: ${server}, writtenOff: 5y}]`, "", "single").candidates[0]!
         .infrastructure;
     expect(costs("$60k") - costs("$10k")).toBeCloseTo(50_000 / 5);
-    expect(formatPlanHeadline(planFor("prices: [cloud]", "", "single"))).toMatch(
-      /with a single server in the cloud\.$/,
-    );
+    expect(describeDecision(planFor("prices: [cloud]", "", "single"))).toMatch(/with a single server in the cloud\.$/);
   });
 
   it("the data size sets the restore time after corruption: 18 TB at 100 MB/s take 50 h", () => {
@@ -32,7 +30,7 @@ describe("every given input is used", () => {
 
   it("fencing does not rule out a single server", () => {
     expect(
-      formatPlanHeadline(planFor("objectives: {availability: 99%}", "fencing: {}", "single, active-passive")),
+      describeDecision(planFor("objectives: {availability: 99%}", "fencing: {}", "single, active-passive")),
     ).toMatch(/with a single server\.$/);
   });
 

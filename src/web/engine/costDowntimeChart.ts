@@ -1,0 +1,140 @@
+// The Pareto chart of a plan's report as plain SVG, because Vega is too large for the page. Horizontal positions are
+// percentages, so that the chart fills any width and its text keeps its size.
+
+import { formatMoneyAmount } from "../../input/format/numbers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { range, unique } from "../../kernel/collections.js";
+import { log } from "../../kernel/math/deterministicMath.js";
+import { formatCandidate } from "../../planner/candidates/candidateNames.js";
+import {
+  CANDIDATE_COLORS,
+  CANDIDATE_KINDS,
+  MAX_LEGEND_ROWS,
+  X_SHAPE,
+} from "../../report/charts/paretoAndCapacityCharts.js";
+import { placeLabelsWithoutOverlap, samplePolyline } from "../../report/charts/style/labelPlacement.js";
+import { createLogTimeAxis, formatDowntimeLabel } from "../../report/charts/style/timeAxis.js";
+import { escapeXml } from "../../report/format/escapeXml.js";
+import { capitalize } from "../../report/format/labels.js";
+import type { ComparisonRow } from "../../report/plan/comparisonTable.js";
+import type { PlanResult } from "../../results/planResultSchema.js";
+
+/** An option in the chart. */
+export interface ChartedOption {
+  readonly name: string;
+  readonly cost: number;
+  readonly seconds: number;
+  /** The downtime per year as it is displayed. */
+  readonly downtime: string;
+  /** An index into `CANDIDATE_KINDS`. */
+  readonly kind: number;
+  readonly isOnFront: boolean;
+  /** The number next to its marker, if it has one. */
+  readonly number: number | undefined;
+}
+
+/** Lists the options of a plan for its chart. `rows` are numbered first, and then the rest of the Pareto front. */
+export function listChartedOptions(plan: PlanResult, rows: readonly ComparisonRow[]): ChartedOption[] {
+  const { candidates, pareto, recommendation } = plan;
+  const numbered = unique([...rows.map(({ option }) => option.id), ...pareto]).slice(0, MAX_LEGEND_ROWS);
+  // The table may have a baseline that is not a candidate, such as a single server without new practices.
+  const baselines = rows
+    .filter(({ option }) => !candidates.some(({ id }) => id === option.id))
+    .map(({ option, verdicts }) => ({
+      ...option,
+      feasible: verdicts.every((verdict) => verdict === "met"),
+      unclear: !verdicts.includes("missed"),
+    }));
+  return [...candidates, ...baselines].map((option) => ({
+    name: capitalize(formatCandidate(option)),
+    cost: option.infrastructure,
+    seconds: option.downtimePerYear.mean ?? option.downtimePerYear.high,
+    downtime: formatDowntimeLabel(option.downtimePerYear),
+    kind: option.id === recommendation?.candidate.id ? 0 : option.feasible ? 1 : option.unclear ? 2 : 3,
+    isOnFront: pareto.includes(option.id),
+    number: numbered.indexOf(option.id) + 1 || undefined,
+  }));
+}
+
+/** The top and the height of the plot, in pixels. */
+const [TOP, HEIGHT] = [38, 220];
+/** Labels are placed for a plot this many pixels wide, which fits a phone. A wider one only gives them more room. */
+const NARROW_WIDTH = 320;
+/** The marker of each of `CANDIDATE_KINDS`, as a path of radius 1. */
+const SHAPES = ["M0-1.5L1.5 0L0 1.5L-1.5 0Z", "M-1 0A1 1 0 0 0 1 0A1 1 0 0 0-1 0", "M0-1.1L1.1.9H-1.1Z", X_SHAPE];
+
+const toPercent = (x: number): string => `${((100 * x) / NARROW_WIDTH).toFixed(2)}%`;
+
+const drawText = (text: string, x: string | number, y: number, anchor = "middle", weight = "normal"): string =>
+  `<text x="${x}" y="${y.toFixed(1)}" text-anchor="${anchor}" font-weight="${weight}">${escapeXml(text)}</text>`;
+
+const drawMarker = (kind: number, radius: number): string =>
+  `<path d="${SHAPES[kind]}" transform="scale(${radius})" fill="${CANDIDATE_COLORS[kind]}"/>`;
+
+/** Returns the smallest of 1, 2, 5, 10, 20, 50… that is at least `minimum`. */
+function roundUpStep(minimum: number): number {
+  for (let power = 1; ; power *= 10) {
+    const step = [power, 2 * power, 5 * power].find((length) => !(length < minimum));
+    if (step) return step;
+  }
+}
+
+/** Draws each option's annual cost against its downtime, and a legend of the markers, as HTML. All text is escaped. */
+export function drawCostDowntimeChart(options: readonly ChartedOption[], currency: string): string {
+  const { domain, axis } = createLogTimeAxis(options.map(({ seconds }) => seconds));
+  const maxCost = 1.08 * Math.max(1, ...options.map(({ cost }) => cost));
+  const toX = (cost: number) => (NARROW_WIDTH * cost) / maxCost;
+  const toY = (seconds: number) =>
+    TOP + (HEIGHT * log(domain[1] / Math.min(domain[1], Math.max(domain[0], seconds)))) / log(domain[1] / domain[0]);
+  const points = options.map((option) => ({ ...option, x: toX(option.cost), y: toY(option.seconds) }));
+  const front = points.filter(({ isOnFront }) => isOnFront).sort((a, b) => a.x - b.x);
+  const numbered = points
+    .flatMap((point) => (point.number ? { ...point, text: String(point.number), point } : []))
+    .sort((a, b) => a.number! - b.number!);
+  const bottom = TOP + HEIGHT;
+  const labels = placeLabelsWithoutOverlap(numbered, [...numbered, ...samplePolyline(front)], NARROW_WIDTH, bottom);
+  const step = roundUpStep(maxCost / 4);
+  const drawLine = (x1: number, y1: number, x2: number, y2: number, style: string) =>
+    `<line x1="${toPercent(x1)}" y1="${y1.toFixed(1)}" x2="${toPercent(x2)}" y2="${y2.toFixed(1)}" stroke="currentColor" ${style}/>`;
+  const drawAt = ({ x, y }: { x: number; y: number }, content: string) =>
+    `<svg x="${toPercent(x)}" y="${y.toFixed(1)}" overflow="visible">${content}</svg>`;
+  const kinds = unique(options.map(({ kind }) => kind)).sort();
+  return [
+    `<svg class="plot" width="100%" height="${bottom + 44}" overflow="visible" fill="currentColor" font-size="12" dominant-baseline="central" role="img" aria-label="Scatter plot of the annual cost and the downtime of each option">`,
+    drawText("↑ Downtime per year (log scale)", 0, 8, "start"),
+    ...axis.values.map(
+      (seconds) =>
+        drawLine(0, toY(seconds), NARROW_WIDTH, toY(seconds), 'opacity=".18"') +
+        drawText(formatDuration(seconds), 0, toY(seconds) - 8, "start"),
+    ),
+    ...range(Math.ceil((0.93 * maxCost) / step)).map(
+      (i) =>
+        drawLine(toX(i * step), bottom, toX(i * step), bottom + 5, 'opacity=".5"') +
+        drawText(formatMoneyAmount(i * step, currency), toPercent(toX(i * step)), bottom + 15, i ? "middle" : "start"),
+    ),
+    drawText("Annual cost, without downtime →", "100%", bottom + 35, "end"),
+    ...front
+      .slice(1)
+      .map(({ x, y }, i) => drawLine(front[i].x, front[i].y, x, y, 'stroke-dasharray="4 3" opacity=".6"')),
+    // Numbered options are drawn over the others, and the recommendation over them.
+    ...points
+      .toSorted((a, b) => Math.sign(a.number ?? 0) - Math.sign(b.number ?? 0) || b.kind - a.kind)
+      .map((point) => {
+        const title = escapeXml(`${point.name}: ${formatMoneyAmount(point.cost, currency)}, ${point.downtime}`);
+        const { kind, number } = point;
+        return drawAt(
+          point,
+          `<g opacity="${number ? 1 : 0.5}"><title>${title}</title>${drawMarker(kind, number ? 6 : 4)}</g>`,
+        );
+      }),
+    ...labels.map(({ point, text, x, y }) =>
+      drawAt(point, drawText(text, (x - point.x).toFixed(1), y - point.y, "middle", "bold")),
+    ),
+    '</svg><p class="markers">',
+    ...kinds.map(
+      (kind) =>
+        `<span><svg width="14" height="12" viewBox="-7 -7 14 12" aria-hidden="true">${drawMarker(kind, 4)}</svg>&nbsp;${CANDIDATE_KINDS[kind]}</span>`,
+    ),
+    "</p>",
+  ].join("\n");
+}

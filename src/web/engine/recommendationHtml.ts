@@ -1,0 +1,127 @@
+import { formatMoneyAmount } from "../../input/format/numbers.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { toSentence } from "../../planner/explanation/sentences.js";
+import { describeFeasibleCount, PARETO_FRONT_NOTE } from "../../report/charts/paretoAndCapacityCharts.js";
+import {
+  code,
+  heading,
+  list,
+  muted,
+  paragraph,
+  preformatted,
+  table,
+  titledSection,
+} from "../../report/format/document.js";
+import { layOutReport } from "../../report/html/layOutReport.js";
+import { renderHtmlBlocks } from "../../report/html/renderHtmlBlocks.js";
+import { appendix, chart, columns, type ReportBlock } from "../../report/html/reportDocument.js";
+import { DEFAULTS_NOTE } from "../../report/html/sharedReportParts.js";
+import {
+  describeDecision,
+  describeTies,
+  findRecommendedResult,
+  listDecisionChanges,
+} from "../../report/plan/decision.js";
+import { describeAnnualCost } from "../../report/plan/planCosts.js";
+import {
+  buildObstacles,
+  buildPlanReport,
+  CHANGES_TITLE,
+  MAX_REASONS,
+  NO_CHANGE_FOUND,
+} from "../../report/plan/planReport.js";
+import { buildAllRisksSection } from "../../report/plan/planRisks.js";
+import { describeSafeguardsAndPractices } from "../../report/plan/safeguardsText.js";
+import { listDecidingReasons } from "../../report/plan/strategyReason.js";
+import { buildStrategyComparison, selectStrategyRows } from "../../report/plan/strategyTable.js";
+import type { PlanResult } from "../../results/planResultSchema.js";
+import { type ChartedOption, drawCostDowntimeChart, listChartedOptions } from "./costDowntimeChart.js";
+
+/** A plan as the page shows it, built from the blocks of its report. */
+export interface RecommendationHtml {
+  /** The decision and its main reasons, as plain text. */
+  readonly headline: string;
+  readonly reasons: readonly string[];
+  /** The options, the chart and the risks, as HTML in which all text is escaped. */
+  readonly evidence: string;
+  /** The whole report, as an HTML file. */
+  readonly report: string;
+}
+
+/** The most break-even points on the page. The report has all of them. */
+const MAX_CHANGES = 4;
+
+/** Renders a plan for the page and for download. `needs` is the scenario that it was made for. */
+export function renderRecommendation(plan: PlanResult, needs: string): RecommendationHtml {
+  const { recommendation, obstacle, currency, assumed } = plan;
+  const chosen = findRecommendedResult(plan);
+  const rows = selectStrategyRows(plan);
+  const options = listChartedOptions(plan, rows);
+  const figures = new Map([["plot", drawCostDowntimeChart(options, currency)]]);
+  const render = (blocks: readonly ReportBlock[]) => renderHtmlBlocks(blocks, { figures, headingTag: "h3" });
+  const changes = listDecisionChanges(plan, MAX_CHANGES);
+  figures.set(
+    "risks",
+    `<div class="risks doubt">${render(recommendation ? buildAllRisksSection(plan) : buildObstacles(plan, Number.POSITIVE_INFINITY))}</div>`,
+  );
+  const evidence = render([
+    columns(
+      [
+        ...buildStrategyComparison(
+          plan,
+          rows.map((row, i) => ({ ...row, label: `${i + 1}. ${row.label}` })),
+        ),
+        chart("risks"),
+      ],
+      buildChartSection(plan, options, rows.length),
+    ),
+    columns(
+      recommendation ? titledSection(CHANGES_TITLE, list(changes.length > 0 ? changes : [NO_CHANGE_FOUND])) : [],
+      titledSection(
+        "Assumptions",
+        list(
+          flattenAndDropFalsy(recommendation?.takesForGranted, assumed && `${DEFAULTS_NOTE} ${toSentence(assumed)}`),
+        ),
+      ),
+    ),
+  ]);
+  const report = buildPlanReport(plan);
+  const input = appendix(
+    "How to reproduce this report",
+    paragraph(["Save this as needs.yaml, and run ", code("hasim plan needs.yaml --report plan.html"), ":"]),
+    preformatted(() => needs.trimEnd().split("\n")),
+  );
+  return {
+    headline: describeDecision(plan),
+    reasons: flattenAndDropFalsy(
+      obstacle?.text,
+      chosen &&
+        [`Cost: ${describeAnnualCost(chosen, currency)}.`, ...describeSafeguardsAndPractices(recommendation)].join(" "),
+      [...listDecidingReasons(plan).slice(0, MAX_REASONS), ...describeTies(plan)].join(" "),
+    ),
+    evidence,
+    report: layOutReport(
+      { ...report, appendices: [...report.appendices, input] },
+      new Map([["front", render(buildChartSection(plan, options, 0))]]),
+    ),
+  };
+}
+
+/** Builds the chart with a table of its numbered options, except the first `named`, which are listed next to it. */
+function buildChartSection(plan: PlanResult, options: readonly ChartedOption[], named: number): ReportBlock[] {
+  if (options.length === 0) return [];
+  const rows = options
+    .filter(({ number = 0 }) => number > named)
+    .sort((a, b) => a.number! - b.number!)
+    .map(({ number, name, cost, downtime }) => [
+      `${number}. ${name}`,
+      formatMoneyAmount(cost, plan.currency),
+      downtime,
+    ]);
+  return [
+    heading("Cost against downtime"),
+    paragraph(muted(`${describeFeasibleCount(plan.candidates)}. ${PARETO_FRONT_NOTE}.`)),
+    chart("plot"),
+    table(rows, { header: [named > 0 ? "Also on the Pareto front" : "Option", "Annual cost", "Downtime per year"] }),
+  ];
+}
