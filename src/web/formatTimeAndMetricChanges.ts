@@ -17,9 +17,7 @@ export function formatPlaybackTime(moment: number): string {
 
 /** Formats a design's downtime per year: "1m 28s", or "about 1m" while the estimate is being refined. */
 export const formatDowntime = ({ downtimePerYear, printed }: DisplayedAvailabilityMetrics): string =>
-  printed || downtimePerYear.mean === null
-    ? formatPointEstimate(downtimePerYear, formatRoughDuration)
-    : formatPreliminaryDuration(downtimePerYear.mean);
+  printed ? formatPointEstimate(downtimePerYear, formatRoughDuration) : formatPreliminaryDuration(downtimePerYear);
 
 /** Describes how false failovers, downtime and cost differ between two designs. */
 export function describeMetricsChange(before: DisplayedAvailabilityMetrics, now: DisplayedAvailabilityMetrics): string {

@@ -8,7 +8,7 @@ import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/w
 import { applyDesignControlToScenario } from "../../src/web/engine/designControls.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { parseScenarioUnvalidated } from "../../src/web/engine/parseScenarioText.js";
-import { buildPlannerQuestionnaire } from "../../src/web/engine/plannerFormAndRecommendation.js";
+import { buildPlannerQuestionnaire } from "../../src/web/engine/plannerForm.js";
 import { formatPreliminaryDuration } from "../../src/web/formatPreliminaryDuration.js";
 import { describeMetricsChange } from "../../src/web/formatTimeAndMetricChanges.js";
 import { PlaybackTimeScale } from "../../src/web/playbackTimeScale.js";

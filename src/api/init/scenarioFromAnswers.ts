@@ -34,10 +34,8 @@ export function formatInitScenario(goal: InitGoal, fields: readonly CommentedYam
       ? ["Designs with a second site are not considered. To include them, add sites: {max: 2} under needs."]
       : []),
   ];
-  return formatCommentedYaml(
-    goal === "plan" && fields.length === 0 ? [{ path: ["needs"], value: {} }] : fields,
-    heading,
-  );
+  const lacksNeeds = goal === "plan" && !fields.some(({ path }) => path[0] === "needs");
+  return formatCommentedYaml(lacksNeeds ? [...fields, { path: ["needs"], value: {} }] : fields, heading);
 }
 
 /**

@@ -118,8 +118,7 @@ export function createParetoChart({ scenario, currency, candidates, pareto, reco
   };
 }
 
-/** Says how many of the candidates meet the requirements. */
-export function describeFeasibleCount(candidates: PlanChartData["candidates"]): string {
+function describeFeasibleCount(candidates: PlanChartData["candidates"]): string {
   const feasible = candidates.filter((candidate) => candidate.feasible).length;
   const inconclusive = candidates.filter(({ unclear }) => unclear).length;
   const count = `${feasible} of ${formatCountWithNoun(candidates.length, "option")} ${feasible === 1 ? "meets" : "meet"}`;

@@ -28,16 +28,25 @@ export interface ChartedOption {
   readonly downtime: string;
   /** An index into `CANDIDATE_KINDS`. */
   readonly kind: number;
-  readonly isOnFront: boolean;
-  /** The number next to its marker, if it has one. */
-  readonly number: number | undefined;
+  /** The index of the letter next to its marker, or -1 if it has none. */
+  readonly index: number;
 }
 
-/** Lists the options of a plan for its chart. `rows` are numbered first, and then the rest of the Pareto front. */
+/** Names an option in the chart and its tables by a letter, since the names of many designs begin with a digit. */
+export const toOptionLetter = (index: number): string => String.fromCharCode(65 + index);
+
+/** Returns the options that have less downtime than every cheaper one, cheapest first. */
+const findParetoFront = <Option extends Pick<ChartedOption, "cost" | "seconds">>(
+  options: readonly Option[],
+): Option[] =>
+  options
+    .toSorted((a, b) => a.cost - b.cost || a.seconds - b.seconds)
+    .filter(({ seconds }, i, sorted) => sorted.slice(0, i).every((cheaper) => seconds < cheaper.seconds));
+
+/** Lists the options of a plan for its chart. `rows` get the first letters, and the rest of the Pareto front the next. */
 export function listChartedOptions(plan: PlanResult, rows: readonly ComparisonRow[]): ChartedOption[] {
-  const { candidates, pareto, recommendation } = plan;
-  const numbered = unique([...rows.map(({ option }) => option.id), ...pareto]).slice(0, MAX_LEGEND_ROWS);
-  // The table may have a baseline that is not a candidate, such as a single server without new practices.
+  const { candidates, recommendation } = plan;
+  // The table may have baselines that are not candidates, such as a single server without new practices.
   const baselines = rows
     .filter(({ option }) => !candidates.some(({ id }) => id === option.id))
     .map(({ option, verdicts }) => ({
@@ -45,15 +54,16 @@ export function listChartedOptions(plan: PlanResult, rows: readonly ComparisonRo
       feasible: verdicts.every((verdict) => verdict === "met"),
       unclear: !verdicts.includes("missed"),
     }));
-  return [...candidates, ...baselines].map((option) => ({
+  const options = [...candidates, ...baselines].map((option) => ({
+    id: option.id,
     name: capitalize(formatCandidate(option)),
     cost: option.infrastructure,
     seconds: option.downtimePerYear.mean ?? option.downtimePerYear.high,
     downtime: formatDowntimeLabel(option.downtimePerYear),
     kind: option.id === recommendation?.candidate.id ? 0 : option.feasible ? 1 : option.unclear ? 2 : 3,
-    isOnFront: pareto.includes(option.id),
-    number: numbered.indexOf(option.id) + 1 || undefined,
   }));
+  const lettered = unique([...rows.map(({ option }) => option), ...findParetoFront(options)].map(({ id }) => id));
+  return options.map(({ id, ...option }) => ({ ...option, index: lettered.slice(0, MAX_LEGEND_ROWS).indexOf(id) }));
 }
 
 /** The top and the height of the plot, in pixels. */
@@ -87,13 +97,14 @@ export function drawCostDowntimeChart(options: readonly ChartedOption[], currenc
   const toY = (seconds: number) =>
     TOP + (HEIGHT * log(domain[1] / Math.min(domain[1], Math.max(domain[0], seconds)))) / log(domain[1] / domain[0]);
   const points = options.map((option) => ({ ...option, x: toX(option.cost), y: toY(option.seconds) }));
-  const front = points.filter(({ isOnFront }) => isOnFront).sort((a, b) => a.x - b.x);
-  const numbered = points
-    .flatMap((point) => (point.number ? { ...point, text: String(point.number), point } : []))
-    .sort((a, b) => a.number! - b.number!);
+  const front = findParetoFront(points);
+  const lettered = points
+    .filter(({ index }) => index >= 0)
+    .sort((a, b) => a.index - b.index)
+    .map((point) => ({ ...point, text: toOptionLetter(point.index), point }));
   const bottom = TOP + HEIGHT;
-  const labels = placeLabelsWithoutOverlap(numbered, [...numbered, ...samplePolyline(front)], NARROW_WIDTH, bottom);
-  const step = roundUpStep(maxCost / 4);
+  const labels = placeLabelsWithoutOverlap(lettered, [...lettered, ...samplePolyline(front)], NARROW_WIDTH, bottom);
+  const step = roundUpStep(maxCost / 5);
   const drawLine = (x1: number, y1: number, x2: number, y2: number, style: string) =>
     `<line x1="${toPercent(x1)}" y1="${y1.toFixed(1)}" x2="${toPercent(x2)}" y2="${y2.toFixed(1)}" stroke="currentColor" ${style}/>`;
   const drawAt = ({ x, y }: { x: number; y: number }, content: string) =>
@@ -116,16 +127,13 @@ export function drawCostDowntimeChart(options: readonly ChartedOption[], currenc
     ...front
       .slice(1)
       .map(({ x, y }, i) => drawLine(front[i].x, front[i].y, x, y, 'stroke-dasharray="4 3" opacity=".6"')),
-    // Numbered options are drawn over the others, and the recommendation over them.
+    // Options with a letter are drawn over the others, and the recommendation over them.
     ...points
-      .toSorted((a, b) => Math.sign(a.number ?? 0) - Math.sign(b.number ?? 0) || b.kind - a.kind)
+      .toSorted((a, b) => Number(a.index >= 0) - Number(b.index >= 0) || b.kind - a.kind)
       .map((point) => {
         const title = escapeXml(`${point.name}: ${formatMoneyAmount(point.cost, currency)}, ${point.downtime}`);
-        const { kind, number } = point;
-        return drawAt(
-          point,
-          `<g opacity="${number ? 1 : 0.5}"><title>${title}</title>${drawMarker(kind, number ? 6 : 4)}</g>`,
-        );
+        const [opacity, radius] = point.index >= 0 ? [1, 6] : [0.5, 4];
+        return drawAt(point, `<g opacity="${opacity}"><title>${title}</title>${drawMarker(point.kind, radius)}</g>`);
       }),
     ...labels.map(({ point, text, x, y }) =>
       drawAt(point, drawText(text, (x - point.x).toFixed(1), y - point.y, "middle", "bold")),

@@ -1,7 +1,7 @@
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { toSentence } from "../../planner/explanation/sentences.js";
-import { describeFeasibleCount, PARETO_FRONT_NOTE } from "../../report/charts/paretoAndCapacityCharts.js";
+import { PARETO_FRONT_NOTE } from "../../report/charts/paretoAndCapacityCharts.js";
 import {
   code,
   heading,
@@ -35,7 +35,7 @@ import { describeSafeguardsAndPractices } from "../../report/plan/safeguardsText
 import { listDecidingReasons } from "../../report/plan/strategyReason.js";
 import { buildStrategyComparison, selectStrategyRows } from "../../report/plan/strategyTable.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
-import { type ChartedOption, drawCostDowntimeChart, listChartedOptions } from "./costDowntimeChart.js";
+import { type ChartedOption, drawCostDowntimeChart, listChartedOptions, toOptionLetter } from "./costDowntimeChart.js";
 
 /** A plan as the page shows it, built from the blocks of its report. */
 export interface RecommendationHtml {
@@ -69,7 +69,7 @@ export function renderRecommendation(plan: PlanResult, needs: string): Recommend
       [
         ...buildStrategyComparison(
           plan,
-          rows.map((row, i) => ({ ...row, label: `${i + 1}. ${row.label}` })),
+          rows.map((row, i) => ({ ...row, label: `${toOptionLetter(i)}. ${row.label}` })),
         ),
         chart("risks"),
       ],
@@ -107,20 +107,20 @@ export function renderRecommendation(plan: PlanResult, needs: string): Recommend
   };
 }
 
-/** Builds the chart with a table of its numbered options, except the first `named`, which are listed next to it. */
+/** Builds the chart with a table of its lettered options, except the first `named`, which are listed next to it. */
 function buildChartSection(plan: PlanResult, options: readonly ChartedOption[], named: number): ReportBlock[] {
   if (options.length === 0) return [];
   const rows = options
-    .filter(({ number = 0 }) => number > named)
-    .sort((a, b) => a.number! - b.number!)
-    .map(({ number, name, cost, downtime }) => [
-      `${number}. ${name}`,
+    .filter(({ index }) => index >= named)
+    .sort((a, b) => a.index - b.index)
+    .map(({ index, name, cost, downtime }) => [
+      `${toOptionLetter(index)}. ${name}`,
       formatMoneyAmount(cost, plan.currency),
       downtime,
     ]);
   return [
     heading("Cost against downtime"),
-    paragraph(muted(`${describeFeasibleCount(plan.candidates)}. ${PARETO_FRONT_NOTE}.`)),
+    paragraph(muted(`${PARETO_FRONT_NOTE}.`)),
     chart("plot"),
     table(rows, { header: [named > 0 ? "Also on the Pareto front" : "Option", "Annual cost", "Downtime per year"] }),
   ];

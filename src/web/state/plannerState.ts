@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import type { PlannerRecommendation } from "../engine/plannerFormAndRecommendation.js";
+import type { PlannerRecommendation } from "../engine/plannerRecommendation.js";
 import { EngineWorker } from "../engineWorker.js";
 
 export const plannerFormAnswers = signal<Readonly<Record<string, string>>>({});

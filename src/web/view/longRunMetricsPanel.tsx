@@ -5,6 +5,7 @@ import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatAvailability } from "../../input/units/fraction.js";
 import type { DisplayedAvailabilityMetrics, ProductionForecastText } from "../engine/availabilityMetrics.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
+import { formatPreliminary, formatPreliminaryAvailability } from "../formatPreliminaryDuration.js";
 import { describeMetricsChange, formatDowntime } from "../formatTimeAndMetricChanges.js";
 import { errorsByScenario, metricsByScenario, scenarioAwaitingMetrics } from "../state/longRunMetrics.js";
 import { previousPlayback } from "../state/playbackState.js";
@@ -82,13 +83,19 @@ function ForecastMetrics({ isModeled, subject, alone, inProduction, context }: P
 function HeadlineMetrics(metrics: DisplayedAvailabilityMetrics) {
   const { unavailability, outagesPerYear, cost, services, falseFailovers, printed } = metrics;
   const all = services > 1 ? `, all ${services} services` : "";
-  const estimate = (value: Parameters<typeof formatPointEstimate>[0], format: (value: number) => string) =>
-    (printed || value.mean === null ? "" : "about ") + formatPointEstimate(value, format);
+  const estimate = printed ? formatPointEstimate : formatPreliminary;
   const { mean, low, high } = unavailability;
   const availability = { mean: mean === null ? null : 1 - mean, low: 1 - high, high: 1 - low };
   return (
     <dl>
-      <Metric name="availability" text={estimate(availability, formatAvailability)} />
+      <Metric
+        name="availability"
+        text={
+          printed
+            ? formatPointEstimate(availability, formatAvailability)
+            : formatPreliminaryAvailability(unavailability)
+        }
+      />
       <Metric name="downtime/year" text={formatDowntime(metrics)} />
       <Metric name={`infrastructure cost/year${all}`} text={formatMoneyAmount(cost.infrastructure, cost.currency)} />
       {cost.outage ? (

@@ -1,7 +1,8 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import { download } from "../downloadFile.js";
-import type { PlannerFormQuestion, PlannerRecommendation } from "../engine/plannerFormAndRecommendation.js";
+import type { PlannerFormQuestion } from "../engine/plannerForm.js";
+import type { PlannerRecommendation } from "../engine/plannerRecommendation.js";
 import {
   clearPlannerRecommendation,
   plannerFormAnswers,
@@ -29,8 +30,9 @@ export function PlannerFormPanel() {
     if (needs === undefined) plannerRecommendation.value = "Correct the marked answers first.";
     else {
       await requestPlannerRecommendation(needs);
-      // The result appears below the form, which may fill the screen.
-      requestAnimationFrame(() => advice.current?.scrollIntoView({ block: "nearest" }));
+      // The result appears below the form, which may fill the screen. A user who has moved on is not disturbed.
+      if (document.activeElement?.closest(".decide form"))
+        requestAnimationFrame(() => advice.current?.scrollIntoView({ block: "nearest" }));
     }
   };
   const result = plannerRecommendation.value;
@@ -86,8 +88,11 @@ function Question({ name, question, answer, ifBlank, complaint: validationError 
           ))}
         </select>
       )}
-      {ifBlank && <small>If blank: {ifBlank}</small>}
-      {validationError && <span class="complaint">{validationError}</span>}
+      {validationError ? (
+        <span class="complaint">{validationError}</span>
+      ) : (
+        ifBlank && <small>If blank: {ifBlank}</small>
+      )}
     </label>
   );
 }
@@ -131,9 +136,10 @@ function StackPlanNote() {
     <div class="change">
       <p>
         The form below plans one service on its own. To find the best changes to this whole application, save the
-        scenario and run this command, which writes the report.
+        scenario and run this command with <code>--budget</code>, <code>--availability</code> or{" "}
+        <code>--downtime-cost</code>.
       </p>
-      <EquivalentCliCommand name="plan --report plan.html" file="stack.yaml" text={play.setting.scenario} />
+      <EquivalentCliCommand name="plan" file="stack.yaml" text={play.setting.scenario} />
     </div>
   );
 }

@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { ChaosExperimentResult } from "../../results/drillResult.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
+import { findTimelineSpanAt } from "../playbackTimeScale.js";
 import { playbackTimeScale } from "../state/playbackState.js";
 import { chooseTimeAxisLabels } from "../timeAxisLabels.js";
 import { describeClientImpact, TIMELINE_STATE_STYLES } from "./timelineStateStyles.js";
@@ -91,8 +92,10 @@ export function TimelineLanes({
             )
           );
         })}
-        {all.length > MAX_LANES && `${formatCountWithNoun(all.length - MAX_LANES, "more row")} not shown. `}
-        {jumps.length > 0 && "Long waits (dotted) are not to scale."}
+        <small>
+          {all.length > MAX_LANES && `${formatCountWithNoun(all.length - MAX_LANES, "more row")} not shown. `}
+          {jumps.length > 0 && "Long waits (dotted) are not to scale."}
+        </small>
       </p>
     </>
   );
@@ -108,18 +111,18 @@ function measureLanes(root: HTMLElement): { widthEm: number; unlabeled: string[]
   };
 }
 
-/**
- * Lists the segments of what clients experience, overlaid with the periods of split brain, which they do not notice.
- */
+/** Lists the segments of what clients experience. A split brain, which they do not notice, takes precedence. */
 function listClientSegments({ requests, lanes }: ChaosExperimentResult): Segment[] {
-  const changes = requests
-    .map((span) => ({ from: span.from, ...describeClientImpact(span) }))
+  const writers = lanes.find(({ name }) => name === "writers")?.spans ?? [];
+  const describeAt = (moment: number) =>
+    findTimelineSpanAt(writers, moment)?.state === "two at once"
+      ? { tone: "alarm", sign: "!!", text: "split brain" }
+      : describeClientImpact(findTimelineSpanAt(requests, moment));
+  const changes = [...requests, ...writers]
+    .map(({ from }) => ({ from, ...describeAt(from) }))
+    .sort((a, b) => a.from - b.from)
     .filter(({ text }, i, all) => text !== all[i - 1]?.text);
-  const splits = lanes.flatMap(({ spans }) => spans).filter(({ state }) => state === "two at once");
-  return [
-    ...changes.map((change, i) => ({ ...change, to: changes[i + 1]?.from ?? Number.POSITIVE_INFINITY })),
-    ...splits.map((span) => ({ ...span, tone: "alarm", sign: "!!", text: "split brain" })),
-  ];
+  return changes.map((change, i) => ({ ...change, to: changes[i + 1]?.from ?? Number.POSITIVE_INFINITY }));
 }
 
 function toInsets({ from, to }: Pick<Segment, "from" | "to">): { left: string; right: string } {
