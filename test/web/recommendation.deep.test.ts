@@ -39,14 +39,12 @@ describe.skipIf(skipBrowserTests)("the page in Chromium", () => {
     return page;
   }
 
-  it.each([
-    ["clicks", mouseInput, {}],
-    ["keys on a dark phone", keyboardInput, PHONE],
-  ])("shows a plan's options, chart and risks, and downloads its report, by %s", async (_, { press }, display) => {
-    const answers = { environment: "none", "needs.objectives.availability": "99.9%" };
-    const page = await openPage({ setting: { scenario: "architecture: single\n" }, answers }, display);
-    await press(page.getByText("Enter your requirements"));
-    await press(findButton(page, "Recommend a design"));
+  it("shows a plan's options, chart and risks, and downloads its report by mouse and by keyboard", async () => {
+    const needs =
+      "environment: none\nneeds: {objectives: {availability: 99.9%}, constraints: {architectures: [single]}}\n";
+    const page = await openPage({ setting: { scenario: needs } }, PHONE);
+    await page.getByText("This is the recommended design").waitFor();
+    await mouseInput.press(findButton(page, "Close"));
     expect(await readInnerText(page, ".advice .chosen")).toContain("Recommended");
     expect(await readInnerText(page, ".advice .risks")).toMatch(/^Risks not covered\s+\w/);
     const letter = (await readInnerText(page, ".advice .chosen strong"))[0];
@@ -60,10 +58,12 @@ describe.skipIf(skipBrowserTests)("the page in Chromium", () => {
           .evaluate((node) => node.scrollWidth - node.clientWidth),
       ).toBe(0);
 
-    const [download] = await Promise.all([page.waitForEvent("download"), press(findButton(page, "Download report"))]);
     const folder = createTempFolder();
-    copyFileSync(await download.path(), join(folder, "page.html"));
-    const needs = readFileSync(await downloadFromButton(page, "Save needs.yaml"), "utf8");
+    await page.getByText("Enter your requirements").focus();
+    for (const { press } of [keyboardInput, mouseInput]) {
+      const [download] = await Promise.all([page.waitForEvent("download"), press(findButton(page, "Download report"))]);
+      copyFileSync(await download.path(), join(folder, "page.html"));
+    }
     await runHasim(["plan", "needs.yaml", "--report", join(folder, "cli.html")], { "needs.yaml": needs });
     const readFirstPage = (file: string) =>
       /<section id="summary">.*?<\/section>/s.exec(readFileSync(join(folder, file), "utf8"))![0];

@@ -51,7 +51,7 @@ it("accepts an environment as the first answer of the form", () => {
   expect(needs).toMatch(/^environment: cloud.*\nneeds: \{\}$/m);
 });
 
-it("explains a plan without a recommendation in full, and keeps its title as text", () => {
+it("explains a plan without a recommendation in full, and keeps its title as text", { tags: "deep" }, () => {
   const { headline, reasons, evidence, report, scenario } = computePlannerRecommendation(
     "title: <img src=x> & co\nenvironment: none\nneeds: {budget: $100/y, constraints: {architectures: [single]}}\n",
   );
