@@ -38,6 +38,12 @@ describe("the chart of cost against downtime", () => {
     expect(svg).not.toContain("<b>");
   });
 
+  it("leaves out options that cost far more than any named one, and says so", () => {
+    const svg = drawCostDowntimeChart([option(1000, 60, 0), option(1200, 90), option(9000, 90)], "USD");
+    expect(findMarkers(svg)).toHaveLength(2);
+    expect(svg).toContain("Not shown: 1 more expensive option<");
+  });
+
   it("places an option that is free, or has no downtime, or an unbounded one", () => {
     const svg = drawCostDowntimeChart([option(0, 0, 0), option(0, Number.POSITIVE_INFINITY, 1)], "EUR");
     expect(findMarkers(svg)).toHaveLength(2);

@@ -2,6 +2,7 @@
 // percentages, so that the chart fills any width and its text keeps its size.
 
 import { formatMoneyAmount } from "../../input/format/numbers.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { range, unique } from "../../kernel/collections.js";
 import { log } from "../../kernel/math/deterministicMath.js";
@@ -70,6 +71,8 @@ export function listChartedOptions(plan: PlanResult, rows: readonly ComparisonRo
 const [TOP, HEIGHT] = [38, 220];
 /** Labels are placed for a plot this many pixels wide, which fits a phone. A wider one only gives them more room. */
 const NARROW_WIDTH = 320;
+/** The axis ends at this multiple of the highest cost with a letter, so that outliers do not squeeze the rest. */
+const MAX_COST_RATIO = 1.5;
 /** The marker of each of `CANDIDATE_KINDS`, as a path of radius 1. */
 const SHAPES = ["M0-1.5L1.5 0L0 1.5L-1.5 0Z", "M-1 0A1 1 0 0 0 1 0A1 1 0 0 0-1 0", "M0-1.1L1.1.9H-1.1Z", X_SHAPE];
 
@@ -90,7 +93,9 @@ function roundUpStep(minimum: number): number {
 }
 
 /** Draws each option's annual cost against its downtime, and a legend of the markers, as HTML. All text is escaped. */
-export function drawCostDowntimeChart(options: readonly ChartedOption[], currency: string): string {
+export function drawCostDowntimeChart(all: readonly ChartedOption[], currency: string): string {
+  const limit = MAX_COST_RATIO * Math.max(...all.map(({ cost, index }) => (index >= 0 ? cost : 0)));
+  const options = all.filter(({ cost }) => limit === 0 || cost <= limit);
   const { domain, axis } = createLogTimeAxis(options.map(({ seconds }) => seconds));
   const maxCost = 1.08 * Math.max(1, ...options.map(({ cost }) => cost));
   const toX = (cost: number) => (NARROW_WIDTH * cost) / maxCost;
@@ -103,7 +108,11 @@ export function drawCostDowntimeChart(options: readonly ChartedOption[], currenc
     .sort((a, b) => a.index - b.index)
     .map((point) => ({ ...point, text: toOptionLetter(point.index), point }));
   const bottom = TOP + HEIGHT;
-  const labels = placeLabelsWithoutOverlap(lettered, [...lettered, ...samplePolyline(front)], NARROW_WIDTH, bottom);
+  // Where the chart is crowded, a letter may cover an option that has none.
+  const [clear, crowded] = [points, lettered].map((obstacles) =>
+    placeLabelsWithoutOverlap(lettered, [...obstacles, ...samplePolyline(front)], NARROW_WIDTH, bottom),
+  );
+  const labels = clear.length < crowded.length ? crowded : clear;
   const step = roundUpStep(maxCost / 5);
   const drawLine = (x1: number, y1: number, x2: number, y2: number, style: string) =>
     `<line x1="${toPercent(x1)}" y1="${y1.toFixed(1)}" x2="${toPercent(x2)}" y2="${y2.toFixed(1)}" stroke="currentColor" ${style}/>`;
@@ -143,6 +152,9 @@ export function drawCostDowntimeChart(options: readonly ChartedOption[], currenc
       (kind) =>
         `<span><svg width="14" height="12" viewBox="-7 -7 14 12" aria-hidden="true">${drawMarker(kind, 4)}</svg>&nbsp;${CANDIDATE_KINDS[kind]}</span>`,
     ),
+    options.length < all.length
+      ? `<span class="muted">Not shown: ${formatCountWithNoun(all.length - options.length, "more expensive option")}</span>`
+      : "",
     "</p>",
   ].join("\n");
 }
