@@ -1,5 +1,3 @@
-import type { MixtureDistribution } from "../../kernel/distributions/composite/mixture.js";
-import type { ShiftedDistribution } from "../../kernel/distributions/composite/shifted.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { LognormalDistribution } from "../../kernel/distributions/lognormal.js";
 import { exp, log, log1p } from "../../kernel/math/deterministicMath.js";
@@ -8,6 +6,7 @@ import type { RandomStream } from "../../kernel/random/randomStream.js";
 import { pickWeightedBranch } from "../simulation/pickWeightedBranch.js";
 import { createLengthBiasedSampler, type DurationSampler } from "./lengthBiasedSampler.js";
 import { isRareOutcome, type PathSamplingStrategy } from "./pathSamplingInterface.js";
+import { createTimerList, type PathTimer } from "./pathTimer.js";
 import type { SplittableSamplePath } from "./splittableSamplePath.js";
 
 /**
@@ -78,7 +77,7 @@ export class FailureBiasing implements PathSamplingStrategy {
   private readonly path: SplittableSamplePath;
   private readonly stream: RandomStream;
   private readonly reach: number;
-  private readonly biasing: FailureBiasingOptions;
+  private readonly biasing: Required<FailureBiasingOptions>;
   /** If at least this many faults are expected before the next repair ends, nothing is biased. */
   private readonly maxHazard: number;
   /** The probability that the plan fires a clock. */
@@ -89,17 +88,11 @@ export class FailureBiasing implements PathSamplingStrategy {
   /** The most recently computed ratio and its logarithm, as a cache. */
   private ratio = 1;
   private logOfRatio = 0;
-  /**
-   * The clocks in the plan: their number, ids, cumulative hazards at planning time, hazards over the window, and
-   * selection probabilities.
-   */
+  /** The clocks in the plan, in the first `planned` elements. */
+  private readonly clocks = createTimerList();
   private planned = 0;
-  private readonly ids: Int32Array;
-  private readonly hazard: Float64Array;
-  private readonly windowHazard: Float64Array;
-  private readonly pickProbability: Float64Array;
-  /** The index in the plan of the clock that will fire; −1 if none. */
-  private forcedIndex = -1;
+  /** The clock that will fire; null if none. */
+  private forced: PathTimer | null = null;
   private end = 0;
   private changes = -1;
   /**
@@ -111,12 +104,9 @@ export class FailureBiasing implements PathSamplingStrategy {
   private intensity = 1;
   /** Number of choices with a rare outcome that the branch has encountered. */
   private choices = 0;
-  /** The current choice's weights, conditional on whether its outcome is rare. */
-  private readonly outcomeWeights: number[] = [];
   private readonly biasedSampler: (distribution: Distribution) => DurationSampler | null = memoize((distribution) =>
     distribution.variance > 0 ? createLengthBiasedSampler(distribution) : null,
   );
-  private readonly hasHazard: (distribution: Distribution) => boolean = memoize(hasScalableHazard);
 
   /**
    * `reach` is the mean length of an excursion in seconds. It is the forcing window while no long activity is pending.
@@ -125,13 +115,8 @@ export class FailureBiasing implements PathSamplingStrategy {
     this.path = path;
     this.stream = stream;
     this.reach = reach;
-    this.biasing = biasing;
+    this.biasing = { force: biasing.force, balance: biasing.balance, misweight: biasing.misweight ?? 1 };
     this.maxHazard = -log1p(-biasing.force);
-    const size = path.distribution.length;
-    this.ids = new Int32Array(size);
-    this.hazard = new Float64Array(size);
-    this.windowHazard = new Float64Array(size);
-    this.pickProbability = new Float64Array(size);
   }
 
   /** The likelihood ratio of the branch so far. */
@@ -155,25 +140,20 @@ export class FailureBiasing implements PathSamplingStrategy {
     this.choices = 0;
     const { path } = this;
     for (let i = 0; i < path.runningCount; i++) {
-      const id = path.running[i]!;
-      if (!this.isSmooth(id)) path.redraw(id);
+      const clock = path.running[i]!;
+      if (!clock.canBeBiased) path.redraw(clock);
     }
   }
 
-  delay(distribution: Distribution): number {
-    if (
-      !this.isActive ||
-      this.hasBiasedDelay ||
-      this.intensity < 1 ||
-      distribution.mean * LONG_ACTIVITY_RATIO < this.reach
-    )
+  delay({ distribution, mean }: PathTimer): number {
+    if (!this.isActive || this.hasBiasedDelay || this.intensity < 1 || mean * LONG_ACTIVITY_RATIO < this.reach)
       return distribution.sample(this.stream);
     const biased = this.biasedSampler(distribution);
     if (biased === null) return distribution.sample(this.stream);
     this.hasBiasedDelay = true;
     if (favorsTail(distribution)) return this.sampleHeavyTail(distribution);
     const seconds = this.stream.uniform() < 0.5 ? distribution.sample(this.stream) : biased(this.stream);
-    this.multiplyRatio(1 / (0.5 + (0.5 * seconds) / distribution.mean));
+    this.multiplyRatio(1 / (0.5 + (0.5 * seconds) / mean));
     return seconds;
   }
 
@@ -191,19 +171,15 @@ export class FailureBiasing implements PathSamplingStrategy {
     return seconds;
   }
 
-  private isSmooth(id: number): boolean {
-    return this.path.isLiveGroup(id) || this.hasHazard(this.path.distribution[id]!);
-  }
-
   private multiplyRatio(ratio: number): void {
     const gain = log(ratio);
     this.logRatio += gain;
     this.logBefore += gain;
   }
 
-  residualLife(id: number, distribution: Distribution, age: number): number {
-    if (!this.isActive || !this.isSmooth(id)) return distribution.residual(age, this.stream);
-    return Number.POSITIVE_INFINITY;
+  residualLife(clock: PathTimer): number {
+    if (this.isActive && clock.canBeBiased) return Number.POSITIVE_INFINITY;
+    return clock.distribution.residual(clock.age, this.stream);
   }
 
   /**
@@ -217,37 +193,40 @@ export class FailureBiasing implements PathSamplingStrategy {
     const isRare = stream.uniform() < probability;
     this.multiplyRatio(isRare ? rare / probability : (1 - rare) / (1 - probability));
     const share = isRare ? rare : 1 - rare;
-    const { outcomeWeights } = this;
-    outcomeWeights.length = weights.length;
-    for (let i = 0; i < outcomeWeights.length; i++)
-      outcomeWeights[i] = isRareOutcome(weights[i]!) === isRare ? weights[i]! / share : 0;
-    return pickWeightedBranch(stream.uniform(), outcomeWeights);
+    // Draw the outcome, conditional on whether it is rare.
+    const last = weights.length - 1;
+    let rest = stream.uniform();
+    for (let i = 0; i < last; i++) {
+      if (isRareOutcome(weights[i]!) === isRare) rest -= weights[i]! / share;
+      if (rest < 0) return i;
+    }
+    return last;
   }
 
   uniform(): number {
     return this.stream.uniform();
   }
 
-  /** Updates the likelihood ratio to the current time, just before activity `next` fires (−1 for none). */
-  updateRatio(next: number): void {
+  /** Updates the likelihood ratio to the current time, just before the timer `next` fires (null for none). */
+  updateRatio(next: PathTimer | null): void {
     this.hasBiasedDelay = false;
-    if (this.planned === 0) return;
-    const { path, ids, hazard, windowHazard, pickProbability, forcedIndex } = this;
+    const { clocks, planned, forced, force } = this;
+    if (planned === 0) return;
+    const { now } = this.path;
+    const isForced = forced !== null && next === forced;
     let total = 0;
     let passed = 0;
-    for (let k = 0; k < this.planned; k++) {
-      const id = ids[k]!;
-      const since = Math.max(0, path.hazardAt(id, path.now) - hazard[k]!);
+    for (let k = 0; k < planned; k++) {
+      const clock = clocks[k]!;
+      const since = Math.max(0, clock.hazardAt(now) - clock.startHazard);
       total += since;
-      passed += (pickProbability[k]! * since) / windowHazard[k]!;
+      passed += (clock.pickProbability * since) / clock.windowHazard;
     }
-    const { force } = this;
-    const { misweight = 1 } = this.biasing;
     this.logRatio =
       this.logBefore -
       total +
-      (forcedIndex >= 0 && next === ids[forcedIndex]
-        ? log((misweight * windowHazard[forcedIndex]!) / (force * pickProbability[forcedIndex]!))
+      (isForced
+        ? log((this.biasing.misweight * forced.windowHazard) / (force * forced.pickProbability))
         : -log1p(-force * Math.min(1, passed)));
   }
 
@@ -276,9 +255,9 @@ export class FailureBiasing implements PathSamplingStrategy {
   private isOutageLasting(): boolean {
     const { path } = this;
     const min = this.longestMean() / LONG_ACTIVITY_RATIO;
-    for (let i = 0; i < path.runningCount; i++) {
-      const id = path.running[i]!;
-      if (path.isClock[id] === 0 && (path.isReaction(id) || path.mean[id]! < min)) return false;
+    for (let i = 0; i < path.delayCount; i++) {
+      const timer = path.delays[i]!;
+      if (timer.mean < min || path.isReaction(timer)) return false;
     }
     return true;
   }
@@ -290,18 +269,15 @@ export class FailureBiasing implements PathSamplingStrategy {
     this.planned = 0;
     this.until = Number.POSITIVE_INFINITY;
     for (let i = 0; i < path.runningCount; i++) {
-      const id = path.running[i]!;
-      if (path.isClock[id] === 1) path.redraw(id);
+      const timer = path.running[i]!;
+      if (timer.isClock) path.redraw(timer);
     }
   }
 
   private longestMean(): number {
     const { path } = this;
     let longest = this.reach;
-    for (let i = 0; i < path.runningCount; i++) {
-      const id = path.running[i]!;
-      if (path.isClock[id] === 0) longest = Math.max(longest, path.mean[id]!);
-    }
+    for (let i = 0; i < path.delayCount; i++) longest = Math.max(longest, path.delays[i]!.mean);
     return longest;
   }
 
@@ -310,102 +286,76 @@ export class FailureBiasing implements PathSamplingStrategy {
     const { path } = this;
     const min = this.longestMean() / LONG_ACTIVITY_RATIO;
     let end = Number.POSITIVE_INFINITY;
-    for (let i = 0; i < path.runningCount; i++) {
-      const id = path.running[i]!;
-      if (path.isClock[id] === 0 && path.mean[id]! >= min) end = Math.min(end, path.dueAt[id]!);
+    for (let i = 0; i < path.delayCount; i++) {
+      const timer = path.delays[i]!;
+      if (timer.mean >= min && timer.dueAt < end) end = timer.dueAt;
     }
     return end;
   }
 
   private plan(until: number, faults: number): void {
-    const { path, ids, hazard, windowHazard, pickProbability } = this;
+    const { path, clocks } = this;
+    const { running, runningCount, now } = path;
     this.until = until;
-    this.forcedIndex = -1;
+    this.forced = null;
     let total = 0;
     let count = 0;
-    for (let i = 0; i < path.runningCount; i++) {
-      const id = path.running[i]!;
-      if (path.isClock[id] === 0 || path.speed[id] === 0 || !this.isSmooth(id)) continue;
-      path.dueAt[id] = Number.POSITIVE_INFINITY;
-      const reached = path.hazardAt(id, path.now);
-      const increment = path.hazardAt(id, until) - reached;
+    for (let i = 0; i < runningCount; i++) {
+      const clock = running[i]!;
+      if (!clock.canBeBiased || clock.speed === 0) continue;
+      clock.dueAt = Number.POSITIVE_INFINITY;
+      const reached = clock.hazardAt(now);
+      const increment = clock.hazardAt(until) - reached;
       if (!(increment > 0)) continue;
       if (increment >= FREQUENT_HAZARD) {
-        this.drawUnbiased(id);
+        this.drawUnbiased(clock);
         continue;
       }
-      ids[count] = id;
-      hazard[count] = reached;
-      windowHazard[count] = increment;
+      clock.startHazard = reached;
+      clock.windowHazard = increment;
+      clocks[count++] = clock;
       total += increment;
-      count++;
     }
     if (total >= this.maxHazard) {
       this.until = Number.POSITIVE_INFINITY;
-      for (let k = 0; k < count; k++) this.drawUnbiased(ids[k]!);
+      for (let k = 0; k < count; k++) this.drawUnbiased(clocks[k]!);
       count = 0;
     }
     this.planned = count;
     const { balance } = this.biasing;
     const force = this.intensity * this.biasing.force;
-    const window = until - path.now;
+    const window = until - now;
     // Never force with much less than the natural probability, since suppressed faults would get large weights.
     this.force = Math.max(
       total / (1 + total),
       (force * window) / (window + (OUTSIDE_WINDOW_FRACTION * this.reach) / faults),
     );
-    for (let k = 0; k < count; k++) pickProbability[k] = balance / count + ((1 - balance) * windowHazard[k]!) / total;
+    const even = balance / count;
+    for (let k = 0; k < count; k++) {
+      const clock = clocks[k]!;
+      clock.pickProbability = even + ((1 - balance) * clock.windowHazard) / total;
+    }
     if (count > 0 && this.stream.uniform() < this.force) this.forceFault();
   }
 
   /** Lets a clock that already fires often enough follow its true distribution until the next plan. */
-  private drawUnbiased(id: number): void {
-    const { path } = this;
-    const age = path.ageAt(id, path.now);
-    path.dueAt[id] = path.now + path.distribution[id]!.residual(age, this.stream) / path.speed[id]!;
+  private drawUnbiased(clock: PathTimer): void {
+    const { now } = this.path;
+    clock.dueAt = now + clock.distribution.residual(clock.ageAt(now), this.stream) / clock.speed;
   }
 
   private forceFault(): void {
-    const { path, ids, hazard, windowHazard, pickProbability, stream } = this;
+    const { clocks, stream } = this;
+    const { now } = this.path;
     let left = stream.uniform();
     let k = 0;
-    while (k < this.planned - 1 && left >= pickProbability[k]!) left -= pickProbability[k++]!;
-    const id = ids[k]!;
-    const age = path.ageAt(id, path.now);
-    const reached = path.distribution[id]!.inverseHazard(hazard[k]! + stream.uniform() * windowHazard[k]!);
-    this.forcedIndex = k;
-    path.dueAt[id] = Math.min(this.until, path.now + Math.max(0, reached - age) / path.speed[id]!);
+    while (k < this.planned - 1 && left >= clocks[k]!.pickProbability) left -= clocks[k++]!.pickProbability;
+    const clock = clocks[k]!;
+    const reached = clock.ageAtHazard(clock.startHazard + stream.uniform() * clock.windowHazard);
+    this.forced = clock;
+    clock.dueAt = Math.min(this.until, now + Math.max(0, reached - clock.ageAt(now)) / clock.speed);
   }
 }
 
 const favorsTail = (distribution: Distribution): distribution is LognormalDistribution =>
   (distribution as LognormalDistribution).favorsTail === true;
-
-/**
- * On a lattice this fine relative to the mean, as with heartbeats, each point has so little probability that the
- * stepwise hazard equals a smooth one to that many digits.
- */
-const MAX_LATTICE_FRACTION = 1e-4;
-
-/**
- * Returns whether a distribution has a hazard rate that can be scaled. It has none if a single value has positive
- * probability, or if its support is bounded (uniform): the hazard is then unbounded, and so would be the variance of
- * the weights.
- */
-export function hasScalableHazard(distribution: Distribution): boolean {
-  switch (distribution.kind) {
-    case "exponential":
-      return Number.isFinite(distribution.mean);
-    case "weibull":
-    case "lognormal":
-    case "gamma":
-    case "hyperexponential":
-      return true;
-    case "mixture":
-      return (distribution as MixtureDistribution).parts.every((u) => hasScalableHazard(u.distribution));
-    case "shifted":
-      return hasScalableHazard((distribution as ShiftedDistribution).distribution);
-    default:
-      return distribution.lattice !== undefined && distribution.lattice < MAX_LATTICE_FRACTION * distribution.mean;
-  }
-}

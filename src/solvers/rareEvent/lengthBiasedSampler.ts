@@ -86,14 +86,21 @@ interface WeightedSampler {
   readonly sample: DurationSampler;
 }
 
+/** Chooses a part by binary search, since an empirical distribution may have thousands. */
 function mixSamplers(parts: readonly WeightedSampler[]): DurationSampler {
-  const total = parts.reduce((sum, { weight }) => sum + weight, 0);
+  let total = 0;
+  const cumulative = Float64Array.from(parts, ({ weight }) => {
+    total += weight;
+    return total;
+  });
   return (stream) => {
-    let left = stream.uniform() * total;
-    for (const { weight, sample } of parts) {
-      left -= weight;
-      if (left < 0) return sample(stream);
+    const target = stream.uniform() * total;
+    let low = 0;
+    for (let high = parts.length - 1; low < high; ) {
+      const middle = (low + high) >> 1;
+      if (target < cumulative[middle]!) high = middle;
+      else low = middle + 1;
     }
-    return parts[parts.length - 1]!.sample(stream);
+    return parts[low]!.sample(stream);
   };
 }

@@ -15,25 +15,39 @@ const FIRST_PATH = ReplicationResultColumn.SERVICE_OUTAGES;
 const LAST_PATH = ReplicationResultColumn.SPLIT_BRAINS;
 const UNBOUNDED_HORIZON = 1000 * YEAR;
 
-/** Holds durations until their weight is known. */
+/**
+ * Holds durations until their weight is known, and then until the replication ends: the histogram does not fit in the
+ * CPU cache, and the misses cost less when many overlap.
+ */
 class PendingDurations implements DurationCollector {
   readonly weighted = new WeightedHistogram();
-  private pending = new Float64Array(16);
+  /** Pairs of a duration and its weight, up to `size`. Those up to `weighed` have their weight. */
+  private pending = new Float64Array(1024);
   private size = 0;
+  private weighed = 0;
   /** If set, durations and weights are appended here instead, so that another thread can add them up. */
   tape: number[] | null = null;
 
   add(seconds: number): void {
-    if (this.size === this.pending.length) this.pending = withRoom(this.pending, this.size + 1);
-    this.pending[this.size++] = seconds;
+    if (this.size === this.pending.length) this.pending = withRoom(this.pending, this.size + 2);
+    this.pending[this.size] = seconds;
+    this.size += 2;
   }
 
-  flush(weight: number, replication: number): void {
-    for (let i = 0; i < this.size && weight > 0; i++) {
-      if (this.tape) this.tape.push(this.pending[i]!, weight);
-      else this.weighted.add(this.pending[i]!, weight, replication);
+  /** Gives the latest durations their weight, or drops them if it is 0. */
+  weigh(weight: number): void {
+    if (!(weight > 0)) this.size = this.weighed;
+    for (; this.weighed < this.size; this.weighed += 2) this.pending[this.weighed + 1] = weight;
+  }
+
+  flush(replication: number): void {
+    const { pending, weighed, tape, weighted } = this;
+    for (let i = 0; i < weighed; i += 2) {
+      if (tape) tape.push(pending[i]!, pending[i + 1]!);
+      else weighted.add(pending[i]!, pending[i + 1]!, replication);
     }
     this.size = 0;
+    this.weighed = 0;
   }
 }
 
@@ -45,7 +59,7 @@ export class LikelihoodWeightedTally implements SimulationEventListener {
   readonly row: Float64Array;
   /** The durations of detections, recoveries and outages. */
   readonly durations = [new PendingDurations(), new PendingDurations(), new PendingDurations()] as const;
-  replication = 0;
+  private replication = 0;
   /** Whether the current excursion has had an outage. */
   hasFailed = false;
   /**
@@ -144,17 +158,11 @@ export class LikelihoodWeightedTally implements SimulationEventListener {
       this.hasNewMarks = true;
     }
     if (!this.hasNewMarks) return;
-    for (let i = 0; i < this.durations.length; i++) this.durations[i]!.flush(weight, this.replication);
+    for (let i = 0; i < this.durations.length; i++) this.durations[i]!.weigh(weight);
     this.hasNewMarks = false;
-    for (let column = FIRST_PATH; column <= LAST_PATH; column++) this.flushColumn(column, weight);
-    while (this.dirtyColumns.length > 0) this.flushColumn(this.dirtyColumns.pop()!, weight);
-  }
-
-  private flushColumn(column: number, weight: number): void {
-    const { row, unweighted } = this;
-    if (unweighted[column] === 0) return;
-    row[column]! += weight * unweighted[column]!;
-    unweighted[column] = 0;
+    const { row, unweighted, dirtyColumns } = this;
+    for (let column = FIRST_PATH; column <= LAST_PATH; column++) moveWeighted(unweighted, row, column, weight);
+    while (dirtyColumns.length > 0) moveWeighted(unweighted, row, dirtyColumns.pop()!, weight);
   }
 
   /**
@@ -163,6 +171,7 @@ export class LikelihoodWeightedTally implements SimulationEventListener {
    */
   finish(horizon: number, events: number): void {
     for (let i = 0; i < this.baseline.length; i++) this.row[REWARDS + i]! += this.baseline[i]! * horizon;
+    for (const durations of this.durations) durations.flush(this.replication);
     this.row[ReplicationResultColumn.EVENTS] = events;
     this.row[ReplicationResultColumn.FIRST_OUTAGE] = Number.POSITIVE_INFINITY;
   }
@@ -178,4 +187,9 @@ export class LikelihoodWeightedTally implements SimulationEventListener {
     this.row[OUTAGE_SECONDS]! += weight * seconds;
     this.row[OUTAGE_SQUARES]! += weight * seconds * seconds;
   }
+}
+
+function moveWeighted(from: Float64Array, to: Float64Array, column: number, weight: number): void {
+  to[column]! += weight * from[column]!;
+  from[column] = 0;
 }

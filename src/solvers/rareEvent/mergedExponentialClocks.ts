@@ -1,10 +1,9 @@
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { withRoom } from "../../kernel/portable.js";
+import { PathTimer } from "./pathTimer.js";
 
-/** Initial capacity of a group's member list. */
-const INITIAL_CAPACITY = 8;
-/** Up to this many elements, copying in a loop is faster than creating a view. */
-const MAX_LOOP_COPY = 64;
+/** Up to this many elements, copying in a loop is faster than calling `set`. */
+const MAX_LOOP_COPY = 12;
 
 /**
  * Groups of exponential clocks with the same distribution and speed. By superposition of Poisson processes, a group
@@ -12,94 +11,93 @@ const MAX_LOOP_COPY = 64;
  * no more than a few.
  */
 export class MergedExponentialClocks {
-  /** For each group: the distribution, a member's speed, and the member count. An empty group's slot is reused. */
-  readonly distributions: Distribution[] = [];
-  readonly speeds: number[] = [];
-  readonly counts: number[] = [];
-  /** The group of each clock; −1 for none. */
-  readonly groupOfClock: Int32Array;
-  private readonly members: Int32Array[] = [];
-  /** The index of each clock in its group's member list. */
-  private readonly position: Int32Array;
+  /** An empty group is reused. */
+  private readonly groups = [new PathTimer(0, true, true)];
+  /** Two numbers for each clock: the index of its group, −1 for none, and its index among the group's members. */
+  private readonly places: Int32Array;
 
   /** Clock ids must be below `clocks`. */
   constructor(clocks: number) {
-    this.groupOfClock = new Int32Array(clocks).fill(-1);
-    this.position = new Int32Array(clocks);
+    this.places = new Int32Array(2 * clocks).fill(-1);
   }
 
   /** Empties all groups. */
   clear(): void {
-    this.groupOfClock.fill(-1);
-    this.counts.fill(0);
+    this.places.fill(-1);
+    for (const group of this.groups) group.count = 0;
   }
 
-  /** Copies the groups of another instance. */
+  /** Copies the groups of another instance, without their ages. */
   copy(other: MergedExponentialClocks): void {
-    this.groupOfClock.set(other.groupOfClock);
-    this.position.set(other.position);
-    for (let group = other.counts.length; group < this.counts.length; group++) this.counts[group] = 0;
-    for (let group = 0; group < other.counts.length; group++) {
-      const count = other.counts[group]!;
-      if (this.members.length === group) this.members.push(new Int32Array(INITIAL_CAPACITY));
-      this.distributions[group] = other.distributions[group]!;
-      this.speeds[group] = other.speeds[group]!;
-      this.counts[group] = count;
-      if (this.members[group]!.length < count) this.members[group] = new Int32Array(2 * count);
-      const from = other.members[group]!;
-      const to = this.members[group]!;
-      if (count > MAX_LOOP_COPY) to.set(from.subarray(0, count));
-      else for (let i = 0; i < count; i++) to[i] = from[i]!;
+    this.places.set(other.places);
+    for (let i = other.groups.length; i < this.groups.length; i++) this.groups[i]!.count = 0;
+    for (let i = 0; i < other.groups.length; i++) {
+      const { distribution, memberSpeed, count, members: from } = other.groups[i]!;
+      const group = this.getGroup(i);
+      group.setDistribution(distribution);
+      group.memberSpeed = memberSpeed;
+      group.count = count;
+      if (group.members.length < from.length) group.members = new Int32Array(from.length);
+      const to = group.members;
+      if (count > MAX_LOOP_COPY) to.set(from);
+      else for (let member = 0; member < count; member++) to[member] = from[member]!;
     }
+  }
+
+  /** Returns the group with this index, creating it if it is the next one. */
+  getGroup(index: number): PathTimer {
+    if (index === this.groups.length) this.groups.push(new PathTimer(index, true, true));
+    return this.groups[index]!;
+  }
+
+  /** Returns the group that a clock is in; null for none. */
+  findGroupOfClock(clock: number): PathTimer | null {
+    const index = this.places[2 * clock]!;
+    return index < 0 ? null : this.groups[index]!;
   }
 
   /**
    * Adds an ungrouped clock to the group for its distribution and speed.
    * @returns the group.
    */
-  join(clock: number, distribution: Distribution, speed: number): number {
+  join(clock: number, distribution: Distribution, speed: number): PathTimer {
+    const { places } = this;
     const group = this.findGroup(distribution, speed);
-    const position = this.counts[group]!++;
-    if (position === this.members[group]!.length) this.members[group] = withRoom(this.members[group]!, position + 1);
-    this.members[group]![position] = clock;
-    this.position[clock] = position;
-    this.groupOfClock[clock] = group;
+    const position = group.count++;
+    if (position === group.members.length) group.members = withRoom(group.members, position + 1);
+    group.members[position] = clock;
+    places[2 * clock] = group.id;
+    places[2 * clock + 1] = position;
     return group;
   }
 
-  /**
-   * Removes a clock from its group.
-   * @returns the group.
-   */
-  leave(clock: number): number {
-    const group = this.groupOfClock[clock]!;
-    const members = this.members[group]!;
-    const last = members[--this.counts[group]!]!;
-    const position = this.position[clock]!;
+  /** Removes a clock from the group that it is in. */
+  leave(clock: number, group: PathTimer): void {
+    const { places } = this;
+    const { members } = group;
+    const last = members[--group.count]!;
+    const position = places[2 * clock + 1]!;
     members[position] = last;
-    this.position[last] = position;
-    this.groupOfClock[clock] = -1;
+    places[2 * last + 1] = position;
+    places[2 * clock] = -1;
+  }
+
+  private findGroup(distribution: Distribution, speed: number): PathTimer {
+    const { groups } = this;
+    for (let i = 0; i < groups.length; i++) {
+      const group = groups[i]!;
+      if (group.distribution === distribution && group.memberSpeed === speed) return group;
+    }
+    return this.openGroup(distribution, speed);
+  }
+
+  private openGroup(distribution: Distribution, speed: number): PathTimer {
+    const { groups } = this;
+    let index = 0;
+    while (index < groups.length && groups[index]!.count > 0) index++;
+    const group = this.getGroup(index);
+    group.setDistribution(distribution);
+    group.memberSpeed = speed;
     return group;
-  }
-
-  /** Picks a member of a group with equal probability, using a number that is uniform on (0, 1). */
-  pick(group: number, uniform: number): number {
-    return this.members[group]![Math.floor(uniform * this.counts[group]!)]!;
-  }
-
-  private findGroup(distribution: Distribution, speed: number): number {
-    const { distributions, speeds, counts } = this;
-    let free = -1;
-    for (let group = 0; group < counts.length; group++) {
-      if (distributions[group] === distribution && speeds[group] === speed) return group;
-      if (free < 0 && counts[group] === 0) free = group;
-    }
-    if (free < 0) {
-      free = counts.push(0) - 1;
-      this.members.push(new Int32Array(INITIAL_CAPACITY));
-    }
-    distributions[free] = distribution;
-    speeds[free] = speed;
-    return free;
   }
 }

@@ -46,7 +46,7 @@ export function runRareEventPilot(
   let excursionTime = 0;
   while (path.events - eventsBefore < events && (excursions === 0 || shouldContinue())) {
     const next = path.findNext();
-    if (next < 0) break;
+    if (next === null) break;
     const from = path.due;
     path.now = from;
     path.execute(next);
@@ -77,17 +77,11 @@ function inconclusive(outcome: "lost" | "quiet", path: SplittableSamplePath): Ra
   };
 }
 
-/** The path's `distribution` array has a hole for each activity that never started. */
 function countNonExponential({
-  distribution,
-  isClock,
+  timers,
 }: SplittableSamplePath): Pick<RareEventPilotResult, "nonExponential" | "agingClocks"> {
-  let nonExponential = 0;
-  let agingClocks = 0;
-  distribution.forEach(({ kind, mean }, id) => {
-    if (kind === "exponential" || mean === Number.POSITIVE_INFINITY) return;
-    nonExponential++;
-    agingClocks += isClock[id]!;
-  });
-  return { nonExponential, agingClocks };
+  const found = timers.filter(
+    (timer) => timer !== null && timer.distribution.kind !== "exponential" && timer.mean !== Number.POSITIVE_INFINITY,
+  );
+  return { nonExponential: found.length, agingClocks: found.filter((timer) => timer?.isClock).length };
 }

@@ -1,4 +1,3 @@
-import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { memoize } from "../../kernel/memoize.js";
 import { NamedRandomStreams } from "../../kernel/random/namedStreams.js";
 import type { RandomStream } from "../../kernel/random/randomStream.js";
@@ -8,15 +7,11 @@ import {
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
 } from "../simulation/observers/measurementSpec.js";
-import {
-  DEFAULT_FAILURE_BIASING,
-  FailureBiasing,
-  type FailureBiasingOptions,
-  hasScalableHazard,
-} from "./failureBiasing.js";
+import { DEFAULT_FAILURE_BIASING, FailureBiasing, type FailureBiasingOptions } from "./failureBiasing.js";
 import { createLengthBiasedSampler } from "./lengthBiasedSampler.js";
 import { LikelihoodWeightedTally } from "./likelihoodWeightedTally.js";
 import { createUnbiasedSampling } from "./pathSamplingInterface.js";
+import { createTimerList, type PathTimer } from "./pathTimer.js";
 import {
   type ExcursionFaultCountWindow,
   runUntilHealthy,
@@ -101,8 +96,11 @@ export class RareEventSimulator {
   private readonly streams: NamedRandomStreams;
   private readonly trunkStream: RandomStream;
   private readonly branchStream: RandomStream;
-  private readonly isRare: (distribution: Distribution) => boolean;
-  private readonly rareHazard: Float64Array;
+  /** The firing rate per second below which a clock is rare. */
+  private readonly rareRate: number;
+  /** Scratch space for the rare clocks of one healthy stretch. */
+  private readonly rareClocks = createTimerList();
+  private readonly lengthBiasedSampler = memoize(createLengthBiasedSampler);
   private readonly afterSecondFault: ExcursionFaultCountWindow;
 
   /** `reach` is the approximate mean length of an excursion, in seconds. */
@@ -125,14 +123,10 @@ export class RareEventSimulator {
     this.tally = new LikelihoodWeightedTally(this.trunk, observation);
     this.afterSecondFault = { from: 2, to: Number.POSITIVE_INFINITY, factor: 1 / tuning.branches };
     this.trunk.reset();
-    const rate = RARE_RATE_FRACTION * averageRate(this.trunk);
-    const hasLowRate = ({ mean }: Distribution) => mean < Number.POSITIVE_INFINITY && 1 / mean < rate;
-    this.isRare = memoize((distribution) => hasLowRate(distribution) && hasScalableHazard(distribution));
-    const unforced = listRunningClocks(this.trunk)
-      .map((id) => this.trunk.distribution[id]!)
-      .filter((distribution) => hasLowRate(distribution) && !hasScalableHazard(distribution));
-    this.longestUnforcedMean = unforced.reduce((max, { mean }) => Math.max(max, mean), 0);
-    this.rareHazard = new Float64Array(this.trunk.distribution.length);
+    this.rareRate = RARE_RATE_FRACTION * averageRate(this.trunk);
+    this.longestUnforcedMean = listRunningClocks(this.trunk)
+      .filter((clock) => this.hasLowRate(clock) && !clock.canBeBiased)
+      .reduce((max, { mean }) => Math.max(max, mean), 0);
   }
 
   /** Runs one replication and returns its row. */
@@ -146,11 +140,11 @@ export class RareEventSimulator {
       const due = Math.min(trunk.due, end);
       if (due > start) tally.accumulateHealthy(trunk, due - Math.max(trunk.now, start));
       if (due > start) this.runRareClockBranch(Math.max(trunk.now, start), due, end);
-      if (next < 0 || trunk.due >= end) break;
+      if (next === null || trunk.due >= end) break;
       const isCounted = trunk.due >= start;
       if (isCounted) this.excursions++;
       tally.firstHalf = trunk.due < start + observation.horizon / 2;
-      if (isCounted && !this.isRare(trunk.distribution[next]!)) {
+      if (isCounted && !this.isRare(next)) {
         for (let b = 0; b < this.tuning.branches; b++) this.runBranch(next, trunk.due, this.afterSecondFault);
         trunk.now = trunk.due;
         this.followTrunk(next, BEFORE_SECOND_FAULT);
@@ -178,69 +172,67 @@ export class RareEventSimulator {
   }
 
   /** Starts a clock that has memory at its stationary age, which shortens the warm-up. */
-  private drawStationaryAge(id: number): void {
-    const { trunk } = this;
-    const distribution = trunk.distribution[id]!;
-    if (trunk.isClock[id] === 0 || distribution.kind === "exponential") return;
-    const sampler = createLengthBiasedSampler(distribution);
+  private drawStationaryAge(timer: PathTimer): void {
+    if (!timer.isClock || timer.isGroup) return;
+    const sampler = this.lengthBiasedSampler(timer.distribution);
     if (sampler === null) return;
-    trunk.age[id] = this.trunkStream.uniform() * sampler(this.trunkStream);
-    trunk.redraw(id);
+    timer.age = this.trunkStream.uniform() * sampler(this.trunkStream);
+    this.trunk.redraw(timer);
   }
 
-  private followTrunk(first: number, range: ExcursionFaultCountWindow): void {
+  private hasLowRate({ mean }: PathTimer): boolean {
+    return mean < Number.POSITIVE_INFINITY && 1 / mean < this.rareRate;
+  }
+
+  private isRare(clock: PathTimer): boolean {
+    return clock.canBeBiased && this.hasLowRate(clock);
+  }
+
+  private followTrunk(first: PathTimer, range: ExcursionFaultCountWindow): void {
     const before = this.downSeconds;
     if (!simulateFromFaultToHealthy(this.trunk, first, this.tally, range, null)) this.lost++;
     this.terms.add(this.downSeconds - before);
   }
 
   /** Runs a branch that starts with clock `first` firing at a time when the trunk is healthy. */
-  private runBranch(first: number, at: number, range: ExcursionFaultCountWindow): void {
+  private runBranch(first: PathTimer, at: number, range: ExcursionFaultCountWindow): void {
     const before = this.downSeconds;
-    this.branch.copyFrom(this.trunk, at);
-    this.forcing.begin();
-    if (!simulateFromFaultToHealthy(this.branch, first, this.tally, range, this.forcing)) this.lost++;
+    const { branch, forcing } = this;
+    branch.copyFrom(this.trunk, at);
+    forcing.begin();
+    if (!simulateFromFaultToHealthy(branch, branch.getCounterpart(first), this.tally, range, forcing)) this.lost++;
     this.terms.add(this.downSeconds - before);
   }
 
   /** Runs one branch for the rare clocks, in a healthy stretch of the trunk. */
   private runRareClockBranch(from: number, to: number, end: number): void {
-    const { trunk, isRare, rareHazard, branchStream } = this;
+    const { trunk, rareClocks, branchStream } = this;
     let total = 0;
     let count = 0;
     for (let i = 0; i < trunk.runningCount; i++) {
-      const id = trunk.running[i]!;
-      const distribution = trunk.distribution[id]!;
-      if (!isRare(distribution)) continue;
-      rareHazard[id] =
-        distribution.cumulativeHazard(trunk.ageAt(id, to)) - distribution.cumulativeHazard(trunk.ageAt(id, from));
-      if (!(rareHazard[id]! > 0)) continue;
-      total += rareHazard[id]!;
-      count++;
+      const clock = trunk.running[i]!;
+      if (!this.isRare(clock)) continue;
+      clock.startHazard = clock.hazardAt(from);
+      clock.windowHazard = clock.hazardAt(to) - clock.startHazard;
+      if (!(clock.windowHazard > 0)) continue;
+      total += clock.windowHazard;
+      rareClocks[count++] = clock;
     }
     if (count === 0) return;
     const evenly = branchStream.uniform() < 0.5;
     let left = branchStream.uniform() * (evenly ? count : total);
-    let chosen = -1;
-    for (let i = 0; i < trunk.runningCount && left >= 0; i++) {
-      const id = trunk.running[i]!;
-      if (!isRare(trunk.distribution[id]!) || !(rareHazard[id]! > 0)) continue;
-      chosen = id;
-      left -= evenly ? 1 : rareHazard[id]!;
+    let chosen = rareClocks[0]!;
+    for (let i = 0; i < count && left >= 0; i++) {
+      chosen = rareClocks[i]!;
+      left -= evenly ? 1 : chosen.windowHazard;
     }
-    const probability = 0.5 / count + (0.5 * rareHazard[chosen]!) / total;
-    const at = this.drawFaultTime(chosen, from, to);
+    const { startHazard, windowHazard, speed } = chosen;
+    const probability = 0.5 / count + (0.5 * windowHazard) / total;
+    // The time at which the clock fires is drawn by its hazard, given that it fires in the stretch.
+    const age = chosen.ageAtHazard(startHazard + branchStream.uniform() * windowHazard);
+    const at = Math.min(to, from + Math.max(0, age - chosen.ageAt(from)) / speed);
     this.tally.firstHalf = at < end - this.observation.horizon / 2;
-    this.runBranch(chosen, at, { from: 0, to: Number.POSITIVE_INFINITY, factor: rareHazard[chosen]! / probability });
-  }
-
-  /** Draws the time at which a clock fires, by its hazard, given that it fires between two times. */
-  private drawFaultTime(id: number, from: number, to: number): number {
-    const { trunk } = this;
-    const distribution = trunk.distribution[id]!;
-    const age = trunk.ageAt(id, from);
-    const hazard = distribution.cumulativeHazard(age) + this.branchStream.uniform() * this.rareHazard[id]!;
-    return Math.min(to, from + Math.max(0, distribution.inverseHazard(hazard) - age) / trunk.speed[id]!);
+    this.runBranch(chosen, at, { from: 0, to: Number.POSITIVE_INFINITY, factor: windowHazard / probability });
   }
 
   private get downSeconds(): number {
@@ -249,12 +241,13 @@ export class RareEventSimulator {
 }
 
 /** Returns the running clocks, including merged ones. */
-const listRunningClocks = ({ running, runningCount, isClock }: SplittableSamplePath): number[] =>
-  [...running.subarray(0, runningCount)].filter((id) => isClock[id] === 1);
+const listRunningClocks = ({ running, runningCount }: SplittableSamplePath): PathTimer[] =>
+  running.slice(0, runningCount).filter(({ isClock }) => isClock);
 
 /** Returns the mean firing rate over all running clocks. */
 function averageRate(path: SplittableSamplePath): number {
   const clocks = listRunningClocks(path);
-  const count = clocks.reduce((sum, id) => sum + path.multiplicity(id), 0);
-  return clocks.reduce((sum, id) => sum + path.multiplicity(id) / path.distribution[id]!.mean, 0) / count;
+  return (
+    clocks.reduce((sum, { count, mean }) => sum + count / mean, 0) / clocks.reduce((sum, { count }) => sum + count, 0)
+  );
 }

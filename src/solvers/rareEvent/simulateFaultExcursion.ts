@@ -1,6 +1,7 @@
 import { SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import type { FailureBiasing } from "./failureBiasing.js";
 import type { LikelihoodWeightedTally } from "./likelihoodWeightedTally.js";
+import type { PathTimer } from "./pathTimer.js";
 import type { SplittableSamplePath } from "./splittableSamplePath.js";
 
 /** Which part of an excursion is counted, and with what weight. */
@@ -27,7 +28,7 @@ const MAX_FORCED_FAULTS = 16;
  */
 export function simulateFromFaultToHealthy(
   path: SplittableSamplePath,
-  first: number,
+  first: PathTimer,
   tally: LikelihoodWeightedTally,
   range: ExcursionFaultCountWindow,
   forcing: FailureBiasing | null,
@@ -50,11 +51,11 @@ export function simulateFromFaultToHealthy(
     if (until === Number.POSITIVE_INFINITY) return false;
     const seconds = until - path.now;
     path.now = until;
-    if (forcing?.isActive) forcing.updateRatio(pause ? -1 : next);
+    if (forcing?.isActive) forcing.updateRatio(pause ? null : next);
     if (isCounted) tally.accumulate(seconds, currentWeight(range, forcing));
     if (pause) continue;
-    clocks += path.isClock[next]!;
-    path.execute(next);
+    if (next!.isClock) clocks++;
+    path.execute(next!);
   }
 }
 
@@ -69,7 +70,7 @@ export function runUntilHealthy(path: SplittableSamplePath, max = MAX_EXCURSION_
   const last = path.events + max;
   while (!path.isHealthy) {
     const next = path.findNext();
-    if (next < 0 || path.events > last) return false;
+    if (next === null || path.events > last) return false;
     path.now = path.due;
     path.execute(next);
   }

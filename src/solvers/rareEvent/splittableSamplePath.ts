@@ -11,6 +11,7 @@ import { pickWeightedBranch } from "../simulation/pickWeightedBranch.js";
 import type { SimulationEventListener } from "../simulation/stepwiseSimulation.js";
 import { MergedExponentialClocks } from "./mergedExponentialClocks.js";
 import { isRareOutcome, type PathSamplingStrategy, rareOutcomeProbability } from "./pathSamplingInterface.js";
+import { createTimerList, PathTimer } from "./pathTimer.js";
 
 const IMMEDIATE_LIMIT = 100_000;
 
@@ -33,34 +34,20 @@ export class SplittableSamplePath<W extends WorldState = WorldState> implements 
   sampling: PathSamplingStrategy;
   listener: SimulationEventListener = { onMark() {} };
 
-  /**
-   * Parallel arrays over the activities, followed by the merged groups: whether it is a failure clock, its
-   * distribution, its age at `since` (for other activities, the time left), its speed, and its due time (NaN if not
-   * drawn yet).
-   */
-  readonly isClock: Uint8Array;
-  readonly distribution: Distribution[];
-  /** The mean of each distribution, cached because reading it from objects of many shapes is slow. */
-  readonly mean: Float64Array;
-  readonly age: Float64Array;
-  readonly speed: Float64Array;
-  readonly dueAt: Float64Array;
-  /**
-   * The pending timed activities and merged groups, unordered, in `running[0 … runningCount − 1]`. `timerCount` of them
-   * are not failure clocks.
-   */
-  readonly running: Int32Array;
+  /** The timer of each activity; null if it has never run on its own. */
+  readonly timers: (PathTimer | null)[];
+  /** The pending timed activities and merged groups, unordered, in the first `runningCount` elements. */
+  readonly running = createTimerList();
   runningCount = 0;
-  timerCount = 0;
+  /** Those that are not failure clocks, in the first `delayCount` elements. */
+  readonly delays = createTimerList();
+  delayCount = 0;
   /** Incremented whenever a clock starts, fires, is canceled or changes speed. */
   clockChanges = 0;
 
   private readonly groups: MergedExponentialClocks;
-  /** The id of the first merged group, which equals the number of activities. */
-  private readonly firstGroup: number;
-  private readonly since: Float64Array;
-  private readonly position: Int32Array;
-  private readonly stamp: Float64Array;
+  /** For each kind of activity, whether it is a failure clock. */
+  private readonly isClock: readonly boolean[];
   private readonly kindOf: Int32Array;
   private readonly subjectOf: Int32Array;
   private readonly firstOf: Int32Array;
@@ -78,24 +65,9 @@ export class SplittableSamplePath<W extends WorldState = WorldState> implements 
     this.firstOf = firstOf;
     this.kindOf = kindOf;
     this.subjectOf = subjectOf;
-    this.firstGroup = activities;
-    const isClock = (kind: number) => model.activities[kind]!.clock === true;
-    const endId = (kind: number) => firstOf[kind + 1] ?? activities;
-    const clocks = [...firstOf.keys()].filter(isClock);
-    // There are at most as many merged groups as clocks, since each has a member.
-    const size = clocks.reduce((sum, kind) => sum + endId(kind) - firstOf[kind]!, activities);
-    this.isClock = new Uint8Array(size).fill(1, activities);
-    for (const kind of clocks) this.isClock.fill(1, firstOf[kind], endId(kind));
-    this.groups = new MergedExponentialClocks(clocks.length > 0 ? endId(clocks.at(-1)!) : 0);
-    this.distribution = new Array<Distribution>(size);
-    this.mean = new Float64Array(size);
-    this.age = new Float64Array(size);
-    this.since = new Float64Array(size);
-    this.speed = new Float64Array(size);
-    this.dueAt = new Float64Array(size);
-    this.stamp = new Float64Array(size);
-    this.position = new Int32Array(size).fill(-1);
-    this.running = new Int32Array(size);
+    this.isClock = model.activities.map(({ clock }) => clock === true);
+    this.groups = new MergedExponentialClocks(firstOf[this.isClock.lastIndexOf(true) + 1] ?? activities);
+    this.timers = new Array<PathTimer | null>(activities).fill(null);
   }
 
   /** Resets the path to a new world. */
@@ -116,38 +88,43 @@ export class SplittableSamplePath<W extends WorldState = WorldState> implements 
     this.world.cells.set(other.world.cells);
     this.groups.copy(other.groups);
     for (let i = 0; i < other.runningCount; i++) {
-      const id = other.running[i]!;
-      this.distribution[id] = other.distribution[id]!;
-      this.mean[id] = other.mean[id]!;
-      this.age[id] = other.ageAt(id, at);
-      this.since[id] = at;
-      this.speed[id] = other.speed[id]!;
-      this.dueAt[id] = Number.POSITIVE_INFINITY;
-      this.add(id);
+      const original = other.running[i]!;
+      const timer = this.getCounterpart(original);
+      timer.setDistribution(original.distribution);
+      timer.age = original.ageAt(at);
+      timer.since = at;
+      timer.speed = original.speed;
+      timer.dueAt = Number.POSITIVE_INFINITY;
+      this.add(timer);
     }
+  }
+
+  /** Returns this path's timer for a clock of the path that it was copied from. */
+  getCounterpart({ id, isGroup }: PathTimer): PathTimer {
+    return isGroup ? this.groups.getGroup(id) : this.getTimer(id, true);
   }
 
   /** True if only failure clocks run and every service is up, so that no fault has any remaining effect. */
   get isHealthy(): boolean {
     return (
-      this.timerCount === 0 &&
+      this.delayCount === 0 &&
       this.rewards[SYSTEM_DOWN_REWARD_INDEX] === 0 &&
       this.rewards[SERVICE_DOWN_SHARE_REWARD_INDEX] === 0
     );
   }
 
-  /** Returns the activity that is due first, or −1 if there is none. */
-  findNext(): number {
-    const { running, dueAt, stamp, runningCount } = this;
-    let next = -1;
+  /** Returns the timer that is due first, or null if there is none. */
+  findNext(): PathTimer | null {
+    const { running, runningCount } = this;
+    let next: PathTimer | null = null;
     let due = Number.POSITIVE_INFINITY;
     for (let i = 0; i < runningCount; i++) {
-      const id = running[i]!;
-      if (Number.isNaN(dueAt[id]!)) this.redraw(id);
-      const at = dueAt[id]!;
-      if (at < due || (at === due && next >= 0 && stamp[id]! < stamp[next]!)) {
+      const timer = running[i]!;
+      if (Number.isNaN(timer.dueAt)) this.redraw(timer);
+      const at = timer.dueAt;
+      if (at < due || (at === due && next !== null && timer.stamp < next.stamp)) {
         due = at;
-        next = id;
+        next = timer;
       }
     }
     this.due = due;
@@ -155,84 +132,63 @@ export class SplittableSamplePath<W extends WorldState = WorldState> implements 
   }
 
   /** Fires a pending activity, or a random member of a merged group, and then all resulting immediate activities. */
-  execute(next: number): void {
-    const { firstGroup } = this;
-    const id = next < firstGroup ? next : this.groups.pick(next - firstGroup, this.sampling.uniform());
-    this.drop(id);
+  execute(next: PathTimer): void {
+    const id = next.isGroup ? next.members[Math.floor(this.sampling.uniform() * next.count)]! : next.id;
+    if (next.isGroup) this.leaveGroup(id, next);
+    else this.remove(next);
     this.fire(id);
     if (this.immediates.length > 0) this.fireImmediates();
     this.model.measure(this.world, this.rewards);
-  }
-
-  /** Returns the number of activities that a running entry represents; more than one for a merged group. */
-  multiplicity(id: number): number {
-    return id < this.firstGroup ? 1 : this.groups.counts[id - this.firstGroup]!;
   }
 
   /**
    * Returns whether a non-clock activity is an automatic reaction such as detection, which other activities will
    * follow.
    */
-  isReaction(id: number): boolean {
+  isReaction({ id }: PathTimer): boolean {
     return this.model.activities[this.kindOf[id]!]!.reaction === true;
   }
 
-  /** Returns a clock's age at a time no earlier than its last change. */
-  ageAt(id: number, time: number): number {
-    return this.age[id]! + (time - this.since[id]!) * this.speed[id]!;
-  }
-
-  /**
-   * Returns a clock's cumulative hazard at a time. For a merged group it is computed without calling the distribution.
-   */
-  hazardAt(id: number, time: number): number {
-    const age = this.ageAt(id, time);
-    return id < this.firstGroup ? +this.distribution[id]!.cumulativeHazard(age) : age / this.mean[id]!;
-  }
-
-  /** Returns whether the id is a merged group that can fire. */
-  isLiveGroup(id: number): boolean {
-    return id >= this.firstGroup && this.mean[id]! < Number.POSITIVE_INFINITY;
-  }
-
   /** Redraws a clock's residual life. */
-  redraw(id: number): void {
-    this.age[id] = this.ageAt(id, this.now);
-    this.since[id] = this.now;
-    const speed = this.speed[id]!;
-    const left =
-      speed > 0 ? this.sampling.residualLife(id, this.distribution[id]!, this.age[id]!) : Number.POSITIVE_INFINITY;
-    this.dueAt[id] = this.now + (left === Number.POSITIVE_INFINITY ? left : left / speed);
+  redraw(clock: PathTimer): void {
+    const { now } = this;
+    const { speed } = clock;
+    clock.age = clock.ageAt(now);
+    clock.since = now;
+    const left = speed > 0 ? this.sampling.residualLife(clock) : Number.POSITIVE_INFINITY;
+    clock.dueAt = now + (left === Number.POSITIVE_INFINITY ? left : left / speed);
   }
 
   start(activity: number, subject: number, distribution: Distribution, speed = 1): void {
     const id = this.firstOf[activity]! + subject;
-    if (distribution.kind === "immediate") {
+    const { kind } = distribution;
+    if (kind === "immediate") {
       this.immediates.push(id);
       return;
     }
-    this.drop(id);
-    if (this.isClock[id] === 1 && distribution.kind === "exponential") {
+    const isClock = this.isClock[activity] === true;
+    this.drop(id, isClock);
+    if (isClock && kind === "exponential") {
       this.syncGroup(this.groups.join(id, distribution, speed));
       return;
     }
-    this.distribution[id] = distribution;
-    this.mean[id] = distribution.mean;
-    this.since[id] = this.now;
-    this.speed[id] = speed;
-    this.add(id);
-    if (this.isClock[id] === 1) {
-      this.age[id] = 0;
-      this.redraw(id);
+    const timer = this.getTimer(id, isClock);
+    timer.setDistribution(distribution);
+    timer.since = this.now;
+    timer.speed = speed;
+    this.add(timer);
+    if (isClock) {
+      timer.age = 0;
+      this.redraw(timer);
     } else {
-      this.age[id] = this.sampling.delay(distribution);
-      this.dueAt[id] = speed > 0 ? this.now + this.age[id]! / speed : Number.POSITIVE_INFINITY;
+      timer.age = this.sampling.delay(timer);
+      timer.dueAt = speed > 0 ? this.now + timer.age / speed : Number.POSITIVE_INFINITY;
     }
   }
 
   cancel(activity: number, subject: number): void {
     const id = this.firstOf[activity]! + subject;
-    this.drop(id);
+    this.drop(id, this.isClock[activity] === true);
     if (this.immediates.length === 0) return;
     const waiting = this.immediates.indexOf(id);
     if (waiting >= 0) this.immediates.splice(waiting, 1);
@@ -240,20 +196,14 @@ export class SplittableSamplePath<W extends WorldState = WorldState> implements 
 
   scale(activity: number, subject: number, speed: number): void {
     const id = this.firstOf[activity]! + subject;
-    if (this.isMerged(id)) this.changeGroup(id, speed);
-    if (this.position[id]! < 0 || this.speed[id] === speed) return;
-    if (this.isClock[id] === 1) {
-      this.age[id] = this.ageAt(id, this.now);
-      this.since[id] = this.now;
-      this.speed[id] = speed;
-      this.clockChanges++;
-      this.redraw(id);
-      return;
+    const group = this.isClock[activity] === true ? this.groups.findGroupOfClock(id) : null;
+    if (group === null) {
+      const timer = this.timers[id]!;
+      if (timer !== null && timer.position >= 0 && timer.speed !== speed) this.changeSpeed(timer, speed);
+    } else if (group.memberSpeed !== speed) {
+      this.leaveGroup(id, group);
+      this.syncGroup(this.groups.join(id, group.distribution, speed));
     }
-    this.age[id] = Math.max(0, this.age[id]! - (this.now - this.since[id]!) * this.speed[id]!);
-    this.since[id] = this.now;
-    this.speed[id] = speed;
-    this.dueAt[id] = speed > 0 ? this.now + this.age[id]! / speed : Number.POSITIVE_INFINITY;
   }
 
   choose(_choice: number, _subject: number, weights: readonly number[]): number {
@@ -271,65 +221,78 @@ export class SplittableSamplePath<W extends WorldState = WorldState> implements 
 
   private clear(now: number): void {
     this.now = now;
-    for (let i = 0; i < this.runningCount; i++) this.position[this.running[i]!] = -1;
+    for (let i = 0; i < this.runningCount; i++) this.running[i]!.position = -1;
     this.runningCount = 0;
-    this.timerCount = 0;
+    this.delayCount = 0;
+    this.sequence = 0;
     if (this.immediates.length > 0) this.immediates.length = 0;
   }
 
+  private getTimer(id: number, isClock: boolean): PathTimer {
+    this.timers[id] ??= new PathTimer(id, isClock, false);
+    return this.timers[id];
+  }
+
+  private changeSpeed(timer: PathTimer, speed: number): void {
+    const { now } = this;
+    timer.age = timer.isClock ? timer.ageAt(now) : Math.max(0, timer.age - (now - timer.since) * timer.speed);
+    timer.since = now;
+    timer.speed = speed;
+    if (timer.isClock) {
+      this.clockChanges++;
+      this.redraw(timer);
+    } else timer.dueAt = speed > 0 ? now + timer.age / speed : Number.POSITIVE_INFINITY;
+  }
+
   /** Removes an activity if it is pending. */
-  private drop(id: number): void {
-    if (this.position[id]! >= 0) this.remove(id);
-    else if (this.isMerged(id)) this.syncGroup(this.groups.leave(id));
+  private drop(id: number, isClock: boolean): void {
+    const timer = this.timers[id]!;
+    if (timer !== null && timer.position >= 0) this.remove(timer);
+    else if (isClock) {
+      const group = this.groups.findGroupOfClock(id);
+      if (group !== null) this.leaveGroup(id, group);
+    }
   }
 
-  private isMerged(id: number): boolean {
-    return this.isClock[id] === 1 && this.groups.groupOfClock[id]! >= 0;
+  private leaveGroup(clock: number, group: PathTimer): void {
+    this.groups.leave(clock, group);
+    if (group.count === 0) this.remove(group);
+    else this.syncGroup(group);
   }
 
-  /** Moves a merged clock to the group for its new speed. */
-  private changeGroup(id: number, speed: number): void {
-    const { groups } = this;
-    const group = groups.groupOfClock[id]!;
-    if (groups.speeds[group] === speed) return;
-    const distribution = groups.distributions[group]!;
-    this.syncGroup(groups.leave(id));
-    this.syncGroup(groups.join(id, distribution, speed));
-  }
-
-  /** Updates a merged group's entry after it has gained or lost a member. */
-  private syncGroup(group: number): void {
-    const id = this.firstGroup + group;
-    const { distributions, speeds, counts } = this.groups;
-    const count = counts[group]!;
-    if (this.position[id]! >= 0 && count === 0) this.remove(id);
-    if (count === 0) return;
-    if (this.position[id]! < 0) this.add(id);
+  /** Restarts the timer of a merged group that has gained or lost a member, and is not empty. */
+  private syncGroup(group: PathTimer): void {
+    if (group.position < 0) this.add(group);
     else this.clockChanges++;
-    this.distribution[id] = distributions[group]!;
-    this.mean[id] = distributions[group]!.mean;
-    this.age[id] = 0;
-    this.since[id] = this.now;
-    this.speed[id] = count * speeds[group]!;
-    this.dueAt[id] = Number.NaN;
+    group.age = 0;
+    group.since = this.now;
+    group.speed = group.count * group.memberSpeed;
+    group.dueAt = group.speed > 0 ? Number.NaN : Number.POSITIVE_INFINITY;
   }
 
-  private add(id: number): void {
-    this.stamp[id] = ++this.sequence;
-    this.position[id] = this.runningCount;
-    this.running[this.runningCount++] = id;
-    if (this.isClock[id] === 0) this.timerCount++;
-    else this.clockChanges++;
+  private add(timer: PathTimer): void {
+    timer.stamp = ++this.sequence;
+    timer.position = this.runningCount;
+    this.running[this.runningCount++] = timer;
+    if (timer.isClock) this.clockChanges++;
+    else this.delays[this.delayCount++] = timer;
   }
 
-  private remove(id: number): void {
-    const hole = this.position[id]!;
+  private remove(timer: PathTimer): void {
     const last = this.running[--this.runningCount]!;
-    this.running[hole] = last;
-    this.position[last] = hole;
-    this.position[id] = -1;
-    if (this.isClock[id] === 0) this.timerCount--;
-    else this.clockChanges++;
+    this.running[timer.position] = last;
+    last.position = timer.position;
+    timer.position = -1;
+    if (timer.isClock) this.clockChanges++;
+    else this.removeDelay(timer);
+  }
+
+  private removeDelay(timer: PathTimer): void {
+    const { delays } = this;
+    const last = --this.delayCount;
+    let i = last;
+    while (delays[i] !== timer) i--;
+    delays[i] = delays[last]!;
   }
 
   private fireImmediates(): void {

@@ -25,6 +25,7 @@ import {
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
 } from "../../solvers/simulation/observers/measurementSpec.js";
+import { ColumnStore } from "./columnarNumberTable.js";
 import type { MonteCarloRunSpec } from "./monteCarloSampleSource.js";
 import { MonteCarloBatchScheduler } from "./replicationBatchScheduler.js";
 import type { MonteCarloStoppingRule } from "./runMonteCarlo.js";
@@ -109,19 +110,19 @@ export class ImportanceSamplingRun {
     const eventsPerSecond = pilot.eventsPerExcursion / pilot.meanCycle;
     const first = Math.min(MIN_REPLICATIONS, wanted ?? MIN_REPLICATIONS);
     let frequent: string[] = [];
-    const soFar = () => simulator.terms.sum / (rows.length * observation.horizon) || null;
+    const soFar = () => simulator.terms.sum / (rows.count * observation.horizon) || null;
     for (;;) {
-      const done = rows.length;
+      const done = rows.count;
       if (done === first) frequent = checkWorthAccelerating(rows, observation, eventsPerSecond, state.events, plan);
       if (frequent.length > 0 || isEnough(state, observation, plan)) break;
       if (done > 0 && done < MIN_REPLICATIONS && isOutOfTime(plan)) return { refused: RARE_EVENT_TIMEOUT_REASON };
       state.advance();
-      progress(rows.length, wanted, soFar);
+      progress(rows.count, wanted, soFar);
     }
     blocks.drop();
     const [detection, recovery, outage] = simulator.tally.durations;
     return {
-      replications: rows.length,
+      replications: rows.count,
       observation,
       rewardNames: [...model.levels, ...model.causes],
       durations: {
@@ -133,7 +134,7 @@ export class ImportanceSamplingRun {
       failedSeconds: Float64Array.from(state.failedSeconds),
       events: state.events,
       isTruncated: !isPrecise(state, observation, plan),
-      column: (index) => Float64Array.from(rows, (row) => row[index]!),
+      column: (index) => rows.column(index),
       terms: simulator.terms,
       eventsPerSecond,
       renews: pilot.agingClocks === 0 && model.renews === true,
@@ -171,7 +172,7 @@ const replicateBlockTask = registerTaskFunction(
 
 /** The replications of a run so far. */
 class RunState {
-  readonly rows: Float64Array[] = [];
+  readonly rows: ColumnStore;
   readonly failed: number[] = [];
   readonly failedSeconds: number[] = [];
   events = 0;
@@ -186,18 +187,19 @@ class RunState {
 
   constructor(setup: RareEventSetup) {
     this.simulator = createSimulator(setup);
+    this.rows = new ColumnStore(this.simulator.tally.row.length);
     this.blocks = new MonteCarloBatchScheduler((from, count) => replicateBlockTask(setup, from, count), EVENT_COST);
   }
 
   advance(): void {
     const { simulator, blocks, events } = this;
-    const done = this.rows.length;
+    const done = this.rows.count;
     // The first replications show whether it is worth continuing.
     if (done >= MIN_REPLICATIONS) this.recorded = blocks.takeBlock(done, events)?.toReversed() ?? this.recorded;
     const recorded = this.recorded.pop();
     const row = recorded ? mergePackedRareEventReplication(simulator, done, recorded) : simulator.replicate(done);
     const { failed, failedSeconds } = simulator.tally;
-    this.rows.push(row.slice());
+    this.rows.add(row);
     this.failed.push(failed);
     this.failedSeconds.push(failedSeconds);
     this.events += row[ReplicationResultColumn.EVENTS]!;
@@ -206,14 +208,14 @@ class RunState {
 
 /** Checks whether the plan would have run at least this far, since replications cannot be undone. */
 function canContinue({ rows, plan: before }: RunState, plan: StoppingPlan): boolean {
-  if (plan.replications !== "auto") return rows.length <= plan.replications && rows.length <= MIN_REPLICATIONS;
-  if (rows.length <= MIN_REPLICATIONS) return true;
+  if (plan.replications !== "auto") return rows.count <= plan.replications && rows.count <= MIN_REPLICATIONS;
+  if (rows.count <= MIN_REPLICATIONS) return true;
   return before?.replications === "auto" && plan.precision <= before.precision && plan.maxEvents >= before.maxEvents;
 }
 
 /** Checks whether the plan's stopping rule is met. */
 function isEnough(state: RunState, observation: SimulationMeasurementSpec, plan: StoppingPlan): boolean {
-  const done = state.rows.length;
+  const done = state.rows.count;
   if (done === plan.replications || (done >= MIN_REPLICATIONS && isOutOfTime(plan))) return true;
   if (plan.replications !== "auto") return false;
   if (done >= MIN_REPLICATIONS && state.events >= plan.maxEvents) return true;
@@ -226,8 +228,8 @@ function isEnough(state: RunState, observation: SimulationMeasurementSpec, plan:
 function isPrecise({ rows, simulator }: RunState, observation: SimulationMeasurementSpec, plan: StoppingPlan): boolean {
   const wanted = { relative: plan.precision, minEvents: minEffective(plan) };
   return isPrecisionReached(
-    rows.length,
-    estimateMeanDown(rows, observation, plan.level),
+    rows.count,
+    estimateRate(getDownSeconds(rows), observation, plan.level),
     simulator.terms.effective,
     wanted,
   );
@@ -238,17 +240,17 @@ function isPrecise({ rows, simulator }: RunState, observation: SimulationMeasure
  * the outages do and rare heavy weights may never be drawn, so the estimate is too low and its interval too narrow.
  */
 function checkWorthAccelerating(
-  rows: readonly Float64Array[],
+  rows: ColumnStore,
   observation: SimulationMeasurementSpec,
   eventsPerSecond: number,
   events: number,
   { precision }: StoppingPlan,
 ): string[] {
   const sample = {
-    replications: rows.length,
+    replications: rows.count,
     observation,
     events,
-    column: (index: number) => Float64Array.from(rows, (row) => row[index]!),
+    column: (index: number) => rows.column(index),
   };
   const [crude, own] = [
     predictMonteCarloEventsNeeded(sample, eventsPerSecond, precision),
@@ -304,17 +306,8 @@ export function predictRareEventStepsNeeded(sample: SampleTotals, precision: num
 
 const NORMAL_95 = 1.959963984540054;
 
-function estimateMeanDown(
-  rows: readonly Float64Array[],
-  observation: SimulationMeasurementSpec,
-  level: number,
-): ConfidenceInterval {
-  return estimateRate(
-    Float64Array.from(rows, (row) => row[ReplicationResultColumn.REWARDS + SYSTEM_DOWN_REWARD_INDEX]!),
-    observation,
-    level,
-  );
-}
+const getDownSeconds = (rows: ColumnStore): Float64Array =>
+  rows.column(ReplicationResultColumn.REWARDS + SYSTEM_DOWN_REWARD_INDEX);
 
 function estimateRate(totals: Float64Array, { horizon }: SimulationMeasurementSpec, level: number): ConfidenceInterval {
   const rates = totals.map((x) => x / horizon);
@@ -336,14 +329,14 @@ function findRefusalReason(model: Model, { outcome, eventsPerExcursion }: RareEv
 
 function listDoubts(
   simulator: RareEventSimulator,
-  rows: readonly Float64Array[],
+  rows: ColumnStore,
   observation: SimulationMeasurementSpec,
   min: number,
 ): string[] {
   const { terms, lost } = simulator;
   const list: string[] = [];
   if (lost > 0) list.push(`${formatInteger(lost)} sampled failure sequences never returned to full health`);
-  const faults = (rows.length * observation.horizon) / simulator.longestUnforcedMean;
+  const faults = (rows.count * observation.horizon) / simulator.longestUnforcedMean;
   if (faults < MIN_UNFORCED_FAULTS)
     list.push(
       `a rare failure whose distribution cannot be oversampled was expected only ${formatNumber(faults, 2)} times`,
@@ -354,7 +347,7 @@ function listDoubts(
     );
   if (terms.largest > ((MAX_TERM_SHARE * MIN_EFFECTIVE) / min) * terms.sum)
     list.push(`a single sample accounts for ${formatPercent(terms.largest / terms.sum, 2)} of the downtime`);
-  const half = (parity: number): Float64Array[] => rows.filter((_, r) => r % 2 === parity);
+  const half = (parity: number): Float64Array => getDownSeconds(rows).filter((_, r) => r % 2 === parity);
   const [even, odd] = [meanAndError(half(0), observation), meanAndError(half(1), observation)];
   const gap = Math.abs(even.mean - odd.mean);
   const sigma = Math.sqrt(even.error * even.error + odd.error * odd.error);
@@ -378,10 +371,10 @@ const TRUNK_CONFIDENCE = 0.998;
 const ONE_SIGMA = 0.6826894921370859;
 
 function meanAndError(
-  rows: readonly Float64Array[],
+  downSeconds: Float64Array,
   observation: SimulationMeasurementSpec,
 ): { mean: number; error: number } {
-  const { mean: center, high } = estimateMeanDown(rows, observation, ONE_SIGMA);
+  const { mean: center, high } = estimateRate(downSeconds, observation, ONE_SIGMA);
   return { mean: center ?? 0, error: high - (center ?? 0) };
 }
 

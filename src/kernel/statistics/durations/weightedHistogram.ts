@@ -9,10 +9,33 @@ import { isSameDuration } from "./histogramBins.js";
 const GROUPS = 32;
 const OCTAVES = 2048;
 
-/** The occupied bins in ascending order of duration, and the weight in each. */
+/** The bins of one octave: durations with the same exponent. */
+const SLOTS = 256;
+/**
+ * An octave is stored as rows of `SLOTS` numbers. The first three hold each bin's shortest and longest duration, and the
+ * weight of the durations equal to the shortest, except the first, which is large where a duration is constant. The
+ * weights follow, one row per group, so that one replication's writes are close together.
+ */
+const MIN = 0;
+const MAX = SLOTS;
+const MIN_WEIGHT = 2 * SLOTS;
+const WEIGHTS = 3 * SLOTS;
+/** Rows of weights are padded; at a power of two apart, a bin's weights would evict each other from the CPU cache. */
+const ROW = SLOTS + 8;
+
+/** An occupied bin. */
+interface Bin {
+  readonly octave: Float64Array;
+  readonly slot: number;
+  /** The weight that each group has in the lower octaves. */
+  readonly before: Float64Array;
+}
+
+/** The occupied bins in ascending order of duration, the weight in each, and the weight of each group. */
 interface SortedBins {
-  readonly bins: readonly number[];
+  readonly bins: readonly Bin[];
   readonly sizes: Float64Array;
+  readonly totals: Float64Array;
 }
 
 /**
@@ -23,21 +46,8 @@ interface SortedBins {
  */
 export class WeightedHistogram {
   max = 0;
-  /** Bin indices by exponent and then by the leading bits of the mantissa; 0 means not allocated. */
-  private readonly octaves = new Array<Int32Array>(OCTAVES);
-  /**
-   * The shortest duration in each bin. The bins' weights are stored per group, so that one replication's writes are
-   * close together.
-   */
-  private binMin: Float64Array = new Float64Array(64).fill(Number.POSITIVE_INFINITY);
-  private binMax: Float64Array = new Float64Array(64);
-  /**
-   * The weight of the durations equal to each bin's minimum, except the first. It is large where a duration is
-   * constant.
-   */
-  private minWeight: Float64Array = new Float64Array(64);
-  private readonly groups: Float64Array[] = Array.from({ length: GROUPS }, () => new Float64Array(64));
-  private occupied = 1;
+  /** The octaves in use, by exponent. */
+  private readonly octaves = new Array<Float64Array | null>(OCTAVES).fill(null);
   private sum = 0;
   private squares = 0;
   /** Cached until the next addition. */
@@ -47,12 +57,14 @@ export class WeightedHistogram {
   add(seconds: number, weight: number, replication: number): void {
     if (!(seconds >= 0)) throw new RangeError(`a duration must be zero or more, not ${seconds}`);
     if (!(weight >= 0)) throw new RangeError(`a weight must be zero or more, not ${weight}`);
-    const bin = this.getBin(highWord(seconds + 0) >>> 12);
-    if (isSameDuration(seconds, this.binMin[bin])) this.minWeight[bin] += weight;
-    else if (seconds < this.binMin[bin]) this.minWeight[bin] = 0;
-    if (seconds < this.binMin[bin]) this.binMin[bin] = seconds;
-    if (seconds > this.binMax[bin]) this.binMax[bin] = seconds;
-    this.groups[replication % GROUPS][bin] += weight;
+    const key = highWord(seconds + 0) >>> 12;
+    const octave = this.octaves[key >>> 8] ?? this.openOctave(key >>> 8);
+    const slot = key & 255;
+    if (isSameDuration(seconds, octave[MIN + slot])) octave[MIN_WEIGHT + slot] += weight;
+    else if (seconds < octave[MIN + slot]) octave[MIN_WEIGHT + slot] = 0;
+    octave[MIN + slot] = Math.min(octave[MIN + slot], seconds);
+    octave[MAX + slot] = Math.max(octave[MAX + slot], seconds);
+    octave[WEIGHTS + (replication % GROUPS) * ROW + slot] += weight;
     this.sortedBins = null;
     this.sum += weight;
     this.squares += weight * weight;
@@ -78,25 +90,23 @@ export class WeightedHistogram {
   quantileInterval(q: number, level: number): ConfidenceInterval {
     if (!(this.sum > 0)) return { mean: null, low: 0, high: Number.POSITIVE_INFINITY, level };
     this.sortedBins ??= this.bins();
-    const { bins, sizes } = this.sortedBins;
-    const below = new Float64Array(GROUPS);
-    const totals = new Float64Array(GROUPS);
+    const { bins, sizes, totals } = this.sortedBins;
     const { index, within } = locate(sizes, q * this.sum);
-    for (let g = 0; g < GROUPS; g++) {
-      const weights = this.groups[g]!;
-      let sum = 0;
-      for (let i = 0; i < index; i++) sum += weights[bins[i]!]!;
-      below[g] = sum + within * weights[bins[index]!]!;
-      for (let i = index; i < bins.length; i++) sum += weights[bins[i]!]!;
-      totals[g] = sum;
-    }
+    const { octave, slot, before } = bins[index]!;
+    const below = before.map((lower, group) => {
+      const row = WEIGHTS + group * ROW;
+      let sum = lower;
+      for (let i = 0; i < slot; i++) sum += octave[row + i]!;
+      return sum + within * octave[row + slot]!;
+    });
     const share = ratioEstimatorInterval(below, totals, level);
     const half = share.high - (share.mean ?? 0);
     const at = (share: number) => {
       const { index, within } = locate(sizes, share * this.sum);
-      const min = this.binMin[bins[index]!]!;
-      const max = this.binMax[bins[index]!]!;
-      const atMin = this.minWeight[bins[index]!]! / sizes[index]!;
+      const { octave, slot } = bins[index]!;
+      const min = octave[MIN + slot]!;
+      const max = octave[MAX + slot]!;
+      const atMin = octave[MIN_WEIGHT + slot]! / sizes[index]!;
       // Values above a bin's minimum are taken to be evenly spread up to its maximum.
       return within > atMin ? min + ((max - min) * (within - atMin)) / (1 - atMin) : min;
     };
@@ -114,10 +124,10 @@ export class WeightedHistogram {
    */
   listBatch(batch: number, batches: number): { seconds: number; weight: number }[] {
     this.sortedBins ??= this.bins();
-    const groups = this.groups.filter((_, group) => group % batches === batch);
-    return this.sortedBins.bins.map((bin) => ({
-      seconds: (this.binMin[bin]! + this.binMax[bin]!) / 2,
-      weight: groups.reduce((sum, weights) => sum + weights[bin]!, 0),
+    const groups = [...this.sortedBins.totals.keys()].filter((group) => group % batches === batch);
+    return this.sortedBins.bins.map(({ octave, slot }) => ({
+      seconds: (octave[MIN + slot]! + octave[MAX + slot]!) / 2,
+      weight: groups.reduce((sum, group) => sum + octave[WEIGHTS + group * ROW + slot]!, 0),
     }));
   }
 
@@ -127,43 +137,42 @@ export class WeightedHistogram {
    */
   roundUp(seconds: number): number {
     this.sortedBins ??= this.bins();
-    const bin = this.sortedBins.bins.find((candidate) => this.binMax[candidate]! >= seconds);
-    return bin === undefined || seconds <= this.binMin[bin]! ? seconds : this.binMax[bin]!;
+    const bin = this.sortedBins.bins.find(({ octave, slot }) => octave[MAX + slot]! >= seconds);
+    return bin === undefined || seconds <= bin.octave[MIN + bin.slot]! ? seconds : bin.octave[MAX + bin.slot]!;
   }
 
-  private getBin(key: number): number {
-    const octave = this.octaves[key >>> 8] ?? this.openOctave(key >>> 8);
-    const bin = octave[key & 255];
-    if (bin > 0) return bin;
-    if (this.occupied === this.binMin.length) this.grow();
-    octave[key & 255] = this.occupied;
-    return this.occupied++;
-  }
-
-  private openOctave(exponent: number): Int32Array {
-    const octave = new Int32Array(256);
+  private openOctave(exponent: number): Float64Array {
+    const octave = new Float64Array(WEIGHTS + GROUPS * ROW).fill(Number.POSITIVE_INFINITY, MIN, MAX);
     this.octaves[exponent] = octave;
     return octave;
   }
 
-  private grow(): void {
-    const doubled = (array: Float64Array, rest = 0): Float64Array => {
-      const grown = new Float64Array(2 * array.length).fill(rest, array.length);
-      grown.set(array);
-      return grown;
-    };
-    this.binMin = doubled(this.binMin, Number.POSITIVE_INFINITY);
-    this.binMax = doubled(this.binMax);
-    this.minWeight = doubled(this.minWeight);
-    for (const [g, weights] of this.groups.entries()) this.groups[g] = doubled(weights);
-  }
-
   private bins(): SortedBins {
-    const bins = this.octaves.flatMap((octave) => [...octave.filter((bin) => bin > 0)]);
-    const sizes = new Float64Array(bins.length);
-    for (const weights of this.groups) for (let i = 0; i < bins.length; i++) sizes[i]! += weights[bins[i]!]!;
-    return { bins, sizes };
+    const octaves = this.octaves.filter((octave) => octave !== null);
+    const bins: Bin[] = [];
+    const sizes = new Float64Array(octaves.length * SLOTS);
+    const totals = new Float64Array(GROUPS);
+    for (const octave of octaves) {
+      const before = totals.slice();
+      for (let slot = 0; slot < SLOTS; slot++) {
+        if (octave[MAX + slot]! < octave[MIN + slot]!) continue;
+        sizes[bins.length] = addToGroupTotals(octave, slot, totals);
+        bins.push({ octave, slot, before });
+      }
+    }
+    return { bins, sizes: sizes.subarray(0, bins.length), totals };
   }
+}
+
+/** Adds a bin's weights to the totals of their groups, and returns their sum. */
+function addToGroupTotals(octave: Float64Array, slot: number, totals: Float64Array): number {
+  let sum = 0;
+  for (let group = 0; group < GROUPS; group++) {
+    const weight = octave[WEIGHTS + group * ROW + slot]!;
+    totals[group]! += weight;
+    sum += weight;
+  }
+  return sum;
 }
 
 /** Returns the bin in which the cumulative weight reaches `target`, and the fraction of that bin needed. */
