@@ -134,8 +134,6 @@ class StateSpaceExplorer<W extends WorldState> {
   private stored: PackedMarkovStates = new Int16Array(1 << 12);
   private readonly width: number;
   private states = 0;
-  private readonly measured: Float64Array;
-  private levels = new Float64Array(1 << 10);
   private readonly marks: Float64Array[] = [];
   private firstEdge = new Int32Array(1 << 10);
   private target = new Int32Array(1 << 10);
@@ -166,7 +164,6 @@ class StateSpaceExplorer<W extends WorldState> {
       this.arrive(probability),
     );
     this.width = this.successors.world.cells.length + this.successors.clocks.length;
-    this.measured = new Float64Array(this.levelNames().length);
   }
 
   explore(): MarkovChain {
@@ -190,7 +187,7 @@ class StateSpaceExplorer<W extends WorldState> {
       rate: this.rate.slice(0, this.edges),
       stepOf: this.stepOf.slice(0, this.edges),
       steps: this.steps.list,
-      levels: this.levels.slice(0, this.states * this.measured.length),
+      levels: this.measureStates(),
       levelNames: this.levelNames(),
       services: model.services.count,
       marks: this.marks.map((rates) => withRoom(rates, this.states).slice(0, this.states)),
@@ -339,7 +336,6 @@ class StateSpaceExplorer<W extends WorldState> {
     this.stored = withRoom(this.stored, at + this.width);
     this.writeValues(world.cells, at);
     this.writeValues(clocks, at + world.cells.length);
-    this.measure(this.states * this.measured.length);
     this.states++;
   }
 
@@ -355,15 +351,21 @@ class StateSpaceExplorer<W extends WorldState> {
     }
   }
 
-  private measure(at: number): void {
-    const { model, measured } = this;
-    measured.fill(0);
-    model.measure(this.successors.world, measured);
-    if (measured[SYSTEM_DOWN_REWARD_INDEX]! > 0)
-      model.attribute(this.successors.world, 1, measured, model.levels.length);
-    model.countFailed?.(this.successors.world, measured, model.levels.length + model.causes.length);
-    this.levels = withRoom(this.levels, at + measured.length);
-    this.levels.set(measured, at);
+  /** Measures every state. This comes last, because many chains turn out to be too large. */
+  private measureStates(): Float64Array {
+    const { model, successors } = this;
+    const { world } = successors;
+    const measured = new Float64Array(this.levelNames().length);
+    const levels = new Float64Array(this.states * measured.length);
+    for (let s = 0; s < this.states; s++) {
+      successors.load(this.stored, s * this.width);
+      measured.fill(0);
+      model.measure(world, measured);
+      if (measured[SYSTEM_DOWN_REWARD_INDEX]! > 0) model.attribute(world, 1, measured, model.levels.length);
+      model.countFailed?.(world, measured, model.levels.length + model.causes.length);
+      levels.set(measured, s * measured.length);
+    }
+    return levels;
   }
 }
 
