@@ -49,7 +49,7 @@ export function listTargetsWithoutEnvironment({ members, services, seen }: Servi
 /** Forecasts a stack's downtime in production. Returns null without an environment. */
 export function forecastStackDowntime(
   scenario: Scenario,
-  { unavailability, incidents }: ModelMetrics,
+  { unavailability, incidents }: Pick<ModelMetrics, "unavailability" | "incidents">,
   verdicts: Omit<ObjectiveVerdicts, "incidents">,
   assumptions: readonly { readonly what: string }[],
 ): ProductionDowntimeForecast | null {

@@ -24,8 +24,8 @@ const withoutDomainFailures: (cluster: ScenarioWithDesign) => ScenarioWithDesign
 const TOLERATED_SHARE = 0.01;
 
 /** Returns the error in a cluster's unavailability that would not matter to users, nor to any service's own target. */
-function chooseTolerance(query: ServiceStackWithDesigns): number {
-  const rough = buildEstimatedDiagram(query, Number.POSITIVE_INFINITY);
+function chooseTolerance(query: ServiceStackWithDesigns, lossTrials?: number): number {
+  const rough = buildEstimatedDiagram(query, lossTrials, Number.POSITIVE_INFINITY);
   const { scenario, stack } = query;
   const targets = [scenario, scenario.needs, ...stack.members].map((of) => 1 - (of?.objectives?.availability ?? 0));
   const priced = stack.members.flatMap(({ downtimeCost }, s) => (downtimeCost ? [rough.services[s]!] : []));
@@ -33,17 +33,21 @@ function chooseTolerance(query: ServiceStackWithDesigns): number {
   return TOLERATED_SHARE * Math.min(...shares, ...targets);
 }
 
-/** Builds the fault tree of a stack from quick estimates of its clusters, with each site as a shared cause. */
+/**
+ * Builds the fault tree of a stack from quick estimates of its clusters, with each site as a shared cause.
+ * @param lossTrials how many losses of sites to simulate for each distinct cluster, if not the default.
+ */
 export function buildEstimatedDiagram(
   query: ServiceStackWithDesigns,
-  tolerance = chooseTolerance(query),
+  lossTrials?: number,
+  tolerance = chooseTolerance(query, lossTrials),
 ): StackReliabilityDiagram {
   const baselines = query.stack.members.map(({ own }, member) => {
     const cluster = query.clusters[member] ?? null;
     return cluster && own?.kind === "cluster" && own.sharesSites ? withoutDomainFailures(cluster) : cluster;
   });
   const metrics = baselines.map((cluster) => cluster && estimateClusterFailures(cluster, tolerance));
-  return buildStackDiagram(query, metrics, baselines);
+  return buildStackDiagram(query, metrics, baselines, lossTrials);
 }
 
 /**
@@ -55,7 +59,7 @@ export function createStackEstimator(): (query: ServiceStackWithDesigns) => Stac
   let tolerance: number | undefined;
   return (query) => {
     tolerance ??= chooseTolerance(query);
-    const diagram = buildEstimatedDiagram(query, tolerance);
+    const diagram = buildEstimatedDiagram(query, undefined, tolerance);
     const whole = estimateOutages(query, diagram, diagram.whole.down);
     return {
       diagram,

@@ -7,12 +7,10 @@ import {
   describeAtRiskTarget,
   describeLargestCauses,
   dropWarningsCoveredByForecast,
-  type ForecastableResult,
   formatClusterOnlyDowntime,
   formatForecastRange,
   formatOpsEnvironmentName,
   formatProductionDowntime,
-  getResultSubjectNoun,
   listAtRiskTargets,
 } from "../../report/forecast/phrases.js";
 import { formatTargetLabel } from "../../report/format/labels.js";
@@ -26,7 +24,9 @@ import { evaluateDesign } from "../../study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../study/method/solverRunOptions.js";
 import { analyzeInputUncertainty } from "../../study/presetUncertaintyAnalysis.js";
 import { evaluateStack } from "../../study/stack/evaluateStack.js";
+import { formatStackSizeSummary } from "../../study/stack/notesAndWarnings.js";
 import { formatPreliminaryDuration } from "../formatPreliminaryDuration.js";
+import { type DowntimeCause, estimateStackFigures, listDowntimeCauses } from "./application/downtimeCauses.js";
 import {
   PLAIN_TEXT_STYLE,
   parseScenarioOrThrow,
@@ -45,6 +45,8 @@ export interface DisplayedAvailabilityMetrics
   readonly cost: Pick<StackResult["cost"], "infrastructure" | "outage" | "currency">;
   /** How often per year an active node is falsely declared dead, because it stalls or its heartbeats are lost. */
   readonly falseFailovers: number;
+  /** For a stack, the services, sites and pools that its downtime comes from. */
+  readonly causes?: readonly DowntimeCause[];
   /** The text and JSON output of `hasim run`. Rough estimates have none. */
   readonly printed?: { readonly text: string; readonly json: string };
 }
@@ -62,14 +64,13 @@ export interface ProductionForecastText {
 }
 
 function formatForecast(
-  result: ForecastableResult,
+  forecast: RunResult["forecast"] | null,
+  subject: "cluster" | "stack",
   modeled: RunResult["downtimePerYear"],
   isRough: boolean,
 ): ProductionForecastText | undefined {
-  const { forecast } = result;
-  const subject = getResultSubjectNoun(result);
-  return (
-    forecast && {
+  if (!forecast) return undefined;
+  return ({
       isModeled: forecast.isModeled,
       subject,
       alone:
@@ -96,7 +97,8 @@ export const QUICK_ESTIMATE_RUN_OPTIONS: Partial<SolverRunOptions> = {
 };
 
 /**
- * Evaluates a scenario as `hasim run` does or, if `limit` is given, computes a rough first estimate.
+ * Evaluates a scenario as `hasim run` does or, if `limit` is given, computes a first estimate: for a stack,
+ * from its fault tree, which needs no limit.
  * @throws InputError
  */
 export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunOptions>): DisplayedAvailabilityMetrics {
@@ -105,20 +107,20 @@ export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunO
   const fields = describeFields(parseScenarioUnvalidated(text)).filter((field) => !OMITTED_FIELDS.test(field));
   const stack = resolveStackDesignsOrThrow(parsed);
   if (stack) {
+    const common = { name: formatStackSizeSummary(stack), fields, services: 1, falseFailovers: 0 };
+    if (limit) {
+      const figures = estimateStackFigures(stack);
+      const forecast = formatForecast(figures.forecast, "stack", figures.downtimePerYear, true);
+      return { ...figures, ...common, forecast, causes: listDowntimeCauses(figures), objectives: [], warnings: [] };
+    }
     const result = evaluateStack(stack, options);
-    const metrics = {
-      ...result,
-      warnings: dropWarningsCoveredByForecast(result),
-      forecast: formatForecast(result, result.downtimePerYear, limit !== undefined),
-      objectives: labelTargets(result.objectives),
-      name: result.understood,
-      fields,
-      services: 1,
-      falseFailovers: 0,
-    };
-    if (limit) return metrics;
     return {
-      ...metrics,
+      ...result,
+      ...common,
+      causes: listDowntimeCauses(result),
+      warnings: dropWarningsCoveredByForecast(result),
+      forecast: formatForecast(result.forecast, "stack", result.downtimePerYear, false),
+      objectives: labelTargets(result.objectives),
       printed: {
         text: formatServiceStackSummary(escapeControlCharsDeep(result), PLAIN_TEXT_STYLE),
         json: createJsonFormatter(stackResultSchema)(result),
@@ -136,7 +138,7 @@ export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunO
     cost,
     objectives: labelTargets(objectives),
     warnings: dropWarningsCoveredByForecast(evaluated),
-    forecast: formatForecast(evaluated, perService.downtimePerYear, limit !== undefined),
+    forecast: formatForecast(evaluated.forecast, "cluster", perService.downtimePerYear, limit !== undefined),
     falseFailovers: countFalseFailovers(query.scenario),
   };
   if (limit) return metrics;

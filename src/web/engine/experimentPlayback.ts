@@ -1,10 +1,9 @@
 import { extractInputProblems } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
-import { resolveDesignOrThrow } from "../../api/resolveScenarioDesigns.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../api/resolveScenarioDesigns.js";
 import { ARCHITECTURES } from "../../architectures/registry.js";
 import { TIMELINE_STATE_LABELS } from "../../cluster/trace/timelineStates.js";
 import { formatTraceSubject } from "../../cluster/trace/traceEvent.js";
-import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { getPlatform } from "../../platforms/registry.js";
 import { formatEventKind } from "../../report/drill/drillLabels.js";
@@ -18,6 +17,7 @@ import { extractServiceScenario } from "../../scenario/stack/stackSpec.js";
 import { simulateChaosExperiment } from "../../study/drill/simulateExperiment.js";
 import { buildDesignFromScenario, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import type { PlaybackScenarioAndFaults, ScheduledFault } from "../shareLink.js";
+import { type ApplicationDiagram, buildApplicationDiagram } from "./application/applicationDiagram.js";
 import { buildDesignControls, type DesignSettingControl, getDetectionTimeout } from "./designControls.js";
 import { buildClusterDiagram, type ClusterDiagram } from "./diagramModel.js";
 import {
@@ -32,6 +32,8 @@ import {
 export interface ExperimentPlayback extends ClusterDiagram {
   readonly setting: PlaybackScenarioAndFaults;
   readonly title: string | undefined;
+  /** The diagram of the whole stack, if the scenario is one. */
+  readonly application: ApplicationDiagram | undefined;
   /** The names of a stack's clusters. */
   readonly services: readonly string[];
   /** The scenario with which `hasim drill` gives the same result. `json` is that command's `--json` output. */
@@ -80,14 +82,27 @@ export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): 
   }
   requireRunnableScenario(parsed);
   const clusters = listClusters(parsed.scenario, root);
+  const findCluster = (name: string | undefined) => clusters.find((entry) => entry.service === name);
+  const stack = resolveStackDesignsOrThrow(parsed);
+  const application = stack
+    ? buildApplicationDiagram(stack, setting.outage, (name, fault) => {
+        const { scenario, design } = buildExperiment(findCluster(name)!.cluster, { ...setting, faults: [fault] });
+        const [{ recoveredAfter }] = simulateChaosExperiment(scenario, design, scenario.experiment!).faults;
+        return recoveredAfter ?? Number.POSITIVE_INFINITY;
+      })
+    : undefined;
+  const hits = application?.outage?.clusterFaults ?? [];
   const { service, cluster } =
-    clusters.find((entry) => entry.service === setting.service) ??
+    findCluster(setting.service) ??
+    findCluster(hits[0]?.service) ??
     clusters.find((entry) => entry.cluster.nodes > 1) ??
     clusters[0];
   const canPartition = supportsQuorum(cluster.architecture);
   // Partitions injected into a previous design are dropped if this one cannot have them. Those in the scenario itself
   // stay.
-  const injected = setting.faults?.filter(({ kind }) => canPartition || cluster.experiment || kind !== "partition");
+  const injected =
+    setting.faults?.filter(({ kind }) => canPartition || cluster.experiment || kind !== "partition") ??
+    hits.flatMap((hit) => (hit.service === service ? hit.fault : [])).slice(0, 1);
   const { drill, faults, scenario, design } = buildExperiment(cluster, { ...setting, faults: injected });
   const result = simulateChaosExperiment(scenario, design, scenario.experiment!);
   const diagram = buildClusterDiagram({ scenario, design }, result, cluster);
@@ -95,6 +110,7 @@ export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): 
     ...diagram,
     setting: { ...setting, service },
     title: root.title,
+    application,
     services: clusters.flatMap((entry) => entry.service ?? []),
     drill,
     json: createJsonFormatter(drillResultSchema)(result),
@@ -111,11 +127,7 @@ export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): 
     timeout: getDetectionTimeout(scenario),
     outcome: classifyFaultOutcome(result),
     controls: clusters[0] === PLACEHOLDER_CLUSTER ? [] : buildDesignControls(scenario, cluster, root),
-    notes: flattenAndDropFalsy(
-      clusters[0] === PLACEHOLDER_CLUSTER &&
-        "No service in this stack is a cluster, so the diagram shows a single server as a placeholder.",
-      (result.warnings ?? []).map(({ text }) => `Warning: ${text}.`),
-    ),
+    notes: (result.warnings ?? []).map(({ text }) => `Warning: ${text}.`),
   };
 }
 
@@ -126,6 +138,7 @@ function toClusterScenario({ title, seed, drill }: UnvalidatedScenarioObject): U
   return { title, seed, architecture, platform: { name: drill.platform, settings: drill.settings } };
 }
 
+/** Stands in for the cluster of a stack that has none. The page does not show it. */
 const PLACEHOLDER_CLUSTER = {
   cluster: { architecture: ARCHITECTURES.find(({ strategy }) => strategy === "none")!.name },
 };

@@ -1,6 +1,7 @@
 import { batch, signal } from "@preact/signals";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { EngineWorker } from "../engineWorker.js";
+import { EXAMPLES } from "../examples.js";
 import type { PlaybackScenarioAndFaults, ScheduledFault, ShareLinkState } from "../shareLink.js";
 import {
   ignoreQuickEstimateFailure,
@@ -19,15 +20,7 @@ import {
   startPlaybackAt,
 } from "./playbackState.js";
 
-export const DEFAULT_PLAYBACK_SCENARIO: PlaybackScenarioAndFaults = {
-  scenario: `title: What happens when a server dies?
-architecture: active-passive
-nodes: 2
-detection: {heartbeat: {every: 1s, misses: 3}}
-failover: 5s
-downtimeCost: $500/min
-`,
-};
+export const DEFAULT_PLAYBACK_SCENARIO: PlaybackScenarioAndFaults = EXAMPLES[0].setting;
 
 /** The worker for calls that return at once. Long computations have their own workers. */
 export const quickCallEngineWorker = new EngineWorker();
@@ -72,7 +65,8 @@ async function loadSetup(
     );
   });
   const { scenario } = play.setting;
-  if (metricsByScenario.value.has(scenario)) return;
+  // Even the first estimate of an application could hold up this worker, so it is left to another.
+  if (metricsByScenario.value.has(scenario) || play.application) return;
   quickCallEngineWorker
     .call("computeQuickMetrics", scenario)
     .then((metrics) => storeScenarioMetrics(scenario, metrics), ignoreQuickEstimateFailure);
@@ -93,12 +87,17 @@ async function loadRecommendation(needs: string): Promise<void> {
 export const playScenarioFromStart = (setting: PlaybackScenarioAndFaults): Promise<void> =>
   enqueue(() => loadSetup(setting, undefined, 0));
 
+/** Plays from the start what `change` makes of the setup that is current when its turn comes. */
+export const changeSetupAndReplay = (
+  change: (setting: PlaybackScenarioAndFaults) => PlaybackScenarioAndFaults,
+): Promise<void> => enqueue(() => loadSetup(change(currentPlayback.value!.setting), undefined, 0));
+
 /** Applies a hand-edited scenario. Faults in the text take precedence over those injected on the page. */
 export const applyScenarioText = (scenario: string): Promise<void> =>
   enqueue(() => {
-    const { service, faults } = currentPlayback.value!.setting;
+    const { service, faults, outage } = currentPlayback.value!.setting;
     return loadSetup(
-      { scenario, service, faults: /\bexperiment"?:/i.test(scenario) ? undefined : faults },
+      { scenario, service, outage, faults: /\bexperiment"?:/i.test(scenario) ? undefined : faults },
       currentPlayback.value,
       0,
     );

@@ -1,6 +1,4 @@
-import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { DiagramNode } from "../engine/diagramModel.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
@@ -15,6 +13,7 @@ import {
   selectedFaultOption,
 } from "./faultControls.js";
 import { describeClientImpact, TIMELINE_STATE_STYLES } from "./timelineStateStyles.js";
+import { useWidth } from "./useWidth.js";
 
 /**
  * Draws the cluster at the current playback time. All animation derives from that time, so it pauses with the playback.
@@ -70,21 +69,6 @@ export function AnimatedClusterDiagram({ play }: { play: ExperimentPlayback }) {
       <ClusterStatus play={play} now={now} />
     </div>
   );
-}
-
-/** Measures an element's width in sixteenths of its font size, so that the drawing scales with the surrounding text. */
-function useWidth() {
-  const box = useRef<HTMLDivElement>(null);
-  const width = useSignal(800);
-  useLayoutEffect(() => {
-    const measure = () => {
-      width.value = (16 * box.current!.clientWidth) / Number.parseFloat(getComputedStyle(box.current!).fontSize) || 800;
-    };
-    measure();
-    addEventListener("resize", measure);
-    return () => removeEventListener("resize", measure);
-  }, []);
-  return { box, width: width.value };
 }
 
 /** Returns the SVG attributes that condense a text, if it would be wider than `width`. */

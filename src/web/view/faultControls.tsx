@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import type { ScheduledFault } from "../shareLink.js";
+import { playClusterOfService } from "../state/applicationState.js";
 import { currentPlayback } from "../state/playbackState.js";
 import { injectFaultNow, playScenarioFromStart, userNoticeMessage } from "../state/scenarioAndFaultActions.js";
 
@@ -90,9 +91,7 @@ export function ExampleFaultButtons({ play: { setting, services, canPartition } 
           Service
           <select
             value={setting.service}
-            onChange={(event) =>
-              playScenarioFromStart({ scenario: setting.scenario, service: event.currentTarget.value })
-            }
+            onChange={(event) => playClusterOfService(event.currentTarget.value)}
           >
             {services.map((name) => (
               <option key={name} value={name}>

@@ -1,0 +1,65 @@
+import { YEAR } from "../../../input/units/timeConstants.js";
+import { groupBy, sumBy } from "../../../kernel/collections.js";
+import { exactEstimate, UNKNOWN_ESTIMATE } from "../../../kernel/statistics/estimateArithmetic.js";
+import type { StackResult } from "../../../results/serviceStackResult.js";
+import { forecastStackDowntime } from "../../../study/forecast/stackForecast.js";
+import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
+import { buildEstimatedDiagram } from "../../../study/stack/estimateStack.js";
+import { listDefaultsUsedByStack } from "../../../study/stack/notesAndWarnings.js";
+import { listStackCosts } from "../../../study/stack/stackCost.js";
+import { describeFailureDomains } from "../../../study/stack/stackStructure.js";
+
+/** A service, site or pool, with the end-to-end downtime per year that would be avoided if it never failed. */
+export interface DowntimeCause {
+  readonly name: string;
+  /** "service", "pool" or the kind of site. */
+  readonly kind: string;
+  readonly seconds: number;
+}
+
+type Impacts = Pick<StackResult, "failureDomains"> & { readonly services: Record<string, { readonly wouldSave: number }> };
+
+/** Lists the causes of a stack's downtime, the largest first. */
+export const listDowntimeCauses = ({ services, failureDomains = [] }: Impacts): DowntimeCause[] =>
+  [
+    ...Object.entries(services).map(([name, { wouldSave }]) => ({ name, kind: "service", seconds: wouldSave })),
+    ...failureDomains.flatMap(({ name, kind, wouldSave }) => (wouldSave === null ? [] : { name, kind, seconds: wouldSave })),
+  ].sort((a, b) => b.seconds - a.seconds);
+
+/** The simulated losses of sites per cluster: a fifth of what a plan uses. */
+const LOSS_TRIALS = 600;
+
+/** Estimates a stack's long-run figures from its fault tree, without simulating the stack as a whole. */
+export function estimateStackFigures(query: ServiceStackWithDesigns) {
+  const { scenario, stack } = query;
+  const diagram = buildEstimatedDiagram(query, LOSS_TRIALS);
+  const { down } = diagram.whole;
+  const { share, perYear } = diagram.getMeans(down);
+  const measureImpact = (copies: readonly number[]): number =>
+    copies.length === 1
+      ? diagram.improvementPotential(down, copies[0])
+      : Math.max(0, share - diagram.shareIfPerfect(down, (member) => copies.includes(member)));
+  const entries = [...groupBy(stack.members.keys(), (member) => stack.members[member].name)];
+  const unavailability = exactEstimate(share);
+  const { downtimeCost, prices } = scenario;
+  // Escalating costs and those of single services are left to the full run.
+  const hasFlatCost = downtimeCost && !downtimeCost.later && !stack.members.some((member) => member.downtimeCost);
+  return {
+    unavailability,
+    downtimePerYear: exactEstimate(share * YEAR),
+    outagesPerYear: exactEstimate(perYear),
+    services: Object.fromEntries(entries.map(([name, copies]) => [name, { wouldSave: YEAR * measureImpact(copies) }])),
+    ...describeFailureDomains(query, share * YEAR, () => diagram),
+    cost: {
+      infrastructure: sumBy(listStackCosts(query), (cost) => cost.perYear),
+      outage: hasFlatCost ? exactEstimate(share * YEAR * downtimeCost.perSecond) : null,
+      currency: prices.currency,
+    },
+    forecast: forecastStackDowntime(
+      scenario,
+      { unavailability, incidents: () => UNKNOWN_ESTIMATE },
+      { objectives: [], rto: null },
+      listDefaultsUsedByStack(query),
+    ),
+  };
+}

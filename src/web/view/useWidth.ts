@@ -1,0 +1,17 @@
+import { useSignal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
+
+/** Tracks the width of the element with the ref `box`, in units of which its font size is 16. */
+export function useWidth() {
+  const box = useRef<HTMLDivElement>(null);
+  const width = useSignal(800);
+  useLayoutEffect(() => {
+    const measure = () => {
+      width.value = (16 * box.current!.clientWidth) / Number.parseFloat(getComputedStyle(box.current!).fontSize) || 800;
+    };
+    measure();
+    addEventListener("resize", measure);
+    return () => removeEventListener("resize", measure);
+  }, []);
+  return { box, width: width.value };
+}
