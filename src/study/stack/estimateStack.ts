@@ -25,7 +25,7 @@ const TOLERATED_SHARE = 0.01;
 
 /** Returns the error in a cluster's unavailability that would not matter to users, nor to any service's own target. */
 function chooseTolerance(query: ServiceStackWithDesigns, lossTrials?: number): number {
-  const rough = buildEstimatedDiagram(query, lossTrials, Number.POSITIVE_INFINITY);
+  const rough = buildEstimatedDiagram(query, Number.POSITIVE_INFINITY, lossTrials);
   const { scenario, stack } = query;
   const targets = [scenario, scenario.needs, ...stack.members].map((of) => 1 - (of?.objectives?.availability ?? 0));
   const priced = stack.members.flatMap(({ downtimeCost }, s) => (downtimeCost ? [rough.services[s]!] : []));
@@ -39,9 +39,10 @@ function chooseTolerance(query: ServiceStackWithDesigns, lossTrials?: number): n
  */
 export function buildEstimatedDiagram(
   query: ServiceStackWithDesigns,
+  givenTolerance?: number,
   lossTrials?: number,
-  tolerance = chooseTolerance(query, lossTrials),
 ): StackReliabilityDiagram {
+  const tolerance = givenTolerance ?? chooseTolerance(query, lossTrials);
   const baselines = query.stack.members.map(({ own }, member) => {
     const cluster = query.clusters[member] ?? null;
     return cluster && own?.kind === "cluster" && own.sharesSites ? withoutDomainFailures(cluster) : cluster;
@@ -59,7 +60,7 @@ export function createStackEstimator(): (query: ServiceStackWithDesigns) => Stac
   let tolerance: number | undefined;
   return (query) => {
     tolerance ??= chooseTolerance(query);
-    const diagram = buildEstimatedDiagram(query, undefined, tolerance);
+    const diagram = buildEstimatedDiagram(query, tolerance);
     const whole = estimateOutages(query, diagram, diagram.whole.down);
     return {
       diagram,

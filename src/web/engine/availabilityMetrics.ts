@@ -70,20 +70,19 @@ function formatForecast(
   isRough: boolean,
 ): ProductionForecastText | undefined {
   if (!forecast) return undefined;
-  return ({
-      isModeled: forecast.isModeled,
-      subject,
-      alone:
-        isRough && forecast.clusterDowntimePerYear > 0
-          ? formatPreliminaryDuration(forecast.clusterDowntimePerYear)
-          : formatClusterOnlyDowntime(forecast, modeled),
-      inProduction: isRough
-        ? formatPreliminaryDuration(forecast.perService.downtimePerYear.mean)
-        : formatProductionDowntime(forecast),
-      context: `The production forecast adds the outages of a typical ${formatOpsEnvironmentName(forecast)} (90% range: ${formatForecastRange(forecast)}). Largest causes: ${describeLargestCauses(forecast, subject)}.`,
-      risks: listAtRiskTargets(forecast).map(describeAtRiskTarget),
-    }
-  );
+  return {
+    isModeled: forecast.isModeled,
+    subject,
+    alone:
+      isRough && forecast.clusterDowntimePerYear > 0
+        ? formatPreliminaryDuration(forecast.clusterDowntimePerYear)
+        : formatClusterOnlyDowntime(forecast, modeled),
+    inProduction: isRough
+      ? formatPreliminaryDuration(forecast.perService.downtimePerYear.mean)
+      : formatProductionDowntime(forecast),
+    context: `The production forecast adds the outages of a typical ${formatOpsEnvironmentName(forecast)} (90% range: ${formatForecastRange(forecast)}). Largest causes: ${describeLargestCauses(forecast, subject)}.`,
+    risks: listAtRiskTargets(forecast).map(describeAtRiskTarget),
+  };
 }
 
 /** Replaces the name of each target with its display label. */

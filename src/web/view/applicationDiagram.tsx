@@ -53,7 +53,9 @@ export function ServiceGraph(props: DiagramProps & { open(service: ApplicationCa
   const now = getMoment(application);
   const effects = application.outage?.effects ?? [];
   const states = effects.map((effect) => describeState(effect, now));
-  const getDelay = (card: number, more = 0) => ({ "--hops": now === 0 && effects[card] ? effects[card].hops + more : 0 });
+  const getDelay = (card: number, more = 0) => ({
+    "--hops": now === 0 && effects[card] ? effects[card].hops + more : 0,
+  });
   return (
     <div ref={box} class="graph">
       <div style={{ width: toSize(width), height: toSize(height), fontSize: toSize(13) }}>
@@ -114,7 +116,13 @@ const POWER_ICON = (
   </svg>
 );
 
-function FailButton(props: { id: string; name: string; failed: readonly string[]; children?: ComponentChildren; isLost?: boolean }) {
+function FailButton(props: {
+  id: string;
+  name: string;
+  failed: readonly string[];
+  children?: ComponentChildren;
+  isLost?: boolean;
+}) {
   const { id, name, failed, children, isLost } = props;
   const isFailed = failed.includes(id);
   return (
@@ -136,7 +144,8 @@ function FailButton(props: { id: string; name: string; failed: readonly string[]
 const [MAX_HOSTS, MAX_SERVICES] = [12, 6];
 
 const formatList = (names: readonly string[]): string =>
-  names.slice(0, MAX_SERVICES).join(", ") + (names.length > MAX_SERVICES ? ` and ${names.length - MAX_SERVICES} more` : "");
+  names.slice(0, MAX_SERVICES).join(", ") +
+  (names.length > MAX_SERVICES ? ` and ${names.length - MAX_SERVICES} more` : "");
 
 /** Draws sites within one another, with their hosts and the services that run there. */
 export function HostLocations(props: DiagramProps & { locations: readonly HostLocation[] }) {

@@ -1,6 +1,10 @@
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatAvailability } from "../../input/units/fraction.js";
-import type { ApplicationCard, ApplicationDiagram, ApplicationOutage } from "../engine/application/applicationDiagram.js";
+import type {
+  ApplicationCard,
+  ApplicationDiagram,
+  ApplicationOutage,
+} from "../engine/application/applicationDiagram.js";
 import type { DisplayedAvailabilityMetrics } from "../engine/availabilityMetrics.js";
 import type { PlaybackScenarioAndFaults } from "../shareLink.js";
 import {
@@ -132,7 +136,9 @@ function DowntimeCauses(props: { metrics: DisplayedAvailabilityMetrics; getShare
       ))}
       <small>
         Each share is the downtime that would be avoided if that part never failed, so shares can overlap.
-        {forecast && !forecast.isModeled && ` With releases and other operational causes, expect ${forecast.inProduction}.`}
+        {forecast &&
+          !forecast.isModeled &&
+          ` With releases and other operational causes, expect ${forecast.inProduction}.`}
       </small>
     </div>
   );

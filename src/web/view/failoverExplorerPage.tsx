@@ -1,10 +1,13 @@
 import { computed } from "@preact/signals";
+import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { currentPlayback } from "../state/playbackState.js";
 import { pendingScenarioEditCount, userNoticeMessage } from "../state/scenarioAndFaultActions.js";
+import { ApplicationPanel } from "./applicationPanel.js";
 import { AnimatedClusterDiagram } from "./clusterDiagramView.js";
 import { ScenarioComparisonPanel } from "./comparePanel.js";
 import { DesignControls } from "./designControls.js";
 import { LatestEventsCaption, PlaybackEventLogPanel } from "./eventLog.js";
+import { ExampleGallery } from "./exampleGallery.js";
 import { ExampleFaultButtons, FaultPicker } from "./faultControls.js";
 import { LongRunMetricsPanel } from "./longRunMetricsPanel.js";
 import { PlannerFormPanel } from "./plannerPanel.js";
@@ -19,25 +22,19 @@ export function FailoverExplorerPage() {
     <>
       <header>
         <span class="brand">hasim</span>
-        <h1>{play ? (play.title ?? play.result.experiment.architecture) : "Loading…"}</h1>
+        <p class="tagline">Simulates failures in your cluster or application, and estimates its downtime and cost.</p>
         {play && <ShareButtons />}
-        <p class="tagline">
-          hasim simulates failures in high-availability clusters and estimates their downtime and cost.
-        </p>
       </header>
       <main aria-busy={isBusy}>
+        <ExampleGallery />
+        {!play && <h1>Loading…</h1>}
         {play && (
           <>
             {/* The user's config files and their findings */}
+            <h1>{play.title ?? (play.application ? "Application" : play.result.experiment.architecture)}</h1>
+            {play.application && <ApplicationPanel application={play.application} setting={play.setting} />}
             <div class="workspace">
-              <section class="card theatre" aria-label="Failure simulation">
-                <ExampleFaultButtons play={play} />
-                <AnimatedClusterDiagram play={play} />
-                <FaultPicker />
-                <LatestEventsCaption play={play} />
-                <PlaybackTimeline play={play} />
-                <PlaybackEventLogPanel play={play} />
-              </section>
+              {(!play.application || play.services.length > 0) && <ClusterPanel play={play} />}
               <div class="column">
                 <section class="card" aria-label="Design and long-term results">
                   <DesignControls play={play} />
@@ -55,6 +52,18 @@ export function FailoverExplorerPage() {
     </>
   );
 }
+
+const ClusterPanel = ({ play }: { play: ExperimentPlayback }) => (
+  <section class="card theatre" aria-label="Failure simulation">
+    {play.application && <h2 tabIndex={-1}>Failover of {play.setting.service}</h2>}
+    <ExampleFaultButtons play={play} />
+    <AnimatedClusterDiagram play={play} />
+    <FaultPicker />
+    <LatestEventsCaption play={play} />
+    <PlaybackTimeline play={play} />
+    <PlaybackEventLogPanel play={play} />
+  </section>
+);
 
 function Notice() {
   return (

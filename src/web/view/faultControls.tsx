@@ -89,10 +89,7 @@ export function ExampleFaultButtons({ play: { setting, services, canPartition } 
       {services.length > 0 && (
         <label class="row last">
           Service
-          <select
-            value={setting.service}
-            onChange={(event) => playClusterOfService(event.currentTarget.value)}
-          >
+          <select value={setting.service} onChange={(event) => playClusterOfService(event.currentTarget.value)}>
             {services.map((name) => (
               <option key={name} value={name}>
                 {name}

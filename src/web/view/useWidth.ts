@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 
-/** Tracks the width of the element with the ref `box`, in units of which its font size is 16. */
+/** Measures an element's width in sixteenths of its font size, so that a drawing scales with the surrounding text. */
 export function useWidth() {
   const box = useRef<HTMLDivElement>(null);
   const width = useSignal(800);

@@ -115,7 +115,11 @@ function buildGraph(query: ServiceStackWithDesigns) {
     const entry = entries[card];
     const label = rest.map(({ text }) => text).join(", ");
     if (!entry) return { title, label };
-    const { name, copies: [member], understood } = entry;
+    const {
+      name,
+      copies: [member],
+      understood,
+    } = entry;
     const kind = members[member].own?.kind ?? "group";
     const description = [understood, ...describeRecovery(query.stack, member), ...describeDependencies(entry)];
     return {

@@ -61,7 +61,8 @@ function describeRescheduling(stack: ServiceStackSpec, index: number, member: nu
     held
       ? `A host failure is detected after about ${detected}. The replica ${held.mean > 0 ? `stays bound to that host for ${formatRoughDuration(held.mean)}, and ` : ""}then starts on another host${pinnedTo ? " in the same site" : ""} in ${started}, if there is room.`
       : `A replica cannot leave its host. It waits for the repair, and then starts in ${started}.`,
-    failures.crashes && `A replica that crashes restarts in place, in about ${formatRoughDuration(failures.crashes.outage.mean)}.`,
+    failures.crashes &&
+      `A replica that crashes restarts in place, in about ${formatRoughDuration(failures.crashes.outage.mean)}.`,
   );
 }
 

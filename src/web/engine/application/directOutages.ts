@@ -77,7 +77,9 @@ function findClusterFault(
   const { name, own } = stack.members[member];
   const { nodes, sites = [] } = clusters[member]!.scenario.spec;
   const isFirstCopy = stack.members[member - 1]?.name !== name;
-  const lostSites = sites.filter((site) => own?.kind === "cluster" && own.sharesSites && lost.has(TARGET_IDS.site(site.name)));
+  const lostSites = sites.filter(
+    (site) => own?.kind === "cluster" && own.sharesSites && lost.has(TARGET_IDS.site(site.name)),
+  );
   const target = range(nodes)
     .filter((node) =>
       isFirstCopy

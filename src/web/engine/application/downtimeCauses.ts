@@ -17,13 +17,17 @@ export interface DowntimeCause {
   readonly seconds: number;
 }
 
-type Impacts = Pick<StackResult, "failureDomains"> & { readonly services: Record<string, { readonly wouldSave: number }> };
+type Impacts = Pick<StackResult, "failureDomains"> & {
+  readonly services: Record<string, { readonly wouldSave: number }>;
+};
 
 /** Lists the causes of a stack's downtime, the largest first. */
 export const listDowntimeCauses = ({ services, failureDomains = [] }: Impacts): DowntimeCause[] =>
   [
     ...Object.entries(services).map(([name, { wouldSave }]) => ({ name, kind: "service", seconds: wouldSave })),
-    ...failureDomains.flatMap(({ name, kind, wouldSave }) => (wouldSave === null ? [] : { name, kind, seconds: wouldSave })),
+    ...failureDomains.flatMap(({ name, kind, wouldSave }) =>
+      wouldSave === null ? [] : { name, kind, seconds: wouldSave },
+    ),
   ].sort((a, b) => b.seconds - a.seconds);
 
 /** The simulated losses of sites per cluster: a fifth of what a plan uses. */
@@ -32,7 +36,7 @@ const LOSS_TRIALS = 600;
 /** Estimates a stack's long-run figures from its fault tree, without simulating the stack as a whole. */
 export function estimateStackFigures(query: ServiceStackWithDesigns) {
   const { scenario, stack } = query;
-  const diagram = buildEstimatedDiagram(query, LOSS_TRIALS);
+  const diagram = buildEstimatedDiagram(query, undefined, LOSS_TRIALS);
   const { down } = diagram.whole;
   const { share, perYear } = diagram.getMeans(down);
   const measureImpact = (copies: readonly number[]): number =>

@@ -91,16 +91,34 @@ export class OutageSpread {
       services.filter((service) => matches(service) && !failed.includes(service.name)).map(({ name }) => name);
     const failure = flattenAndDropFalsy(
       formatClause(failed, "fails", "fail"),
-      formatClause(listNames(({ downUntil }) => downUntil > 0), "goes down", "go down"),
-      formatClause(listNames(({ downUntil, degradedUntil }) => !downUntil && degradedUntil > 0), "is degraded", "are degraded"),
-      formatClause(listNames(({ isHit, degradedUntil }) => isHit && !degradedUntil), "stays up", "stay up"),
+      formatClause(
+        listNames(({ downUntil }) => downUntil > 0),
+        "goes down",
+        "go down",
+      ),
+      formatClause(
+        listNames(({ downUntil, degradedUntil }) => !downUntil && degradedUntil > 0),
+        "is degraded",
+        "are degraded",
+      ),
+      formatClause(
+        listNames(({ isHit, degradedUntil }) => isHit && !degradedUntil),
+        "stays up",
+        "stay up",
+      ),
     );
-    const ends = [this.seconds, ...services.map(({ downUntil }) => downUntil)].filter((at) => at > 0 && Number.isFinite(at));
+    const ends = [this.seconds, ...services.map(({ downUntil }) => downUntil)].filter(
+      (at) => at > 0 && Number.isFinite(at),
+    );
     const later = [...groupBy(ends, formatDuration).values()].map((times) => ({
       at: Math.max(...times),
       text: flattenAndDropFalsy(
         times.includes(this.seconds) && formatClause(failed, "is repaired", "are repaired"),
-        formatClause(listNames(({ downUntil }) => times.includes(downUntil)), "recovers", "recover"),
+        formatClause(
+          listNames(({ downUntil }) => times.includes(downUntil)),
+          "recovers",
+          "recover",
+        ),
       ).join(" "),
     }));
     return [{ at: 0, text: failure.join(" ") }, ...later.filter(({ text }) => text).sort((a, b) => a.at - b.at)];
