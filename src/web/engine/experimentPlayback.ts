@@ -18,6 +18,7 @@ import { simulateChaosExperiment } from "../../study/drill/simulateExperiment.js
 import { buildDesignFromScenario, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import type { PlaybackScenarioAndFaults, ScheduledFault } from "../shareLink.js";
 import { type ApplicationDiagram, buildApplicationDiagram } from "./application/applicationDiagram.js";
+import type { DirectOutage } from "./application/directOutages.js";
 import { buildDesignControls, type DesignSettingControl, getDetectionTimeout } from "./designControls.js";
 import { buildClusterDiagram, type ClusterDiagram } from "./diagramModel.js";
 import {
@@ -85,11 +86,9 @@ export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): 
   const findCluster = (name: string | undefined) => clusters.find((entry) => entry.service === name);
   const stack = resolveStackDesignsOrThrow(parsed);
   const application = stack
-    ? buildApplicationDiagram(stack, setting.outage, (name, fault) => {
-        const { scenario, design } = buildExperiment(findCluster(name)!.cluster, { ...setting, faults: [fault] });
-        const [{ recoveredAfter }] = simulateChaosExperiment(scenario, design, scenario.experiment!).faults;
-        return recoveredAfter ?? Number.POSITIVE_INFINITY;
-      })
+    ? buildApplicationDiagram(stack, setting.outage, (name, fault) =>
+        measureOutage(findCluster(name)!.cluster, { ...setting, faults: [fault] }),
+      )
     : undefined;
   const hits = application?.outage?.clusterFaults ?? [];
   const { service, cluster } =
@@ -190,6 +189,19 @@ function buildExperiment(
     const valid = faults.filter((_, i) => !invalid.includes(String(i)));
     return buildExperiment(cluster, { ...setting, faults: valid });
   }
+}
+
+/** Runs the experiment of a setup with one fault, and returns how long that takes a cluster down. */
+function measureOutage(cluster: UnvalidatedScenarioObject, setting: PlaybackScenarioAndFaults): DirectOutage {
+  const { scenario, design } = buildExperiment(cluster, setting);
+  const { faults, availability, experiment } = simulateChaosExperiment(scenario, design, scenario.experiment!);
+  const [{ at, recoveredAfter }] = faults;
+  const seconds = Math.round(1000 * (1 - availability.mean!) * experiment.lasts) / 1000;
+  const isStillDown = recoveredAfter === null && at + seconds > experiment.lasts - 1;
+  return {
+    seconds: isStillDown ? Number.POSITIVE_INFINITY : seconds,
+    impairedSeconds: recoveredAfter ?? Number.POSITIVE_INFINITY,
+  };
 }
 
 /** What the last injected fault led to. */

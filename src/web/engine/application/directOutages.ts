@@ -1,4 +1,8 @@
-import { listEnclosingDomains } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import {
+  isDomainWithin,
+  isNodeInDomain,
+  listEnclosingDomains,
+} from "../../../cluster/failureDomains/failureDomainSpec.js";
 import { failHosts, isShortOfHosts, resetPlacement } from "../../../cluster/stack/pools/failureSequences.js";
 import { getPoolScheduler, listHomeHosts } from "../../../cluster/stack/pools/homePlacement.js";
 import type { PoolFailures, RestartTiming } from "../../../cluster/stack/pools/poolFailures.js";
@@ -8,11 +12,15 @@ import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import type { ExternalService } from "../../../scenario/resolvedScenarioTypes.js";
 import { listPoolMembers } from "../../../scenario/stack/resolvePools.js";
+import type { ScenarioWithDesign } from "../../../study/evaluateDesign.js";
 import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
+import { getDomainLossResponses } from "../../../study/stack/faultTree/domainLossResponses.js";
+import { probabilityOfWaiting } from "../../../study/stack/faultTree/singleFailureOutages.js";
 import { listWorkloadFailures } from "../../../study/stack/pools/poolAnalysis.js";
 import { listRestartTimes } from "../../../study/stack/pools/restartTimes.js";
 import type { ScheduledFault } from "../../shareLink.js";
 import { TARGET_IDS } from "./infrastructure.js";
+import { findWeightedMedian } from "./weightedMedian.js";
 
 /** Failures that begin together in a healthy application. */
 export interface InjectedOutage {
@@ -26,12 +34,14 @@ export interface InjectedOutage {
 export interface DirectOutage {
   /** How long the service is down; 0 if it survives the hit. */
   readonly seconds: number;
+  /** How long some of its requests fail or are queued, even if it counts as up. */
+  readonly impairedSeconds?: number;
   /** For a cluster, the fault that shows this in its own diagram. */
   readonly fault?: ScheduledFault;
 }
 
-/** Returns how long a service's cluster is down after a fault; +Infinity if it does not recover. */
-export type ClusterDrill = (service: string, fault: ScheduledFault) => number;
+/** Injects a fault into the cluster of a service. A time is +Infinity if the cluster does not recover. */
+export type ClusterDrill = (service: string, fault: ScheduledFault) => DirectOutage;
 
 /** Finds the services that an outage hits, by index. Replicas and active nodes are where they start. */
 export function findDirectOutages(
@@ -41,53 +51,63 @@ export function findDirectOutages(
 ): Map<number, DirectOutage> {
   const { members, pools = [] } = query.stack;
   const outages = new Map(pools.flatMap((_, pool) => listWorkloadOutages(query, pool, outage)));
-  const drilled = new Map<string, number>();
+  const drilled = new Map<string, DirectOutage>();
+  const drillOnce: ClusterDrill = (name, fault) =>
+    getOrCompute(drilled, `${name} ${fault.target}`, () => drill(name, fault));
   for (const [member, { name, own }] of members.entries()) {
-    const seconds = own?.kind === "external" ? measureExternalOutage(query, own, outage) : undefined;
-    const fault = own?.kind === "cluster" && findClusterFault(query, member, outage);
-    if (outage.lost.has(TARGET_IDS.service(name))) outages.set(member, { seconds: outage.seconds });
-    else if (seconds !== undefined) outages.set(member, { seconds });
-    else if (fault)
-      outages.set(member, {
-        seconds: getOrCompute(drilled, `${name} ${fault.target}`, () => drill(name, fault)),
-        fault,
-      });
+    const direct = outage.lost.has(TARGET_IDS.service(name))
+      ? { seconds: outage.seconds }
+      : own?.kind === "external"
+        ? findExternalOutage(query, own, outage)
+        : own?.kind === "cluster" && findClusterOutage(query, member, outage, drillOnce);
+    if (direct) outages.set(member, direct);
   }
   return outages;
 }
 
-function measureExternalOutage(
+function findExternalOutage(
   { stack }: ServiceStackWithDesigns,
   { sites = [], siteFailover }: ExternalService,
   { lost, seconds }: InjectedOutage,
-): number | undefined {
+): DirectOutage | undefined {
   const areLost = sites.map((site) =>
     listEnclosingDomains(stack.sites, site).some(({ name }) => lost.has(TARGET_IDS.site(name))),
   );
   if (!areLost.includes(true)) return undefined;
-  if (!areLost.includes(false)) return seconds;
-  return areLost[0] && siteFailover ? Math.min(seconds, siteFailover.mean) : 0;
+  if (!areLost.includes(false)) return { seconds };
+  return { seconds: areLost[0] && siteFailover ? Math.min(seconds, siteFailover.mean) : 0 };
 }
 
-function findClusterFault(
+function findClusterOutage(
   { stack, clusters }: ServiceStackWithDesigns,
   member: number,
   { lost, seconds }: InjectedOutage,
-): ScheduledFault | undefined {
+  drill: ClusterDrill,
+): DirectOutage | undefined {
   const { name, own } = stack.members[member];
-  const { nodes, sites = [] } = clusters[member]!.scenario.spec;
+  const cluster = clusters[member]!;
+  const { nodes, sites = [] } = cluster.scenario.spec;
+  const sharesSites = own?.kind === "cluster" && own.sharesSites;
+  const domains = range(sites.length).filter((domain) => sharesSites && lost.has(TARGET_IDS.site(sites[domain].name)));
+  if (losesWitnessOrStorage(cluster, domains)) return { seconds };
   const isFirstCopy = stack.members[member - 1]?.name !== name;
-  const lostSites = sites.filter(
-    (site) => own?.kind === "cluster" && own.sharesSites && lost.has(TARGET_IDS.site(site.name)),
-  );
-  const target = range(nodes)
-    .filter((node) =>
-      isFirstCopy
-        ? lost.has(TARGET_IDS.node(name, node))
-        : lostSites.some(({ first, end }) => first <= node && node < end),
-    )
-    .map(formatNodeName);
-  return target.length > 0 ? { at: "2s", kind: "shutdown", target, for: `${seconds}s` } : undefined;
+  const isLost = (node: number): boolean =>
+    isFirstCopy ? lost.has(TARGET_IDS.node(name, node)) : domains.some((domain) => isNodeInDomain(sites[domain], node));
+  const target = range(nodes).filter(isLost).map(formatNodeName);
+  const fault = { at: "2s", kind: "shutdown", target, for: `${seconds}s` };
+  return target.length > 0 ? { ...drill(name, fault), fault } : undefined;
+}
+
+const LOSS_TRIALS = 30;
+
+/** Checks whether a cluster waits for the repair because its witness or its storage is in one of these domains. */
+function losesWitnessOrStorage(cluster: ScenarioWithDesign, domains: readonly number[]): boolean {
+  const { sites = [], storage, quorum } = cluster.scenario.spec;
+  const isLost = (inner?: number): boolean => domains.some((domain) => isDomainWithin(sites, inner, domain));
+  // A drill fails only nodes, so the fault tree's simulation of the loss has to decide.
+  if (!isLost(storage?.domain) && !isLost(quorum?.witness?.domain)) return false;
+  const { single, cutSets } = getDomainLossResponses(cluster, domains, LOSS_TRIALS);
+  return cutSets.length > 0 || [...single.values()].some((responses) => probabilityOfWaiting(responses) >= 0.5);
 }
 
 /** Runs the pool's scheduler to find which services restart on other hosts, and which have to wait for the repair. */
@@ -130,6 +150,6 @@ export const listHostLossTimings = ({ hostModes, siteTimings }: PoolFailures): r
 export function findMedianRestart(timings: readonly RestartTiming[]): RestartTiming {
   const measure = ({ detection, held, start }: RestartTiming): number =>
     detection.mean + (held?.mean ?? Number.MAX_VALUE) + start.mean;
-  let share = 0;
-  return timings.toSorted((a, b) => measure(a) - measure(b)).find((timing) => (share += timing.share) >= 0.5)!;
+  const fastestFirst = timings.toSorted((a, b) => measure(a) - measure(b));
+  return findWeightedMedian(fastestFirst, ({ share }) => share)!;
 }

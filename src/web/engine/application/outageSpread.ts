@@ -1,7 +1,7 @@
 import { flattenAndDropFalsy, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { formatPercent } from "../../../input/units/fraction.js";
-import { groupBy, sumBy } from "../../../kernel/collections.js";
+import { groupBy, sumBy, unique } from "../../../kernel/collections.js";
 import type { ServiceStackSpec } from "../../../scenario/resolvedScenarioTypes.js";
 import {
   SingleFailureOutages,
@@ -11,6 +11,7 @@ import {
 import { FailurePaths } from "../../../study/stack/faultTree/trackedFailure.js";
 import { restartAfter } from "../../../study/stack/pools/hostFailureCauses.js";
 import type { DirectOutage } from "./directOutages.js";
+import { findWeightedMedian } from "./weightedMedian.js";
 
 /** What an outage does to a service or to users. Times are medians in seconds, counted from the failure. */
 export interface OutageEffect {
@@ -45,7 +46,7 @@ export class OutageSpread {
 
   /** @param seconds the time until the repair. */
   constructor(
-    stack: ServiceStackSpec,
+    private readonly stack: ServiceStackSpec,
     private readonly direct: ReadonlyMap<number, DirectOutage>,
     private readonly seconds: number,
   ) {
@@ -106,6 +107,7 @@ export class OutageSpread {
         "stays up",
         "stay up",
       ),
+      this.describeImpairments(),
     );
     const ends = [this.seconds, ...services.map(({ downUntil }) => downUntil)].filter(
       (at) => at > 0 && Number.isFinite(at),
@@ -124,6 +126,14 @@ export class OutageSpread {
     return [{ at: 0, text: failure.join(" ") }, ...later.filter(({ text }) => text).sort((a, b) => a.at - b.at)];
   }
 
+  /** Names the clusters that stay up, but lose requests until they have detected the failure or regained capacity. */
+  private describeImpairments(): string | false {
+    const impaired = [...this.direct].filter(([, { seconds, impairedSeconds }]) => !seconds && impairedSeconds);
+    const names = unique(impaired.map(([service]) => this.stack.members[service].name));
+    const longest = Math.max(...impaired.map(([, { impairedSeconds }]) => impairedSeconds!));
+    return names.length > 0 && `Some requests to ${formatNames(names)} fail or wait ${formatLength(longest)}.`;
+  }
+
   private listLengths(condition: StackCondition): { probability: number; seconds: number }[] {
     return this.outages.list(condition).map(({ probability, spans }) => ({
       probability,
@@ -132,8 +142,7 @@ export class OutageSpread {
   }
 
   private findMedianLength(condition: StackCondition): number {
-    let share = 0;
     const longestFirst = this.listLengths(condition).sort((a, b) => b.seconds - a.seconds || 0);
-    return longestFirst.find(({ probability }) => (share += probability) >= 0.5)?.seconds ?? 0;
+    return findWeightedMedian(longestFirst, ({ probability }) => probability)?.seconds ?? 0;
   }
 }
