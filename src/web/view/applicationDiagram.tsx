@@ -57,7 +57,7 @@ export function ServiceGraph(props: DiagramProps & { open(service: ApplicationCa
     "--hops": now === 0 && effects[card] ? effects[card].hops + more : 0,
   });
   return (
-    <div ref={box} class="graph">
+    <div ref={box} class="stage graph">
       <div style={{ width: toSize(width), height: toSize(height), fontSize: toSize(13) }}>
         <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
           {edges.map(({ line, arrow, style, to }) => (

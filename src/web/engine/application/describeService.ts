@@ -76,10 +76,10 @@ export function describeDependencies({ dependsOn }: StackServiceStructure): stri
       isHard ? "and" : "or",
     );
   const [hard, soft] = [listNames(true), listNames(false)];
-  return flattenAndDropFalsy(
+  return flattenAndDropFalsy<string>(
     hard !== "" && `It needs ${hard}.`,
     soft !== "" && `Without ${soft}, it is degraded.`,
-    dependsOn.map(
+    ...dependsOn.map(
       ({ of, failover }) =>
         failover !== undefined && `Switching away from ${of[0]} takes about ${formatRoughDuration(failover)}.`,
     ),
