@@ -28,7 +28,7 @@ downtimeCost: $500/min
   },
   {
     name: "Two primaries",
-    summary: "A partition without quorum",
+    summary: "A pair is partitioned",
     icon: "M2 8h6v8H2zM16 8h6v8h-6zM13 3l-2 7 2 4-2 7",
     setting: {
       scenario: `title: What does a network partition do to a pair without quorum?
@@ -42,7 +42,7 @@ failover: 5s
   },
   {
     name: "PostgreSQL",
-    summary: "Can Patroni meet a 30s RTO?",
+    summary: "Patroni and a 30s RTO",
     icon: "M5 6c0-4 14-4 14 0s-14 4-14 0v12c0 4 14 4 14 0V6M5 12c0 4 14 4 14 0",
     setting: {
       scenario: `title: Does Patroni with default settings meet a 30-second RTO?
@@ -55,7 +55,7 @@ objectives: {rto: 30s}
   },
   {
     name: "Three-tier shop",
-    summary: "A zone goes dark",
+    summary: "A zone fails",
     icon: "M12 3l9 4-9 4-9-4zM3 12l9 4 9-4M3 17l9 4 9-4",
     setting: {
       scenario: `title: Does a three-tier shop survive the loss of a zone?
@@ -88,7 +88,7 @@ downtimeCost: $300/min
   },
   {
     name: "Kubernetes",
-    summary: "Seven services lose a host",
+    summary: "Pods lose their host",
     icon: "M12 2l9 5v10l-9 5-9-5V7zM3 7l9 5 9-5M12 12v10",
     setting: {
       scenario: `title: Which microservices does one Kubernetes node take down?

@@ -32,7 +32,7 @@ describe.skipIf(skipBrowserTests)("an application on the page", () => {
   }
 
   const findService = (page: Page, name: string) => page.locator(`.service .open[title="${name}"]`);
-  const readVerdict = (page: Page) => readInnerText(page, ".outage [role=status]");
+  const readVerdict = (page: Page) => readInnerText(page, ".impact");
 
   it.each([
     ["clicks on a wide screen", mouseInput, { colorScheme: "light", viewport: { width: 1920, height: 1080 } }],

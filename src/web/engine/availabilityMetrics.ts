@@ -97,7 +97,7 @@ export const QUICK_ESTIMATE_RUN_OPTIONS: Partial<SolverRunOptions> = {
 
 /**
  * Evaluates a scenario as `hasim run` does or, if `limit` is given, computes a first estimate: for a stack,
- * from its fault tree, which needs no limit.
+ * from its fault tree, which ignores any time limit.
  * @throws InputError
  */
 export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunOptions>): DisplayedAvailabilityMetrics {
@@ -108,7 +108,7 @@ export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunO
   if (stack) {
     const common = { name: formatStackSizeSummary(stack), fields, services: 1, falseFailovers: 0 };
     if (limit) {
-      const figures = estimateStackFigures(stack);
+      const figures = estimateStackFigures(stack, limit.method === "crude");
       const forecast = formatForecast(figures.forecast, "stack", figures.downtimePerYear, true);
       return { ...figures, ...common, forecast, causes: listDowntimeCauses(figures), objectives: [], warnings: [] };
     }

@@ -31,6 +31,9 @@ export const userNoticeMessage = signal("");
 export const pendingDesignControlValues = signal<Readonly<Record<string, string | undefined>>>({});
 export const pendingScenarioEditCount = signal(0);
 
+/** With more clusters, even the first estimate of a stack would hold up the quick calls, and is left to another worker. */
+const MAX_QUICK_CLUSTERS = 8;
+
 let queue = Promise.resolve();
 
 /**
@@ -65,8 +68,7 @@ async function loadSetup(
     );
   });
   const { scenario } = play.setting;
-  // Even the first estimate of an application could hold up this worker, so it is left to another.
-  if (metricsByScenario.value.has(scenario) || play.application) return;
+  if (metricsByScenario.value.has(scenario) || play.services.length > MAX_QUICK_CLUSTERS) return;
   quickCallEngineWorker
     .call("computeQuickMetrics", scenario)
     .then((metrics) => storeScenarioMetrics(scenario, metrics), ignoreQuickEstimateFailure);

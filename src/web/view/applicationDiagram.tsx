@@ -33,8 +33,8 @@ function describeState({ downUntil, degradedUntil, isHit }: OutageEffect, now: n
 }
 
 /** Text is not scaled beyond these factors. A diagram that is still too wide scrolls, or on a phone becomes a column. */
-const SCALE = { min: 0.78, max: 1.2 };
-const [PREFERRED_HEIGHT, PHONE_WIDTH, MARGIN] = [400, 560, 24];
+const SCALE = { min: 0.78, max: 1.4 };
+const [PREFERRED_HEIGHT, PHONE_WIDTH, MARGIN] = [380, 560, 24];
 
 function chooseLayout({ wide, narrow }: ApplicationLayouts, room: number): ApplicationLayout {
   const fitting = wide.filter(({ width }) => room / width >= SCALE.min);
@@ -48,7 +48,10 @@ export function ServiceGraph(props: DiagramProps & { open(service: ApplicationCa
   const { application, failed, getShare, open } = props;
   const { box, width: room } = useWidth();
   const { width, height, boxes, edges } = chooseLayout(application.layouts, room - MARGIN);
-  const scale = Math.max(SCALE.min, Math.min(SCALE.max, (room - MARGIN) / width));
+  const scale = Math.max(
+    SCALE.min,
+    Math.min(SCALE.max, (room - MARGIN) / width, Math.max(1, PREFERRED_HEIGHT / height)),
+  );
   const toSize = (pixels: number): string => `${(pixels * scale) / 16}rem`;
   const now = getMoment(application);
   const effects = application.outage?.effects ?? [];
@@ -106,7 +109,7 @@ export function ServiceGraph(props: DiagramProps & { open(service: ApplicationCa
 export const ShareBar = ({ share, seconds }: { share: number; seconds: number }) => (
   <small class="share" style={{ "--share": `${Math.min(100, 100 * share)}%` }}>
     {formatShare(share)}
-    {share >= 0.005 && ` · ${formatRoughDuration(seconds)}/year`}
+    {share >= 0.005 ? ` · ${formatRoughDuration(seconds)}/year` : " of downtime"}
   </small>
 );
 

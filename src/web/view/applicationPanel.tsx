@@ -1,4 +1,4 @@
-import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
+import { formatDuration } from "../../input/units/duration.js";
 import { formatAvailability } from "../../input/units/fraction.js";
 import type {
   ApplicationCard,
@@ -6,6 +6,7 @@ import type {
   ApplicationOutage,
 } from "../engine/application/applicationDiagram.js";
 import type { DisplayedAvailabilityMetrics } from "../engine/availabilityMetrics.js";
+import { formatDowntime } from "../formatTimeAndMetricChanges.js";
 import type { PlaybackScenarioAndFaults } from "../shareLink.js";
 import {
   changeRepairTime,
@@ -45,11 +46,9 @@ export function ApplicationPanel(props: { application: ApplicationDiagram; setti
   const selected = cards.find(({ service }) => service && service.name === selectedService.value)?.service;
   return (
     <section class="card application" aria-label="Application">
-      <p class="aside">
-        Switch off a service{locations.length > 0 && ", a site or a host"} to see the failure spread. Select a service
-        to see how it recovers.
-      </p>
+      <Verdict users={outage?.users} hasLocations={locations.length > 0} />
       <ServiceGraph {...diagram} open={openService} />
+      <HostLocations {...diagram} locations={locations} />
       <div class="application-summary">
         {outage && <OutageLog {...outage} />}
         <div class="service-details" role="status">
@@ -61,20 +60,26 @@ export function ApplicationPanel(props: { application: ApplicationDiagram; setti
           !errorsByScenario.value.has(setting.scenario) && <p class="aside">Estimating the downtime…</p>
         )}
       </div>
-      <HostLocations {...diagram} locations={locations} />
     </section>
+  );
+}
+
+/** Says what users see or, while nothing has failed, what to do. */
+function Verdict({ users, hasLocations }: { users: ApplicationOutage["users"] | undefined; hasLocations: boolean }) {
+  const tone = !users ? "idle" : users.downUntil > 0 ? "bad" : users.degradedUntil > 0 ? "doubt" : "good";
+  return (
+    <p class={`impact ${tone}`} role="status">
+      {users?.verdict ??
+        `Switch off a service${hasLocations ? ", a site or a host" : ""} to see the failure spread. Select a service to see how it recovers.`}
+    </p>
   );
 }
 
 const REPAIR_TIMES = [60, 600, 3600, 4 * 3600, 24 * 3600];
 
 function OutageLog({ users, steps }: ApplicationOutage) {
-  const tone = users.downUntil > 0 ? "bad" : users.degradedUntil > 0 ? "doubt" : "good";
   return (
     <div class="outage">
-      <p class={tone} role="status">
-        <b>{users.verdict}</b> {users.risk}
-      </p>
       <ol>
         {steps.map(({ at, text }, step) => (
           <li key={at}>
@@ -84,6 +89,7 @@ function OutageLog({ users, steps }: ApplicationOutage) {
           </li>
         ))}
       </ol>
+      {users.risk && <small>{users.risk}</small>}
       <p class="row">
         <label class="row">
           Repair after
@@ -116,15 +122,13 @@ const ServiceDetails = ({ name, description: [summary, ...paragraphs] }: Service
 
 function DowntimeCauses(props: { metrics: DisplayedAvailabilityMetrics; getShare: ShareLookup; count: number }) {
   const { metrics, getShare, count } = props;
-  const { downtimePerYear, unavailability, causes = [], printed, forecast } = metrics;
+  const { downtimePerYear, unavailability, causes = [], forecast } = metrics;
   if (!downtimePerYear.mean) return <h2>No downtime was observed</h2>;
   const largest = causes.filter(({ seconds }) => seconds >= 0.005 * downtimePerYear.mean!).slice(0, count);
   return (
     <div class="ranking">
       <h2>
-        Down {printed ? "" : "about "}
-        {formatRoughDuration(downtimePerYear.mean)} per year{" "}
-        <small>{formatAvailability(1 - unavailability.mean!)} available</small>
+        Down {formatDowntime(metrics)} per year <small>{formatAvailability(1 - unavailability.mean!)} available</small>
       </h2>
       {largest.map(({ name, kind }) => (
         <p key={kind + name}>

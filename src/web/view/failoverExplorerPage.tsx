@@ -35,13 +35,11 @@ export function FailoverExplorerPage() {
             {play.application && <ApplicationPanel application={play.application} setting={play.setting} />}
             <div class="workspace">
               {(!play.application || play.services.length > 0) && <ClusterPanel play={play} />}
-              <div class="column">
-                <section class="card" aria-label="Design and long-term results">
-                  <DesignControls play={play} />
-                  <LongRunMetricsPanel play={play} />
-                </section>
-                <ScenarioEditAndExportPanel play={play} />
-              </div>
+              <section class="card design" aria-label="Design and long-term results">
+                <DesignControls play={play} />
+                <LongRunMetricsPanel play={play} />
+              </section>
+              <ScenarioEditAndExportPanel play={play} />
             </div>
             <ScenarioComparisonPanel play={play} />
             <PlannerFormPanel />

@@ -34,7 +34,9 @@ export function layOutApplication(sizes: readonly Size[], edges: Edges): Applica
   const wide = (["right", "down"] as const).map((direction) => layOutAsGraph(sizes, edges, direction));
   const { boxes } = wide[0];
   const getCenter = (card: number): number => boxes[card].left + boxes[card].width / 2;
-  const order = range(sizes.length).sort((a, b) => getCenter(a) - getCenter(b) || boxes[a].top - boxes[b].top);
+  const order = range(sizes.length).sort(
+    (a, b) => getCenter(a) - getCenter(b) || sizes[a].height - sizes[b].height || boxes[a].top - boxes[b].top,
+  );
   return { wide, narrow: layOutInColumn(sizes, edges, order) };
 }
 

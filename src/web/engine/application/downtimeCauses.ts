@@ -30,13 +30,18 @@ export const listDowntimeCauses = ({ services, failureDomains = [] }: Impacts): 
     ),
   ].sort((a, b) => b.seconds - a.seconds);
 
-/** The simulated losses of sites per cluster: a fifth of what a plan uses. */
-const LOSS_TRIALS = 600;
+/** The simulated losses of sites per cluster. A plan uses 3,000. */
+const LOSS_TRIALS = { rough: 60, refined: 900 };
 
-/** Estimates a stack's long-run figures from its fault tree, without simulating the stack as a whole. */
-export function estimateStackFigures(query: ServiceStackWithDesigns) {
+/**
+ * Estimates a stack's long-run figures from its fault tree, without simulating the stack as a whole.
+ * @param isRough true to do without rare-event simulation of its clusters.
+ */
+export function estimateStackFigures(query: ServiceStackWithDesigns, isRough: boolean) {
   const { scenario, stack } = query;
-  const diagram = buildEstimatedDiagram(query, undefined, LOSS_TRIALS);
+  const diagram = isRough
+    ? buildEstimatedDiagram(query, Number.POSITIVE_INFINITY, LOSS_TRIALS.rough)
+    : buildEstimatedDiagram(query, undefined, LOSS_TRIALS.refined);
   const { down } = diagram.whole;
   const { share, perYear } = diagram.getMeans(down);
   const measureImpact = (copies: readonly number[]): number =>

@@ -128,7 +128,9 @@ export class OutageSpread {
 
   /** Names the clusters that stay up, but lose requests until they have detected the failure or regained capacity. */
   private describeImpairments(): string | false {
-    const impaired = [...this.direct].filter(([, { seconds, impairedSeconds }]) => !seconds && impairedSeconds);
+    const impaired = [...this.direct].filter(
+      ([service, { impairedSeconds }]) => impairedSeconds && !this.getEffect([service]).downUntil,
+    );
     const names = unique(impaired.map(([service]) => this.stack.members[service].name));
     const longest = Math.max(...impaired.map(([, { impairedSeconds }]) => impairedSeconds!));
     return names.length > 0 && `Some requests to ${formatNames(names)} fail or wait ${formatLength(longest)}.`;
