@@ -54,7 +54,7 @@ describe("a failure in an application", () => {
 
   it("stops a pair whose witness is lost with one of its nodes", () => {
     const pair = "architecture: active-passive, in: {a: 1, b: 1}, quorum: {policy: majority, witness: {in: b}}";
-    const scenario = stack(ZONES, `services: {db: {${pair}}}`);
+    const scenario = stack("sites: [{name: a, kind: zone}, {name: b, kind: zone}]", `services: {db: {${pair}}}`);
     expect(fail(scenario, "site:b").down.db).toBe(HOUR);
     expect(fail(scenario, "site:a").down.db).toBeLessThan(600);
   });
