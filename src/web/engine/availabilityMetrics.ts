@@ -73,10 +73,9 @@ function formatForecast(
   return {
     isModeled: forecast.isModeled,
     subject,
-    alone:
-      isRough && forecast.clusterDowntimePerYear > 0
-        ? formatPreliminaryDuration(forecast.clusterDowntimePerYear)
-        : formatClusterOnlyDowntime(forecast, modeled),
+    alone: isRough
+      ? formatPreliminaryDuration(forecast.clusterDowntimePerYear > 0 ? forecast.clusterDowntimePerYear : modeled)
+      : formatClusterOnlyDowntime(forecast, modeled),
     inProduction: isRough
       ? formatPreliminaryDuration(forecast.perService.downtimePerYear.mean)
       : formatProductionDowntime(forecast),

@@ -35,6 +35,8 @@ export interface ExperimentPlayback extends ClusterDiagram {
   readonly title: string | undefined;
   /** The diagram of the whole stack, if the scenario is one. */
   readonly application: ApplicationDiagram | undefined;
+  /** False for a stack without a cluster, whose playback is that of a placeholder. */
+  readonly hasCluster: boolean;
   /** The names of a stack's clusters. */
   readonly services: readonly string[];
   /** The scenario with which `hasim drill` gives the same result. `json` is that command's `--json` output. */
@@ -110,6 +112,7 @@ export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): 
     setting: { ...setting, service },
     title: root.title,
     application,
+    hasCluster: clusters[0] !== PLACEHOLDER_CLUSTER,
     services: clusters.flatMap((entry) => entry.service ?? []),
     drill,
     json: createJsonFormatter(drillResultSchema)(result),

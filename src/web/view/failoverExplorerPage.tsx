@@ -34,7 +34,7 @@ export function FailoverExplorerPage() {
             <h1>{play.title ?? (play.application ? "Application" : play.result.experiment.architecture)}</h1>
             {play.application && <ApplicationPanel application={play.application} setting={play.setting} />}
             <div class="workspace">
-              {(!play.application || play.services.length > 0) && <ClusterPanel play={play} />}
+              {play.hasCluster && <ClusterPanel play={play} />}
               <section class="card design" aria-label="Design and long-term results">
                 <DesignControls play={play} />
                 <LongRunMetricsPanel play={play} />

@@ -20,12 +20,11 @@ export function LongRunMetricsPanel({ play }: { play: ExperimentPlayback }) {
   const last = useRef(metrics);
   last.current = metrics ?? (errorsByScenario.value.has(scenario) ? undefined : last.current);
   const error = errorsByScenario.value.get(scenario);
-  const scope =
-    play.services.length > 0
-      ? ", end to end"
-      : metrics && metrics.services > 1
-        ? `, per service (${metrics.services} services)`
-        : "";
+  const scope = play.application
+    ? ", end to end"
+    : metrics && metrics.services > 1
+      ? `, per service (${metrics.services} services)`
+      : "";
   return (
     <div class="answer" aria-busy={!metrics?.printed && !error}>
       <h2>

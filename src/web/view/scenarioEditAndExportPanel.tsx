@@ -40,7 +40,8 @@ export const ShareButtons = () => (
   </div>
 );
 
-export function ScenarioEditAndExportPanel({ play: { setting, drill, json } }: { play: ExperimentPlayback }) {
+export function ScenarioEditAndExportPanel({ play }: { play: ExperimentPlayback }) {
+  const { setting, drill, json } = play;
   const { scenario } = setting;
   const typed = useSignal({ base: scenario, text: scenario });
   const text = typed.value.base === scenario ? typed.value.text : scenario;
@@ -68,11 +69,16 @@ export function ScenarioEditAndExportPanel({ play: { setting, drill, json } }: {
           Apply changes
         </button>
       )}
-      <EquivalentCliCommand name="drill" file="drill.yaml" text={drill} json={json} />
-      <details>
-        <summary>Show drill.yaml (the scenario with the injected faults)</summary>
-        <pre>{drill}</pre>
-      </details>
+      {play.hasCluster && (
+        <>
+          {" "}
+          <EquivalentCliCommand name="drill" file="drill.yaml" text={drill} json={json} />
+          <details>
+            <summary>Show drill.yaml (the scenario with the injected faults)</summary>
+            <pre>{drill}</pre>
+          </details>
+        </>
+      )}
     </section>
   );
 }
