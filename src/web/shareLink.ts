@@ -14,6 +14,8 @@ export interface PlaybackScenarioAndFaults {
   readonly faults?: readonly ScheduledFault[] | undefined;
   /** The service of a stack that is played. */
   readonly service?: string | undefined;
+  /** What has failed in the diagram of a stack, and for how many seconds. */
+  readonly outage?: { readonly targets: readonly string[]; readonly seconds: number } | undefined;
 }
 
 /** All the page state that a share link carries. */
