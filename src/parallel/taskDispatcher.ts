@@ -45,6 +45,8 @@ interface Submission {
 export class TaskDispatcher implements TaskPool {
   /** Number of results by source. */
   readonly counts = { here: 0, elsewhere: 0, stored: 0, failed: 0 };
+  /** Number of results that each executor delivered in time. */
+  readonly deliveredBy = new Map<ParallelTaskExecutor, number>();
   private readonly open = new Map<number, Submission>();
   private readonly deferred = new TasksAwaitingExecutor();
   private readonly replyCounter = createSharedAtomicInt32();
@@ -119,6 +121,7 @@ export class TaskDispatcher implements TaskPool {
       const timeout = Math.max(REPLY_TIMEOUT_MS.min, elapsed, this.longestTaskMs) - idle;
       if (entry.outcome || tryClaimJob(entry.job) || timeout <= 0) return this.runHere(entry);
       if (this.stealTask()) continue;
+      if (tryClaimJob(entry.job, JobClaimStatus.QUEUED)) return this.runHere(entry);
       const since = performance.now();
       Atomics.wait(this.replyCounter, 0, replies, timeout);
       idle += performance.now() - since;
@@ -160,6 +163,7 @@ export class TaskDispatcher implements TaskPool {
         const entry = this.open.get(reply.id);
         if (!entry) continue;
         this.counts[reply.done ? "elsewhere" : "failed"]++;
+        if (reply.done) this.deliveredBy.set(executor, (this.deliveredBy.get(executor) ?? 0) + 1);
         this.complete(entry, reply.done ?? "failed");
       }
     }

@@ -4,7 +4,7 @@ import type { SerializedTask } from "./serializedTask.js";
 /** A serialized task that is offered to all workers. The first to claim it runs it. */
 export interface ClaimableWorkerJob extends SerializedTask {
   readonly id: number;
-  /** A shared cell with the `JobClaimStatus`: OPEN, TAKEN, or OVER once nobody is waiting for the result. */
+  /** A shared cell with the `JobClaimStatus`. */
   readonly status: Int32Array;
   /** A shared cell that counts replies. The calling thread sleeps on it. */
   readonly replyCounter: Int32Array;
@@ -35,14 +35,17 @@ export interface ParallelTaskExecutor {
   close(): Promise<unknown>;
 }
 
-/** The values of a job's shared status cell, which threads change atomically to claim it. */
-export const JobClaimStatus = { OPEN: 0, TAKEN: 1, OVER: 2 } as const;
+/**
+ * The values of a job's shared status cell, which threads change atomically to claim it. A QUEUED job waits for a remote
+ * worker, and the calling thread takes it only if it would otherwise be idle. Nobody needs the result of one that is OVER.
+ */
+export const JobClaimStatus = { OPEN: 0, TAKEN: 1, OVER: 2, QUEUED: 3 } as const;
 
 export const createSharedAtomicInt32 = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
 
-/** Atomically claims a job. Returns true only for the first caller. */
-export const tryClaimJob = ({ status }: ClaimableWorkerJob): boolean =>
-  Atomics.compareExchange(status, 0, JobClaimStatus.OPEN, JobClaimStatus.TAKEN) === JobClaimStatus.OPEN;
+/** Atomically claims a job that has the status `from`. Returns true only for the first caller. */
+export const tryClaimJob = ({ status }: ClaimableWorkerJob, from: number = JobClaimStatus.OPEN): boolean =>
+  Atomics.compareExchange(status, 0, from, JobClaimStatus.TAKEN) === from;
 
 export function sendWorkerJobReply(
   port: MessagePort,

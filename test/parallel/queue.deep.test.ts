@@ -3,8 +3,11 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { createPostgresBackend, Queue } from "bullmq";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { packageRootDir } from "../../src/api/presetCatalog.js";
+import { BULLMQ_OPTIONS, getQueueName } from "../../src/parallel/queue/bullmqSetup.js";
 import { createTempFolder, spawnHasim } from "../cli/runCli.js";
 import {
   createPostgresServer,
@@ -88,6 +91,18 @@ function copyInstallation(files: Record<string, string> = {}): string {
   return home;
 }
 
+/** Opens the queue through BullMQ's own API, as a dashboard or an autoscaler would. */
+function openDashboard(url: string): Queue {
+  const isRedis = url.startsWith("redis");
+  const connection = isRedis ? { url } : { connectionString: url, schema: "hasim" };
+  const queue = new Queue(getQueueName(), { connection }, (isRedis ? undefined : createPostgresBackend) as never);
+  onTestFinished(() => queue.close());
+  return queue;
+}
+
+/** A worker thread that computes synchronously, and never finishes its job. */
+const BLOCKED_THREAD = { "dist/bin/thread.js": "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);" };
+
 describe.each([
   ["Redis", "redis-server", createRedisServer],
   ["PostgreSQL", "initdb", createPostgresServer],
@@ -154,12 +169,37 @@ describe.each([
     await Promise.all([client.says("reconnected"), worker.says("reconnected"), worker.says("started a job", 2)]);
     expect([client.times("no worker"), client.times("lost the connection to the queue")]).toEqual([1, 1]);
     expect(server.held()).toBeGreaterThan(0);
+    await vi.waitFor(() => expect(server.heldJobs()).toBeGreaterThan(0), LONG_WAIT);
     await client.end("SIGKILL");
-    // Redis keys expire by themselves. PostgreSQL rows are swept by the remaining worker, which has two of its own.
-    if (make === createPostgresServer)
-      await vi.waitFor(() => expect(server.held()).toBe(2), { ...LONG_WAIT, interval: 500 });
+    // The remaining worker removes the client's jobs, and the queue itself when it leaves.
+    await vi.waitFor(() => expect(server.heldJobs()).toBe(0), { ...LONG_WAIT, interval: 500 });
     await worker.end("SIGTERM");
     await vi.waitFor(() => expect(server.held()).toBe(0), LONG_WAIT);
+  });
+
+  it("shows waiting and active jobs to BullMQ, renews a busy thread's lock, and lets BullMQ recover a stalled job", async () => {
+    const client = start([...ENDLESS, "--workers", "1"], server.url());
+    await client.says("no workers are connected");
+    const queue = openDashboard(server.url());
+    await vi.waitFor(async () => expect(await queue.getWaitingCount()).toBeGreaterThan(0), LONG_WAIT);
+    expect([await queue.getActiveCount(), await queue.getWorkersCount()]).toEqual([0, 0]);
+
+    const worker = await startWorker(server.url(), copyInstallation(BLOCKED_THREAD));
+    await worker.says("started a job");
+    // Without the client, the worker would drop the job. Suspended, the client stays connected and uses no CPU.
+    void client.end("SIGSTOP");
+    onTestFinished(() => void client.end("SIGKILL"));
+    const id = (await queue.getActive())[0]!.id!;
+    expect([worker.times(queue.name), await queue.getWorkersCount()]).toEqual([1, 1]);
+    await sleep(BULLMQ_OPTIONS.lockDuration + 3 * BULLMQ_OPTIONS.stalledInterval);
+    expect([await queue.getJobState(id), (await queue.getJob(id))?.stalledCounter]).toEqual(["active", 0]);
+
+    await worker.end("SIGKILL");
+    await startWorker(server.url());
+    await vi.waitFor(async () => expect(await queue.getJobState(id)).toBe("completed"), LONG_WAIT);
+    const { stalledCounter, data, returnvalue } = (await queue.getJob(id))!;
+    // A return value would stay in the event stream after the job is removed.
+    expect([stalledCounter, data, returnvalue ?? null]).toEqual([1, { result: expect.any(String) }, null]);
   });
 
   it("rejects a wrong password, an old server and an installation without the packages", async () => {
@@ -184,6 +224,17 @@ describe.each([
     expect([client.times("ignoring workers that run hasim 0.1.0+other"), foreign.times("started a job")]).toEqual([
       1, 0,
     ]);
+  });
+
+  it("works on a server that does not list its connections", async () => {
+    const restricted = await createRedisServer("--rename-command", "CLIENT", "");
+    onTestFinished(restricted.remove);
+    await restricted.start();
+    await startWorker(restricted.url());
+    const client = start(RUN, restricted.url());
+    await expectSameBytes(client);
+    expect(workerShare(client)).toBeGreaterThan(0.05);
+    expect(client.times("\n"), client.stderr).toBe(1);
   });
 
   it("replaces a thread that dies", async () => {

@@ -1,6 +1,7 @@
 import type { Argv } from "yargs";
 import { createInputError } from "../../api/inputError.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { getQueueName } from "../../parallel/queue/bullmqSetup.js";
 import { JobQueueWorker } from "../../parallel/queue/queueWorker.js";
 import { getBuildId } from "../../parallel/serializedTask.js";
 import { countAvailableCores } from "../../parallel/threadExecutor.js";
@@ -37,7 +38,7 @@ export async function handler(flags: Flags): Promise<number> {
     if (!early)
       logJobQueueStatus(
         address,
-        `hasim ${getBuildId()} is waiting for tasks with ${formatCountWithNoun(threads, "thread")}`,
+        `hasim ${getBuildId()} is waiting for tasks with ${formatCountWithNoun(threads, "thread")} on the queue ${getQueueName()}`,
       );
     const signal = await stopped;
     await worker.close();

@@ -63,10 +63,10 @@ function connectQueue(address: JobQueueServerAddress): Promise<JobQueueExecutor>
   return awaitJobQueueConnection(address, JobQueueExecutor.connect(address, report));
 }
 
-const describeQueueUse = ({ done }: JobQueueExecutor, { counts: { here, elsewhere } }: TaskDispatcher): string =>
-  done === 0
-    ? "all tasks ran locally"
-    : `workers completed ${done} of ${formatCountWithNoun(here + elsewhere, "task")}`;
+const describeQueueUse = (queue: JobQueueExecutor, { deliveredBy, counts }: TaskDispatcher): string =>
+  deliveredBy.has(queue)
+    ? `workers completed ${deliveredBy.get(queue)} of ${formatCountWithNoun(counts.here + counts.elsewhere, "task")}`
+    : "all tasks ran locally";
 
 function openCache(folder: string): DiskResultCache {
   if (folder === "") throw createInputError("--keep", "needs a folder name (such as .hasim)");

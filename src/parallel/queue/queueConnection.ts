@@ -1,116 +1,113 @@
+import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Relay } from "bullmq";
+import type * as BullMQ from "bullmq";
 import { getBuildId } from "../serializedTask.js";
-import { BULLMQ_RELAY_LEASE_MS, createBullmqRelay } from "./bullmqRelay.js";
+import { BULLMQ_OPTIONS, createDriverOptions, getQueueName, loadBullmq, SERVER_TIMEOUT_MS } from "./bullmqSetup.js";
+import { formatMemberName, leaveQueue } from "./queueMembers.js";
 import { describeJobQueueError, JobQueueError, type JobQueueServerAddress } from "./queueUrl.js";
 
-/** A worker as listed by the server. */
-export interface JobQueueWorkerListing {
-  readonly id: string;
-  readonly build: string;
-  readonly threads: number;
-}
+type Consumer = BullMQ.Worker | BullMQ.QueueEvents;
 
-interface ConnectionListener<Incoming> {
-  onMessage(message: Incoming, from: string): void;
-  /** Called when the connection is lost. Messages in flight will not arrive. */
+/** What a client or a worker does with its connection. */
+interface QueueRole {
+  /** Creates a worker's Worker or a client's QueueEvents. */
+  createConsumer(bullmq: typeof BullMQ, name: string, options: BullMQ.WorkerOptions): Consumer;
+  /** Called on connecting, and then every second. */
+  poll(queue: BullMQ.Queue): Promise<void>;
   lost(reason: string): void;
   back(): void;
 }
 
-/** The delay between reconnection attempts, and the timeout for closing. */
-const RETRY_DELAY_MS = 1000;
+/** The interval between polls, and between attempts to reconnect. */
+const INTERVAL_MS = 1000;
+const CLOSE_TIMEOUT_MS = 2000;
 
-/**
- * A connection to the other clients and workers on a queue server. On any error it disconnects and rejoins under a new
- * id, so a message either arrives or one of its two ends is seen to be gone.
- */
-export class JobQueueConnection<Outgoing, Incoming> {
-  private relay: Relay<object> | undefined;
+/** A BullMQ Queue and its consumer. If the server fails or loses its data, both are replaced, under a new id. */
+export class JobQueueConnection {
+  /** The id of this member of the queue. */
+  id = "";
+  private current: { readonly queue: BullMQ.Queue; readonly consumer: Consumer } | undefined;
   private isClosed = false;
 
-  /** @param threads the number of threads offered to others; 0 for a client that only submits jobs. */
+  /** @param threads the number of threads offered to others; 0 for a client. */
   constructor(
     private readonly address: JobQueueServerAddress,
     private readonly threads: number,
-    private readonly connectionListener: ConnectionListener<Incoming>,
+    private readonly role: QueueRole,
   ) {}
 
   /** @throws JobQueueError */
   async join(): Promise<void> {
-    let joining: Relay<object> | undefined;
+    const bullmq = loadBullmq(this.address.driver);
+    this.id = randomUUID().slice(0, 8);
+    const name = formatMemberName({ id: this.id, build: getBuildId(), threads: this.threads });
+    const retry = () => (this.current?.queue === queue ? INTERVAL_MS : null);
+    const options = { ...BULLMQ_OPTIONS, connection: createDriverOptions(this.address, name, retry) };
+    const queue: BullMQ.Queue = new bullmq.Queue(getQueueName(), options);
+    let consumer: Consumer | undefined;
     try {
-      const relay = createBullmqRelay(this.address, `${getBuildId()} ${this.threads}`);
-      joining = relay;
-      relay.on("error", (error) => this.reconnect(relay, error));
-      relay.on("recovered", () =>
-        this.reconnect(
-          relay,
-          new JobQueueError("the queue's data was deleted, or the server was unreachable for too long"),
-        ),
-      );
-      await new Promise((resolve, reject) => {
-        setTimeout(reject, 2 * BULLMQ_RELAY_LEASE_MS, new Error("timed out")).unref();
-        relay
-          .once("error", reject)
-          .subscribe(relay.nodeId, ({ data }) => this.connectionListener.onMessage(...(data as [Incoming, string])))
-          .then(resolve, reject);
+      const failed = new Promise<never>((_, reject) => {
+        queue.on("error", reject);
+        setTimeout(reject, 2 * SERVER_TIMEOUT_MS, new Error("timed out")).unref();
       });
-      if (this.isClosed) await closeRelay(relay);
-      else this.relay = relay;
+      await Promise.race([failed, queue.getVersion()]);
+      consumer = this.role.createConsumer(bullmq, queue.name, options);
+      // BullMQ recovers from the consumer's errors, such as an expired lock, as long as the queue exists.
+      (consumer as BullMQ.QueueBase).on("error", () => this.query(requireData));
+      await Promise.race([failed, consumer.waitUntilReady()]);
+      if (this.isClosed) throw new Error("closed");
+      this.current = { queue, consumer };
     } catch (error) {
-      await closeRelay(joining);
+      await closeInTime(consumer?.close(true), queue.close());
       throw new JobQueueError(describeJobQueueError(error, this.address));
     }
+    queue.on("error", (error) => this.reconnect(queue, error));
+    queue.on("ioredis:close", () => this.reconnect(queue, new Error("connection is closed")));
+    await this.poll(queue);
   }
 
-  /** Sends a message. Returns false if it reached nobody. */
-  async send(to: string, message: Outgoing): Promise<boolean> {
-    return Boolean((await this.query((relay) => relay.publish(to, [message, relay.nodeId])))?.nodes);
-  }
-
-  /** Lists the workers; undefined while the server is unreachable. */
-  async workers(): Promise<JobQueueWorkerListing[] | undefined> {
-    const nodes = await this.query((relay) => relay.getNodes());
-    if (!nodes?.some(({ id }) => id === this.relay?.nodeId)) return undefined;
-    return nodes.flatMap(({ id, info, subscriptions }) => {
-      const [build = "", threads] = info.name?.split(" ") ?? [];
-      return Number(threads) > 0 && subscriptions > 0 ? [{ id, build, threads: Number(threads) }] : [];
-    });
+  /** Makes a request. Returns undefined while the server is unreachable. */
+  async query<Result>(request: (queue: BullMQ.Queue) => Promise<Result>): Promise<Result | undefined> {
+    const queue = this.current?.queue;
+    return queue && request(queue).catch((error) => void this.reconnect(queue, error));
   }
 
   async close(): Promise<void> {
-    const { relay } = this;
+    const { current } = this;
     this.isClosed = true;
-    this.relay = undefined;
-    await closeRelay(relay);
+    this.current = undefined;
+    if (current) await closeInTime(current.consumer.close(true).then(() => leaveQueue(current.queue, this.id)));
   }
 
-  private async query<Answer>(request: (relay: Relay<object>) => Promise<Answer>): Promise<Answer | undefined> {
-    const { relay } = this;
-    return relay && request(relay).catch((error) => void this.reconnect(relay, error));
+  private async poll(queue: BullMQ.Queue): Promise<void> {
+    if (queue !== this.current?.queue) return;
+    await this.query(() => requireData(queue).then(() => this.role.poll(queue)));
+    setTimeout(() => this.poll(queue), INTERVAL_MS).unref();
   }
 
-  private async reconnect(relay: Relay<object>, error: unknown): Promise<void> {
-    if (relay !== this.relay) return;
-    this.relay = undefined;
-    this.connectionListener.lost(describeJobQueueError(error, this.address));
-    void closeRelay(relay);
-    while (!this.relay) {
-      await sleep(RETRY_DELAY_MS);
+  private async reconnect(queue: BullMQ.Queue, error: unknown): Promise<void> {
+    if (queue !== this.current?.queue) return;
+    void closeInTime(this.current.consumer.close(true), queue.close());
+    this.current = undefined;
+    this.role.lost(describeJobQueueError(error, this.address));
+    // Joining recreates a deleted queue, so the other members first get the time to notice that their jobs are gone.
+    await sleep(INTERVAL_MS);
+    for (let isBack = false; !isBack; ) {
+      await sleep(INTERVAL_MS);
       if (this.isClosed) return;
-      await this.join().catch(() => {});
+      isBack = await this.join().then(
+        () => true,
+        () => false,
+      );
     }
-    this.connectionListener.back();
+    this.role.back();
   }
 }
 
-/** Closes a relay without waiting for a server that does not respond. */
-function closeRelay(relay: Relay<object> | undefined): Promise<void> {
-  return new Promise((resolve) => {
-    if (!relay) return resolve();
-    const timer = setTimeout(resolve, RETRY_DELAY_MS);
-    const done = () => resolve(clearTimeout(timer));
-    relay.close().then(done, done);
-  });
+async function requireData(queue: BullMQ.Queue): Promise<void> {
+  if (!(await queue.getVersion())) throw new JobQueueError("the queue's data was deleted from the server");
 }
+
+/** Waits for connections to close, but not for a server that does not respond. */
+const closeInTime = (...closing: unknown[]): Promise<unknown> =>
+  Promise.race([Promise.allSettled(closing), sleep(CLOSE_TIMEOUT_MS)]);

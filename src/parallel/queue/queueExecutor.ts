@@ -3,7 +3,6 @@ import { receiveMessageOnPort } from "node:worker_threads";
 import {
   type ClaimableWorkerJob,
   createSharedAtomicInt32,
-  JobClaimStatus,
   type ParallelTaskExecutor,
   type WorkerJobReply,
 } from "../taskExecutor.js";
@@ -23,10 +22,6 @@ export type JobQueueUserNotice =
  * loop keeps going while this one computes.
  */
 export class JobQueueExecutor implements ParallelTaskExecutor {
-  /** Number of results that workers delivered in time. */
-  done = 0;
-  /** The status cells of the jobs that may still be awaited, oldest first. */
-  private readonly statuses = new Map<number, Int32Array>();
   private readonly threads = createSharedAtomicInt32();
   private readonly client: ReturnType<typeof startWorkerThread>;
   private readonly ended: Promise<unknown>;
@@ -35,7 +30,7 @@ export class JobQueueExecutor implements ParallelTaskExecutor {
     address: JobQueueServerAddress,
     private readonly onEvent: (event: JobQueueUserNotice) => void,
   ) {
-    this.client = startWorkerThread("queue", { address, threads: this.threads });
+    this.client = startWorkerThread("queue", { address, capacity: this.threads });
     this.ended = once(this.client.worker, "exit").catch(() => {});
   }
 
@@ -60,11 +55,6 @@ export class JobQueueExecutor implements ParallelTaskExecutor {
   }
 
   submit(job: ClaimableWorkerJob): void {
-    for (const id of this.statuses.keys()) {
-      if (this.isWanted(id)) break;
-      this.statuses.delete(id);
-    }
-    this.statuses.set(job.id, job.status);
     this.client.port.postMessage(job);
   }
 
@@ -72,20 +62,12 @@ export class JobQueueExecutor implements ParallelTaskExecutor {
     for (;;) {
       const message: WorkerJobReply | JobQueueUserNotice | undefined = receiveMessageOnPort(this.client.port)?.message;
       if (message && "kind" in message) this.onEvent(message);
-      else {
-        if (message?.done && this.isWanted(message.id)) this.done++;
-        return message;
-      }
+      else return message;
     }
   }
 
   close(): Promise<unknown> {
     this.client.worker.postMessage("close");
     return this.ended;
-  }
-
-  private isWanted(id: number): boolean {
-    const status = this.statuses.get(id);
-    return status !== undefined && Atomics.load(status, 0) !== JobClaimStatus.OVER;
   }
 }

@@ -1,32 +1,25 @@
+import type { Job, Queue } from "bullmq";
 import { encodeTaskResult, sha256Hex } from "../serializedTask.js";
 import { type ClaimableWorkerJob, createSharedAtomicInt32, type WorkerJobReply } from "../taskExecutor.js";
 import { startWorkerThread } from "../threadExecutor.js";
-import { MAX_RELAY_MESSAGE_BYTES } from "./bullmqRelay.js";
+import type { QueueJobData } from "./bullmqSetup.js";
 import { JobQueueConnection } from "./queueConnection.js";
 import type { JobQueueUserNotice } from "./queueExecutor.js";
+import { getJobOwner, listJobIds, listMembers } from "./queueMembers.js";
 import type { JobQueueServerAddress } from "./queueUrl.js";
-import { QUEUE_WORKER_PING_INTERVAL_MS, type QueueJobRequest, type QueueWorkerResponse } from "./workerMessages.js";
 
-/** How long a job may wait for a free thread. */
-const MAX_WAIT_MS = 1000;
+type Thread = ReturnType<typeof startWorkerThread> & {
+  job?: { readonly client: string; finish(reply?: WorkerJobReply): void } | undefined;
+};
 
-interface Job extends QueueJobRequest {
-  readonly asker: string;
-  readonly since: number;
-}
-
-type Thread = ReturnType<typeof startWorkerThread> & { job?: Job | undefined };
-
-/** A worker of a remote queue. It runs jobs in threads, so that its main thread is free to renew the lease. */
+/** A BullMQ worker. It computes in threads, so that its main thread is free to renew the locks of their jobs. */
 export class JobQueueWorker {
-  /** Number of results sent. */
+  /** Number of results stored. */
   done = 0;
-  private readonly connection: JobQueueConnection<QueueWorkerResponse, QueueJobRequest>;
+  private readonly connection: JobQueueConnection;
   private readonly threads = new Set<Thread>();
-  /** The number of results sent to each connected client. */
-  private readonly clients = new Map<string, number>();
-  private waiting: Job[] = [];
-  private timer: NodeJS.Timeout | undefined;
+  /** The number of results stored for each connected client. */
+  private readonly clients = new Map<string, { blocks: number }>();
 
   constructor(
     address: JobQueueServerAddress,
@@ -34,8 +27,13 @@ export class JobQueueWorker {
     private readonly onEvent: (event: JobQueueUserNotice) => void,
   ) {
     this.connection = new JobQueueConnection(address, size, {
-      onMessage: (request, client) => this.accept({ ...request, asker: client, since: performance.now() }),
-      lost: (reason) => onEvent({ kind: "lost", reason }),
+      createConsumer: ({ Worker }, name, options) =>
+        new Worker(name, (job) => this.process(job), { ...options, concurrency: size }),
+      poll: (queue) => this.dropDisconnectedClients(queue),
+      lost: (reason) => {
+        onEvent({ kind: "lost", reason });
+        for (const thread of this.threads) if (thread.job) void this.stop(thread);
+      },
       back: () => onEvent({ kind: "back" }),
     });
   }
@@ -43,92 +41,68 @@ export class JobQueueWorker {
   /** @throws JobQueueError */
   async open(): Promise<void> {
     await this.connection.join();
-    this.startThreads();
-    this.timer = setInterval(() => this.housekeep(), QUEUE_WORKER_PING_INTERVAL_MS);
+    while (this.threads.size < this.size) this.startThread();
   }
 
-  /** Stops the worker. Clients see it leave and give its unfinished jobs to others. */
+  /** Stops the worker at once. BullMQ finds its unfinished jobs stalled, and gives them to others. */
   async close(): Promise<void> {
-    clearInterval(this.timer);
     await Promise.all([this.connection.close(), ...[...this.threads].map((thread) => this.stop(thread))]);
   }
 
-  private accept(job: Job): void {
-    if (!this.clients.has(job.asker)) {
-      this.clients.set(job.asker, 0);
-      this.onEvent({ kind: "asked" });
-    }
-    this.waiting.push(job);
-    this.assignJobs();
-  }
-
-  private assignJobs(): void {
-    for (const thread of this.threads) {
-      if (thread.job) continue;
-      thread.job = this.waiting.shift();
-      if (!thread.job) return;
-      const about = { hash: sha256Hex(thread.job.about), bytes: Buffer.from(thread.job.about) };
-      thread.port.postMessage({
-        ...thread.job,
-        about,
-        status: createSharedAtomicInt32(),
-        replyCounter: createSharedAtomicInt32(),
-      } satisfies ClaimableWorkerJob);
-    }
-  }
-
-  private finish(thread: Thread, done?: WorkerJobReply["done"]): void {
-    if (!thread.job) return;
-    const { id, key, asker: client } = thread.job;
+  private async process(job: Job<QueueJobData>): Promise<void> {
+    if ("result" in job.data) return;
+    const { key, about, part } = job.data;
+    const client = getJobOwner(job.id!);
+    if (!this.clients.has(client)) this.onEvent({ kind: "asked" });
+    const served = this.clients.get(client) ?? { blocks: 0 };
+    this.clients.set(client, served);
+    const thread = [...this.threads].find(({ job }) => !job) ?? this.startThread();
+    thread.port.postMessage({
+      id: 0,
+      key,
+      name: job.name,
+      about: { hash: sha256Hex(about), bytes: Buffer.from(about) },
+      part,
+      status: createSharedAtomicInt32(),
+      replyCounter: createSharedAtomicInt32(),
+    } satisfies ClaimableWorkerJob);
+    const reply = await new Promise<WorkerJobReply | undefined>((finish) => (thread.job = { client, finish }));
     thread.job = undefined;
-    this.assignJobs();
-    const bytes = done && encodeTaskResult(key, done.result);
-    if (!bytes || bytes.length > MAX_RELAY_MESSAGE_BYTES / 2)
-      return void this.connection.send(client, { kind: "failed", id });
+    if (!this.clients.has(client)) return;
+    if (!reply?.done) throw new Error(reply ? "the task threw an error" : "the worker thread crashed");
+    await job.updateData({ result: encodeTaskResult(key, reply.done.result).toString("base64") });
     this.done++;
-    this.clients.set(client, this.clients.get(client)! + 1);
-    void this.connection.send(client, { kind: "done", id, encoded: bytes.toString("base64") });
+    served.blocks++;
   }
 
-  /** Starts threads until there are `size` of them. */
-  private startThreads(): void {
-    while (this.threads.size < this.size) {
-      const thread: Thread = startWorkerThread("thread");
-      this.threads.add(thread);
-      thread.port.on("message", ({ done }: WorkerJobReply) => this.finish(thread, done));
-      thread.worker.on("error", () => {});
-      thread.worker.on("exit", () => {
-        if (!this.threads.delete(thread)) return;
-        this.onEvent({ kind: "died" });
-        this.finish(thread);
-      });
-    }
-    this.assignJobs();
+  private startThread(): Thread {
+    const thread: Thread = startWorkerThread("thread");
+    this.threads.add(thread);
+    thread.port.on("message", (reply: WorkerJobReply) => thread.job?.finish(reply));
+    thread.worker.on("error", () => {});
+    thread.worker.on("exit", () => {
+      if (this.threads.delete(thread)) this.onEvent({ kind: "died" });
+      thread.job?.finish();
+    });
+    return thread;
   }
 
   private stop(thread: Thread): Promise<unknown> {
-    thread.job = undefined;
     this.threads.delete(thread);
     return thread.worker.terminate();
   }
 
-  /** Returns jobs that have waited too long, and stops those whose client is gone. */
-  private housekeep(): void {
-    this.startThreads();
-    while (this.waiting[0] && performance.now() - this.waiting[0].since > MAX_WAIT_MS) {
-      const { asker: client, id } = this.waiting.shift()!;
-      void this.connection.send(client, { kind: "busy", id });
+  /** Stops and removes the jobs of clients that are gone. */
+  private async dropDisconnectedClients(queue: Queue): Promise<void> {
+    // The members are listed last, so that a client that has just connected is not taken for gone.
+    const [clients, jobIds] = [[...this.clients], await listJobIds(queue)];
+    const members = await listMembers(queue, this.connection.id);
+    const isGone = (client: string) => members?.every(({ id }) => id !== client);
+    await Promise.all(jobIds.map((id) => isGone(getJobOwner(id)) && queue.remove(id)));
+    for (const [client, { blocks }] of clients.filter(([client]) => isGone(client))) {
+      this.clients.delete(client);
+      for (const thread of this.threads) if (thread.job?.client === client) void this.stop(thread);
+      this.onEvent({ kind: "served", blocks });
     }
-    for (const client of this.clients.keys())
-      void this.connection.send(client, { kind: "ping" }).then((arrived) => arrived || this.dropClient(client));
-  }
-
-  private dropClient(client: string): void {
-    const blocks = this.clients.get(client);
-    if (blocks === undefined) return;
-    this.clients.delete(client);
-    this.waiting = this.waiting.filter((job) => job.asker !== client);
-    for (const thread of this.threads) if (thread.job?.asker === client) void this.stop(thread);
-    this.onEvent({ kind: "served", blocks });
   }
 }

@@ -1,146 +1,115 @@
-// The client thread of a queue. It claims jobs for the remote workers as far as they have capacity, and returns their
-// results.
-import { setTimeout as sleep } from "node:timers/promises";
+// The client thread of a queue. It adds the oldest unclaimed tasks to BullMQ as jobs, and returns their results.
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
-import { JobQueueConnection, type JobQueueWorkerListing } from "../queue/queueConnection.js";
+import type { Queue } from "bullmq";
+import type { QueueJobData } from "../queue/bullmqSetup.js";
+import { JobQueueConnection } from "../queue/queueConnection.js";
 import type { JobQueueUserNotice } from "../queue/queueExecutor.js";
+import { getJobOwner, listMembers } from "../queue/queueMembers.js";
 import { describeJobQueueError, type JobQueueServerAddress } from "../queue/queueUrl.js";
-import {
-  QUEUE_WORKER_PING_INTERVAL_MS,
-  type QueueJobRequest,
-  type QueueWorkerResponse,
-} from "../queue/workerMessages.js";
 import { decodeTaskResult, getBuildId } from "../serializedTask.js";
 import { type ClaimableWorkerJob, JobClaimStatus, sendWorkerJobReply, tryClaimJob } from "../taskExecutor.js";
 
-const { address, threads, port } = workerData as {
+const { OPEN, QUEUED, TAKEN, OVER } = JobClaimStatus;
+const { address, capacity, port } = workerData as {
   address: JobQueueServerAddress;
-  threads: Int32Array;
+  capacity: Int32Array;
   port: MessagePort;
 };
 
-/** Jobs in flight per worker thread: one runs while the other is in transit. */
+/** Jobs on the queue per worker thread: one is active while the other waits. */
 const JOBS_PER_THREAD = 2;
-/** Interval at which the list of workers is refreshed. */
-const POLL_INTERVAL_MS = 500;
-/** A worker that is silent for this long loses its jobs, well before the server would notice. */
-const SILENCE_TIMEOUT_MS = 3 * QUEUE_WORKER_PING_INTERVAL_MS;
-/** A busy or silent worker gets no jobs for this long, unless it finishes one. */
-const BACKOFF_MS = 5000;
 
-interface RemoteWorker extends JobQueueWorkerListing {
-  readonly jobs: Map<number, ClaimableWorkerJob>;
-  busyUntil: number;
-  silentSince: number;
-}
-
-const workers = new Map<string, RemoteWorker>();
-/** Oldest first. */
-let waiting: ClaimableWorkerJob[] = [];
+/** The jobs on the queue, by BullMQ's id. */
+const added = new Map<string, ClaimableWorkerJob>();
+/** The jobs not yet added, oldest first. */
+let pending: ClaimableWorkerJob[] = [];
+let workerThreads = 0;
 
 const emit = (event: JobQueueUserNotice): void => port.postMessage(event);
-const getLoad = ({ jobs, threads }: RemoteWorker): number => jobs.size / threads;
 
-const connection = new JobQueueConnection<QueueJobRequest, QueueWorkerResponse>(address, 0, {
-  onMessage,
+const connection: JobQueueConnection = new JobQueueConnection(address, 0, {
+  createConsumer: ({ QueueEvents }, name, options) =>
+    new QueueEvents(name, options)
+      .on("active", ({ jobId }) => claim(added.get(jobId)))
+      .on("stalled", ({ jobId }) => release(added.get(jobId)))
+      .on("completed", ({ jobId }) => collect(jobId))
+      .on("failed", ({ jobId }) => collect(jobId)),
+  poll,
   lost(reason) {
     emit({ kind: "lost", reason });
-    updateWorkers([]);
+    Atomics.store(capacity, 0, 0);
+    added.forEach(release);
+    added.clear();
   },
   back: () => emit({ kind: "back" }),
 });
 
-function assignJobs(): void {
-  while (waiting.length > 0) {
-    const free = [...workers.values()].filter(
-      (worker) => getLoad(worker) < JOBS_PER_THREAD && worker.busyUntil < performance.now(),
-    );
-    if (free.length === 0) return;
-    const job = waiting.shift()!;
-    if (!tryClaimJob(job)) continue;
-    const worker = free.reduce((a, b) => (getLoad(b) < getLoad(a) ? b : a));
-    const { id, key, name, about, part } = job;
-    if (worker.jobs.size === 0) worker.silentSince = performance.now();
-    worker.jobs.set(id, job);
-    void connection
-      .send(worker.id, { id, key, name, about: Buffer.from(about.bytes).toString(), part })
-      .then((arrived) => {
-        if (!arrived) onMessage({ kind: "busy", id }, worker.id);
-      });
+function addJobs(): void {
+  const batch: { name: string; data: QueueJobData; opts: { jobId: string } }[] = [];
+  while (pending.length > 0 && added.size < JOBS_PER_THREAD * Atomics.load(capacity, 0)) {
+    const job = pending.shift()!;
+    // Without workers, a job only shows that there is work, and the calling thread must not leave it for last.
+    if (Atomics.compareExchange(job.status, 0, OPEN, workerThreads > 0 ? QUEUED : OPEN) !== OPEN) continue;
+    const jobId = `${connection.id}-${job.id}`;
+    const data = { key: job.key, about: Buffer.from(job.about.bytes).toString(), part: job.part };
+    added.set(jobId, job);
+    batch.push({ name: job.name, data, opts: { jobId } });
   }
+  if (batch.length > 0) void connection.query((queue) => queue.addBulk(batch));
 }
 
-function onMessage(response: QueueWorkerResponse, from: string): void {
-  const worker = workers.get(from);
-  if (!worker) return;
-  worker.silentSince = performance.now();
-  if (response.kind === "ping") return;
-  worker.busyUntil = response.kind === "busy" ? performance.now() + BACKOFF_MS : 0;
-  const job = worker.jobs.get(response.id);
+const claim = (job?: ClaimableWorkerJob) => job && (tryClaimJob(job, QUEUED) || tryClaimJob(job));
+
+/** Lets the calling thread, which is woken, run a job unless a worker starts or finishes it first. */
+function release(job?: ClaimableWorkerJob): void {
   if (!job) return;
-  worker.jobs.delete(job.id);
-  if (response.kind === "busy") reopen(job);
-  else if (response.kind !== "done") sendWorkerJobReply(port, job);
-  else sendWorkerJobReply(port, job, decodeTaskResult(job.key, Buffer.from(response.encoded, "base64")));
-  assignJobs();
-}
-
-/** Releases a job, so that another worker or the calling thread (which is woken) can claim it. */
-function reopen(job: ClaimableWorkerJob): void {
-  Atomics.compareExchange(job.status, 0, JobClaimStatus.TAKEN, JobClaimStatus.OPEN);
-  waiting.unshift(job);
+  for (const status of [QUEUED, TAKEN]) Atomics.compareExchange(job.status, 0, status, OPEN);
   Atomics.add(job.replyCounter, 0, 1);
   Atomics.notify(job.replyCounter, 0);
 }
 
-function reclaimFromSilent(): void {
-  const now = performance.now();
-  for (const worker of workers.values()) {
-    if (worker.jobs.size === 0 || now - worker.silentSince < SILENCE_TIMEOUT_MS) continue;
-    worker.jobs.forEach(reopen);
-    worker.jobs.clear();
-    worker.busyUntil = now + BACKOFF_MS;
+/** Replies with a job's result if that is still needed, and removes the job unless it is active. */
+async function collect(jobId: string): Promise<void> {
+  if (getJobOwner(jobId) !== connection.id) return;
+  const job = added.get(jobId);
+  added.delete(jobId);
+  if (job && Atomics.load(job.status, 0) !== OVER) {
+    const fetching = connection.query((queue) => queue.getJob(jobId));
+    addJobs();
+    const result = String((await fetching)?.data.result);
+    sendWorkerJobReply(port, job, decodeTaskResult(job.key, Buffer.from(result, "base64")));
   }
-  assignJobs();
+  addJobs();
+  await connection.query((queue) => queue.remove(jobId));
 }
 
-/** Replaces the set of known workers, releasing the jobs of those that are gone. */
-function updateWorkers(members: readonly JobQueueWorkerListing[]): void {
-  const ids = new Set(members.map(({ id }) => id));
-  for (const { id, jobs } of workers.values()) {
-    if (ids.has(id)) continue;
-    workers.delete(id);
-    jobs.forEach(reopen);
-  }
-  for (const worker of members)
-    if (!workers.has(worker.id)) workers.set(worker.id, { ...worker, jobs: new Map(), busyUntil: 0, silentSince: 0 });
-  const count = members.reduce((sum, worker) => sum + worker.threads, 0);
-  Atomics.store(threads, 0, count);
-  assignJobs();
-}
-
-async function pollWorkers(): Promise<void> {
-  waiting = waiting.filter(({ status }) => Atomics.load(status, 0) === JobClaimStatus.OPEN);
-  const all = await connection.workers();
-  if (!all) return;
-  for (const other of new Set(all.map((worker) => worker.build)))
-    if (other !== getBuildId()) emit({ kind: "foreign", build: other });
-  if (all.length === 0) emit({ kind: "nobody" });
-  updateWorkers(all.filter((worker) => worker.build === getBuildId()));
+async function poll(queue: Queue): Promise<void> {
+  const workers = (await listMembers(queue, connection.id))?.filter(({ threads }) => threads > 0);
+  if (workers?.length === 0) emit({ kind: "nobody" });
+  for (const { build } of workers ?? []) if (build !== getBuildId()) emit({ kind: "foreign", build });
+  const own = workers?.filter(({ build }) => build === getBuildId());
+  const count = own?.reduce((sum, { threads }) => sum + threads, 0) ?? (await queue.getActiveCount());
+  // A worker has left, and there is no need to sit idle until its jobs are found stalled.
+  if (own && count < workerThreads) added.forEach(release);
+  workerThreads = count;
+  // Workers run BullMQ's check for stalled jobs too, but the only worker may be the one that hangs.
+  await queue.getBackend().moveStalledJobsToWait();
+  // Events can be missed: the stream is trimmed, and PostgreSQL may commit them out of order.
+  for (const jobId of await queue.getRanges(["completed", "failed"], 0, -1)) void collect(jobId);
+  // Jobs are added even without workers, so that an autoscaler can start the first.
+  Atomics.store(capacity, 0, Math.max(1, count));
+  for (const [jobId, { status }] of added) if (Atomics.load(status, 0) === OVER) void collect(jobId);
+  pending = pending.filter(({ status }) => Atomics.load(status, 0) === OPEN);
+  addJobs();
 }
 
 port.on("message", (job: ClaimableWorkerJob) => {
-  waiting.push(job);
-  assignJobs();
+  pending.push(job);
+  addJobs();
 });
 parentPort!.once("message", () => connection.close().then(() => process.exit()));
 
-async function serve(): Promise<never> {
-  await connection.join();
-  await pollWorkers();
-  parentPort!.postMessage(null);
-  setInterval(reclaimFromSilent, QUEUE_WORKER_PING_INTERVAL_MS);
-  for (;;) await sleep(POLL_INTERVAL_MS).then(pollWorkers);
-}
-
-serve().catch((error: unknown) => parentPort!.postMessage(describeJobQueueError(error, address)));
+connection.join().then(
+  () => parentPort!.postMessage(null),
+  (error: unknown) => parentPort!.postMessage(describeJobQueueError(error, address)),
+);
