@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
-const RUN = `run scenarios/bench/problem-b.yaml --method crude --json --replications ${process.env.REPLICATIONS ?? 600_000}`;
+const RUN = `run scenarios/bench/problem-b.yaml --method crude --json --replications ${process.env.REPLICATIONS ?? 500_000}`;
 const HOST = "127.0.0.1";
 
 const DEBIAN = "/usr/lib/postgresql";
@@ -79,12 +79,12 @@ const startHasim = (args, url = "") =>
     env: { ...process.env, HASIM_QUEUE: url },
   });
 
-/** Times one run. The CPU time includes the server, and the worker from its start to its exit. */
+/** Times one run. The CPU time includes the server and the worker, but not their startup. */
 async function measure(server) {
   const serverCpu = () => (server ? readCpuSeconds(server.child) : 0);
-  const cpuBefore = serverCpu();
   const worker = server && startHasim("work --workers 1", server.url);
   if (worker) await waitForText(worker, "is waiting for tasks");
+  const cpuBefore = serverCpu() + (worker ? readCpuSeconds(worker) : 0);
   const since = performance.now();
   const client = startHasim(`${RUN} --workers ${server ? 1 : 2}`, server?.url);
   if ((await client.closed)[0] !== 0) throw new Error(client.err);

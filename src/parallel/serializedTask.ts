@@ -57,7 +57,8 @@ export function decodeTaskResult(key: string, encoded: Buffer): { readonly resul
   const bytes = encoded.subarray(CHECKSUM_LENGTH);
   if (encoded.toString("latin1", 0, CHECKSUM_LENGTH) !== sha256Hex(key, bytes)) return undefined;
   try {
-    return { result: deserialize(inflateRawSync(bytes)) };
+    // Inflating is three times as fast if the output fits one chunk, and results shrink to about a fifth.
+    return { result: deserialize(inflateRawSync(bytes, { chunkSize: 1024 + 6 * bytes.length })) };
   } catch {
     return undefined;
   }

@@ -1,5 +1,5 @@
 import type { Job, Queue } from "bullmq";
-import { encodeTaskResult, sha256Hex } from "../serializedTask.js";
+import { sha256Hex } from "../serializedTask.js";
 import { type ClaimableWorkerJob, createSharedAtomicInt32, type WorkerJobReply } from "../taskExecutor.js";
 import { startWorkerThread } from "../threadExecutor.js";
 import type { QueueJobData } from "./bullmqSetup.js";
@@ -70,13 +70,13 @@ export class JobQueueWorker {
     thread.job = undefined;
     if (!this.clients.has(client)) return;
     if (!reply?.done) throw new Error(reply ? "the task threw an error" : "the worker thread crashed");
-    await job.updateData({ result: encodeTaskResult(key, reply.done.result).toString("base64") });
+    await job.updateData({ result: reply.done.result as string });
     this.done++;
     served.blocks++;
   }
 
   private startThread(): Thread {
-    const thread: Thread = startWorkerThread("thread");
+    const thread: Thread = startWorkerThread("thread", { isRemote: true });
     this.threads.add(thread);
     thread.port.on("message", (reply: WorkerJobReply) => thread.job?.finish(reply));
     thread.worker.on("error", () => {});

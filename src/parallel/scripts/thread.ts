@@ -2,10 +2,12 @@
 import { type MessagePort, workerData } from "node:worker_threads";
 import { runTaskByName } from "../../kernel/tasks/taskPool.js";
 import "../registerTasks.js";
+import { encodeTaskResult } from "../serializedTask.js";
 import { type ClaimableWorkerJob, sendWorkerJobReply, tryClaimJob } from "../taskExecutor.js";
 import { deserializeTaskInput } from "../taskInputJson.js";
 
-const port: MessagePort = workerData.port;
+/** A thread of a queue worker (`isRemote`) encodes its own results, which would be too much for the one main thread. */
+const { port, isRemote } = workerData as { port: MessagePort; isRemote?: boolean };
 
 /** LRU cache of recent jobs' inputs, oldest first, so that the next block of a model finds it already built. */
 const inputCache = new Map<string, object>();
@@ -22,7 +24,8 @@ function loadInput({ about: { hash, bytes }, part }: ClaimableWorkerJob): object
 port.on("message", (job: ClaimableWorkerJob) => {
   if (!tryClaimJob(job)) return;
   try {
-    sendWorkerJobReply(port, job, { result: runTaskByName({ ...job, about: loadInput(job) }) });
+    const result = runTaskByName({ ...job, about: loadInput(job) });
+    sendWorkerJobReply(port, job, { result: isRemote ? encodeTaskResult(job.key, result).toString("base64") : result });
   } catch {
     sendWorkerJobReply(port, job);
   }
