@@ -7,6 +7,8 @@ import { writeAtomically } from "./files.mjs";
 import { PatchTracker } from "./guards.mjs";
 
 const PACKAGE_FOLDER = /^[^?]*node_modules\/(?:@[^/]+\/)?[^/]+/;
+/** A statement that marks the end of the core engine in the bundle. The minifier cannot merge it with its neighbors. */
+const END_OF_CORE = "try{END_OF_CORE()}catch{}";
 /** A call of `.describe` with one string or template literal. */
 const DESCRIBE_CALL = /\.describe\(\s*(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`\\]*`)\s*\)/g;
 
@@ -49,6 +51,36 @@ async function bundleScript(input, packages, patches) {
         handler: (code) => patches.replace("no setting descriptions", code, /\b(?:varies|costs): "[^"]*",/g, ""),
       },
     },
+    // The page shows only the title of a rule, and not the docs' summaries of importers.
+    {
+      name: "no rule descriptions",
+      transform: {
+        filter: { id: /configReview.ruleDescriptions\.js$/ },
+        handler: (code) => patches.replace("no rule descriptions", code, /(\[\s*".*",)\s*".*",\s*".*"\s*\]/g, "$1]"),
+      },
+    },
+    {
+      name: "no importer descriptions",
+      transform: {
+        filter: { id: /dist.importers.\w+.importer\.js$/ },
+        handler: (code) => patches.replace("no importer descriptions", code, /^\t(?:files|extracts): ".*",$/gm, ""),
+      },
+    },
+    // hasim does not expand XML entities, so the parser never decodes or vets one.
+    replaceModule("no XML entity checks", /is-unsafe.src.index\.js$/, "export let isUnsafe, HTML, XML;"),
+    replaceModule(
+      "no XML entities",
+      /@nodable.entities.src.index\.js$/,
+      `export let XML, CURRENCY, COMMON_HTML, ENTITY_ACTION;
+      export class EntityDecoder { reset() {} setXmlVersion() {} addInputEntities() {} }`,
+    ),
+    {
+      name: "end of core",
+      transform: {
+        filter: { id: /dist.web.engine.worker\.js$/ },
+        handler: (code) => patches.replace("end of core", code, /$/g, END_OF_CORE),
+      },
+    },
     {
       name: "no JSON Schema",
       load: {
@@ -78,6 +110,21 @@ async function bundleScript(input, packages, patches) {
   return code;
 }
 
+/**
+ * Packs the view with the core of the engine, and the rest of the engine as its extension. Also returns the view as the
+ * page will unpack it.
+ */
+async function packScripts(scripts) {
+  // It imports modules of `dist/`, which the build has only just written.
+  const { createScriptUnpacker, encodeBlock, encodeVariables, SCRIPT_SEPARATOR } = await import("./pack.mjs");
+  const [view, engine] = encodeVariables(scripts);
+  // The loader wraps the core, with or without the extension, in a function of its own.
+  const parts = /^\(function\(\)\{(.*)\}\)\(\);\s*$/s.exec(engine)?.[1].split(END_OF_CORE);
+  if (parts?.length !== 2) throw new Error("build/page.mjs cannot find the end of the core in the engine's bundle");
+  const [core, extension] = [view + SCRIPT_SEPARATOR + parts[0], parts[1]].map(encodeBlock);
+  return { view: createScriptUnpacker()(core)[0], core, extension };
+}
+
 /** Concatenates the style sheets without their comments. The shared ones come first, so that the others override them. */
 function bundleStyles() {
   const names = new Set(["base.css", "layout.css", ...readdirSync("src/web/styles").sort()]);
@@ -99,25 +146,35 @@ export async function buildPage() {
     "no WebAssembly",
     "no metric descriptions",
     "no setting descriptions",
+    "no rule descriptions",
+    "no importer descriptions",
+    "no XML entity checks",
+    "no XML entities",
+    "end of core",
     "no JSON Schema",
     "no schema descriptions",
   ]);
   const packages = new Set();
-  const [view, engine] = await Promise.all(
-    ["dist/web/main.js", "dist/web/engine/worker.js"].map((input) => bundleScript(input, packages, patches)),
+  const [loader, ...scripts] = await Promise.all(
+    ["packing/loader", "main", "engine/fullWorker"].map((name) =>
+      bundleScript(`dist/web/${name}.js`, packages, patches),
+    ),
   );
   patches.assertAllMatched("build/page.mjs");
+  const { view, core, extension } = await packScripts(scripts);
   const style = bundleStyles();
   const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
   const licences = [...packages]
     .sort()
     .map((folder) => `${folder.split("node_modules/").at(-1)}\n${readLicense(folder)}`);
   const values = {
-    view,
+    loader,
+    loaderHash: hash(loader),
     viewHash: hash(view),
     style,
     styleHash: hash(style),
-    engine: JSON.stringify(engine).replace(/<(?=[/!])/g, "\\u003c"),
+    core,
+    extension,
     licences: [`hasim\n${readLicense(".")}`, ...licences].join("\n"),
   };
   const placeholders = new PatchTracker(Object.keys(values));

@@ -1,17 +1,15 @@
+import type { FullEngineWorkerApi } from "./engine/fullWorker.js";
 import type { EngineWorkerApi } from "./engine/worker.js";
-
-const source = JSON.parse(document.getElementById("engine")!.textContent);
-const ENGINE_URL = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
+import type { WorkerCalls } from "./engine/workerCalls.js";
+import type { EngineEdition } from "./packing/loader.js";
 
 /** Runs the engine in a Web Worker, which responds to calls in order. */
-export class EngineWorker {
+export class EngineWorker<Api extends WorkerCalls = EngineWorkerApi> {
+  protected readonly edition: EngineEdition = "core";
   private worker: Worker | undefined;
   private pending: { resolve(value: never): void; reject(error: Error): void }[] = [];
 
-  call<Name extends keyof EngineWorkerApi>(
-    name: Name,
-    ...args: Parameters<EngineWorkerApi[Name]>
-  ): Promise<ReturnType<EngineWorkerApi[Name]>> {
+  call<Name extends keyof Api>(name: Name, ...args: Parameters<Api[Name]>): Promise<ReturnType<Api[Name]>> {
     this.worker ??= this.start();
     this.worker.postMessage([name, args]);
     return new Promise((resolve, reject) => this.pending.push({ resolve, reject }));
@@ -29,7 +27,7 @@ export class EngineWorker {
 
   private start(): Worker {
     // Use a classic worker: in a page opened from disk, a module worker hangs without an error.
-    const worker = new Worker(ENGINE_URL);
+    const worker = new Worker(getEngineUrl(this.edition));
     worker.onmessage = ({ data }) => {
       if (worker !== this.worker) return;
       const { resolve, reject } = this.pending.shift()!;
@@ -42,4 +40,9 @@ export class EngineWorker {
     };
     return worker;
   }
+}
+
+/** A worker that also has the planner and the importers. Its first call unpacks them. */
+export class FullEngineWorker extends EngineWorker<EngineWorkerApi & FullEngineWorkerApi> {
+  protected override readonly edition = "full";
 }

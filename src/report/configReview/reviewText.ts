@@ -25,6 +25,10 @@ export const nameConfigFiles = ({ files }: ConfigImportSummary): string =>
     ? formatCountWithNoun(files.length, "file")
     : joinWithAnd(files.map(({ file }) => file));
 
+/** Counts the findings in a sentence: "Found 1 error in patroni.yml." */
+export const describeFindingCount = (review: ConfigReview): string =>
+  `Found ${countFindings(review.findings) || "no problems"} in ${nameConfigFiles(review)}.`;
+
 /** Describes the only service, or names the formats and counts the services. */
 export const describeImportedSystem = ({ files, services }: ConfigImportSummary): string =>
   services.length === 1
@@ -128,7 +132,7 @@ export function buildConfigReviewSections(
   isDetailed = false,
 ): Section[] {
   const { endToEnd, repository } = review;
-  const found = `Found ${countFindings(review.findings) || "no problems"} in ${nameConfigFiles(review)}.`;
+  const found = describeFindingCount(review);
   const checked = paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 });
   const scope = `This counts failures of processes, hosts, zones and managed services. For bad releases and network outages too, see the forecast of \`hasim run\`.`;
   const isShort = repository !== undefined && !isDetailed;

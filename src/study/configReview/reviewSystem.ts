@@ -35,6 +35,8 @@ export const reviewImportedSystem = (
 /** Reviews versions of one system. What they have in common is evaluated once, and so gets the same figures in each. */
 export interface SystemReviewer {
   review(system: ImportedSystem, progress?: ProgressCallback): ConfigReview;
+  /** Lists the findings about a service, before their effects are computed. */
+  listFindings(service: ImportedService): ConfigFinding[];
   readonly estimateSystem: SystemEstimator;
 }
 
@@ -42,21 +44,23 @@ export interface SystemReviewer {
 export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCatalog, rto?: number): SystemReviewer {
   const evaluator = createImportedServiceEvaluator(catalog, typical.services);
   const estimateSystem = createSystemEstimator(catalog);
-  const listFindings = (service: ImportedService): ConfigReviewFinding[] => {
+  const listFindings = (service: ImportedService): ConfigFinding[] => {
     const late =
       rto === undefined || getServiceNodeCount(service) < 2
         ? []
         : checkFailoverAgainstRto(service, rto, evaluator, catalog);
-    return [...(service.findings ?? []), ...late].map(({ code, severity, at, text, change, effect }) => {
+    return [...(service.findings ?? []), ...late];
+  };
+  const quantifyFindings = (service: ImportedService): ConfigReviewFinding[] =>
+    listFindings(service).map(({ code, severity, at, text, change, effect }) => {
       const computed = effect ? computeEffect(service, effect, evaluator) : null;
       return { code, severity, service: service.name, ...at, text, change, effect: computed };
     });
-  };
   function review(system: ImportedSystem, progress: ProgressCallback = () => {}): ConfigReview {
     const services = [...system.services, ...system.unmodeled];
     const findings = services.flatMap((service, i) => {
       progress(i, services.length);
-      return listFindings(service);
+      return quantifyFindings(service);
     });
     const summary = summarizeImportedSystem(system);
     const isWhole =
@@ -76,7 +80,7 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
       ...(endToEnd && { endToEnd }),
     };
   }
-  return { review, estimateSystem };
+  return { review, listFindings, estimateSystem };
 }
 
 /** Makes the SLO among a system's files its availability target. One in hasim.yaml comes later, and so replaces it. */

@@ -1,11 +1,10 @@
 import "../../input/disableZodJit.js";
-import { InputError } from "../../api/inputError.js";
-import { formatInputError } from "../../input/diagnostics/inputProblem.js";
 import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
 import { applyDesignControlToScenario } from "./designControls.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
 import { buildPlannerQuestionnaire, computePlannerRecommendation } from "./plannerFormAndRecommendation.js";
+import { registerCalls } from "./workerCalls.js";
 
 function timeLimit(milliseconds: number): WallClockLimit {
   const end = performance.now() + milliseconds;
@@ -28,12 +27,4 @@ const CALLS = {
 };
 export type EngineWorkerApi = typeof CALLS;
 
-self.onmessage = ({ data: [name, args] }: MessageEvent<[keyof EngineWorkerApi, unknown[]]>) => {
-  try {
-    postMessage({ value: Reflect.apply(CALLS[name], undefined, args) });
-  } catch (error) {
-    const problem =
-      error instanceof InputError ? error.problems.map(formatInputError).join("\n") : (error as Error).message;
-    postMessage({ problem });
-  }
-};
+registerCalls(CALLS);

@@ -1,0 +1,111 @@
+// Compresses the web page's scripts. `src/web/packing/` defines the format and unpacks it.
+import { minifySync } from "rolldown/utils";
+import { FIRST_DIGIT, LENGTH_BITS, MIN_RANGE, readSortedBytes } from "../dist/web/packing/decodeBlock.js";
+import { ESCAPE, NEW_VARIABLE, NUMBERED_VARIABLE, RECENT_VARIABLE } from "../dist/web/packing/unpackScripts.js";
+
+export { createScriptUnpacker, SCRIPT_SEPARATOR } from "../dist/web/packing/unpackScripts.js";
+
+/** A variable, as the minifier names it in debug mode. */
+const VARIABLE = /\bslot_\d+\b/g;
+/** The names of a script's most frequent variables. */
+const LETTERS = "etnriaoscludfpmhgvybxwkjqz";
+const toChars = String.fromCharCode;
+
+/**
+ * Replaces the variable names of minified scripts with codes, and escapes the bytes that look like codes. Returns one
+ * character for each byte.
+ */
+export function encodeVariables(scripts) {
+  let variables = 0;
+  return scripts.map((script) => {
+    if (script.search(VARIABLE) >= 0) throw new Error(`build/pack.mjs: a script contains ${script.match(VARIABLE)[0]}`);
+    const { code } = minifySync("script.js", script, { compress: false, mangle: { debug: true } });
+    const uses = new Map();
+    for (const name of code.match(VARIABLE)) uses.set(name, (uses.get(name) ?? 0) + 1);
+    const letters = new Map([...uses].sort((a, b) => b[1] - a[1]).map(([name], rank) => [name, LETTERS[rank]]));
+    const numbers = new Map();
+    const encode = (name) => {
+      const number = numbers.get(name);
+      if (number === undefined) {
+        numbers.set(name, variables++);
+        if (variables > (256 - NUMBERED_VARIABLE) << 7) throw new Error("build/pack.mjs: too many variables");
+        return toChars(NEW_VARIABLE);
+      }
+      const recent = RECENT_VARIABLE + variables - 1 - number;
+      return recent < NUMBERED_VARIABLE
+        ? toChars(recent)
+        : toChars(NUMBERED_VARIABLE + (number >> 7), (number & 127) | 128);
+    };
+    return Buffer.from(code)
+      .toString("latin1")
+      .replace(/[^\n -~]/g, (byte) => toChars(ESCAPE, byte.charCodeAt(0) ^ 64))
+      .replace(VARIABLE, (name) => letters.get(name) ?? encode(name));
+  });
+}
+
+/** Compresses a text from `encodeVariables`. */
+export function encodeBlock(text) {
+  const sorted = applyBurrowsWheeler(Buffer.from(`${text}\0`, "latin1"));
+  const bits = listBits(sorted);
+  const digits = [];
+  let [range, position] = [1, 0];
+  readSortedBytes((probability) => {
+    for (; range < MIN_RANGE; range <<= 6) digits.push(0);
+    const bound = (range >> 12) * probability;
+    const bit = bits[position++];
+    range = bit ? bound : range - bound;
+    // The digits are the lower end of the range.
+    for (let i = digits.length - 1, carry = bit ? 0 : bound; carry > 0; i--, carry >>= 6) {
+      carry += digits[i];
+      digits[i] = carry & 63;
+    }
+    return bit;
+  });
+  return Buffer.from(digits.map((digit) => FIRST_DIGIT + digit)).toString();
+}
+
+/** Returns the byte before each suffix, in the order of the suffixes. The text must end in its only 0 byte. */
+function applyBurrowsWheeler(text) {
+  const words = new Int32Array(text.length);
+  for (let i = 0; i < text.length; i++) words[i] = (text[i] << 16) | (text[i + 1] << 8) | text[i + 2];
+  // A native sort orders the suffixes by their first three bytes, and a comparison sort by the rest.
+  const keys = Float64Array.from(words, (word, start) => word * 2 ** LENGTH_BITS + start).sort();
+  const starts = new Int32Array(keys.map((key) => key % 2 ** LENGTH_BITS));
+  const compare = (a, b) => {
+    let offset = 3;
+    while (words[a + offset] === words[b + offset]) offset += 3;
+    return words[a + offset] - words[b + offset];
+  };
+  for (let from = 0, to = 1; from < text.length; from = to++) {
+    while (words[starts[to]] === words[starts[from]]) to++;
+    if (to - from > 1) starts.subarray(from, to).sort(compare);
+  }
+  return starts.map((start) => text.at(start - 1));
+}
+
+/** Lists the bits that `readSortedBytes` reads. */
+function listBits(sorted) {
+  const bits = [];
+  const writeNumber = (value, length) => bits.push(...[...value.toString(2).padStart(length, "0")].map(Number));
+  const isRepeat = (i) => sorted[i] === (sorted[i - 1] ?? 0);
+  const leaves = Array.from({ length: 256 }, (_, byte) => ({ byte, weight: 0 }));
+  for (let i = 0; i < sorted.length; i++) if (!isRepeat(i)) leaves[sorted[i]].weight++;
+  const trees = leaves.filter(({ weight }) => weight > 0);
+  while (trees.length > 1) {
+    const children = trees.sort((a, b) => a.weight - b.weight).splice(0, 2);
+    trees.push({ children, weight: children[0].weight + children[1].weight });
+  }
+  const writeTree = (tree, path) => {
+    tree.path = path;
+    bits.push(tree.children ? 0 : 1);
+    if (tree.children) for (const bit of [0, 1]) writeTree(tree.children[bit], [...path, bit]);
+    else writeNumber(tree.byte, 8);
+  };
+  writeNumber(sorted.length, LENGTH_BITS);
+  writeTree(trees[0], []);
+  for (let i = 0; i < sorted.length; i++) {
+    bits.push(isRepeat(i) ? 1 : 0);
+    if (!isRepeat(i)) for (const bit of leaves[sorted[i]].path) bits.push(bit);
+  }
+  return bits;
+}

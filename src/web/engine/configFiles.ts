@@ -1,0 +1,117 @@
+import { unwrapOrThrowInputError } from "../../api/inputError.js";
+import { loadPresetCatalog } from "../../api/presetCatalog.js";
+import { detectImporter, type ImportedSystem, importSystemFromFiles } from "../../importers/importSystem.js";
+import { recognizeUnsupportedFile } from "../../importers/recognized/unsupportedFiles.js";
+import type { FindingBeforeAfterSpec, ImportedService } from "../../importers/shared/importedService.js";
+import { patchImportedService } from "../../importers/toScenario.js";
+import { createImportedTextFile, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
+import { decodeLeniently } from "../../input/configFiles/decodeText.js";
+import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
+import { resemblesScenario, textHasScenarioMarkerKey } from "../../scenario/recognizeScenario.js";
+import { buildImportSummaryAndScenario } from "../../study/configReview/systemToScenario.js";
+
+/** A file that the user opened or pasted. It may hold secrets, so it must never enter the page's shared state. */
+export interface OpenedFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+/** What could be read of some files. */
+export interface ConfigFilesImport {
+  /** The names of the config files that were read. */
+  readonly read: readonly string[];
+  /** Why the others were not. */
+  readonly problems: readonly string[];
+  /** The scenario derived from the files, as `hasim explore` derives it. Absent if none was read. */
+  readonly scenario?: string;
+  /** Set if the only file is itself the scenario. */
+  readonly isScenarioFile?: true;
+}
+
+/** The fix of a finding, as a change to each service that has the finding. */
+export interface ScenarioFix {
+  /** The finding's rule, for a comment in the scenario. */
+  readonly code: string;
+  readonly changes: readonly (Pick<FindingBeforeAfterSpec, "conditions" | "fixed"> & { readonly service: string })[];
+}
+
+const toSource = ({ name, bytes }: OpenedFile): ImportedTextFile =>
+  createImportedTextFile(name, decodeLeniently(bytes));
+
+const isTerraformSource = ({ file, text }: ImportedTextFile): boolean =>
+  /\.(tf|tofu|tfvars)(\.json)?$|^terragrunt\.hcl$/.test(file) ||
+  /^(resource "[\w-]+"|module|provider|variable) "[\w-]+" *\{/m.test(text);
+
+const isScenario = (source: ImportedTextFile): boolean =>
+  textHasScenarioMarkerKey(source.text) ||
+  (/^\w+:/m.test(source.text) &&
+    !detectImporter(source) &&
+    resemblesScenario(source.text, source.file, loadPresetCatalog()));
+
+/** Whether a text is another program's file, and so does not belong in the scenario editor. */
+export function isConfigText(text: string): boolean {
+  const source = createImportedTextFile("", text);
+  return (
+    !isScenario(source) &&
+    Boolean(isTerraformSource(source) || detectImporter(source) || recognizeUnsupportedFile(source))
+  );
+}
+
+/** Reports a file that the command line reads, but the page does not read as a config file. */
+function rejectFile(source: ImportedTextFile): Problem[] {
+  const message = isTerraformSource(source)
+    ? "is Terraform source, which the page does not read; run `hasim explore DIR` on its folder instead"
+    : isScenario(source) && "is a scenario, not a config file; open it by itself";
+  return message ? [{ file: source.file, path: "", message }] : [];
+}
+
+/** Imports files as one system, leaving out those that have problems. */
+export function importConfigFiles(files: readonly OpenedFile[]): ConfigFilesImport {
+  let sources = files.map(toSource);
+  if (sources.length === 1 && !isTerraformSource(sources[0]!) && isScenario(sources[0]!))
+    return { read: [], problems: [], scenario: decodeLeniently(files[0]!.bytes), isScenarioFile: true };
+  const problems = sources.flatMap(rejectFile);
+  const isWithoutProblems = ({ file }: ImportedTextFile) => problems.every((problem) => problem.file !== file);
+  for (sources = sources.filter(isWithoutProblems); sources.length > 0; sources = sources.filter(isWithoutProblems)) {
+    const system = importSystemFromFiles(sources, loadPresetCatalog());
+    if (!("problems" in system)) {
+      const read = sources.map(({ file }) => file);
+      return { read, problems: problems.map(formatInputError), scenario: formatScenario(system, system.services) };
+    }
+    problems.push(...system.problems);
+    if (sources.every(isWithoutProblems)) break;
+  }
+  return { read: [], problems: problems.map(formatInputError) };
+}
+
+/** @throws InputError if a file has problems. */
+export const importSystem = (files: readonly OpenedFile[]): ImportedSystem =>
+  unwrapOrThrowInputError(importSystemFromFiles(files.map(toSource), loadPresetCatalog()));
+
+const formatScenario = (system: ImportedSystem, services: readonly ImportedService[]): string =>
+  buildImportSummaryAndScenario({ ...system, services }).scenario;
+
+/**
+ * Derives the scenario with fixes applied in order, and the one to compare it with: the same without the last fix, but
+ * with the conditions under which that fix matters, such as network partitions.
+ */
+export function buildFixedScenario(
+  files: readonly OpenedFile[],
+  fixes: readonly ScenarioFix[],
+): { readonly before: string; readonly after: string } {
+  const system = importSystem(files);
+  const applyFixes = (applied: readonly ScenarioFix[]): string => {
+    const patches = fixes.flatMap((fix) =>
+      fix.changes.flatMap(({ service, conditions, fixed }) =>
+        [conditions, applied.includes(fix) ? fixed : undefined].map((patch) => ({ service, patch })),
+      ),
+    );
+    const services = system.services.map((original) =>
+      patches
+        .filter(({ service, patch }) => patch && service === original.name)
+        .reduce((service, { patch }) => patchImportedService(service, patch), original),
+    );
+    return applied.map(({ code }) => `# With the fix for ${code}.\n`).join("") + formatScenario(system, services);
+  };
+  return { before: applyFixes(fixes.slice(0, -1)), after: applyFixes(fixes) };
+}

@@ -1,0 +1,134 @@
+import { batch, signal } from "@preact/signals";
+import type { ConfigFilesImport, OpenedFile, ScenarioFix } from "../engine/configFiles.js";
+import type { DisplayedReview } from "../engine/configFindings.js";
+import { FullEngineWorker } from "../engineWorker.js";
+import { currentPlayback } from "./playbackState.js";
+import { applyScenarioText, playScenarioFromStart, userNoticeMessage } from "./scenarioAndFaultActions.js";
+
+/** The open files. They stay in memory: links and saved pages carry only the scenario derived from them. */
+export const openedFiles = signal<readonly OpenedFile[]>([]);
+/** The files that could not be loaded at all, each with the reason. */
+export const unloadedFileProblems = signal<readonly string[]>([]);
+export const configImport = signal<ConfigFilesImport>();
+/** The findings, or a message that says why there are none. */
+export const configReview = signal<DisplayedReview | string>();
+export const isCheckingFiles = signal(false);
+export const rtoText = signal("");
+/** The applied fixes in order, and the scenario with all of them and without the last. */
+export const appliedFixes = signal<{ fixes: readonly ScenarioFix[]; before: string; after: string }>();
+
+/** The command line's limit. */
+const MAX_FILE_BYTES = 64 * 1024 * 1024;
+/** The line that `head` and `tail` print before each of several files. */
+const FILE_HEADER = /^==> (.+) <==\r?\n/m;
+
+const thread = new FullEngineWorker();
+const editorThread = new FullEngineWorker();
+/** Counts the checks, so that one that was overtaken stops. */
+let latestCheck = 0;
+
+const listReadFiles = (): OpenedFile[] =>
+  openedFiles.value.filter(({ name }) => configImport.value?.read.includes(name));
+
+/** Imports the files, plays their scenario, and then reviews them, which takes longer. */
+async function checkFiles(files: readonly OpenedFile[], unloaded: readonly string[] = []): Promise<void> {
+  const check = ++latestCheck;
+  thread.cancel();
+  batch(() => {
+    openedFiles.value = files;
+    unloadedFileProblems.value = unloaded;
+    configImport.value = configReview.value = appliedFixes.value = undefined;
+    isCheckingFiles.value = files.length > 0;
+  });
+  if (files.length === 0) return;
+  try {
+    const imported = await thread.call("importConfigFiles", files);
+    configImport.value = imported;
+    const played = imported.scenario === undefined || playScenarioFromStart({ scenario: imported.scenario });
+    if (imported.read.length > 0)
+      configReview.value = await thread.call("reviewConfigFiles", listReadFiles(), rtoText.value);
+    await played;
+  } catch (error) {
+    configReview.value = (error as Error).message;
+  }
+  if (check === latestCheck) isCheckingFiles.value = false;
+}
+
+/** Adds files to the open ones. They replace those of the same name, and a scenario file. */
+function addFiles(added: readonly OpenedFile[], unloaded?: readonly string[]): Promise<void> {
+  const names = added.map(({ name }) => name);
+  const named = added.map((file, i) =>
+    names.indexOf(file.name) < i ? { ...file, name: `${i + 1}/${file.name}` } : file,
+  );
+  const kept = configImport.value?.isScenarioFile ? [] : openedFiles.value.filter(({ name }) => !names.includes(name));
+  return checkFiles([...kept, ...named], unloaded);
+}
+
+/** Opens files that were chosen, dropped or pasted. */
+export async function openFiles(files: readonly File[]): Promise<void> {
+  isCheckingFiles.value = true;
+  const load = async (file: File): Promise<OpenedFile | string> =>
+    file.size > MAX_FILE_BYTES
+      ? `${file.name}: is larger than the limit of 64 MiB`
+      : file.arrayBuffer().then(
+          (bytes) => ({ name: file.name, bytes: new Uint8Array(bytes) }),
+          () => `${file.name}: cannot be read; for a folder, open its files or run \`hasim explore DIR\``,
+        );
+  const loaded = await Promise.all(files.map(load));
+  await addFiles(
+    loaded.filter((file) => typeof file !== "string"),
+    loaded.filter((file) => typeof file === "string"),
+  );
+}
+
+/** Opens a text as one file or, if it is the output of `tail -n +1 FILES`, as those files. */
+export function openPastedText(text: string): Promise<void> {
+  let count = 1;
+  while (openedFiles.value.some(({ name }) => name === `pasted-${count}`)) count++;
+  const parts = [`pasted-${count}`, ...text.split(FILE_HEADER)];
+  return addFiles(
+    parts.flatMap((part, i) =>
+      i % 2 === 1 && part.trim() !== "" ? { name: parts[i - 1]!, bytes: new TextEncoder().encode(part) } : [],
+    ),
+  );
+}
+
+/** Opens the first of some texts from the scenario editor that is a config file. Returns whether there was one. */
+export async function openIfConfigText(texts: readonly string[]): Promise<boolean> {
+  for (const text of texts) {
+    if (!FILE_HEADER.test(text) && !(await editorThread.call("isConfigText", text).catch(() => false))) continue;
+    openPastedText(text);
+    return true;
+  }
+  return false;
+}
+
+export const closeFiles = (names: readonly string[]): Promise<void> =>
+  checkFiles(openedFiles.value.filter(({ name }) => !names.includes(name)));
+
+export function setRto(text: string): Promise<void> {
+  rtoText.value = text;
+  return checkFiles(openedFiles.value);
+}
+
+/** Applies a fix or takes it back, and plays the result next to the scenario without that change. */
+export async function toggleFix(fix: ScenarioFix): Promise<void> {
+  if (isCheckingFiles.value) return;
+  isCheckingFiles.value = true;
+  const check = latestCheck;
+  const { fixes: applied = [], after: previous } = appliedFixes.value ?? {};
+  const isUndo = applied.includes(fix);
+  const fixes = isUndo ? applied.filter((other) => other !== fix) : [...applied, fix];
+  try {
+    const { before, after } = await thread.call("buildFixedScenario", listReadFiles(), fixes);
+    const baseline = isUndo ? previous! : before;
+    if (currentPlayback.value?.setting.scenario !== baseline) await playScenarioFromStart({ scenario: baseline });
+    await applyScenarioText(after);
+    // A scenario that was rejected leaves a notice that says why.
+    if (check === latestCheck && currentPlayback.value?.setting.scenario === after)
+      appliedFixes.value = { fixes, before, after };
+  } catch (error) {
+    userNoticeMessage.value = (error as Error).message;
+  }
+  if (check === latestCheck) isCheckingFiles.value = false;
+}

@@ -1,0 +1,179 @@
+import { useSignal } from "@preact/signals";
+import { useEffect, useRef } from "preact/hooks";
+import {
+  closeFiles,
+  configImport,
+  configReview,
+  isCheckingFiles,
+  openedFiles,
+  openFiles,
+  openPastedText,
+  rtoText,
+  setRto,
+  unloadedFileProblems,
+} from "../state/configFilesState.js";
+import { ConfigFindings } from "./configFindings.js";
+
+/** Opens the files that are dropped anywhere on the page, and what is pasted outside a text field. */
+function listenForFiles(showDragging: (isDragging: boolean) => void): () => void {
+  const listeners = new AbortController();
+  const options = { signal: listeners.signal };
+  const onDrag = (event: DragEvent) => {
+    if (!event.dataTransfer?.types.includes("Files")) return;
+    event.preventDefault();
+    showDragging(event.type === "dragover");
+    if (event.type === "drop") openFiles([...event.dataTransfer.files]);
+  };
+  const onPaste = (event: ClipboardEvent) => {
+    const files = [...(event.clipboardData?.files ?? [])];
+    const text = event.clipboardData?.getData("text") ?? "";
+    const isInField = event.target instanceof Element && event.target.matches("textarea, input:not([type=range])");
+    if (files.length > 0) {
+      event.preventDefault();
+      openFiles(files);
+    } else if (!isInField && text.trim() !== "") openPastedText(text);
+  };
+  for (const type of ["dragover", "dragleave", "drop"] as const) addEventListener(type, onDrag, options);
+  addEventListener("paste", onPaste, options);
+  return () => listeners.abort();
+}
+
+export function ConfigFilesPanel() {
+  const panel = useRef<HTMLElement>(null);
+  const picker = useRef<HTMLInputElement>(null);
+  const isDragging = useSignal(false);
+  const isPasting = useSignal(false);
+  const files = openedFiles.value;
+  const problems = [...unloadedFileProblems.value, ...(configImport.value?.problems ?? [])];
+  const review = configReview.value;
+  // A control that disappears hands the focus to the panel's first button.
+  const keepFocus = () => panel.current!.querySelector("button")!.focus();
+  const close = (names: readonly string[]) => {
+    closeFiles(names);
+    keepFocus();
+  };
+  useEffect(() => listenForFiles((value) => (isDragging.value = value)), []);
+  useEffect(() => {
+    if (files.length > 0) panel.current!.firstElementChild!.scrollIntoView({ block: "nearest" });
+  }, [files]);
+  return (
+    <section
+      ref={panel}
+      class={`card config-files${isDragging.value ? " dragging" : ""}`}
+      aria-label="Your config files"
+      aria-busy={isCheckingFiles.value}
+    >
+      <div class="row">
+        <h2>Check your own system</h2>
+        <button type="button" onClick={() => picker.current!.click()}>
+          Open config files
+        </button>
+        <button type="button" aria-expanded={isPasting.value} onClick={() => (isPasting.value = !isPasting.value)}>
+          Paste
+        </button>
+        <p class="aside">
+          Or drop them here: Patroni, HAProxy, Compose, Kubernetes, Terraform plans and more. They never leave your
+          browser.
+        </p>
+        <input
+          ref={picker}
+          type="file"
+          multiple
+          hidden
+          onChange={({ currentTarget }) => {
+            openFiles([...currentTarget.files!]);
+            currentTarget.value = "";
+          }}
+        />
+      </div>
+      {isPasting.value && (
+        <PasteForm
+          onDone={() => {
+            isPasting.value = false;
+            keepFocus();
+          }}
+        />
+      )}
+      {files.length > 0 && <OpenedFileList close={close} />}
+      <div role="status" class="outcome">
+        {problems.map((problem) => (
+          <p key={problem} class="problem bad">
+            {problem.split("`").map((part, i) => (i % 2 === 0 ? part : <code key={part}>{part}</code>))}
+          </p>
+        ))}
+        {typeof review === "string" && <p class="problem bad">{review}</p>}
+        {typeof review === "object" ? (
+          <p>
+            <b>{review.headline}</b> Checked: {review.checked}.
+          </p>
+        ) : (
+          isCheckingFiles.value && <p>Checking…</p>
+        )}
+      </div>
+      {typeof review === "object" && <ConfigFindings review={review} />}
+    </section>
+  );
+}
+
+function PasteForm({ onDone }: { onDone: () => void }) {
+  const field = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => field.current!.focus(), []);
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        openPastedText(field.current!.value);
+        onDone();
+      }}
+    >
+      <textarea
+        ref={field}
+        required
+        aria-label="Config file text"
+        placeholder="Paste one file or, for several, the output of: tail -n +1 FILES"
+        autocomplete="off"
+        spellcheck={false}
+      />
+      <button type="submit" class="main">
+        Check
+      </button>
+    </form>
+  );
+}
+
+function OpenedFileList({ close }: { close: (names: readonly string[]) => void }) {
+  const names = openedFiles.value.map(({ name }) => name);
+  const imported = configImport.value;
+  const isRejected = (name: string) => imported && !imported.isScenarioFile && !imported.read.includes(name);
+  return (
+    <div class="row">
+      {names.map((name) => (
+        <button
+          key={name}
+          type="button"
+          class={`small file ${isRejected(name) ? "bad" : "idle"}`}
+          aria-label={`Remove ${name}`}
+          onClick={() => close([name])}
+        >
+          {name} <span aria-hidden="true">×</span>
+        </button>
+      ))}
+      {names.length > 1 && (
+        <button type="button" class="small" onClick={() => close(names)}>
+          Remove all
+        </button>
+      )}
+      {Boolean(imported?.read.length ?? true) && (
+        <label class="last">
+          Check failover against an RTO of{" "}
+          <input
+            size={8}
+            placeholder="e.g. 30s"
+            defaultValue={rtoText.value}
+            onChange={({ currentTarget }) => setRto(currentTarget.value)}
+          />
+        </label>
+      )}
+    </div>
+  );
+}
