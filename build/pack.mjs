@@ -1,9 +1,14 @@
 // Compresses the web page's scripts. `src/web/packing/` defines the format and unpacks it.
 import { minifySync } from "rolldown/utils";
 import { FIRST_DIGIT, LENGTH_BITS, MIN_RANGE, readSortedBytes } from "../dist/web/packing/decodeBlock.js";
-import { ESCAPE, NEW_VARIABLE, NUMBERED_VARIABLE, RECENT_VARIABLE } from "../dist/web/packing/unpackScripts.js";
-
-export { createScriptUnpacker, SCRIPT_SEPARATOR } from "../dist/web/packing/unpackScripts.js";
+import {
+  createScriptUnpacker,
+  ESCAPE,
+  NEW_VARIABLE,
+  NUMBERED_VARIABLE,
+  RECENT_VARIABLE,
+  SCRIPT_SEPARATOR,
+} from "../dist/web/packing/unpackScripts.js";
 
 /** A variable, as the minifier names it in debug mode. */
 const VARIABLE = /\bslot_\d+\b/g;
@@ -12,10 +17,25 @@ const LETTERS = "etnriaoscludfpmhgvybxwkjqz";
 const toChars = String.fromCharCode;
 
 /**
+ * Packs the view with the core of the engine, and the rest of the engine as its extension. Also returns the view as the
+ * page will unpack it.
+ * @param scripts the minified bundles of the view and the engine.
+ * @param endOfCore the statement at which to cut the engine.
+ */
+export function packScripts(scripts, endOfCore) {
+  const [view, engine] = encodeVariables(scripts);
+  // The loader wraps the core, with or without the extension, in a function of its own.
+  const parts = /^\(function\(\)\{(.*)\}\)\(\);\s*$/s.exec(engine)?.[1].split(endOfCore);
+  if (parts?.length !== 2) throw new Error("build/pack.mjs cannot find the end of the core in the engine's bundle");
+  const [core, extension] = [view + SCRIPT_SEPARATOR + parts[0], parts[1]].map(encodeBlock);
+  return { view: createScriptUnpacker()(core)[0], core, extension };
+}
+
+/**
  * Replaces the variable names of minified scripts with codes, and escapes the bytes that look like codes. Returns one
  * character for each byte.
  */
-export function encodeVariables(scripts) {
+function encodeVariables(scripts) {
   let variables = 0;
   return scripts.map((script) => {
     if (script.search(VARIABLE) >= 0) throw new Error(`build/pack.mjs: a script contains ${script.match(VARIABLE)[0]}`);
@@ -44,7 +64,7 @@ export function encodeVariables(scripts) {
 }
 
 /** Compresses a text from `encodeVariables`. */
-export function encodeBlock(text) {
+function encodeBlock(text) {
   const sorted = applyBurrowsWheeler(Buffer.from(`${text}\0`, "latin1"));
   const bits = listBits(sorted);
   const digits = [];

@@ -110,21 +110,6 @@ async function bundleScript(input, packages, patches) {
   return code;
 }
 
-/**
- * Packs the view with the core of the engine, and the rest of the engine as its extension. Also returns the view as the
- * page will unpack it.
- */
-async function packScripts(scripts) {
-  // It imports modules of `dist/`, which the build has only just written.
-  const { createScriptUnpacker, encodeBlock, encodeVariables, SCRIPT_SEPARATOR } = await import("./pack.mjs");
-  const [view, engine] = encodeVariables(scripts);
-  // The loader wraps the core, with or without the extension, in a function of its own.
-  const parts = /^\(function\(\)\{(.*)\}\)\(\);\s*$/s.exec(engine)?.[1].split(END_OF_CORE);
-  if (parts?.length !== 2) throw new Error("build/page.mjs cannot find the end of the core in the engine's bundle");
-  const [core, extension] = [view + SCRIPT_SEPARATOR + parts[0], parts[1]].map(encodeBlock);
-  return { view: createScriptUnpacker()(core)[0], core, extension };
-}
-
 /** Concatenates the style sheets without their comments. The shared ones come first, so that the others override them. */
 function bundleStyles() {
   const names = new Set(["base.css", "layout.css", ...readdirSync("src/web/styles").sort()]);
@@ -161,7 +146,9 @@ export async function buildPage() {
     ),
   );
   patches.assertAllMatched("build/page.mjs");
-  const { view, core, extension } = await packScripts(scripts);
+  // It imports modules of `dist/`, which the build has only just written.
+  const { packScripts } = await import("./pack.mjs");
+  const { view, core, extension } = packScripts(scripts, END_OF_CORE);
   const style = bundleStyles();
   const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
   const licences = [...packages]

@@ -48,14 +48,13 @@ const isScenario = (source: ImportedTextFile): boolean =>
     !detectImporter(source) &&
     resemblesScenario(source.text, source.file, loadPresetCatalog()));
 
-/** Whether a text is another program's file, and so does not belong in the scenario editor. */
-export function isConfigText(text: string): boolean {
-  const source = createImportedTextFile("", text);
-  return (
-    !isScenario(source) &&
-    Boolean(isTerraformSource(source) || detectImporter(source) || recognizeUnsupportedFile(source))
-  );
-}
+/** Finds the first text that is another program's file, and so does not belong in the scenario editor. */
+export const findConfigText = (texts: readonly string[]): string | undefined =>
+  texts.find((text) => {
+    const source = createImportedTextFile("", text);
+    if (!/^[ \t]*[^\s#]/m.test(text) || isScenario(source)) return false;
+    return isTerraformSource(source) || detectImporter(source) || recognizeUnsupportedFile(source);
+  });
 
 /** Reports a file that the command line reads, but the page does not read as a config file. */
 function rejectFile(source: ImportedTextFile): Problem[] {

@@ -1,11 +1,11 @@
 // The full engine. The build cuts its bundle after `worker.ts`, which must therefore be imported first, and packs the
 // rest separately.
 import "./worker.js";
-import { buildFixedScenario, importConfigFiles, isConfigText } from "./configFiles.js";
+import { buildFixedScenario, findConfigText, importConfigFiles } from "./configFiles.js";
 import { reviewConfigFiles } from "./configFindings.js";
 import { registerCalls } from "./workerCalls.js";
 
-const CALLS = { buildFixedScenario, importConfigFiles, isConfigText, reviewConfigFiles };
+const CALLS = { buildFixedScenario, importConfigFiles, findConfigText, reviewConfigFiles };
 export type FullEngineWorkerApi = typeof CALLS;
 
 registerCalls(CALLS);

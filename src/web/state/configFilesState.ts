@@ -3,7 +3,12 @@ import type { ConfigFilesImport, OpenedFile, ScenarioFix } from "../engine/confi
 import type { DisplayedReview } from "../engine/configFindings.js";
 import { FullEngineWorker } from "../engineWorker.js";
 import { currentPlayback } from "./playbackState.js";
-import { applyScenarioText, playScenarioFromStart, userNoticeMessage } from "./scenarioAndFaultActions.js";
+import {
+  applyScenarioText,
+  pendingScenarioEditCount,
+  playScenarioFromStart,
+  userNoticeMessage,
+} from "./scenarioAndFaultActions.js";
 
 /** The open files. They stay in memory: links and saved pages carry only the scenario derived from them. */
 export const openedFiles = signal<readonly OpenedFile[]>([]);
@@ -21,6 +26,8 @@ export const appliedFixes = signal<{ fixes: readonly ScenarioFix[]; before: stri
 const MAX_FILE_BYTES = 64 * 1024 * 1024;
 /** The line that `head` and `tail` print before each of several files. */
 const FILE_HEADER = /^==> (.+) <==\r?\n/m;
+/** Fewer new lines in the scenario editor are an edit, even if their keys are those of a config file. */
+const MIN_INSERTED_LINES = 5;
 
 const thread = new FullEngineWorker();
 const editorThread = new FullEngineWorker();
@@ -93,14 +100,32 @@ export function openPastedText(text: string): Promise<void> {
   );
 }
 
-/** Opens the first of some texts from the scenario editor that is a config file. Returns whether there was one. */
-export async function openIfConfigText(texts: readonly string[]): Promise<boolean> {
-  for (const text of texts) {
-    if (!FILE_HEADER.test(text) && !(await editorThread.call("isConfigText", text).catch(() => false))) continue;
-    openPastedText(text);
-    return true;
-  }
-  return false;
+/** Returns the lines that an edit inserted, if there are enough of them to be a file. */
+function findInsertedFile(original: string, edited: string): string[] {
+  const [old, lines] = [original.split("\n"), edited.split("\n")];
+  const start = lines.findIndex((line, i) => line !== old[i]);
+  const end = lines.findLastIndex((line, i) => line !== old[i + old.length - lines.length]);
+  return start >= 0 && end - start >= MIN_INSERTED_LINES ? [lines.slice(start, end + 1).join("\n")] : [];
+}
+
+/**
+ * Applies the text of the scenario editor. A config file that was pasted over or into the scenario is opened instead.
+ * @returns false if the text was rejected.
+ */
+export async function applyEditorText(text: string): Promise<boolean> {
+  const original = currentPlayback.value!.setting.scenario;
+  await applyScenarioText(text);
+  const rejection = userNoticeMessage.value;
+  if (currentPlayback.value!.setting.scenario !== original || rejection === "") return rejection === "";
+  userNoticeMessage.value = "";
+  pendingScenarioEditCount.value++;
+  const config = await editorThread
+    .call("findConfigText", [text, ...findInsertedFile(original, text)])
+    .catch(() => undefined);
+  if (config === undefined) userNoticeMessage.value = rejection;
+  else openPastedText(config);
+  pendingScenarioEditCount.value--;
+  return config !== undefined;
 }
 
 export const closeFiles = (names: readonly string[]): Promise<void> =>
