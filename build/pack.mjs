@@ -1,6 +1,6 @@
 // Compresses the web page's scripts. `src/web/packing/` defines the format and unpacks it.
 import { minifySync } from "rolldown/utils";
-import { FIRST_DIGIT, LENGTH_BITS, MIN_RANGE, readSortedBytes } from "../dist/web/packing/decodeBlock.js";
+import { decodeTransform, FIRST_DIGIT, MIN_RANGE } from "../dist/web/packing/decodeBlock.js";
 import {
   createScriptUnpacker,
   ESCAPE,
@@ -14,6 +14,9 @@ import {
 const VARIABLE = /\bslot_\d+\b/g;
 /** The names of a script's most frequent variables. */
 const LETTERS = "etnriaoscludfpmhgvybxwkjqz";
+const SEGMENTS = 16;
+/** A row must fit beside a byte in a positive 32-bit integer. */
+const MAX_ROWS = 2 ** 23;
 const toChars = String.fromCharCode;
 
 /**
@@ -65,11 +68,16 @@ function encodeVariables(scripts) {
 
 /** Compresses a text from `encodeVariables`. */
 function encodeBlock(text) {
-  const sorted = applyBurrowsWheeler(Buffer.from(`${text}\0`, "latin1"));
-  const bits = listBits(sorted);
+  const length = Math.ceil((text.length + 1) / SEGMENTS) * SEGMENTS;
+  const bytes = Buffer.from(`${text.padEnd(length - 1)}\0`, "latin1");
+  const starts = sortSuffixes(bytes);
+  const transform = starts.map((start) => bytes.at(start - 1));
+  const rows = Array.from({ length: SEGMENTS }, (_, i) => starts.indexOf((((i + 1) * length) / SEGMENTS) % length));
+  const { tree, bits } = encodeHuffman(transform);
+  const header = { length, tree, rows };
   const digits = [];
   let [range, position] = [1, 0];
-  readSortedBytes((probability) => {
+  decodeTransform(header, new Uint8Array(), (probability) => {
     for (; range < MIN_RANGE; range <<= 6) digits.push(0);
     const bound = (range >> 12) * probability;
     const bit = bits[position++];
@@ -81,16 +89,16 @@ function encodeBlock(text) {
     }
     return bit;
   });
-  return Buffer.from(digits.map((digit) => FIRST_DIGIT + digit)).toString();
+  return `${JSON.stringify(header)}\n${Buffer.from(digits.map((digit) => FIRST_DIGIT + digit))}`;
 }
 
-/** Returns the byte before each suffix, in the order of the suffixes. The text must end in its only 0 byte. */
-function applyBurrowsWheeler(text) {
+/** Returns the suffix array of a text, which must end in its only 0 byte. */
+function sortSuffixes(text) {
   const words = new Int32Array(text.length);
   for (let i = 0; i < text.length; i++) words[i] = (text[i] << 16) | (text[i + 1] << 8) | text[i + 2];
   // A native sort orders the suffixes by their first three bytes, and a comparison sort by the rest.
-  const keys = Float64Array.from(words, (word, start) => word * 2 ** LENGTH_BITS + start).sort();
-  const starts = new Int32Array(keys.map((key) => key % 2 ** LENGTH_BITS));
+  const keys = Float64Array.from(words, (word, start) => word * MAX_ROWS + start).sort();
+  const starts = new Int32Array(keys.map((key) => key % MAX_ROWS));
   const compare = (a, b) => {
     let offset = 3;
     while (words[a + offset] === words[b + offset]) offset += 3;
@@ -100,32 +108,32 @@ function applyBurrowsWheeler(text) {
     while (words[starts[to]] === words[starts[from]]) to++;
     if (to - from > 1) starts.subarray(from, to).sort(compare);
   }
-  return starts.map((start) => text.at(start - 1));
+  return starts;
 }
 
-/** Lists the bits that `readSortedBytes` reads. */
-function listBits(sorted) {
-  const bits = [];
-  const writeNumber = (value, length) => bits.push(...[...value.toString(2).padStart(length, "0")].map(Number));
-  const isRepeat = (i) => sorted[i] === (sorted[i - 1] ?? 0);
+/** Builds the Huffman tree of the bytes that do not repeat the previous one, and lists the bits for `decodeTransform`. */
+function encodeHuffman(bytes) {
+  const isRepeat = (i) => bytes[i] === (bytes[i - 1] ?? 0);
   const leaves = Array.from({ length: 256 }, (_, byte) => ({ byte, weight: 0 }));
-  for (let i = 0; i < sorted.length; i++) if (!isRepeat(i)) leaves[sorted[i]].weight++;
-  const trees = leaves.filter(({ weight }) => weight > 0);
-  while (trees.length > 1) {
-    const children = trees.sort((a, b) => a.weight - b.weight).splice(0, 2);
-    trees.push({ children, weight: children[0].weight + children[1].weight });
+  for (let i = 0; i < bytes.length; i++) if (!isRepeat(i)) leaves[bytes[i]].weight++;
+  const roots = leaves.filter(({ weight }) => weight > 0);
+  while (roots.length > 1) {
+    const children = roots.sort((a, b) => a.weight - b.weight).splice(0, 2);
+    roots.push({ children, weight: children[0].weight + children[1].weight });
   }
-  const writeTree = (tree, path) => {
-    tree.path = path;
-    bits.push(tree.children ? 0 : 1);
-    if (tree.children) for (const bit of [0, 1]) writeTree(tree.children[bit], [...path, bit]);
-    else writeNumber(tree.byte, 8);
+  const tree = [0, 0];
+  const addNode = (node, path) => {
+    node.path = path;
+    if (!node.children) return ~node.byte;
+    const index = tree.push(0, 0) / 2 - 1;
+    for (const bit of [0, 1]) tree[2 * index + bit] = addNode(node.children[bit], [...path, bit]);
+    return index;
   };
-  writeNumber(sorted.length, LENGTH_BITS);
-  writeTree(trees[0], []);
-  for (let i = 0; i < sorted.length; i++) {
+  addNode(roots[0], []);
+  const bits = [];
+  for (let i = 0; i < bytes.length; i++) {
     bits.push(isRepeat(i) ? 1 : 0);
-    if (!isRepeat(i)) for (const bit of leaves[sorted[i]].path) bits.push(bit);
+    if (!isRepeat(i)) for (const bit of leaves[bytes[i]].path) bits.push(bit);
   }
-  return bits;
+  return { tree, bits };
 }

@@ -20,7 +20,8 @@ export function createScriptUnpacker(): (digits: string) => string[] {
   return (digits) => {
     const codes = decodeBlock(digits);
     const script = new Uint8Array(5 * codes.length);
-    let [length, variables] = [0, unpackedVariables];
+    let length = 0;
+    let variables = unpackedVariables;
     for (let i = 0; i < codes.length; i++) {
       const code = codes[i]!;
       if (code === ESCAPE) script[length++] = codes[++i]! ^ 64;
