@@ -3,11 +3,11 @@ import { minifySync } from "rolldown/utils";
 import { decodeTransform, FIRST_DIGIT, MIN_RANGE } from "../dist/web/packing/decodeBlock.js";
 import {
   createScriptUnpacker,
+  END_OF_SCRIPT,
   ESCAPE,
   NEW_VARIABLE,
   NUMBERED_VARIABLE,
   RECENT_VARIABLE,
-  SCRIPT_SEPARATOR,
 } from "../dist/web/packing/unpackScripts.js";
 
 /** A variable, as the minifier names it in debug mode. */
@@ -30,8 +30,8 @@ export function packScripts(scripts, endOfCore) {
   // The loader wraps the core, with or without the extension, in a function of its own.
   const parts = /^\(function\(\)\{(.*)\}\)\(\);\s*$/s.exec(engine)?.[1].split(endOfCore);
   if (parts?.length !== 2) throw new Error("build/pack.mjs cannot find the end of the core in the engine's bundle");
-  const [core, extension] = [view + SCRIPT_SEPARATOR + parts[0], parts[1]].map(encodeBlock);
-  return { view: createScriptUnpacker()(core)[0], core, extension };
+  const [core, extension] = [view + toChars(END_OF_SCRIPT) + parts[0], parts[1]].map(encodeBlock);
+  return { view: new TextDecoder().decode(createScriptUnpacker()(core)[0]), core, extension };
 }
 
 /**

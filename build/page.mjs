@@ -5,101 +5,14 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { writeAtomically } from "./files.mjs";
 import { PatchTracker } from "./guards.mjs";
+import { createPagePlugins, END_OF_CORE, PAGE_PATCH_NAMES } from "./pagePatches.mjs";
 
 const PACKAGE_FOLDER = /^[^?]*node_modules\/(?:@[^/]+\/)?[^/]+/;
-/** A statement that marks the end of the core engine in the bundle. The minifier cannot merge it with its neighbors. */
-const END_OF_CORE = "try{END_OF_CORE()}catch{}";
-/** A call of `.describe` with one string or template literal. */
-const DESCRIBE_CALL = /\.describe\(\s*(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`\\]*`)\s*\)/g;
 
 /** Bundles a classic browser script with the presets inlined. Adds the folders of the bundled packages to `packages`. */
 async function bundleScript(input, packages, patches) {
   const { rolldown } = await import("rolldown");
-  const replaceModule = (name, id, code) => ({
-    name,
-    load: {
-      filter: { id },
-      handler() {
-        patches.markMatched(name);
-        return code;
-      },
-    },
-  });
-  // Only `hasim models` shows the notes of presets.
-  const presets = JSON.parse(readFileSync("dist/presets.json", "utf8")).map(({ note: _, ...preset }) => preset);
-  const presetsModule = `
-    const catalogue = { presets: new Map(${JSON.stringify(presets)}.map((one) => [one.id, one])) };
-    export const loadPresetCatalog = () => catalogue;`;
-  const plugins = [
-    replaceModule("presets", /api.presetCatalog\.js$/, presetsModule),
-    // The page's Content Security Policy forbids compiling code.
-    replaceModule("no WebAssembly", /engine.compiled\.js$/, 'export const ENGINE_WASM_BASE64 = "";'),
-    // Only `hasim schema` needs the descriptions of metrics and keys, and zod's conversion to JSON Schema.
-    {
-      name: "no metric descriptions",
-      transform: {
-        filter: { id: /dist.metrics.\w+\.js$/ },
-        handler: (code) =>
-          patches.replace("no metric descriptions", code, /\bdescription: "(?:[^"\\]|\\.)*"/g, 'description: ""'),
-      },
-    },
-    // Only the docs describe what a plan's settings vary and cost.
-    {
-      name: "no setting descriptions",
-      transform: {
-        filter: { id: /dist.planner.settings.\w+\.js$/ },
-        handler: (code) => patches.replace("no setting descriptions", code, /\b(?:varies|costs): "[^"]*",/g, ""),
-      },
-    },
-    // The page shows only the title of a rule, and not the docs' summaries of importers.
-    {
-      name: "no rule descriptions",
-      transform: {
-        filter: { id: /configReview.ruleDescriptions\.js$/ },
-        handler: (code) => patches.replace("no rule descriptions", code, /(\[\s*".*",)\s*".*",\s*".*"\s*\]/g, "$1]"),
-      },
-    },
-    {
-      name: "no importer descriptions",
-      transform: {
-        filter: { id: /dist.importers.\w+.importer\.js$/ },
-        handler: (code) => patches.replace("no importer descriptions", code, /^\t(?:files|extracts): ".*",$/gm, ""),
-      },
-    },
-    // hasim does not expand XML entities, so the parser never decodes or vets one.
-    replaceModule("no XML entity checks", /is-unsafe.src.index\.js$/, "export let isUnsafe, HTML, XML;"),
-    replaceModule(
-      "no XML entities",
-      /@nodable.entities.src.index\.js$/,
-      `export let XML, CURRENCY, COMMON_HTML, ENTITY_ACTION;
-      export class EntityDecoder { reset() {} setXmlVersion() {} addInputEntities() {} }`,
-    ),
-    {
-      name: "end of core",
-      transform: {
-        filter: { id: /dist.web.engine.worker\.js$/ },
-        handler: (code) => patches.replace("end of core", code, /$/g, END_OF_CORE),
-      },
-    },
-    {
-      name: "no JSON Schema",
-      load: {
-        filter: { id: /zod.v4.core.(to-json-schema|json-schema-processors)\.js$/ },
-        handler(id) {
-          patches.markMatched("no JSON Schema");
-          const exported = readFileSync(id, "utf8").matchAll(/^export (?:const|function) (\w+)/gm);
-          return [...exported].map(([, name]) => `export const ${name} = () => {};`).join("\n");
-        },
-      },
-    },
-    {
-      name: "no schema descriptions",
-      transform: {
-        filter: { id: { exclude: /node_modules/ } },
-        handler: (code) => patches.replace("no schema descriptions", code, DESCRIBE_CALL, '.describe("")'),
-      },
-    },
-  ];
+  const plugins = createPagePlugins(patches);
   // The index of seedrandom adds six generators that hasim does not use.
   const resolve = { alias: { seedrandom: createRequire(import.meta.url).resolve("seedrandom/seedrandom.js") } };
   const bundle = await rolldown({ input, platform: "browser", resolve, plugins, checks: { pluginTimings: false } });
@@ -126,26 +39,14 @@ function readLicense(folder) {
 
 /** Writes the page without a scenario, by filling the placeholders of `src/web/hasim.html`. */
 export async function buildPage() {
-  const patches = new PatchTracker([
-    "presets",
-    "no WebAssembly",
-    "no metric descriptions",
-    "no setting descriptions",
-    "no rule descriptions",
-    "no importer descriptions",
-    "no XML entity checks",
-    "no XML entities",
-    "end of core",
-    "no JSON Schema",
-    "no schema descriptions",
-  ]);
+  const patches = new PatchTracker(PAGE_PATCH_NAMES);
   const packages = new Set();
   const [loader, ...scripts] = await Promise.all(
     ["packing/loader", "main", "engine/fullWorker"].map((name) =>
       bundleScript(`dist/web/${name}.js`, packages, patches),
     ),
   );
-  patches.assertAllMatched("build/page.mjs");
+  patches.assertAllMatched("build/pagePatches.mjs");
   // It imports modules of `dist/`, which the build has only just written.
   const { packScripts } = await import("./pack.mjs");
   const { view, core, extension } = packScripts(scripts, END_OF_CORE);

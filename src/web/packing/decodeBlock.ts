@@ -91,7 +91,7 @@ export function decodeTransform(
 function invertBurrowsWheeler(transform: Uint8Array, lastRows: readonly number[]): Uint8Array {
   const links = linkRows(transform);
   const rows = Int32Array.from(lastRows);
-  const size = links.length / rows.length;
+  const size = (links.length / rows.length) | 0;
   const text = new Uint8Array(links.length);
   for (let offset = size - 1; offset >= 0; offset--) {
     for (let segment = 0; segment < rows.length; segment++) {

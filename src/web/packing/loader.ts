@@ -10,18 +10,20 @@ declare global {
 }
 
 const unpack = createScriptUnpacker();
-const unpackElement = (id: string): string[] => unpack(document.getElementById(id)!.textContent);
+const unpackElement = (id: string) => unpack(document.getElementById(id)!.textContent);
 
 const [view, core] = unpackElement("core");
 const urls: Partial<Record<EngineEdition, string>> = {};
 globalThis.getEngineUrl = (edition) => {
   urls[edition] ??= URL.createObjectURL(
-    new Blob(['"use strict";(()=>{', core!, ...(edition === "full" ? unpackElement("extension") : []), "})()"], {
-      type: "text/javascript",
+    new Blob(['"use strict";(function(){', core!, ...(edition === "full" ? unpackElement("extension") : []), "})()"], {
+      type: "text/javascript;charset=utf-8",
     }),
   );
   return urls[edition];
 };
 
 // The page's policy lists the hash of the view. The element is removed so that a saved page does not contain it.
-document.body.appendChild(Object.assign(document.createElement("script"), { textContent: view })).remove();
+document.body
+  .appendChild(Object.assign(document.createElement("script"), { textContent: new TextDecoder().decode(view) }))
+  .remove();

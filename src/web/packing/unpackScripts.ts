@@ -11,32 +11,39 @@ export const RECENT_VARIABLE = 128;
 /** From this byte on, a pair of bytes holds the number of a variable, with 7 bits in the second. */
 export const NUMBERED_VARIABLE = 160;
 
-/** Separates the scripts of one block. */
-export const SCRIPT_SEPARATOR = "\n//next script\n";
+/** Ends a script that another follows in the same block. */
+export const END_OF_SCRIPT = 3;
 
-/** Returns a function that unpacks blocks of scripts. A block uses the variables of earlier ones, so order matters. */
-export function createScriptUnpacker(): (digits: string) => string[] {
-  let unpackedVariables = 0;
-  return (digits) => {
-    const codes = decodeBlock(digits);
-    const script = new Uint8Array(5 * codes.length);
-    let length = 0;
-    let variables = unpackedVariables;
-    for (let i = 0; i < codes.length; i++) {
-      const code = codes[i]!;
-      if (code === ESCAPE) script[length++] = codes[++i]! ^ 64;
-      else if (code !== NEW_VARIABLE && code < RECENT_VARIABLE) script[length++] = code;
-      else {
-        let variable: number;
-        if (code === NEW_VARIABLE) variable = variables++;
-        else if (code < NUMBERED_VARIABLE) variable = variables - 1 - (code - RECENT_VARIABLE);
-        else variable = ((code - NUMBERED_VARIABLE) << 7) | (codes[++i]! & 127);
-        // Its name is `$` and four letters from a to p.
-        script[length++] = 36;
-        for (let shift = 0; shift < 16; shift += 4) script[length++] = 97 + ((variable >> shift) & 15);
-      }
-    }
-    unpackedVariables = variables;
-    return new TextDecoder().decode(script.subarray(0, length)).split(SCRIPT_SEPARATOR);
+/**
+ * Returns a function that unpacks a block into scripts in UTF-8. A block uses the variables of earlier ones, so their
+ * order matters.
+ */
+export function createScriptUnpacker(): (block: string) => Uint8Array<ArrayBuffer>[] {
+  const known = { variables: 0 };
+  return (block) => {
+    const codes = decodeBlock(block);
+    const end = codes.indexOf(END_OF_SCRIPT);
+    const scripts = end < 0 ? [codes] : [codes.subarray(0, end), codes.subarray(end + 1)];
+    return scripts.map((script) => nameVariables(script, known));
   };
+}
+
+function nameVariables(codes: Uint8Array, known: { variables: number }): Uint8Array<ArrayBuffer> {
+  const script = new Uint8Array(5 * codes.length);
+  let length = 0;
+  for (let i = 0; i < codes.length; i++) {
+    const code = codes[i]!;
+    if (code > ESCAPE && code < RECENT_VARIABLE) script[length++] = code;
+    else if (code === ESCAPE) script[length++] = codes[++i]! ^ 64;
+    else {
+      let variable: number;
+      if (code === NEW_VARIABLE) variable = known.variables++;
+      else if (code < NUMBERED_VARIABLE) variable = known.variables - 1 - (code - RECENT_VARIABLE);
+      else variable = ((code - NUMBERED_VARIABLE) << 7) | (codes[++i]! & 127);
+      // Its name is `$` and four letters from a to p.
+      script[length++] = 36;
+      for (let shift = 0; shift < 16; shift += 4) script[length++] = 97 + ((variable >> shift) & 15);
+    }
+  }
+  return script.subarray(0, length);
 }
