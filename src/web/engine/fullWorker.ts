@@ -3,9 +3,16 @@
 import "./worker.js";
 import { buildFixedScenario, findConfigText, importConfigFiles } from "./configFiles.js";
 import { reviewConfigFiles } from "./configFindings.js";
+import { computePlannerRecommendation } from "./plannerRecommendation.js";
 import { registerCalls } from "./workerCalls.js";
 
-const CALLS = { buildFixedScenario, importConfigFiles, findConfigText, reviewConfigFiles };
+const CALLS = {
+  computePlannerRecommendation,
+  buildFixedScenario,
+  importConfigFiles,
+  findConfigText,
+  reviewConfigFiles,
+};
 export type FullEngineWorkerApi = typeof CALLS;
 
 registerCalls(CALLS);

@@ -3,7 +3,7 @@ import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
 import { applyDesignControlToScenario } from "./designControls.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
-import { buildPlannerQuestionnaire, computePlannerRecommendation } from "./plannerFormAndRecommendation.js";
+import { buildPlannerQuestionnaire } from "./plannerForm.js";
 import { registerCalls } from "./workerCalls.js";
 
 function timeLimit(milliseconds: number): WallClockLimit {
@@ -23,7 +23,6 @@ const CALLS = {
   computeRefinedMetrics,
   computeWebAvailabilityMetrics: computeDisplayedMetrics,
   buildPlannerQuestionnaire,
-  computePlannerRecommendation,
 };
 export type EngineWorkerApi = typeof CALLS;
 

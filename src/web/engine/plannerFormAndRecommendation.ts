@@ -1,2 +1,0 @@
-export { buildPlannerQuestionnaire } from "./plannerForm.js";
-export { computePlannerRecommendation } from "./plannerRecommendation.js";
