@@ -8,11 +8,12 @@ import {
   fiveKindsStack,
   fiveKindsTerraformPlan,
   kubernetesManifests,
+  TWO_SPREAD_PODS,
   tenServicesPlan,
 } from "./stackInputs.js";
 
 /*
- * Measures whole applications against `hasim run --arch n+1 --nodes 6`, in CPU time (user and system, all threads).
+ * Measures whole applications and other slow commands against `hasim run --arch n+1 --nodes 6`, in CPU time (user and system, all threads).
  * Each case runs between two runs of that baseline, so that a machine whose speed changes affects both alike.
  * `npm run bench:stack` takes about five minutes; `npm run bench:stack -- zones terraform` runs selected cases. It fails
  * if a case misses its target.
@@ -23,7 +24,7 @@ const MAX_MEGABYTES = 1024;
 
 interface Case {
   /** Returns the text of a file, or the files of a folder by path. */
-  readonly createInput: () => string | Record<string, string>;
+  readonly createInput?: () => string | Record<string, string>;
   /** The commands, which run in a folder where the input is the file or folder `input`. Only the last one is measured. */
   readonly commands?: readonly string[];
   /** The most CPU time allowed, as a multiple of the baseline's. */
@@ -50,6 +51,9 @@ const repository = (services: number, maxRatio: number, kind?: RepositoryKind): 
   maxRatio,
 });
 
+const SWEEP_POINTS = "--vary nodes=3,8,14,22 --vary mttr=4h,8h,12h,24h";
+const GROWING_DEMAND = "--demand 4000/s --capacity-per-node 200/s --growth 100%/y --horizon 3y";
+
 const CASES: Readonly<Record<string, Case>> = {
   written: { createInput: () => fiveKindsStack(40, false), maxRatio: 4 },
   zones: { createInput: () => fiveKindsStack(40, true), maxRatio: 4 },
@@ -69,6 +73,11 @@ const CASES: Readonly<Record<string, Case>> = {
   "repository-tf": repository(40, 10, "terraform"),
   "repository-10x": repository(400, 100),
   "repository-run": { ...repository(40, 15), commands: ["run input"] },
+  "plan-cluster": { commands: ["plan --rto 60s --downtime-cost $200/min"], maxRatio: 2 },
+  "rare-event": { commands: ["run --arch n+1 --nodes 6 --method rare-event --runs 4000 --workers 1"], maxRatio: 2.5 },
+  "rare-pods": { createInput: () => TWO_SPREAD_PODS, commands: ["run input --workers 1"], maxRatio: 7 },
+  sweep: { commands: [`sweep --arch n+1 ${SWEEP_POINTS} --workers 1`], maxRatio: 2 },
+  capacity: { commands: [`capacity ${GROWING_DEMAND} --availability 99.9% --workers 1`], maxRatio: 2 },
   "too-many": { createInput: () => kubernetesManifests(10_000, 1, 0), maxRatio: 1, exit: 2 },
 };
 
@@ -104,7 +113,7 @@ try {
   let before = getTotalCpu(runHasim(BASELINE));
   for (const name of picked.length > 0 ? picked : Object.keys(CASES)) {
     const { createInput, commands = ["run input"], maxRatio, maxSeconds, exit } = CASES[name]!;
-    writeInput(createInput());
+    writeInput(createInput?.() ?? {});
     const run = commands.map((command) => runHasim(command, exit)).at(-1)!;
     const after = getTotalCpu(runHasim(BASELINE));
     const baseline = median([before, after]);

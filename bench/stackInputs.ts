@@ -87,6 +87,24 @@ export function kubernetesManifests(deployments: number, kinds: number, nodes: n
   return [...generateList(nodes, node), ...workloads].join("---\n");
 }
 
+/** Two pods on different nodes. Their outages are so rare that rare-event sampling uses its whole event budget. */
+export const TWO_SPREAD_PODS = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers: [{name: web, image: shop/web:1, readinessProbe: {httpGet: {path: /, port: 80}}}]
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector: {matchLabels: {app: web}}
+`;
+
 /** Returns a stack of different clusters: pairs whose failovers take 10s, 11s and so on. */
 export const distinctClustersStack = (services: number): string =>
   stackScenario(

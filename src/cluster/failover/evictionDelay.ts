@@ -218,8 +218,8 @@ function countHeldSlots(self: Evictions, byOperator: boolean): number {
 function countZoneLosses({ nodes: { role }, zoneOf }: Evictions, node: NodeId): { size: number; lost: number } {
   let size = 0;
   let lost = 0;
-  for (const [other, zone] of zoneOf.entries()) {
-    if (zone !== zoneOf[node]) continue;
+  for (let other = 0; other < zoneOf.length; other++) {
+    if (zoneOf[other] !== zoneOf[node]) continue;
     size++;
     if (other === node || role[other] === BROKEN) lost++;
   }
@@ -229,8 +229,10 @@ function countZoneLosses({ nodes: { role }, zoneOf }: Evictions, node: NodeId): 
 /** Returns the failed nodes that still hold work, in an order that does not depend on their indices. */
 function listHoldingNodes({ nodes, work, view, gates }: Evictions): NodeId[] {
   const { role, fault, slotOf } = nodes;
-  const turn = view("node", "turn");
   const load = (node: NodeId) => (slotOf[node]! >= 0 ? 2 + work.origin[slotOf[node]!]! : gates.hostedLoad(node));
-  const lost = [...role.keys()].filter((node) => role[node] === BROKEN && load(node) > 0);
+  const lost: NodeId[] = [];
+  for (let node = 0; node < role.length; node++) if (role[node] === BROKEN && load(node) > 0) lost.push(node);
+  if (lost.length < 2) return lost;
+  const turn = view("node", "turn");
   return lost.sort((a, b) => turn[a]! - turn[b]! || fault[a]! - fault[b]! || load(a) - load(b));
 }

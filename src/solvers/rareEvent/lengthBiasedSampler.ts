@@ -8,6 +8,7 @@ import type { HyperexponentialDistribution } from "../../kernel/distributions/hy
 import type { LognormalDistribution } from "../../kernel/distributions/lognormal.js";
 import type { UniformDistribution } from "../../kernel/distributions/uniform.js";
 import type { WeibullDistribution } from "../../kernel/distributions/weibull.js";
+import { countSortedValuesAtMost } from "../../kernel/math/bisection.js";
 import { exp, pow } from "../../kernel/math/deterministicMath.js";
 import type { RandomStream } from "../../kernel/random/randomStream.js";
 
@@ -30,7 +31,8 @@ export function createLengthBiasedSampler(distribution: Distribution): DurationS
     }
     case "empirical": {
       const { values } = distribution as EmpiricalDistribution;
-      return mixSamplers(values.map((value) => ({ weight: value, sample: () => value })));
+      const pick = createIndexSampler(values);
+      return (stream) => values[pick(stream)]!;
     }
     case "lognormal": {
       const { sigma } = distribution as LognormalDistribution;
@@ -86,21 +88,15 @@ interface WeightedSampler {
   readonly sample: DurationSampler;
 }
 
-/** Chooses a part by binary search, since an empirical distribution may have thousands. */
 function mixSamplers(parts: readonly WeightedSampler[]): DurationSampler {
-  let total = 0;
-  const cumulative = Float64Array.from(parts, ({ weight }) => {
-    total += weight;
-    return total;
-  });
-  return (stream) => {
-    const target = stream.uniform() * total;
-    let low = 0;
-    for (let high = parts.length - 1; low < high; ) {
-      const middle = (low + high) >> 1;
-      if (target < cumulative[middle]!) high = middle;
-      else low = middle + 1;
-    }
-    return parts[low]!.sample(stream);
-  };
+  const pick = createIndexSampler(parts.map(({ weight }) => weight));
+  return (stream) => parts[pick(stream)]!.sample(stream);
+}
+
+/** Draws an index in proportion to its weight, by bisection, since an empirical distribution has thousands. */
+function createIndexSampler(weights: readonly number[]): (stream: RandomStream) => number {
+  const cumulative = Float64Array.from(weights);
+  const last = cumulative.length - 1;
+  for (let i = 1; i <= last; i++) cumulative[i]! += cumulative[i - 1]!;
+  return (stream) => Math.min(last, countSortedValuesAtMost(cumulative, stream.uniform() * cumulative[last]!));
 }

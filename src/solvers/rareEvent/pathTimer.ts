@@ -56,6 +56,11 @@ export class PathTimer {
     this.canBeBiased = this.isClock && hasScalableHazard(distribution);
   }
 
+  /** Picks a member of a group with equal probability, using a number that is uniform on (0, 1). */
+  pickMember(uniform: number): number {
+    return this.members[Math.floor(uniform * this.count)]!;
+  }
+
   /** Returns a clock's age at a time no earlier than its last change. */
   ageAt(time: number): number {
     return this.age + (time - this.since) * this.speed;

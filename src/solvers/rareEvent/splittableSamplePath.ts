@@ -133,7 +133,7 @@ export class SplittableSamplePath<W extends WorldState = WorldState> implements 
 
   /** Fires a pending activity, or a random member of a merged group, and then all resulting immediate activities. */
   execute(next: PathTimer): void {
-    const id = next.isGroup ? next.members[Math.floor(this.sampling.uniform() * next.count)]! : next.id;
+    const id = next.isGroup ? next.pickMember(this.sampling.uniform()) : next.id;
     if (next.isGroup) this.leaveGroup(id, next);
     else this.remove(next);
     this.fire(id);

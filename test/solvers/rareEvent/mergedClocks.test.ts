@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import type { Distribution } from "../../../src/kernel/distributions/distribution.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import { MergedExponentialClocks } from "../../../src/solvers/rareEvent/mergedExponentialClocks.js";
+import type { PathTimer } from "../../../src/solvers/rareEvent/pathTimer.js";
 
 const CLOCKS = 30;
 const DISTRIBUTIONS: readonly Distribution[] = [1, 2, 2].map((mean) => exponential({ mean }));
@@ -20,10 +21,8 @@ class ReferenceGroups {
 }
 
 /** Lists a group's members by picking at the midpoint of each member's share. */
-const listMembers = (groups: MergedExponentialClocks, group: number): number[] => {
-  const count = groups.counts[group]!;
-  return Array.from({ length: count }, (_, i) => groups.pick(group, (i + 0.5) / count));
-};
+const listMembers = (group: PathTimer): number[] =>
+  Array.from({ length: group.count }, (_, i) => group.pickMember((i + 0.5) / group.count));
 
 const inOrder = (clocks: readonly number[]) => [...clocks].sort((a, b) => a - b);
 
@@ -41,7 +40,7 @@ it("groups hold exactly the identical clocks, each equally likely to be picked, 
       let spare = new MergedExponentialClocks(CLOCKS);
       const reference = new ReferenceGroups();
       for (const { clock, law: distribution, speed, copies } of steps) {
-        if (reference.all.delete(clock)) groups.leave(clock);
+        if (reference.all.delete(clock)) groups.leave(clock, groups.findGroupOfClock(clock)!);
         else {
           groups.join(clock, DISTRIBUTIONS[distribution]!, speed);
           reference.all.set(clock, { law: DISTRIBUTIONS[distribution]!, speed });
@@ -50,12 +49,13 @@ it("groups hold exactly the identical clocks, each equally likely to be picked, 
           spare.copy(groups);
           [groups, spare] = [spare, groups];
         }
-        expect(groups.counts.reduce((sum, count) => sum + count, 0)).toBe(reference.all.size);
+        const occupied = new Set(Array.from({ length: CLOCKS }, (_, id) => groups.findGroupOfClock(id)));
+        expect([...occupied].reduce((sum, group) => sum + (group?.count ?? 0), 0)).toBe(reference.all.size);
       }
       for (const [clock, { law: distribution, speed }] of reference.all) {
-        const group = groups.groupOfClock[clock]!;
-        expect([groups.distributions[group], groups.speeds[group]]).toEqual([distribution, speed]);
-        expect(inOrder(listMembers(groups, group))).toEqual(inOrder(reference.alike(clock)));
+        const group = groups.findGroupOfClock(clock)!;
+        expect([group.distribution, group.memberSpeed]).toEqual([distribution, speed]);
+        expect(inOrder(listMembers(group))).toEqual(inOrder(reference.alike(clock)));
       }
     }),
   );
