@@ -131,7 +131,7 @@ function Recommendation({ headline, reasons, evidence, report, scenario, needs, 
 /** Says how to plan for a stack. The page leaves out that planner, which would make it too large. */
 function StackPlanNote() {
   const play = currentPlayback.value;
-  if (!play?.services.length) return null;
+  if (!play?.application) return null;
   return (
     <div class="change">
       <p>

@@ -94,7 +94,7 @@ export function TimelineLanes({
         })}
         <small>
           {all.length > MAX_LANES && `${formatCountWithNoun(all.length - MAX_LANES, "more row")} not shown. `}
-          {jumps.length > 0 && "Long waits (dotted) are not to scale."}
+          Time is not to scale.{jumps.length > 0 && " Long waits are dotted."}
         </small>
       </p>
     </>
