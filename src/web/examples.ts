@@ -120,7 +120,7 @@ downtimeCost: $300/min
   },
   {
     name: "Two regions",
-    summary: "Failover by DNS",
+    summary: "Traffic switches over",
     icon: "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18c-5 5-5 13 0 18 5-5 5-13 0-18M3 12h18",
     setting: {
       scenario: `title: How long is the outage when a whole region fails?
@@ -129,8 +129,7 @@ stack:
     - {name: Virginia, kind: region, inside: [{name: east a, kind: zone}, {name: east b, kind: zone}]}
     - {name: Oregon, kind: region, inside: [{name: west a, kind: zone}, {name: west b, kind: zone}]}
   services:
-    DNS:
-      managed: aws-route53
+    shop:
       dependsOn: [{anyOf: [API east, API west], failover: 5min, failoverSuccess: 90%}]
     API east: {managed: aws-lambda, in: [Virginia], dependsOn: [database east]}
     API west: {managed: aws-lambda, in: [Oregon], dependsOn: [database west]}

@@ -23,7 +23,13 @@ describe("a failure in an application", () => {
       "  api: {availability: 99.9%, recoveryTime: 1min, dependsOn: [{anyOf: [east, west], failover: 5min}]}",
       ...["cache", "east", "west"].map((name) => `  ${name}: {availability: 99.9%}`),
     );
-    expect(fail(scenario, "service:east").down).toMatchObject({ east: HOUR, west: 0, api: 360, Users: 360 });
+    expect(fail(scenario, "service:east").down).toMatchObject({
+      east: HOUR,
+      west: 0,
+      "needs 1 of 2": 360,
+      api: 360,
+      Users: 360,
+    });
     expect(fail(scenario, "service:west").down).toMatchObject({ "needs 1 of 2": 0, api: 0, Users: 0 });
     const both = fail(scenario, "service:east", "service:west");
     expect(both.down).toMatchObject({ "needs 1 of 2": HOUR, Users: HOUR + 60 });

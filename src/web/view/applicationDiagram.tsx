@@ -17,7 +17,7 @@ interface DiagramProps {
   readonly getShare: ShareLookup;
 }
 
-export const formatShare = (share: number): string =>
+const formatShare = (share: number): string =>
   share > 0 && share < 0.005 ? "<1%" : `${Math.min(100, Math.round(100 * share))}%`;
 
 /** Returns the moment of the outage that is on display, in seconds. */

@@ -140,10 +140,10 @@ function buildGraph(query: ServiceStackWithDesigns) {
 
 const NO_FIGURES = { impact: 0, seconds: 0, downtime: "" };
 
-const SERVICE_CARD = { minWidth: 164, maxWidth: 270, height: 76 };
+const SERVICE_CARD = { minWidth: 164, maxWidth: 290, height: 76 };
 
 function measureCard({ title, label, service }: ApplicationCard): Size {
-  const width = Math.max(estimateTextWidth(title, 12, true) + (service ? 46 : 34), estimateTextWidth(label, 11) + 22);
+  const width = Math.max(estimateTextWidth(title, 13, true) + (service ? 50 : 34), estimateTextWidth(label, 12) + 24);
   const { minWidth, maxWidth, height } = SERVICE_CARD;
   return service
     ? { width: Math.ceil(Math.min(maxWidth, Math.max(minWidth, width))), height }

@@ -7,7 +7,7 @@ import type { StackServiceStructure } from "../../../results/serviceStackResult.
 import type { ExternalService, ServiceStackSpec } from "../../../scenario/resolvedScenarioTypes.js";
 import { listPoolMembers } from "../../../scenario/stack/resolvePools.js";
 import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
-import { listWorkloadFailures } from "../../../study/stack/pools/poolAnalysis.js";
+import { getHostScenario, listWorkloadFailures } from "../../../study/stack/pools/poolAnalysis.js";
 import { findMedianRestart, listHostLossTimings } from "./directOutages.js";
 
 /** Says in a few words what a service is. */
@@ -54,12 +54,14 @@ function describeRescheduling(stack: ServiceStackSpec, index: number, member: nu
   const [detected, started] = [detection, start].map(({ mean }) => formatRoughDuration(mean));
   const { replicas, pinnedTo } = spec.pool.workloads[workload];
   const isVital = listVitalHosts(getPoolScheduler(spec.pool), workload).length > 0;
+  const needsOperator = held?.mean === getHostScenario(spec.scenario).spec.takeover.manual.mean;
+  const wait = `stays bound to that host ${needsOperator ? "until an operator releases it, after about" : "for"}`;
   return flattenAndDropFalsy(
     isVital
       ? `The loss of ${replicas > 1 ? "one" : "its"} host can take it down.`
       : "It has enough replicas to survive the loss of any one host.",
     held
-      ? `A host failure is detected after about ${detected}. The replica ${held.mean > 0 ? `stays bound to that host for ${formatRoughDuration(held.mean)}, and ` : ""}then starts on another host${pinnedTo ? " in the same site" : ""} in ${started}, if there is room.`
+      ? `A host failure is detected after about ${detected}. The replica ${held.mean > 0 ? `${wait} ${formatRoughDuration(held.mean)}, and ` : ""}then starts on another host${pinnedTo ? " in the same site" : ""} in ${started}, if there is room.`
       : `A replica cannot leave its host. It waits for the repair, and then starts in ${started}.`,
     failures.crashes &&
       `A replica that crashes restarts in place, in about ${formatRoughDuration(failures.crashes.outage.mean)}.`,

@@ -23,7 +23,7 @@ import { TARGET_IDS } from "./infrastructure.js";
 import { findWeightedMedian } from "./weightedMedian.js";
 
 /** Failures that begin together in a healthy application. */
-export interface InjectedOutage {
+interface InjectedOutage {
   /** The ids of what has failed, including everything within a failed site. */
   readonly lost: ReadonlySet<string>;
   /** The time until all of it is repaired. */

@@ -31,7 +31,7 @@ export const listDowntimeCauses = ({ services, failureDomains = [] }: Impacts): 
   ].sort((a, b) => b.seconds - a.seconds);
 
 /** The simulated losses of sites per cluster. A plan uses 3,000. */
-const LOSS_TRIALS = { rough: 60, refined: 900 };
+const LOSS_TRIALS = { rough: 150, refined: 900 };
 
 /**
  * Estimates a stack's long-run figures from its fault tree, without simulating the stack as a whole.

@@ -14,7 +14,7 @@ export const TARGET_IDS = {
 };
 
 /** A host of a pool, or a node of a cluster. */
-export interface Host {
+interface Host {
   readonly id: string;
   readonly name: string;
   /** The services that have a replica on a host of a pool. */

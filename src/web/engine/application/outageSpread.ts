@@ -58,13 +58,16 @@ export class OutageSpread {
   getEffect(services: readonly number[], dependency?: number): OutageEffect {
     const findEnd = (part: StackCondition["part"]): number =>
       Math.max(...services.map((service) => this.findMedianLength({ service, part })));
-    return dependency === undefined
-      ? {
-          downUntil: findEnd("down"),
-          degradedUntil: findEnd("short"),
-          isHit: services.some((service) => this.direct.has(service)),
-        }
-      : { downUntil: findEnd(dependency), degradedUntil: 0, isHit: false };
+    const downUntil = findEnd("down");
+    if (dependency === undefined)
+      return {
+        downUntil,
+        degradedUntil: findEnd("short"),
+        isHit: services.some((service) => this.direct.has(service)),
+      };
+    const { of, need, failover } = this.stack.services[services[0]][dependency];
+    const switchedAt = failover ? Math.min(downUntil, this.getEffect(of.slice(0, need)).downUntil) : 0;
+    return { downUntil: Math.max(findEnd(dependency), switchedAt), degradedUntil: 0, isHit: false };
   }
 
   /** Says what users see, and how likely it is that they are down until the repair instead. */
