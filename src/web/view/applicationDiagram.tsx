@@ -89,6 +89,7 @@ export function ServiceGraph(props: DiagramProps & { open(service: ApplicationCa
                     <b>{title}</b>
                     <span>{state?.text ?? label}</span>
                     {impact && <ShareBar {...impact} />}
+                    {state && service.kind === "group" && <span>{label}</span>}
                   </button>
                   <FailButton id={service.id} name={service.name} failed={failed} />
                 </>
