@@ -5,6 +5,7 @@ import { pendingScenarioEditCount, userNoticeMessage } from "../state/scenarioAn
 import { ApplicationPanel } from "./applicationPanel.js";
 import { AnimatedClusterDiagram } from "./clusterDiagramView.js";
 import { ScenarioComparisonPanel } from "./comparePanel.js";
+import { ConfigFilesPanel } from "./configFilesPanel.js";
 import { DesignControls } from "./designControls.js";
 import { LatestEventsCaption, PlaybackEventLogPanel } from "./eventLog.js";
 import { ExampleGallery } from "./exampleGallery.js";
@@ -30,7 +31,7 @@ export function FailoverExplorerPage() {
         {!play && <h1>Loading…</h1>}
         {play && (
           <>
-            {/* The user's config files and their findings */}
+            <ConfigFilesPanel />
             <h1>{play.title ?? (play.application ? "Application" : play.result.experiment.architecture)}</h1>
             {play.application && <ApplicationPanel application={play.application} setting={play.setting} />}
             <div class="workspace">

@@ -2,8 +2,9 @@ import { useSignal } from "@preact/signals";
 import { download } from "../downloadFile.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { encodeShareLink } from "../shareLink.js";
+import { applyEditorText } from "../state/configFilesState.js";
 import { metricsByScenario } from "../state/longRunMetrics.js";
-import { applyScenarioText, capturePageState, userNoticeMessage } from "../state/scenarioAndFaultActions.js";
+import { capturePageState, userNoticeMessage } from "../state/scenarioAndFaultActions.js";
 
 /** Whether the page has an address that others can open. A page opened from disk does not. */
 const IS_HOSTED = /^https?:$/.test(location.protocol);
@@ -46,8 +47,7 @@ export function ScenarioEditAndExportPanel({ play }: { play: ExperimentPlayback 
   const typed = useSignal({ base: scenario, text: scenario });
   const text = typed.value.base === scenario ? typed.value.text : scenario;
   const apply = async () => {
-    await applyScenarioText(text);
-    if (userNoticeMessage.value === "") typed.value = { base: text, text };
+    if (await applyEditorText(text)) typed.value = { base: text, text };
   };
   return (
     <section class="card" aria-label="Files and commands">
