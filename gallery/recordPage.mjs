@@ -1,4 +1,4 @@
-// Records the web page for the docs: npm run build && node gallery/recordPage.mjs
+// Records the web page for the docs: npm run record
 // Writes page.webp (animated) and page.png to scenarios/pictures/. Needs Chromium, and img2webp from libwebp.
 // Each frame is set up and then captured, so the result does not depend on the speed of the machine.
 import { execFileSync } from "node:child_process";
