@@ -47,9 +47,11 @@ describe("a failure in an application", () => {
   )}detection: 3s\nfailover: 20s\ncoverage: 100%\n`;
 
   it("fails a cluster over when its active node is lost, as its own diagram shows", () => {
-    const { down, play, lost } = fail(tiers, "site:a");
+    const { down, play, lost, effects } = fail(tiers, "site:a");
     expect(lost).toEqual(["site:a", "node:web:1", "node:db:1"]);
     expect(down).toEqual({ db: 23, web: 23, Users: 23 });
+    // The outage spreads from the database, although the web tier has lost a node too.
+    expect(effects.map(({ hops }) => hops)).toEqual([1, 0, 2]);
     expect([play.setting.service, play.outcome.text]).toEqual(["db", "Failover: node-2 is active after 23s."]);
   });
 

@@ -39,7 +39,7 @@ export interface ApplicationOutage {
   /** The ids of what has failed, including everything within a failed site. */
   readonly lost: readonly string[];
   readonly seconds: number;
-  /** By card. `hops` counts the dependencies between it and the nearest service that is hit. */
+  /** By card. `hops` counts the dependencies between it and the nearest service that goes down by itself. */
   readonly effects: readonly (OutageEffect & { readonly hops: number })[];
   readonly steps: readonly OutageStep[];
   /** What users see, and how it could be worse. */
@@ -72,7 +72,10 @@ export function buildApplicationDiagram(
   const direct = findDirectOutages(query, { lost: new Set(lost), seconds }, drill);
   const spread = new OutageSpread(query.stack, direct, seconds);
   const effects = subjects.map((subject) => spread.getEffect(...subject));
-  const hops = countHops(effects, edges);
+  const origins = [...subjects.keys()].filter(
+    (card) => cards[card].service && subjects[card][0].some((member) => direct.get(member)?.seconds),
+  );
+  const hops = countHops(origins, edges);
   const failed = targets.filter(({ around }) => !around.some((id) => chosen.has(id))).map(({ name }) => name);
   const services = cards.flatMap(({ service }, card) => (service ? { name: service.name, ...effects[card] } : []));
   const clusterFaults = [...direct]
@@ -151,8 +154,8 @@ function measureCard({ title, label, service }: ApplicationCard): Size {
 }
 
 /** Searches breadth-first from the services that go down by themselves to those that depend on them. */
-function countHops(effects: readonly OutageEffect[], edges: SystemGraph["edges"]): Map<number, number> {
-  const hops = new Map(effects.flatMap(({ isHit, downUntil }, card) => (isHit && downUntil > 0 ? [[card, 0]] : [])));
+function countHops(origins: readonly number[], edges: SystemGraph["edges"]): Map<number, number> {
+  const hops = new Map(origins.map((card) => [card, 0]));
   const dependents = groupBy(edges, ({ to }) => to);
   for (const [card, count] of hops)
     for (const { from } of dependents.get(card) ?? []) if (!hops.has(from)) hops.set(from, count + 1);
