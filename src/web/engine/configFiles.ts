@@ -3,7 +3,7 @@ import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { detectImporter, type ImportedSystem, importSystemFromFiles } from "../../importers/importSystem.js";
 import { recognizeUnsupportedFile } from "../../importers/recognized/unsupportedFiles.js";
 import type { FindingBeforeAfterSpec, ImportedService } from "../../importers/shared/importedService.js";
-import { patchImportedService } from "../../importers/toScenario.js";
+import { formatServicesAsScenario, patchImportedService } from "../../importers/toScenario.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import { decodeLeniently } from "../../input/configFiles/decodeText.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
@@ -32,6 +32,8 @@ export interface ConfigFilesImport {
 export interface ScenarioFix {
   /** The finding's rule, for a comment in the scenario. */
   readonly code: string;
+  /** The fixed service, if the system's scenario leaves it out, as it does the DCS that a Patroni file names. */
+  readonly standalone: string | undefined;
   readonly changes: readonly (Pick<FindingBeforeAfterSpec, "conditions" | "fixed"> & { readonly service: string })[];
 }
 
@@ -90,27 +92,44 @@ export const importSystem = (files: readonly OpenedFile[]): ImportedSystem =>
 const formatScenario = (system: ImportedSystem, services: readonly ImportedService[]): string =>
   buildImportSummaryAndScenario({ ...system, services }).scenario;
 
-/**
- * Derives the scenario with fixes applied in order, and the one to compare it with: the same without the last fix, but
- * with the conditions under which that fix matters, such as network partitions.
- */
-export function buildFixedScenario(
-  files: readonly OpenedFile[],
-  fixes: readonly ScenarioFix[],
-): { readonly before: string; readonly after: string } {
+/** The scenarios that show some fixes. */
+export interface FixedScenarios {
+  /** The system with all the fixes. */
+  readonly system: string;
+  /** What the last fix changes: the system or, if its scenario leaves out the fixed service, that service by itself. */
+  readonly after: string;
+  /** `after` without the last fix, but with the conditions under which it matters, such as network partitions. */
+  readonly before: string;
+}
+
+/** Applies fixes in order. */
+export function buildFixedScenario(files: readonly OpenedFile[], fixes: readonly ScenarioFix[]): FixedScenarios {
   const system = importSystem(files);
-  const applyFixes = (applied: readonly ScenarioFix[]): string => {
+  const applyFixes = (applied: readonly ScenarioFix[], standalone?: string): string => {
     const patches = fixes.flatMap((fix) =>
       fix.changes.flatMap(({ service, conditions, fixed }) =>
         [conditions, applied.includes(fix) ? fixed : undefined].map((patch) => ({ service, patch })),
       ),
     );
-    const services = system.services.map((original) =>
+    const applyPatches = (original: ImportedService): ImportedService =>
       patches
         .filter(({ service, patch }) => patch && service === original.name)
-        .reduce((service, { patch }) => patchImportedService(service, patch), original),
+        .reduce((service, { patch }) => patchImportedService(service, patch), original);
+    const comments = applied.flatMap((fix) =>
+      fix.standalone === standalone ? `# With the fix for ${fix.code}.\n` : [],
     );
-    return applied.map(({ code }) => `# With the fix for ${code}.\n`).join("") + formatScenario(system, services);
+    const alone = system.unmodeled.filter(({ name }) => name === standalone).map(applyPatches);
+    return (
+      comments.join("") +
+      (standalone === undefined
+        ? formatScenario(system, system.services.map(applyPatches))
+        : formatServicesAsScenario(alone, standalone))
+    );
   };
-  return { before: applyFixes(fixes.slice(0, -1)), after: applyFixes(fixes) };
+  const standalone = fixes.at(-1)?.standalone;
+  return {
+    system: applyFixes(fixes),
+    after: applyFixes(fixes, standalone),
+    before: applyFixes(fixes.slice(0, -1), standalone),
+  };
 }

@@ -45,7 +45,7 @@ export function reviewConfigFiles(files: readonly OpenedFile[], rto: string): Di
   const system = importSystem(files);
   const reviewer = createSystemReviewer(system, loadPresetCatalog(), limit.value);
   const review = reviewer.review(system);
-  const fixable = system.services.flatMap((service) =>
+  const fixable = [...system.services, ...system.unmodeled.filter(({ design }) => design)].flatMap((service) =>
     reviewer
       .listFindings(service)
       .flatMap(({ code, change, at, effect }) =>
@@ -60,7 +60,9 @@ export function reviewConfigFiles(files: readonly OpenedFile[], rto: string): Di
       // The review merges some findings into that of another service.
       return own.length === 0 || own.some((one) => group.includes(one) && one.file === file && one.line === line);
     });
-    return changes.length > 0 ? { code, changes } : undefined;
+    if (changes.length === 0) return undefined;
+    const isInScenario = changes.some(({ service }) => system.services.some(({ name }) => name === service));
+    return { code, changes, standalone: isInScenario ? undefined : changes[0]!.service };
   };
   return {
     headline: describeFindingCount(review),

@@ -1,5 +1,5 @@
 import { batch, signal } from "@preact/signals";
-import type { ConfigFilesImport, OpenedFile, ScenarioFix } from "../engine/configFiles.js";
+import type { ConfigFilesImport, FixedScenarios, OpenedFile, ScenarioFix } from "../engine/configFiles.js";
 import type { DisplayedReview } from "../engine/configFindings.js";
 import { FullEngineWorker } from "../engineWorker.js";
 import { currentPlayback } from "./playbackState.js";
@@ -19,8 +19,8 @@ export const configImport = signal<ConfigFilesImport>();
 export const configReview = signal<DisplayedReview | string>();
 export const isCheckingFiles = signal(false);
 export const rtoText = signal("");
-/** The applied fixes in order, and the scenario with all of them and without the last. */
-export const appliedFixes = signal<{ fixes: readonly ScenarioFix[]; before: string; after: string }>();
+/** The applied fixes in order, and the scenarios that show them. */
+export const appliedFixes = signal<FixedScenarios & { readonly fixes: readonly ScenarioFix[] }>();
 
 /** The command line's limit. */
 const MAX_FILE_BYTES = 64 * 1024 * 1024;
@@ -136,22 +136,22 @@ export function setRto(text: string): Promise<void> {
   return checkFiles(openedFiles.value);
 }
 
-/** Applies a fix or takes it back, and plays the result next to the scenario without that change. */
+/** Applies a fix and plays the result next to the scenario without it, or takes the fix back. */
 export async function toggleFix(fix: ScenarioFix): Promise<void> {
   if (isCheckingFiles.value) return;
   isCheckingFiles.value = true;
   const check = latestCheck;
-  const { fixes: applied = [], after: previous } = appliedFixes.value ?? {};
+  const applied = appliedFixes.value?.fixes ?? [];
   const isUndo = applied.includes(fix);
   const fixes = isUndo ? applied.filter((other) => other !== fix) : [...applied, fix];
   try {
-    const { before, after } = await thread.call("buildFixedScenario", listReadFiles(), fixes);
-    const baseline = isUndo ? previous! : before;
-    if (currentPlayback.value?.setting.scenario !== baseline) await playScenarioFromStart({ scenario: baseline });
-    await applyScenarioText(after);
+    const scenarios = await thread.call("buildFixedScenario", listReadFiles(), fixes);
+    const [first, last] = isUndo ? [scenarios.system, scenarios.system] : [scenarios.before, scenarios.after];
+    if (currentPlayback.value?.setting.scenario !== first) await playScenarioFromStart({ scenario: first });
+    if (!isUndo) await applyScenarioText(last);
     // A scenario that was rejected leaves a notice that says why.
-    if (check === latestCheck && currentPlayback.value?.setting.scenario === after)
-      appliedFixes.value = { fixes, before, after };
+    if (check === latestCheck && currentPlayback.value?.setting.scenario === last)
+      appliedFixes.value = { ...scenarios, fixes };
   } catch (error) {
     userNoticeMessage.value = (error as Error).message;
   }

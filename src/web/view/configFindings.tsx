@@ -12,7 +12,7 @@ const SEVERITY_CLASSES = { error: "bad", warning: "doubt", note: "idle" };
 
 export function ConfigFindings({ review: { findings, limits } }: { review: DisplayedReview }) {
   const unfolded = Math.max(MAX_UNFOLDED_FINDINGS, findings.filter(({ severity }) => severity === "error").length);
-  const scenario = appliedFixes.value?.after ?? configImport.value!.scenario!;
+  const scenario = appliedFixes.value?.system ?? configImport.value!.scenario!;
   return (
     <>
       <FindingList findings={findings.slice(0, unfolded)} />
@@ -28,7 +28,7 @@ export function ConfigFindings({ review: { findings, limits } }: { review: Displ
       </details>
       {currentPlayback.value?.setting.scenario !== scenario && (
         <p class="aside">
-          The simulation below shows a different scenario.{" "}
+          The scenario below is not the one of these files.{" "}
           <button type="button" class="small" onClick={() => playScenarioFromStart({ scenario })}>
             Simulate these files
           </button>
@@ -60,10 +60,13 @@ function Finding({ severity, blocks, fix }: DisplayedFinding) {
           <button type="button" class={isApplied ? "" : "main"} onClick={() => toggleFix(fix)}>
             {isApplied ? "Undo fix" : "Apply fix"}
           </button>
-          <span role="status">{isApplied && `Applied to the scenario below${change}.`}</span>
+          <span role="status">
+            {isApplied &&
+              `Applied to ${fix.standalone ? `${fix.standalone}, simulated by itself` : "the scenario"}${change}.`}
+          </span>
         </footer>
       ) : (
-        <footer class="aside">This fix changes nothing that hasim simulates, so make it in the file.</footer>
+        <footer class="aside">Nothing to apply to the scenario.</footer>
       )}
     </article>
   );

@@ -1,0 +1,142 @@
+// @module-tag deep
+import { copyFileSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { decodeShareLink } from "../../src/web/shareLink.js";
+import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { findAccessibilityViolations, launchBrowser, skipBrowserTests } from "../report/charts/browserHelpers.js";
+import {
+  DEFAULT_PAGE_URL,
+  downloadFromButton,
+  findButton,
+  keyboardInput,
+  mouseInput,
+  readInnerText,
+  servePage,
+  visitPage,
+  waitForPlayback,
+} from "./pageDriver.js";
+
+const readExample = (name: string) => readFileSync(join(import.meta.dirname, "../../scenarios/files", name), "utf8");
+const toUpload = (name: string, text = readExample(name)) => ({
+  name,
+  mimeType: "text/plain",
+  buffer: Buffer.from(text),
+});
+
+/** Four servers tolerate no more failures than three. */
+const EVEN_ENSEMBLE = `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nssl.keyStore.password=hunter2
+${[1, 2, 3, 4].map((id) => `server.${id}=zk${id}:2888:3888`).join("\n")}\n`;
+
+const readScenario = (page: Page) => page.getByLabel("Scenario text").inputValue();
+
+/** Waits for the status of the files to contain a text, and for the page to finish checking them. */
+async function waitForStatus(page: Page, text: string): Promise<void> {
+  await page.locator(".config-files[aria-busy=false] .outcome", { hasText: text }).waitFor();
+  await waitForPlayback(page);
+}
+
+describe.skipIf(skipBrowserTests)("config files on the page", () => {
+  let chromium: Browser;
+  beforeAll(async () => {
+    chromium = await launchBrowser();
+  }, 120_000);
+  afterAll(() => chromium.close(), 120_000);
+
+  /** Opens the page, and checks when the test ends that it made no network requests and logged nothing. */
+  async function openPage(address = DEFAULT_PAGE_URL, options: BrowserContextOptions = {}): Promise<Page> {
+    const { page, troubles } = await visitPage(chromium, address, options);
+    onTestFinished(async () => {
+      await page.close();
+      expect(troubles).toEqual([]);
+    }, 120_000);
+    return page;
+  }
+
+  it.each([
+    ["clicks", mouseInput, { colorScheme: "light" }],
+    ["keys alone, on a dark phone", keyboardInput, { colorScheme: "dark", viewport: { width: 360, height: 740 } }],
+  ] as const)("opens files, applies a fix and takes it back by %s", async (_, { press }, display) => {
+    const page = await openPage(DEFAULT_PAGE_URL, display);
+    const [chooser] = await Promise.all([
+      page.waitForEvent("filechooser"),
+      press(findButton(page, "Open config files")),
+    ]);
+    await chooser.setFiles([toUpload("zoo.cfg", EVEN_ENSEMBLE), toUpload("main.tf", 'resource "aws_instance" "a" {}')]);
+    await waitForStatus(page, "in zoo.cfg.");
+    expect(await readInnerText(page, ".problem")).toMatch(/^main\.tf: is Terraform source.*hasim explore DIR/);
+    const { stdout } = await runHasim(["check", "zoo.cfg", "--json"], { "zoo.cfg": EVEN_ENSEMBLE });
+    const original = await readScenario(page);
+    expect(await readInnerText(page, ".finding")).toContain(
+      JSON.parse(stdout).review.findings[0].text.replaceAll("`", ""),
+    );
+    expect(original).toMatch(/^nodes: 4/m);
+
+    await press(findButton(page, "Apply fix"));
+    await page.locator(".finding footer", { hasText: "Applied" }).waitFor();
+    expect(await readScenario(page)).toMatch(/^nodes: 5/m);
+    expect(await findAccessibilityViolations(page)).toEqual([]);
+    await press(findButton(page, "Undo fix"));
+    await findButton(page, "Apply fix").waitFor();
+    expect(await readScenario(page)).toBe(original);
+
+    await press(findButton(page, "Remove all"));
+    await press(findButton(page, "Paste"));
+    await page.locator("textarea:focus").waitFor();
+    await page.keyboard.insertText(readExample("etcd.conf"));
+    await press(page.getByRole("button", { name: "Check", exact: true }));
+    await waitForStatus(page, "in pasted-1. Checked: etcd");
+  });
+
+  it("reads dropped and pasted files, and shares their scenario without them", async () => {
+    const { address, requested } = await servePage();
+    const page = await openPage(address);
+    const dataTransfer = await page.evaluateHandle(
+      (files) => {
+        const transfer = new DataTransfer();
+        for (const [name, text] of files) transfer.items.add(new File([text], name));
+        return transfer;
+      },
+      ["cib.xml", "corosync.conf"].map((name) => [name, readExample(name)]),
+    );
+    await page.dispatchEvent("h1", "drop", { dataTransfer });
+    await waitForStatus(page, "in cib.xml and corosync.conf. Checked: Pacemaker");
+
+    await findButton(page, "Remove all").click();
+    await page.evaluate((text) => navigator.clipboard.writeText(text), `==> zoo.cfg <==\n${EVEN_ENSEMBLE}`);
+    await page.keyboard.press("ControlOrMeta+V");
+    await waitForStatus(page, "in zoo.cfg.");
+
+    await findButton(page, "Remove zoo.cfg").click();
+    await page.getByLabel("Scenario text").fill(readExample("patroni.yml"));
+    await findButton(page, "Apply changes").click();
+    await waitForStatus(page, "Checked: Patroni");
+    const scenario = await readScenario(page);
+    expect(scenario).toContain("name: patroni");
+
+    await findButton(page, "Copy link").click();
+    await page.waitForURL(/#v1/);
+    const shared = await decodeShareLink(new URL(page.url()).hash);
+    expect(shared.setting.scenario).toBe(scenario);
+    const saved = join(createTempFolder(), "saved.html");
+    copyFileSync(await downloadFromButton(page, "Save page"), saved);
+    for (const secret of ["hunter2", "One node of a PostgreSQL cluster"]) {
+      expect(readExample("patroni.yml")).toContain(secret);
+      expect(JSON.stringify(shared) + readFileSync(saved, "utf8")).not.toContain(secret);
+    }
+    expect(await readScenario(await openPage(pathToFileURL(saved).href))).toBe(scenario);
+    expect(requested).toEqual(["/"]);
+  });
+
+  it("opens a link that 0.2.0 made", async () => {
+    const { link, sent } = JSON.parse(
+      readFileSync(join(import.meta.dirname, "../released/0.2.0/files/link.json"), "utf8"),
+    );
+    const page = await openPage(new URL(link, DEFAULT_PAGE_URL).href);
+    expect(await readScenario(page)).toBe(sent.setting.scenario);
+    expect(await page.title()).toContain("Orders in Zürich");
+    expect(await readInnerText(page, ".notice")).toBe("");
+  });
+});
