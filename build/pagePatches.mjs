@@ -26,6 +26,8 @@ const REPLACED_MODULES = {
   // The page's Content Security Policy forbids compiling code.
   "no WebAssembly": [/engine.compiled\.js$/, () => 'export const ENGINE_WASM_BASE64 = "";'],
   "no JSON Schema": [/zod.v4.core.(to-json-schema|json-schema-processors)\.js$/, emptyExports],
+  // This index is built from the JSON Schema. Without it, an error still names an unknown key, but not where it belongs.
+  "no key paths": [/scenario.schemaKeyPaths\.js$/, () => "export const findSchemaPathsForKey = () => [];"],
   // hasim does not expand XML entities, so the parser never decodes or vets one.
   "no XML entity checks": [/is-unsafe.src.index\.js$/, () => "export let isUnsafe, HTML, XML;"],
   "no XML entities": [

@@ -110,6 +110,9 @@ describe.skipIf(skipBrowserTests)("config files on the page", () => {
     await waitForStatus(page, "in zoo.cfg.");
 
     await findButton(page, "Remove zoo.cfg").click();
+    await page.getByLabel("Scenario text").fill("architecture: single\ncolour: red\n");
+    await findButton(page, "Apply changes").click();
+    await page.locator(".notice", { hasText: "colour" }).waitFor();
     await page.getByLabel("Scenario text").fill(readExample("patroni.yml"));
     await findButton(page, "Apply changes").click();
     await waitForStatus(page, "Checked: Patroni");
