@@ -4,7 +4,8 @@ import { runHoldBenchmark } from "./hold.js";
 import { measureInRounds, median, type TimedContender, timeProcess } from "./measure.js";
 import { PEER_SIMULATORS, type PeerSimulator } from "./peers/peers.js";
 
-// Measures hasim's speed against other simulators and bare Node on this machine. Run with `npm run bench`.
+// Measures hasim's speed against other simulators and bare Node on this machine. Run with `npm run bench`,
+// or select parts with `npm run bench -- hold b sizes startup`.
 
 const HASIM = "bin/hasim.js";
 const ROUNDS = 3;
@@ -18,6 +19,8 @@ interface Measurement {
 }
 
 interface Problem {
+  /** The word that selects it on the command line. */
+  readonly part: string;
   readonly name: string;
   /** The command-line arguments for peers. */
   readonly peerArgs: readonly [problem: string, size: number, count: number];
@@ -31,10 +34,11 @@ interface Problem {
 const node = (...args: (string | number)[]) => timeProcess(process.execPath, args.map(String));
 
 const holdProblem = (held: number, operations: number, target: number): Problem => ({
+  part: "hold",
   name: `HOLD ${held}`,
   peerArgs: ["hold", held, operations],
   // Use a fresh process, so that one size does not affect the JIT-compiled code of the next.
-  own: () => JSON.parse(node(import.meta.filename, "hold", held, operations).stdout),
+  own: () => JSON.parse(node(import.meta.filename, "--hold", held, operations).stdout),
   truth: 1,
   target,
 });
@@ -44,6 +48,7 @@ const PROBLEMS: readonly Problem[] = [
   holdProblem(1_000, 5_000_000, 1.8),
   holdProblem(100_000, 2_000_000, 2),
   {
+    part: "b",
     name: `B, ${REPLICATIONS} × 10 y`,
     peerArgs: ["B", 10, REPLICATIONS],
     own() {
@@ -52,7 +57,7 @@ const PROBLEMS: readonly Problem[] = [
       return { cpu, check: JSON.parse(stdout).unavailability.mean };
     },
     truth: 1.103e-4,
-    target: 2.5,
+    target: 2,
   },
 ];
 
@@ -91,10 +96,10 @@ function verdict(values: number[], target: number, unit: string): string {
   return `${target}${unit}: ${median(values) <= target ? "met" : "missed"} (${range})`;
 }
 
-function compareWithPeers(): void {
+function compareWithPeers(problems: readonly Problem[]): void {
   const commands = PEER_SIMULATORS.map((peer) => peer.command());
   print("user CPU (times C++)", "hasim", ...PEER_SIMULATORS.map(({ name }) => name), "target (range of rounds)");
-  for (const problem of PROBLEMS) {
+  for (const problem of problems) {
     const sides = commands.map((command, p) => command && peerContender(PEER_SIMULATORS[p], command, problem));
     const [own, reference, ...others] = measureInRounds(
       [() => checkedSeconds("hasim", problem, problem.own()), ...sides],
@@ -112,6 +117,23 @@ function compareWithPeers(): void {
   }
 }
 
+/** Returns a contender that measures the microseconds of one node-year, without start-up. */
+function nodeYearContender(architecture: string, nodes: number, replications: number): TimedContender {
+  const how = ["--arch", architecture, "--nodes", nodes, "--method", "crude", "--workers", 1, "--years", 10];
+  const seconds = (runs: number) => node(HASIM, "run", ...how, "--replications", runs).cpu;
+  return () => (1e6 * (seconds(2 + replications) - seconds(2))) / (10 * nodes * replications);
+}
+
+/** Compares a cluster whose states rarely recur with one whose handlers are memoized. */
+function compareClusterSizes(): void {
+  const contenders = [nodeYearContender("n+m", 50, 600), nodeYearContender("n+1", 6, 20_000)];
+  const [large, small] = measureInRounds(contenders, ROUNDS) as number[][];
+  const micros = (values: number[]) => `${median(values).toFixed(1)} µs`;
+  const times = ratios(large, small);
+  print("user CPU", "n+m, 50 nodes", "n+1, 6 nodes", "target (range of rounds)");
+  print("a node-year", `${micros(large)} (${median(times).toFixed(1)}×)`, micros(small), verdict(times, 2.5, "×"));
+}
+
 function compareWithNode(): void {
   const first = "run --arch n+1 --nodes 6";
   const wall = (argv: string) => () => node(...argv.split(" ")).wall;
@@ -121,16 +143,28 @@ function compareWithNode(): void {
   print("--version", cell(version, bare), cell(bare), verdict(ratios(version!, bare!), 2, "×"));
 }
 
-const [, , command, held, operations] = process.argv;
-if (command === "hold") {
-  const { cpuSeconds: cpu, check } = runHoldBenchmark(Number(held), Number(operations));
+const PARTS = ["hold", "b", "sizes", "startup"];
+const words = process.argv.slice(2);
+if (words[0] === "--hold") {
+  const { cpuSeconds: cpu, check } = runHoldBenchmark(Number(words[1]), Number(words[2]));
   console.log(JSON.stringify({ cpu, check }));
+} else if (words.some((word) => !PARTS.includes(word))) {
+  console.error(`the parts of this benchmark are ${PARTS.join(", ")}`);
+  process.exitCode = 2;
 } else {
+  const parts = words.length > 0 ? words : PARTS;
+  const problems = PROBLEMS.filter(({ part }) => parts.includes(part));
   process.chdir(resolve(import.meta.dirname, "../../.."));
   console.log(
-    `${cpus().length} × ${cpus()[0]?.model}, Node ${process.version}; medians of rounds in which all take turns\n`,
+    `${cpus().length} × ${cpus()[0]?.model}, Node ${process.version}; medians of rounds in which all take turns`,
   );
-  compareWithPeers();
-  console.log();
-  compareWithNode();
+  const comparisons = [
+    problems.length > 0 && (() => compareWithPeers(problems)),
+    parts.includes("sizes") && compareClusterSizes,
+    parts.includes("startup") && compareWithNode,
+  ];
+  for (const compare of comparisons.filter((selected) => selected !== false)) {
+    console.log();
+    compare();
+  }
 }

@@ -7,7 +7,7 @@ import { assertFunctionsExist, assertNoIntegerDivision, PatchTracker } from "./g
 
 const ENTRY = "src/solvers/simulation/engine/entry.ts";
 const PORTABLE = "src/kernel/portable.ts";
-const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --memoryBase 1024 --initialMemory 128";
+const OPTIONS = "--runtime stub --debug --noAssert --uncheckedBehavior always --memoryBase 1024 --importMemory";
 
 /**
  * Node does not inline WebAssembly, and a call costs about twenty instructions, so the build inlines every function except these.

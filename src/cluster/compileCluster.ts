@@ -1,4 +1,5 @@
 import { copyWithStableHiddenClass } from "../kernel/assembly/assembleMechanisms.js";
+import { getOrCompute } from "../kernel/memoize.js";
 import type { ClusterConfig } from "./clusterConfig.js";
 import type { ClusterMechanism, DowntimeOrigin } from "./clusterMechanism.js";
 import type { CompiledCluster } from "./compiledCluster.js";
@@ -115,5 +116,6 @@ function assignNodeClasses(
   const standing = membership && listNodeSymmetryKeys(membership);
   const domain = sites && mapNodesToInnermostDomain(sites, nodeKinds.length);
   const kinds = nodeKinds.map((kind, node: NodeId) => `${kind} ${standing?.[node] ?? ""} ${domain?.[node] ?? ""}`);
-  return kinds.map((kind) => kinds.indexOf(kind));
+  const firstOfKind = new Map<string, NodeId>();
+  return kinds.map((kind, node) => getOrCompute(firstOfKind, kind, () => node));
 }

@@ -80,9 +80,9 @@ export interface ClusterMechanismSignals extends ModelLifecycleSignals {
   nodeRenewed(node: NodeId): void;
   /**
    * Connectivity between nodes may have changed. On a platform, `timelines` may give the index of the timelines that
-   * the network fault follows.
+   * the network fault follows. `port` is given if one port is all that changed.
    */
-  connectivityChanged(timelines?: number): void;
+  connectivityChanged(timelines?: number, port?: number): void;
   /** A node may have started or stopped working, which matters to whatever monitors its heartbeats. */
   nodeStateChanged(node: NodeId): void;
   /** A live node is suspected to be dead. `suspicionCleared` signals that it is heard again. */

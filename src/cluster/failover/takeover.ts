@@ -95,8 +95,12 @@ function rescueTakeover({ cluster, nodes, work, signals, manual }: Takeover, nod
   if (!cluster.tracksServerReturn) return;
   const holder = nodes.slotsByRole[MANUAL]! > 0 ? firstByOrigin(nodes, work) : -1;
   if (holder < 0) {
-    for (let other = 0; nodes.count[TAKING_OVER]! > 0 && other < cluster.nodes; other++)
-      if (nodes.role[other] === TAKING_OVER) work.sure[other] = 1;
+    const { role } = nodes;
+    for (let other = 0, left = nodes.count[TAKING_OVER]!; left > 0; other++) {
+      if (role[other] !== TAKING_OVER) continue;
+      left--;
+      work.sure[other] = 1;
+    }
     return;
   }
   const slot = nodes.slotOf[holder]!;
@@ -108,10 +112,12 @@ function rescueTakeover({ cluster, nodes, work, signals, manual }: Takeover, nod
 }
 
 /** Picks one of the nodes in a manual takeover by the origin of its slot's loss, rather than by node index. */
-function firstByOrigin({ role, slotOf }: Takeover["nodes"], { origin }: Takeover["work"]): NodeId {
+function firstByOrigin({ role, slotOf, count }: Takeover["nodes"], { origin }: Takeover["work"]): NodeId {
   let first = -1;
-  for (let node = 0; node < role.length; node++) {
-    if (role[node] === MANUAL && (first < 0 || origin[slotOf[node]!]! < origin[slotOf[first]!]!)) first = node;
+  for (let node = 0, left = count[MANUAL]!; left > 0; node++) {
+    if (role[node] !== MANUAL) continue;
+    left--;
+    if (first < 0 || origin[slotOf[node]!]! < origin[slotOf[first]!]!) first = node;
   }
   return first;
 }

@@ -41,6 +41,7 @@ export interface CompiledMembership {
   /** Scratch buffers, valid only during one evaluation. */
   readonly scratch: {
     readonly fabric: Int32Array;
+    readonly knownFabric: Int32Array;
     readonly present: Int32Array;
     readonly sum: Int32Array;
     readonly fenceTargets: Set<number>;
@@ -83,6 +84,7 @@ export function compileMembership(
     suspicionOrigin: getOrigin("falseSuspicion"),
     scratch: {
       fabric: new Int32Array(topology.rings * topology.racks),
+      knownFabric: new Int32Array(topology.rings * topology.racks),
       present: new Int32Array(topology.nodes),
       sum: new Int32Array(topology.nodes),
       fenceTargets: new Set(),

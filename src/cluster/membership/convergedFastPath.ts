@@ -9,7 +9,7 @@ import {
   type MembershipMechanismContext,
   type PartitionAwareFailoverContext,
 } from "./membershipContext.js";
-import type { MembershipWorld } from "./membershipWorld.js";
+import type { GroupView } from "./membershipWorld.js";
 
 const { CLAIMING, RIVAL_WRITER, LOST } = NodeRole;
 
@@ -17,7 +17,7 @@ const { CLAIMING, RIVAL_WRITER, LOST } = NodeRole;
  * Returns whether the cluster is converged: all nodes reach each other and know it, no slot has two claimants, and the
  * working nodes have quorum by their own votes. This needs no scan of the nodes, and is always false if quorum depends
  * on history. In a large cluster some NIC or switch is always down, so nodes excluded by `excludeCutOffNodes` are
- * ignored.
+ * ignored, as is one whose NIC has changed undetected (`regroupOnPortChange`).
  */
 export function isMembershipConverged({ state, nodes, membership }: MembershipMechanismContext): boolean {
   const cutOff = state.cutOff[0]!;
@@ -50,10 +50,14 @@ export function excludeCutOffNodes(context: MembershipMechanismContext): void {
   labelSwitchComponents(topology, state.wireDown, scratch.fabric);
   const main = scratch.fabric[topology.rackOf[first]!]!;
   if (main < 0) return;
-  for (const [rack, segment] of scratch.fabric.entries())
-    state.rackCutOff[rack] = segment === main ? 0 : segment < 0 ? -1 : 1 + segment;
+  const { rackCutOff, portDown } = state;
   let count = 0;
-  for (let node = 0; node < topology.nodes; node++) if (state.getIsland(node) !== 0) count++;
+  for (const [rack, segment] of scratch.fabric.entries()) {
+    rackCutOff[rack] = segment === main ? 0 : segment < 0 ? -1 : 1 + segment;
+    if (segment !== main) count += membership.config.network.racks[rack]!.nodes;
+  }
+  for (let node = portDown.indexOf(1); node >= 0; node = portDown.indexOf(1, node + 1))
+    if (rackCutOff[topology.rackOf[node]!] === 0) count++;
   state.cutOff[0] = count;
 }
 
@@ -71,55 +75,47 @@ function isQuorumCertain(
 export function regroupOnNodeJoinOrLeave(context: PartitionAwareFailoverContext, node: NodeId): void {
   const { state, nodes } = context;
   const role = nodes.role[node]!;
-  if (state.isCutOff(node)) {
-    state.parts[0]! += updateCutOffGroup(context, state.group, node, role < LOST);
-    updateCutOffGroup(context, state.seenGroup, node, roleAppearsAliveToPeers(role));
-    return;
-  }
-  updateMainGroup(state, state.group, state.able, node, role < LOST);
-  updateMainGroup(state, state.seenGroup, state.may, node, roleAppearsAliveToPeers(role));
+  state.parts[0]! += updateGroup(context, state.actual, node, role < LOST);
+  updateGroup(context, state.perceived, node, roleAppearsAliveToPeers(role));
 }
 
 /**
- * Updates the group of a node that is cut off, which has no quorum either way.
+ * Adds a node to its group or removes it. A group's id is its lowest node, and only the main group has quorum.
  * @returns the change in the number of groups.
  */
-function updateCutOffGroup(
-  { state, index }: PartitionAwareFailoverContext,
-  group: Int32Array,
+function updateGroup(
+  context: PartitionAwareFailoverContext,
+  view: GroupView,
   node: NodeId,
   isPresent: boolean,
 ): number {
-  if (group[node]! >= 0 === isPresent) return 0;
+  const { state, index } = context;
+  const { group, quorate, ports } = view;
+  const island = state.getIsland(node, ports);
+  const hasChanged = group[node]! >= 0 !== isPresent;
+  if (hasChanged && island === 0) updateMainGroup(view, node, isPresent);
+  quorate[node] = isPresent && island === 0 ? 1 : 0;
+  if (!hasChanged || island === 0) return 0;
   group[node] = isPresent ? node : -1;
-  const island = state.getIsland(node);
   const candidates = island < 0 ? [node] : index.cutOff.list(state.cutOff[0]!);
-  const members = candidates.filter((member) => group[member]! >= 0 && state.getIsland(member) === island);
+  const members = candidates.filter((member) => group[member]! >= 0 && state.getIsland(member, ports) === island);
   for (const member of members) group[member] = members[0]!;
   if (isPresent) return members.length === 1 ? 1 : 0;
   return members.length === 0 ? -1 : 0;
 }
 
-/** Adds a node to the main group or removes it. A group's id is its lowest node. */
-function updateMainGroup(
-  state: MembershipWorld,
-  group: Int32Array,
-  quorate: Int32Array,
-  node: NodeId,
-  isPresent: boolean,
-): void {
-  if (group[node]! >= 0 === isPresent) return;
-  const lowest = findMainNodeGroupId(state, group);
-  quorate[node] = isPresent ? 1 : 0;
+function updateMainGroup(view: GroupView, node: NodeId, isPresent: boolean): void {
+  const { group } = view;
+  const lowest = findMainNodeGroupId(view);
   group[node] = isPresent ? lowest : -1;
   if (node > lowest) return;
-  const now = isPresent ? node : findMainNodeGroupId(state, group);
+  const now = isPresent ? node : findMainNodeGroupId(view);
   for (let other = now; other < group.length; other++) if (group[other] === lowest) group[other] = now;
 }
 
 /** Returns the id of a converged cluster's main group, which is its lowest node. */
-export function findMainNodeGroupId(state: MembershipWorld, group: Int32Array): number {
+export function findMainNodeGroupId({ group, quorate }: GroupView): number {
   let node = 0;
-  while (group[node]! < 0 || state.isCutOff(node)) node++;
+  while (group[node]! < 0 || quorate[node] === 0) node++;
   return node;
 }

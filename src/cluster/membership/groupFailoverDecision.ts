@@ -48,14 +48,14 @@ export function decideFailoverPerPartition(context: PartitionAwareFailoverContex
   const cause = origin >= 0 ? origin : findOngoingDowntimeCause(context);
   united[0] = 0;
   cutOff[0] = 0;
+  context.state.rackCutOff.fill(0);
   hadQuorum.set(context.state.may);
   updateActualNodeGroups(context);
   updatePerceivedNodeGroups(context);
   evaluateNodes(context, allNodes, allNodes.length, cause);
-  for (let node = 0; node < context.cluster.nodes; node++) {
-    if (context.state.next[node]! >= 0 && context.nodes.slotOf[node]! >= 0)
-      resolveRivalWorkSlotClaims(context, node, cause);
-  }
+  const { next } = context.state;
+  for (let node = 0; node < next.length; node++)
+    if (next[node]! >= 0 && context.nodes.slotOf[node]! >= 0) resolveRivalWorkSlotClaims(context, node, cause);
   const { isolation } = context;
   if (isolation) updateStaleWriters(context, isolation, cause);
   failOverUnservedWorkSlots(context, cause);
@@ -74,7 +74,7 @@ function evaluateNodes(
   cause: DowntimeOriginId,
 ): void {
   const { hadQuorum } = context.membership.scratch;
-  const { may } = context.state;
+  const { may, able, stopping } = context.state;
   for (let i = 0; i < count; i++) {
     const node = nodes[i]!;
     if (may[node] === hadQuorum[node] || context.nodes.role[node]! >= LOST) continue;
@@ -82,7 +82,16 @@ function evaluateNodes(
     // The node works or is reachable again, and becomes a standby.
     if (may[node] === 1 && context.nodes.role[node] === IDLE) context.signals.spareReturned(node);
   }
-  for (let i = 0; i < count; i++) enforceQuorum(context, nodes[i]!, cause);
+  const { role } = context.nodes;
+  const { quorum, fencing } = context.membership.config;
+  const allowed = quorum.commits ? able : may;
+  // Without a platform or a watchdog, a serving or idle node that has quorum needs nothing.
+  const skipsQuorate = !context.isolation && !fencing?.watchdog;
+  for (let i = 0; i < count; i++) {
+    const node = nodes[i]!;
+    if (!(skipsQuorate && role[node]! <= ACTIVE && allowed[node] === 1 && stopping[node] === 0))
+      enforceQuorum(context, node, cause);
+  }
 }
 
 /**
@@ -137,9 +146,11 @@ function hasTwoWriters(context: PartitionAwareFailoverContext): boolean {
   const { isolation } = context;
   if (isolation?.handling.oldPrimary === "stops") return false;
   if (isolation && hasStaleWriter(context, isolation)) return true;
-  const { parts, suspects, united, cutOff } = context.state;
+  const { parts, suspects, united, cutOff, portDown } = context.state;
   if (context.cluster.config.hosting !== "shared" || (parts[0]! < 2 && suspects[0] === 0)) return false;
   if (united[0] === 1 && context.nodes.count[ACTIVE]! > cutOff[0]!)
-    return context.index.cutOff.list(cutOff[0]!).some((node) => context.nodes.role[node] === ACTIVE);
+    return context.index.cutOff
+      .list(cutOff[0]!)
+      .some((node) => context.nodes.role[node] === ACTIVE && context.state.getIsland(node, portDown) !== 0);
   return hasUnreachablePairWithRole(context, ACTIVE);
 }

@@ -7,6 +7,13 @@ import {
   type PlatformPartitionState,
 } from "./platformPartitions/partitionHandlingState.js";
 
+/** The groups of nodes, either as they are or as the nodes perceive them. See `MembershipWorld` for the fields. */
+export interface GroupView {
+  readonly ports: Int32Array;
+  readonly group: Int32Array;
+  readonly quorate: Int32Array;
+}
+
 /** The connectivity and quorum state of a cluster, as views into the world's cells. */
 export class MembershipWorld {
   /** Per link, switch and port: 1 if it is down, and 1 if the nodes know that it is down. */
@@ -38,6 +45,8 @@ export class MembershipWorld {
   /** Per node: 1 if its group has quorum as the nodes perceive it (`may`), and in reality (`able`). */
   readonly may: Int32Array;
   readonly able: Int32Array;
+  readonly actual: GroupView;
+  readonly perceived: GroupView;
   /** `split` is 1 while some slot has two writers. `parts` is the number of groups with working nodes. */
   readonly split: Int32Array;
   readonly parts: Int32Array;
@@ -82,6 +91,8 @@ export class MembershipWorld {
     this.seenGroup = view("node", "seenGroup");
     this.may = view("node", "may");
     this.able = view("node", "able");
+    this.actual = { ports: this.portDown, group: this.group, quorate: this.able };
+    this.perceived = { ports: this.portKnownDown, group: this.seenGroup, quorate: this.may };
     this.split = view("writers", "split");
     this.parts = view("writers", "parts");
     this.whole = view("writers", "whole");
@@ -94,13 +105,18 @@ export class MembershipWorld {
     this.dynamic = config.quorum.policy === "dynamic" ? createDynamicQuorumState(layout, cells) : null;
   }
 
-  /** Returns whether a node is cut off from a converged cluster. */
+  /** Returns whether a node is cut off from a converged cluster, in reality or as the nodes perceive it. */
   isCutOff(node: number): boolean {
-    return this.cutOff[0]! > 0 && this.getIsland(node) !== 0;
+    return this.getIsland(node, this.portDown) !== 0 || this.getIsland(node, this.portKnownDown) !== 0;
   }
 
-  /** Returns a node's island: 0 = the main group, −1 = isolated, otherwise an id shared with the nodes it can reach. */
-  getIsland(node: number): number {
-    return this.portDown.length > 0 && this.portDown[node] === 1 ? -1 : this.rackCutOff[this.rackOf[node]!]!;
+  /**
+   * Returns a node's island in a converged cluster: 0 = the main group, −1 = isolated, otherwise an id shared with the
+   * nodes it can reach.
+   * @param ports `portDown` or `portKnownDown`.
+   */
+  getIsland(node: number, ports: Int32Array): number {
+    if (this.cutOff[0] === 0) return 0;
+    return ports.length > 0 && ports[node] === 1 ? -1 : this.rackCutOff[this.rackOf[node]!]!;
   }
 }

@@ -9,6 +9,7 @@ import {
   revealNetworkStateToNodes,
   syncPerceivedGroupsToActual,
 } from "./actualAndPerceivedGroups.js";
+import { isRedundantWireChange, regroupOnPortChange, regroupOnPortChangeDetected } from "./convergedNetworkChanges.js";
 import { attributePartitionAwareDowntime } from "./failover/downtimeAttribution.js";
 import {
   completeWorkSlotFailover,
@@ -82,6 +83,7 @@ export const partitionAwareFailoverMechanism: ClusterMechanism = {
         return {
           onComplete: {
             regroup() {
+              regroupOnPortChangeDetected(context);
               syncPerceivedGroupsToActual(membership, context.state);
               base.mark(ObserverEventKind.REGROUPED, 0);
             },
@@ -109,10 +111,10 @@ export const partitionAwareFailoverMechanism: ClusterMechanism = {
             takeoverSucceeded: (node) => onTakeoverSucceeded(context, node),
             nodeRecovered: (node, asBefore) => onNodeRecovered(context, node, asBefore),
             nodeConfirmedOff: (node) => freeWorkSlotOfPoweredOffNode(context, node),
-            connectivityChanged: (timelines) =>
+            connectivityChanged: (timelines, port) =>
               isolation
                 ? updatePartitionOnNetworkChange(context, isolation, timelines)
-                : onConnectivityChanged(context),
+                : onConnectivityChanged(context, port),
             settled: (origin) => decideFailoverPerPartition(context, origin),
           },
           onGate: {
@@ -151,6 +153,8 @@ function onNodeRecovered({ nodes, work }: PartitionAwareFailoverContext, node: N
 function findUndetectedCause({ membership, state }: PartitionAwareFailoverContext): DowntimeOriginId {
   const { wireOrigin, portOrigin, partitionOrigin } = membership;
   const changed = (now: Int32Array, seen: Int32Array) => now.findIndex((value, i) => value !== seen[i]);
+  // Only a port can change undetected in a converged cluster.
+  if (state.united[0] === 1 && !state.isolation) return portOrigin;
   const wire = changed(state.wireDown, state.wireKnownDown);
   if (wire >= 0) return wireOrigin[wire]!;
   if (changed(state.portDown, state.portKnownDown) >= 0) return portOrigin;
@@ -158,11 +162,14 @@ function findUndetectedCause({ membership, state }: PartitionAwareFailoverContex
 }
 
 /** Handles a possible change of connectivity. The nodes detect it after a delay, which restarts with each change. */
-function onConnectivityChanged(context: PartitionAwareFailoverContext): void {
+function onConnectivityChanged(context: PartitionAwareFailoverContext, port: number | undefined): void {
   const { membership, state } = context;
+  context.regroup.cancel(0);
+  if (port === undefined && isRedundantWireChange(context)) return state.wireKnownDown.set(state.wireDown);
+  if (port !== undefined && regroupOnPortChange(context, port))
+    return context.regroup.start(0, membership.config.network.detection);
   const wasConnected = state.whole[0] === 1;
   if (!wasConnected) state.united[0] = 0;
-  context.regroup.cancel(0);
   if (wasConnected && isFullyConnected(membership, state)) return revealNetworkStateToNodes(state);
   if (!wasConnected && !hasUnnoticedConnectivityChange(membership, state))
     return syncPerceivedGroupsToActual(membership, state);

@@ -27,6 +27,12 @@ export function drainNodeRoleChanges(changed: NodeRoleChangeList, into: Int32Arr
     changed[node] = 0;
   }
   changed[head] = 0;
-  if (count > 1) into.subarray(0, count).sort();
+  // Sorting a view allocates, and most activities change at most two nodes.
+  if (count > 2) into.subarray(0, count).sort();
+  else if (count === 2 && into[0]! > into[1]!) {
+    const higher = into[0]!;
+    into[0] = into[1]!;
+    into[1] = higher;
+  }
   return count;
 }

@@ -79,8 +79,12 @@ export function recordWorkSlotUnserved(
 
 function classifySlotLoss(cluster: SlotContext["cluster"], origin: DowntimeOriginId): number {
   if (serviceToleratesWorkSlotLoss(cluster)) return IncidentEffectKind.MEMBER_LOST;
-  const fault = cluster.faults[cluster.faultOrigin.indexOf(origin)];
-  return fault?.passes && fault.inPlace ? IncidentEffectKind.STALL : IncidentEffectKind.OUTAGE;
+  const { faults, faultOrigin } = cluster;
+  // A loop, because calling `Int32Array.indexOf` is slow.
+  for (let fault = 0; fault < faults.length; fault++)
+    if (faultOrigin[fault] === origin)
+      return faults[fault]!.passes && faults[fault]!.inPlace ? IncidentEffectKind.STALL : IncidentEffectKind.OUTAGE;
+  return IncidentEffectKind.OUTAGE;
 }
 
 /** Returns whether several slots carry one service that can do without one of them, at least at some hours. */

@@ -2,6 +2,7 @@ import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/workload/downtimeCo
 import { YEAR } from "../../input/units/timeConstants.js";
 import { DurationHistogram } from "../../kernel/statistics/durations/durationHistogram.js";
 import type { Model } from "../../kernel/stochasticModel.js";
+import { getActivityNumbering } from "./activityNumbering.js";
 import { EngineToModelBridge } from "./engine/modelHandlerBridge.js";
 import type { RewardIntegrator, WorkloadTrackerHooks } from "./engine/rewardIntegrator.js";
 import { type EngineMemoryViewGetter, selectWasmOrJsEngine } from "./engine/selectWasmOrJsEngine.js";
@@ -33,6 +34,9 @@ const MISSION_COLUMNS = [
   ReplicationResultColumn.MISSION_DATA_LOST,
 ];
 
+/** An upper estimate of the engine's memory per activity: its timer, random stream and agenda entry. */
+const BYTES_PER_ACTIVITY = 256;
+
 /** Events per call into the engine. Code that has been optimized in the meantime takes effect at the next call. */
 const EVENTS_PER_CALL = 5000;
 
@@ -45,7 +49,8 @@ export function createEngineToModelBridge(
   master: Int32Array,
   { horizon }: SimulationMeasurementSpec,
 ): EngineToModelBridge {
-  const bytes = 8 * model.services.count * (horizon / YEAR) * DISRUPTION_CLASS_COUNT;
+  const worstRecoveryBytes = 8 * model.services.count * (horizon / YEAR) * DISRUPTION_CLASS_COUNT;
+  const bytes = worstRecoveryBytes + BYTES_PER_ACTIVITY * getActivityNumbering(model).activities;
   return new EngineToModelBridge(model, master, selectWasmOrJsEngine(bytes));
 }
 

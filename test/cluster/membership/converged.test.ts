@@ -26,13 +26,15 @@ interface SamplePath {
   readonly steps: readonly string[];
   /** The number of events after which the cluster was converged. */
   readonly united: number;
+  /** The number of those after which the nodes had yet to detect a port's failure or recovery. */
+  readonly unitedUndetected: number;
 }
 
 function recordPath(model: ClusterModel, seed: number, events: number): SamplePath {
   const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed(String(seed)));
   const [rewards, causes] = [new Float64Array(model.levels.length), new Float64Array(model.causes.length)];
   const steps: string[] = [];
-  let united = 0;
+  let [united, unitedUndetected] = [0, 0];
   let marks: number[] = [];
   simulation.listener = { onMark: (mark, subject) => marks.push(mark, subject) };
   simulation.reset(0);
@@ -47,9 +49,11 @@ function recordPath(model: ClusterModel, seed: number, events: number): SamplePa
     steps.push(
       [[now], marks, rewards, causes, role, slotOf, group, seenGroup, may, able, parts, split].map(String).join(";"),
     );
-    united += world.membership!.united[0]!;
+    const { united: isUnited, portDown, portKnownDown } = world.membership!;
+    united += isUnited[0]!;
+    if (portDown.some((down, port) => down !== portKnownDown[port])) unitedUndetected += isUnited[0]!;
   }
-  return { steps, united };
+  return { steps, united, unitedUndetected };
 }
 
 /** Generates clusters too large for a Markov chain, some without quorum. */
@@ -125,6 +129,30 @@ network:
       );
       expect(slow.steps.findIndex((step, i) => step !== quick.steps[i])).toBe(-1);
       expect(quick.united / quick.steps.length).toBeGreaterThan(0.6);
+    },
+  );
+});
+
+describe("a cluster whose NICs and redundant links fail", () => {
+  it.each(["n+m\nservice: {spares: 3}\nfencing: {}", "active-active\nservice: {need: 6}", "quorum"])(
+    "stays converged while a failed NIC is undetected, and matches a full evaluation: %s",
+    (design) => {
+      const model = buildModel(`architecture: ${design}
+nodes: 15
+quorum: {policy: majority}
+network:
+  detection: 2d
+  nic: {life: 2y, repair: 5d}
+  link: {life: 1y, repair: 5d}
+  racks: [{name: a, nodes: 5}, {name: b, nodes: 5}, {name: c, nodes: 5}]`) as ClusterModel;
+      const quick = recordPath(model, 1, 1_500);
+      const slow = recordPath(
+        buildClusterModel(model.cluster.config, [...CLUSTER_MECHANISMS, disableFastPath]),
+        1,
+        1_500,
+      );
+      expect(slow.steps.findIndex((step, i) => step !== quick.steps[i])).toBe(-1);
+      expect(quick.unitedUndetected).toBeGreaterThan(20);
     },
   );
 });

@@ -70,7 +70,7 @@ function isAnyFree({ nodes: { count }, state, index }: PartitionAwareFailoverCon
   const free = count[IDLE]! + count[LATENT]!;
   if (free > state.cutOff[0]!) return true;
   if (free === 0) return false;
-  return count[LATENT]! > 0 || index.idle.list(free).some((node) => !state.isCutOff(node));
+  return count[LATENT]! > 0 || index.idle.list(free).some((node) => state.getIsland(node, state.portKnownDown) === 0);
 }
 
 /**
@@ -102,18 +102,17 @@ function isSingleGroup(group: Int32Array): boolean {
  */
 function listActingGroups(context: PartitionAwareFailoverContext): number[] {
   const { seenGroup, may, united } = context.state;
-  if (united[0] === 1) return [findMainNodeGroupId(context.state, seenGroup)];
-  const { sum: workers } = context.membership.scratch;
-  workers.fill(0);
-  for (let node = 0; node < seenGroup.length; node++) {
-    if (seenGroup[node]! >= 0 && context.nodes.role[node]! < LOST) workers[seenGroup[node]!]!++;
-  }
+  if (united[0] === 1) return [findMainNodeGroupId(context.state.perceived)];
+  const { role } = context.nodes;
   const groups: number[] = [];
-  for (let group = 0; group < seenGroup.length; group++) {
+  for (let node = 0, last = -1; node < seenGroup.length; node++) {
+    const group = seenGroup[node]!;
+    if (group === last || group < 0 || role[node]! >= LOST) continue;
+    last = group;
     if (context.isolation && context.isolation.knownReach[group] !== NodeReachabilityFromClients.REACHABLE) continue;
-    if (seenGroup[group] === group && may[group] === 1 && workers[group]! > 0) groups.push(group);
+    if (may[group] === 1 && !groups.includes(group)) groups.push(group);
   }
-  return groups;
+  return groups.sort((a, b) => a - b);
 }
 
 /** Returns the slot holders that some group is missing, in processing order: by role, rack and slot. */
@@ -128,7 +127,13 @@ function listMissingHolders(context: PartitionAwareFailoverContext, groups: read
     // Only holders that are declared down or cut off can be missing.
     for (const node of context.index.broken.list(slotsByRole[BROKEN]!)) check(node);
     for (const node of context.index.cutOff.list(context.state.cutOff[0]!)) if (role[node] !== BROKEN) check(node);
-  } else for (let node = 0; node < slotOf.length; node++) check(node);
+  } else {
+    // If only one group acts, it cannot be missing its own working nodes.
+    const { seenGroup } = context.state;
+    const only = groups.length === 1 ? groups[0]! : seenGroup.length;
+    for (let node = 0; node < seenGroup.length; node++)
+      if (seenGroup[node] !== only || role[node]! >= LOST) check(node);
+  }
   // If every holder is fenced first, the order does not matter.
   if (context.gates.canFence() && !context.membership.config.quorum.commits) return holders;
   return holders.sort((a, b) => role[a]! - role[b]! || rackOf[a]! - rackOf[b]! || slotOf[a]! - slotOf[b]!);
@@ -219,9 +224,9 @@ function targetRivalGroups(context: PartitionAwareFailoverContext, groups: reado
   const { seenGroup, may } = context.state;
   const { fenceTargets } = context.membership.scratch;
   for (const group of groups) {
-    for (let node = 0; node < context.cluster.nodes; node++) {
-      const acts = seenGroup[node]! >= 0 && may[node] === 1;
-      if (acts && seenGroup[node] !== group && context.nodes.role[node]! <= LOST) fenceTargets.add(node);
+    for (let node = 0; node < seenGroup.length; node++) {
+      const isRival = seenGroup[node] !== group && seenGroup[node]! >= 0 && may[node] === 1;
+      if (isRival && context.nodes.role[node]! <= LOST) fenceTargets.add(node);
     }
   }
 }

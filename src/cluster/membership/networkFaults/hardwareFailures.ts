@@ -100,7 +100,7 @@ const listOrigins = ({ links, switch: hasSwitches, nic }: NetworkSpec): Downtime
  * unnoticed.
  */
 function setDown(
-  { mark, signals }: MembershipMechanismContext,
+  { mark, signals, state }: MembershipMechanismContext,
   down: Int32Array,
   subject: number,
   value: 0 | 1,
@@ -108,7 +108,7 @@ function setDown(
 ): void {
   down[subject] = value;
   mark(ObserverEventKind.LINK_CHANGED, subject);
-  signals.connectivityChanged(timelines);
+  signals.connectivityChanged(timelines, down === state.portDown ? subject : undefined);
 }
 
 /** Returns the indexes of identical links and switches, grouped under a name made from their racks. */

@@ -62,8 +62,8 @@ function buildLinks(
   names: readonly string[],
   defaults: PresetDefaultsTracker,
 ): InterRackLinkSpec[] {
-  const pairs = names.flatMap((a, i) => names.slice(i + 1).map((b) => ({ between: [a, b] })));
-  const raw: NonNullable<RawNetwork["links"]> = network.links ?? pairs;
+  const raw: NonNullable<RawNetwork["links"]> =
+    network.links ?? names.flatMap((a, i) => names.slice(i + 1).map((b) => ({ between: [a, b] })));
   return raw.map(({ between, paths, life, repair }) => ({
     ...buildNetworkElementSpec(
       { life: life ?? network.link?.life, repair: repair ?? network.link?.repair },

@@ -45,9 +45,9 @@ export class EngineToModelBridge implements EngineHost, ActivityScheduler {
    */
   private readonly distributions: Distribution[] = [];
   private readonly distributionIds = new Map<Distribution, number>();
-  /** The group whose members are renumbered, and the marks whose subject is one of them. */
+  /** The group whose members are renumbered, and a bit set of the marks whose subject is one of them. */
   private readonly group: number;
-  private readonly marks: readonly number[];
+  private readonly marks: number;
 
   constructor(
     readonly model: Model,
@@ -61,7 +61,7 @@ export class EngineToModelBridge implements EngineHost, ActivityScheduler {
     this.world = model.newWorld();
     this.initialCells = this.world.cells.slice();
     this.group = renumbering?.group ?? -1;
-    this.marks = renumbering?.marks ?? [];
+    this.marks = (renumbering?.marks ?? []).reduce((bits, mark) => bits | (1 << mark), 0);
     const { activities, streams } = this.numbering;
     const members = layout.groups[this.group]?.size ?? 0;
     this.cache = new WorldStateInterner(this.world.cells, activities);
@@ -166,7 +166,7 @@ export class EngineToModelBridge implements EngineHost, ActivityScheduler {
   }
 
   mark(mark: number, subject: number): void {
-    this.declare(this.marks.includes(mark) ? MARK_RENUMBERED : MARK, mark, subject);
+    this.declare(mark < 32 && (this.marks >> mark) & 1 ? MARK_RENUMBERED : MARK, mark, subject);
   }
 
   exchanged(member: number, other: number): void {

@@ -91,12 +91,23 @@ export class RewardIntegrator {
       const isBeyond = loop.due >= this.end;
       if (isBeyond) if (!this.shouldOverrun()) break;
       loop.step();
-      const vector = this.observe();
-      if (isBeyond) continue;
-      this.pass(vector);
+      if (loop.due >= this.from || this.needsWarmupRewards()) {
+        const vector = this.observe();
+        if (isBeyond) continue;
+        this.pass(vector);
+      }
       if (loop.events > max) return false;
     }
     return true;
+  }
+
+  /**
+   * Returns whether anything reads the rewards during the warm-up. Once the mission is over and has had an outage, only
+   * trackers do: those of a workload, and that of outages if the model does not mark them.
+   */
+  private needsWarmupRewards(): boolean {
+    if (this.trackerHooks || !this.tracker.marked) return true;
+    return this.loop.now <= this.horizon || this.row[FIRST_OUTAGE] === Number.POSITIVE_INFINITY;
   }
 
   /**

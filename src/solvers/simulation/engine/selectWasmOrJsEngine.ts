@@ -27,21 +27,32 @@ export const javaScriptEngine: SimulationEngine = {
 };
 
 /**
- * Memory in an instance is freed only with the whole instance, so it takes no more models once it holds this many
- * bytes.
+ * Memory in an instance is freed only with the whole instance, so it takes no model that would bring it to more than this
+ * many bytes.
  */
 const MAX_INSTANCE_BYTES = 4 << 20;
+/**
+ * An instance starts with this much more memory than its first model is expected to need. Growing it detaches a
+ * buffer, after which V8 checks for that at every access to any typed array, and handlers run much more slowly.
+ */
+const SPARE_BYTES = 8 << 20;
+const PAGE_BYTES = 1 << 16;
 /** The most bytes that a model may need initially, since addresses have 31 bits. */
 const MAX_BYTES = 256 << 20;
 
 /** The parts of the WebAssembly API used here. Its types ship only with the DOM library. */
 declare const WebAssembly: {
   Module: new (bytes: Uint8Array) => object;
+  Memory: new (pages: { readonly initial: number }) => Memory;
   Instance: new (module: object, imports: object) => { readonly exports: unknown };
 };
 
+interface Memory {
+  readonly buffer: ArrayBuffer;
+}
+
 interface Exports {
-  readonly memory: { readonly buffer: ArrayBuffer };
+  readonly memory: Memory;
   /** Returns the number of bytes allocated. */
   used(): number;
 }
@@ -51,8 +62,9 @@ class WasmEngine implements SimulationEngine {
   private host!: EngineHost;
   private hooks!: OutageBilling & WorkloadTrackerHooks;
 
-  constructor(module: object) {
+  constructor(module: object, bytes: number) {
     const imports = {
+      memory: new WebAssembly.Memory({ initial: Math.ceil((SPARE_BYTES + bytes) / PAGE_BYTES) }),
       "EngineHost#fire": (_: 1, activity: number, state: number, events: number) =>
         this.host.fire(activity, state, events),
       "EngineHost#measure": (_: 1, state: number) => this.host.measure(state),
@@ -131,7 +143,7 @@ export function selectWasmOrJsEngine(bytes: number): SimulationEngine {
   if (isUnavailable || !(bytes <= MAX_BYTES)) return javaScriptEngine;
   try {
     module ??= new WebAssembly.Module(toBytes(atob(ENGINE_WASM_BASE64)));
-    if (!newest || newest.calls.used() > MAX_INSTANCE_BYTES) newest = new WasmEngine(module);
+    if (!newest || newest.calls.used() + bytes > MAX_INSTANCE_BYTES) newest = new WasmEngine(module, bytes);
     return newest;
   } catch (error) {
     // A missing import is a bug in this file, which falling back to JavaScript would hide.

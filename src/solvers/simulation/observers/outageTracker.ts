@@ -132,7 +132,7 @@ export class OutageTracker<D extends DurationCollector> {
   constructor(
     private readonly row: Float64Array,
     services: int,
-    private readonly marked: boolean,
+    readonly marked: boolean,
     members: int,
     private readonly horizon: number,
     private readonly years: int,
