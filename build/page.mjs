@@ -5,69 +5,14 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { writeAtomically } from "./files.mjs";
 import { PatchTracker } from "./guards.mjs";
+import { createPagePlugins, END_OF_CORE, PAGE_PATCH_NAMES } from "./pagePatches.mjs";
 
 const PACKAGE_FOLDER = /^[^?]*node_modules\/(?:@[^/]+\/)?[^/]+/;
-/** A call of `.describe` with one string or template literal. */
-const DESCRIBE_CALL = /\.describe\(\s*(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`\\]*`)\s*\)/g;
 
 /** Bundles a classic browser script with the presets inlined. Adds the folders of the bundled packages to `packages`. */
 async function bundleScript(input, packages, patches) {
   const { rolldown } = await import("rolldown");
-  const replaceModule = (name, id, code) => ({
-    name,
-    load: {
-      filter: { id },
-      handler() {
-        patches.markMatched(name);
-        return code;
-      },
-    },
-  });
-  // Only `hasim models` shows the notes of presets.
-  const presets = JSON.parse(readFileSync("dist/presets.json", "utf8")).map(({ note: _, ...preset }) => preset);
-  const presetsModule = `
-    const catalogue = { presets: new Map(${JSON.stringify(presets)}.map((one) => [one.id, one])) };
-    export const loadPresetCatalog = () => catalogue;`;
-  const plugins = [
-    replaceModule("presets", /api.presetCatalog\.js$/, presetsModule),
-    // The page's Content Security Policy forbids compiling code.
-    replaceModule("no WebAssembly", /engine.compiled\.js$/, 'export const ENGINE_WASM_BASE64 = "";'),
-    // Only `hasim schema` needs the descriptions of metrics and keys, and zod's conversion to JSON Schema.
-    {
-      name: "no metric descriptions",
-      transform: {
-        filter: { id: /dist.metrics.\w+\.js$/ },
-        handler: (code) =>
-          patches.replace("no metric descriptions", code, /\bdescription: "(?:[^"\\]|\\.)*"/g, 'description: ""'),
-      },
-    },
-    // Only the docs describe what a plan's settings vary and cost.
-    {
-      name: "no setting descriptions",
-      transform: {
-        filter: { id: /dist.planner.settings.\w+\.js$/ },
-        handler: (code) => patches.replace("no setting descriptions", code, /\b(?:varies|costs): "[^"]*",/g, ""),
-      },
-    },
-    {
-      name: "no JSON Schema",
-      load: {
-        filter: { id: /zod.v4.core.(to-json-schema|json-schema-processors)\.js$/ },
-        handler(id) {
-          patches.markMatched("no JSON Schema");
-          const exported = readFileSync(id, "utf8").matchAll(/^export (?:const|function) (\w+)/gm);
-          return [...exported].map(([, name]) => `export const ${name} = () => {};`).join("\n");
-        },
-      },
-    },
-    {
-      name: "no schema descriptions",
-      transform: {
-        filter: { id: { exclude: /node_modules/ } },
-        handler: (code) => patches.replace("no schema descriptions", code, DESCRIBE_CALL, '.describe("")'),
-      },
-    },
-  ];
+  const plugins = createPagePlugins(patches);
   // The index of seedrandom adds six generators that hasim does not use.
   const resolve = { alias: { seedrandom: createRequire(import.meta.url).resolve("seedrandom/seedrandom.js") } };
   const bundle = await rolldown({ input, platform: "browser", resolve, plugins, checks: { pluginTimings: false } });
@@ -76,6 +21,13 @@ async function bundleScript(input, packages, patches) {
   for (const folder of moduleIds.flatMap((id) => PACKAGE_FOLDER.exec(id.replaceAll("\\", "/")) ?? []))
     packages.add(folder);
   return code;
+}
+
+/** Concatenates the style sheets without their comments. The shared ones come first, so that the others override them. */
+function bundleStyles() {
+  const names = new Set(["base.css", "layout.css", ...readdirSync("src/web/styles").sort()]);
+  const sheets = [...names].map((name) => readFileSync(join("src/web/styles", name), "utf8"));
+  return sheets.join("").replace(/(?:\/\*.*?\*\/|\s)+/gs, " ");
 }
 
 /** Reads a package's license file or, if it has none, the end of its README. */
@@ -87,30 +39,30 @@ function readLicense(folder) {
 
 /** Writes the page without a scenario, by filling the placeholders of `src/web/hasim.html`. */
 export async function buildPage() {
-  const patches = new PatchTracker([
-    "presets",
-    "no WebAssembly",
-    "no metric descriptions",
-    "no setting descriptions",
-    "no JSON Schema",
-    "no schema descriptions",
-  ]);
+  const patches = new PatchTracker(PAGE_PATCH_NAMES);
   const packages = new Set();
-  const [view, engine] = await Promise.all(
-    ["dist/web/main.js", "dist/web/engine/worker.js"].map((input) => bundleScript(input, packages, patches)),
+  const [loader, ...scripts] = await Promise.all(
+    ["packing/loader", "main", "engine/fullWorker"].map((name) =>
+      bundleScript(`dist/web/${name}.js`, packages, patches),
+    ),
   );
-  patches.assertAllMatched("build/page.mjs");
-  const style = readFileSync("src/web/page.css", "utf8").replace(/(?:\/\*.*?\*\/|\s)+/gs, " ");
+  patches.assertAllMatched("build/pagePatches.mjs");
+  // It imports modules of `dist/`, which the build has only just written.
+  const { packScripts } = await import("./pack.mjs");
+  const { view, core, extension } = packScripts(scripts, END_OF_CORE);
+  const style = bundleStyles();
   const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
   const licences = [...packages]
     .sort()
     .map((folder) => `${folder.split("node_modules/").at(-1)}\n${readLicense(folder)}`);
   const values = {
-    view,
+    loader,
+    loaderHash: hash(loader),
     viewHash: hash(view),
     style,
     styleHash: hash(style),
-    engine: JSON.stringify(engine).replace(/<(?=[/!])/g, "\\u003c"),
+    core,
+    extension,
     licences: [`hasim\n${readLicense(".")}`, ...licences].join("\n"),
   };
   const placeholders = new PatchTracker(Object.keys(values));

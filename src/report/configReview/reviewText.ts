@@ -25,6 +25,13 @@ export const nameConfigFiles = ({ files }: ConfigImportSummary): string =>
     ? formatCountWithNoun(files.length, "file")
     : joinWithAnd(files.map(({ file }) => file));
 
+/** Counts the findings in a sentence: "Found 1 error in patroni.yml." */
+export function describeFindingCount(review: ConfigReview): string {
+  const { findings, repository } = review;
+  const isGrouped = repository && groupAlikeFindings(findings).length < findings.length;
+  return `Found ${countFindings(findings) || "no problems"} in ${nameConfigFiles(review)}${isGrouped ? ", grouped below by their fix" : ""}.`;
+}
+
 /** Describes the only service, or names the formats and counts the services. */
 export const describeImportedSystem = ({ files, services }: ConfigImportSummary): string =>
   services.length === 1
@@ -130,8 +137,7 @@ export function buildConfigReviewSections(
   isDetailed = false,
 ): Section[] {
   const { endToEnd, repository } = review;
-  const isGrouped = repository && groupAlikeFindings(review.findings).length < review.findings.length;
-  const found = `Found ${countFindings(review.findings) || "no problems"} in ${nameConfigFiles(review)}${isGrouped ? ", grouped below by their fix" : ""}.`;
+  const found = describeFindingCount(review);
   const checked = paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 });
   const isShort = repository !== undefined && !isDetailed;
   const opening = endToEnd

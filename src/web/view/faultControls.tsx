@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import type { ScheduledFault } from "../shareLink.js";
+import { playClusterOfService } from "../state/applicationState.js";
 import { currentPlayback } from "../state/playbackState.js";
 import { injectFaultNow, playScenarioFromStart, userNoticeMessage } from "../state/scenarioAndFaultActions.js";
 
@@ -88,12 +89,7 @@ export function ExampleFaultButtons({ play: { setting, services, canPartition } 
       {services.length > 0 && (
         <label class="row last">
           Service
-          <select
-            value={setting.service}
-            onChange={(event) =>
-              playScenarioFromStart({ scenario: setting.scenario, service: event.currentTarget.value })
-            }
-          >
+          <select value={setting.service} onChange={(event) => playClusterOfService(event.currentTarget.value)}>
             {services.map((name) => (
               <option key={name} value={name}>
                 {name}

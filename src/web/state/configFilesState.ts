@@ -1,0 +1,159 @@
+import { batch, signal } from "@preact/signals";
+import type { ConfigFilesImport, FixedScenarios, OpenedFile, ScenarioFix } from "../engine/configFiles.js";
+import type { DisplayedReview } from "../engine/configFindings.js";
+import { FullEngineWorker } from "../engineWorker.js";
+import { currentPlayback } from "./playbackState.js";
+import {
+  applyScenarioText,
+  pendingScenarioEditCount,
+  playScenarioFromStart,
+  userNoticeMessage,
+} from "./scenarioAndFaultActions.js";
+
+/** The open files. They stay in memory: links and saved pages carry only the scenario derived from them. */
+export const openedFiles = signal<readonly OpenedFile[]>([]);
+/** The files that could not be loaded at all, each with the reason. */
+export const unloadedFileProblems = signal<readonly string[]>([]);
+export const configImport = signal<ConfigFilesImport>();
+/** The findings, or a message that says why there are none. */
+export const configReview = signal<DisplayedReview | string>();
+export const isCheckingFiles = signal(false);
+export const rtoText = signal("");
+/** The applied fixes in order, and the scenarios that show them. */
+export const appliedFixes = signal<FixedScenarios & { readonly fixes: readonly ScenarioFix[] }>();
+
+/** The command line's limit. */
+const MAX_FILE_BYTES = 64 * 1024 * 1024;
+/** The line that `head` and `tail` print before each of several files. */
+const FILE_HEADER = /^==> (.+) <==\r?\n/m;
+/** Fewer new lines in the scenario editor are an edit, even if their keys are those of a config file. */
+const MIN_INSERTED_LINES = 5;
+
+const thread = new FullEngineWorker();
+const editorThread = new FullEngineWorker();
+/** Counts the checks, so that one that was overtaken stops. */
+let latestCheck = 0;
+
+const listReadFiles = (): OpenedFile[] =>
+  openedFiles.value.filter(({ name }) => configImport.value?.read.includes(name));
+
+/** Imports the files, plays their scenario, and then reviews them, which takes longer. */
+async function checkFiles(files: readonly OpenedFile[], unloaded: readonly string[] = []): Promise<void> {
+  const check = ++latestCheck;
+  thread.cancel();
+  batch(() => {
+    openedFiles.value = files;
+    unloadedFileProblems.value = unloaded;
+    configImport.value = configReview.value = appliedFixes.value = undefined;
+    isCheckingFiles.value = files.length > 0;
+  });
+  if (files.length === 0) return;
+  try {
+    const imported = await thread.call("importConfigFiles", files);
+    configImport.value = imported;
+    const played = imported.scenario === undefined || playScenarioFromStart({ scenario: imported.scenario });
+    if (imported.read.length > 0)
+      configReview.value = await thread.call("reviewConfigFiles", listReadFiles(), rtoText.value);
+    await played;
+  } catch (error) {
+    configReview.value = (error as Error).message;
+  }
+  if (check === latestCheck) isCheckingFiles.value = false;
+}
+
+/** Adds files to the open ones. They replace those of the same name, and a scenario file. */
+function addFiles(added: readonly OpenedFile[], unloaded?: readonly string[]): Promise<void> {
+  const names = added.map(({ name }) => name);
+  const named = added.map((file, i) =>
+    names.indexOf(file.name) < i ? { ...file, name: `${i + 1}/${file.name}` } : file,
+  );
+  const kept = configImport.value?.isScenarioFile ? [] : openedFiles.value.filter(({ name }) => !names.includes(name));
+  return checkFiles([...kept, ...named], unloaded);
+}
+
+/** Opens files that were chosen, dropped or pasted. */
+export async function openFiles(files: readonly File[]): Promise<void> {
+  isCheckingFiles.value = true;
+  const load = async (file: File): Promise<OpenedFile | string> =>
+    file.size > MAX_FILE_BYTES
+      ? `${file.name}: is larger than the limit of 64 MiB`
+      : file.arrayBuffer().then(
+          (bytes) => ({ name: file.name, bytes: new Uint8Array(bytes) }),
+          () => `${file.name}: cannot be read; for a folder, open its files or run \`hasim explore DIR\``,
+        );
+  const loaded = await Promise.all(files.map(load));
+  await addFiles(
+    loaded.filter((file) => typeof file !== "string"),
+    loaded.filter((file) => typeof file === "string"),
+  );
+}
+
+/** Opens a text as one file or, if it is the output of `tail -n +1 FILES`, as those files. */
+export function openPastedText(text: string): Promise<void> {
+  let count = 1;
+  while (openedFiles.value.some(({ name }) => name === `pasted-${count}`)) count++;
+  const parts = [`pasted-${count}`, ...text.split(FILE_HEADER)];
+  return addFiles(
+    parts.flatMap((part, i) =>
+      i % 2 === 1 && part.trim() !== "" ? { name: parts[i - 1]!, bytes: new TextEncoder().encode(part) } : [],
+    ),
+  );
+}
+
+/** Returns the lines that an edit inserted, if there are enough of them to be a file. */
+function findInsertedFile(original: string, edited: string): string[] {
+  const [old, lines] = [original.split("\n"), edited.split("\n")];
+  const start = lines.findIndex((line, i) => line !== old[i]);
+  const end = lines.findLastIndex((line, i) => line !== old[i + old.length - lines.length]);
+  return start >= 0 && end - start >= MIN_INSERTED_LINES ? [lines.slice(start, end + 1).join("\n")] : [];
+}
+
+/**
+ * Applies the text of the scenario editor. A config file that was pasted over or into the scenario is opened instead.
+ * @returns false if the text was rejected.
+ */
+export async function applyEditorText(text: string): Promise<boolean> {
+  const original = currentPlayback.value!.setting.scenario;
+  await applyScenarioText(text);
+  const rejection = userNoticeMessage.value;
+  if (currentPlayback.value!.setting.scenario !== original || rejection === "") return rejection === "";
+  userNoticeMessage.value = "";
+  pendingScenarioEditCount.value++;
+  const config = await editorThread
+    .call("findConfigText", [text, ...findInsertedFile(original, text)])
+    .catch(() => undefined);
+  if (config === undefined) userNoticeMessage.value = rejection;
+  else openPastedText(config);
+  pendingScenarioEditCount.value--;
+  return config !== undefined;
+}
+
+export const closeFiles = (names: readonly string[]): Promise<void> =>
+  checkFiles(openedFiles.value.filter(({ name }) => !names.includes(name)));
+
+export function setRto(text: string): Promise<void> {
+  rtoText.value = text;
+  return checkFiles(openedFiles.value);
+}
+
+/** Applies a fix and plays the result next to the scenario without it, or takes the fix back. */
+export async function toggleFix(fix: ScenarioFix): Promise<void> {
+  if (isCheckingFiles.value) return;
+  isCheckingFiles.value = true;
+  const check = latestCheck;
+  const applied = appliedFixes.value?.fixes ?? [];
+  const isUndo = applied.includes(fix);
+  const fixes = isUndo ? applied.filter((other) => other !== fix) : [...applied, fix];
+  try {
+    const scenarios = await thread.call("buildFixedScenario", listReadFiles(), fixes);
+    const [first, last] = isUndo ? [scenarios.system, scenarios.system] : [scenarios.before, scenarios.after];
+    if (currentPlayback.value?.setting.scenario !== first) await playScenarioFromStart({ scenario: first });
+    if (!isUndo) await applyScenarioText(last);
+    // A scenario that was rejected leaves a notice that says why.
+    if (check === latestCheck && currentPlayback.value?.setting.scenario === last)
+      appliedFixes.value = { ...scenarios, fixes };
+  } catch (error) {
+    userNoticeMessage.value = (error as Error).message;
+  }
+  if (check === latestCheck) isCheckingFiles.value = false;
+}
