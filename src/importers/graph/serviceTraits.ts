@@ -37,7 +37,7 @@ export function getStoreKind(service: ServiceWithConfigFormat): StoreKind | unde
 }
 
 const ENDS_AS_STORE =
-  /^(|.*-)(?:postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|documentdb|redis|valkey|rabbitmq|kafka|nats|(?:elastic|open)search|db)(?:-(?:ha|cluster))?$/;
+  /^(|.*-)(?:postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|documentdb|redis|valkey|rabbitmq|kafka|nats|(?:elastic|open)search|db)(?:-(?:ha|cluster|cache|store|queue))?$/;
 
 export const isIngressController = (service: ImportedService): boolean =>
   service.aliases?.some((alias) => alias.startsWith("ingress:")) || findIngressControllerKind(service) !== undefined;
