@@ -25,6 +25,11 @@ const REPLACED_MODULES = {
   presets: [/api.presetCatalog\.js$/, inlinePresets],
   // The page's Content Security Policy forbids compiling code.
   "no WebAssembly": [/engine.compiled\.js$/, () => 'export const ENGINE_WASM_BASE64 = "";'],
+  // The page refers CloudFormation templates to the command line.
+  "no CloudFormation": [
+    /cloudformation.importer\.js$/,
+    () => "export const cloudFormationImporter = { recognizes() {} };",
+  ],
   "no JSON Schema": [/zod.v4.core.(to-json-schema|json-schema-processors)\.js$/, emptyExports],
   // This index is built from the JSON Schema. Without it, an error still names an unknown key, but not where it belongs.
   "no key paths": [/scenario.schemaKeyPaths\.js$/, () => "export const findSchemaPathsForKey = () => [];"],

@@ -1,7 +1,7 @@
 import { getFolder } from "../../importers/repository/paths.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy } from "../../kernel/collections.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
@@ -37,7 +37,8 @@ function buildTrees({ entryPoints, dependencies }: EndToEndReview): { roots: Tre
     if (edge) node.first?.repeats.push(edge);
     if (node.first) return node;
     seen.set(key, node);
-    if (!isOptional) node.children.push(...(edges.get(name) ?? []).map((child) => visit(child.to, child)));
+    const needed = isOptional ? [] : [name, ...(edge?.fallbacks ?? [])].flatMap((from) => edges.get(from) ?? []);
+    node.children.push(...needed.map((child) => visit(child.to, child)));
     return node;
   };
   const roots = entryPoints.map((entry) => visit(entry.name, entry));
@@ -145,8 +146,9 @@ function describeUncounted({ services }: EndToEndReview, optional: ReadonlySet<s
   );
   return [...byReason]
     .map(([reason, group]) => {
+      const names = group.map(({ name }) => name);
       const why = group.length > 1 ? reason.replace(/need it$/, "need them") : reason;
-      return `${group.length > 12 ? formatCountWithNoun(group.length, "service") : group.map(({ name }) => name).join(", ")} (${why})`;
+      return `${group.length > 12 ? formatDistinctNames(names) : names.join(", ")} (${why})`;
     })
     .join("; ");
 }

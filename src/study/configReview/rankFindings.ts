@@ -41,6 +41,8 @@ export function rankFindings(
   const callers = groupBy(endToEnd.dependencies, ({ to }) => to);
   const order = new Map([...callers].sort(([, a], [, b]) => b.length - a.length).map(([name], i) => [name, i]));
   const getOrder = ({ service }: ConfigReviewFinding): number => order.get(service) ?? -1;
+  const isAssumed = ({ service }: ConfigReviewFinding): boolean =>
+    callers.get(service)?.every(({ evidence }) => evidence.startsWith("assumed")) ?? false;
   const getSaving = ({ service, effect }: ConfigReviewFinding): number => {
     if (services.get(service)?.isNeeded === false) return 0;
     const saved = effect?.of === "downtime" && effect.mended ? (effect.now.mean ?? 0) - (effect.mended.mean ?? 0) : 0;
@@ -49,7 +51,12 @@ export function rankFindings(
   };
   return groupAlikeFindings(graded)
     .map((group) => ({
-      group: group.toSorted((a, b) => Math.round(getSaving(b) - getSaving(a)) || getOrder(a) - getOrder(b)),
+      group: group.toSorted(
+        (a, b) =>
+          Number(isAssumed(a)) - Number(isAssumed(b)) ||
+          Math.round(getSaving(b) - getSaving(a)) ||
+          getOrder(a) - getOrder(b),
+      ),
       saving: sumBy(group, getSaving),
     }))
     .sort((a, b) => getRank(a.group[0]!) - getRank(b.group[0]!) || b.saving - a.saving)
