@@ -28,6 +28,25 @@ describe("a system in a cloud", () => {
   });
 });
 
+describe("findings with the same effect", () => {
+  it("start with the service that most entry points need", async () => {
+    const exposed = (name: string, env: Record<string, string>) =>
+      workload(name, 2, env).replace("ports: [{port: 80}]", "ports: [{port: 80}], type: LoadBalancer");
+    const folder = writeRepository({
+      "blog.yaml": exposed("blog", { ADS_URL: "http://ads", USERS_URL: "http://users" }),
+      "shop.yaml": exposed("shop", { CART_URL: "http://cart" }),
+      "cart.yaml": workload("cart", 2, { USERS_URL: "http://users" }),
+      "ads.yaml": workload("ads", 1),
+      "users.yaml": workload("users", 1),
+    });
+    const { findings } = (await checkAsJson(folder)).review;
+    expect(findings.filter(({ code }) => code === "single-replica").map(({ service }) => service)).toEqual([
+      "users",
+      "ads",
+    ]);
+  });
+});
+
 describe("single points of failure", () => {
   it("include what all alternatives need, but not the alternatives", async () => {
     const services = ["front", "blue", "green", "store"].map(

@@ -95,7 +95,9 @@ function describeAvailability({ downtimePerYear, unmodeled, entryPoints }: EndTo
   if (downtimePerYear === null) return undefined;
   if (downtimePerYear < SIX_NINES) return unmodeled.length > 0 ? undefined : "above 99.9999%";
   const scope =
-    entryPoints.length > 1 ? ` (at least one entry point is down for ${formatSeconds(downtimePerYear)}/year)` : "";
+    entryPoints.length > 1
+      ? ` for all of them together, as their outages add up to ${formatSeconds(downtimePerYear)}/year`
+      : "";
   return `${unmodeled.length > 0 ? "at most " : ""}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`;
 }
 
@@ -130,7 +132,7 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
       ...row(
         "Cost",
         costPerYear !== null &&
-          `about ${formatMonthlyCost(costPerYear, currency)}${downtimeCostPerYear ? `, plus ${formatMonthlyCost(downtimeCostPerYear, currency)} for downtime` : ""}`,
+          `about ${formatMonthlyCost(costPerYear, currency)} at default prices${downtimeCostPerYear ? `, plus ${formatMonthlyCost(downtimeCostPerYear, currency)} for downtime` : ""}`,
       ),
       ...row("Runs on", pools.map(({ understood }) => understood).join("; ")),
       ...row(

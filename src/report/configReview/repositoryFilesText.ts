@@ -1,7 +1,7 @@
 import { getFolder } from "../../importers/repository/paths.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import type { ConfigImportSummary } from "../../results/configImportAndReviewSchemas.js";
 import type { RepositoryReview } from "../../results/systemReviewSchemas.js";
 import { list, type Section, titledSection } from "../format/document.js";
@@ -11,7 +11,7 @@ import { markCodeSpans } from "./findingText.js";
 /** Names a few files, or counts many and names their folders. */
 const nameFiles = (items: readonly { readonly file: string }[], isComplete: boolean): string =>
   isComplete || items.length <= 3
-    ? items.map(({ file }) => file).join(", ")
+    ? unique(items.map(({ file }) => file)).join(", ")
     : `${formatCountWithNoun(items.length, "file")} in ${formatDistinctNames(items.map(({ file }) => `${getFolder(file)}/`))}`;
 
 /** Adapts a reason about one file to several. */

@@ -27,7 +27,11 @@ export const nameConfigFiles = ({ files }: ConfigImportSummary): string =>
 
 /** Counts the findings in a sentence: "Found 1 error in patroni.yml." */
 export function describeFindingCount(review: ConfigReview): string {
-  const { findings, repository } = review;
+  const { findings, repository, endToEnd } = review;
+  const isIncomplete =
+    repository && (endToEnd?.unmodeled.length || endToEnd?.singlePoints.length || repository.unsupported.length);
+  if (findings.length === 0 && isIncomplete)
+    return `No findings in ${nameConfigFiles(review)}, but not everything in them could be evaluated.`;
   const isGrouped = repository && groupAlikeFindings(findings).length < findings.length;
   return `Found ${countFindings(findings) || "no problems"} in ${nameConfigFiles(review)}${isGrouped ? ", grouped below by their fix" : ""}.`;
 }

@@ -19,8 +19,27 @@ export const groupAlikeFindings = (
   ];
 };
 
+/** More entry points than this are not followed one by one. */
+const MAX_FOLLOWED_ENTRY_POINTS = 100;
+
+/** Counts the entry points that need each service. */
+function countEntryPointsPerService({ entryPoints, dependencies }: EndToEndReview): Map<string, number> {
+  const edges = groupBy(
+    dependencies.filter(({ hard }) => hard),
+    ({ from }) => from,
+  );
+  const counts = new Map<string, number>();
+  for (const { name } of entryPoints.length > MAX_FOLLOWED_ENTRY_POINTS ? [] : entryPoints) {
+    const needed = new Set([name]);
+    for (const current of needed) for (const { to } of edges.get(current) ?? []) needed.add(to);
+    for (const service of needed) counts.set(service, (counts.get(service) ?? 0) + 1);
+  }
+  return counts;
+}
+
 /**
- * Sorts findings by severity and, within a system of several services, by the downtime that their fix would save users.
+ * Sorts findings by severity and, within a system of several services, by the downtime that their fix would save,
+ * summed over the entry points.
  * Findings about a service that does not serve users, such as monitoring, become notes.
  * @param isRepository whether the warnings about any service that users do not need become notes too.
  */
@@ -43,11 +62,12 @@ export function rankFindings(
   const getOrder = ({ service }: ConfigReviewFinding): number => order.get(service) ?? -1;
   const isAssumed = ({ service }: ConfigReviewFinding): boolean =>
     callers.get(service)?.every(({ evidence }) => evidence.startsWith("assumed")) ?? false;
+  const reach = countEntryPointsPerService(endToEnd);
   const getSaving = ({ service, effect }: ConfigReviewFinding): number => {
     if (services.get(service)?.isNeeded === false) return 0;
     const saved = effect?.of === "downtime" && effect.mended ? (effect.now.mean ?? 0) - (effect.mended.mean ?? 0) : 0;
     // A finding about a needed service comes before those about other services, even if its effect is unknown.
-    return Math.max(saved, 1e-3);
+    return Math.max(saved * (reach.get(service) ?? 1), 1e-3);
   };
   return groupAlikeFindings(graded)
     .map((group) => ({

@@ -51,7 +51,11 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
       role: auxiliaryRole ?? null,
     })),
     sharedCauses: downtime === null ? [] : estimate!.listSharedCauses(),
-    pools: listImportedPools(system.services).map(({ name, summary, at }) => ({ name, understood: summary, ...at })),
+    pools: listImportedPools(system.services).map(({ name, summary, at, fields }) => ({
+      name,
+      understood: fields.hosts?.isAssumed ? `${summary} (assumed)` : summary,
+      ...at,
+    })),
     clustersWithoutWorkloads: system.services
       .filter(({ name, kubernetesNodes }) => kubernetesNodes && needed.has(name))
       .map(({ name }) => name),
