@@ -45,6 +45,81 @@ describe("remote modules", () => {
   });
 });
 
+describe("unfamiliar resources", () => {
+  it("reads Azure Managed Redis, which has a replica by default", () => {
+    const redis = (more: string) => read(`azurerm_managed_redis.a { sku_name = "Balanced_B0"; ${more} }`);
+    expect(redis("").values).toMatchObject({ managed: "azure-redis-zone-redundant", nodes: 2 });
+    expect(redis("high_availability_enabled = false").codes).toEqual(["no-standby"]);
+  });
+
+  it("draws a store of an unknown type that is used, and names the rest", () => {
+    const { edges, omissions } = read(`
+      aws_instance.app { user_data = aiven_kafka.events.service_uri }
+      aiven_kafka.events { }
+      aiven_kafka_topic.orders { }
+      aiven_valkey.spare { }
+      google_cloud_tasks_queue.jobs { }
+      data "azurerm_kubernetes_cluster" "shared" {}`);
+    expect(edges).toEqual(["app -> events: user_data"]);
+    expect(omissions.join()).toMatch(/google_cloud_tasks_queue.*spare.*azurerm_kubernetes_cluster\.shared/);
+    expect(omissions.join()).not.toMatch(/topic|orders/);
+  });
+
+  it.each([
+    ["rds", 'engine = "aurora-mysql"; instances = 1', "aws-aurora", ["Set `instances = 2`."]],
+    ["rds", 'engine = "aurora-mysql"; instance_count = 2', "aws-aurora", []],
+    ["database", "multi_az = false", "aws-rds", ["Set `multi_az = true`."]],
+    ["postgres", 'resource_group_name = "a"; high_availability = true', "azure-postgresql-ha", []],
+    ["cloud-sql", "high_availability = true", "gcp-cloud-sql-ha", []],
+  ])("reads a remote module %s with %s", (name, inputs, managed, fixes) => {
+    const { values, findings } = read(module("db", `github.com/acme/modules//${name}`, inputs));
+    expect(values).toMatchObject({ managed });
+    expect(findings.map(({ change }) => change)).toEqual(fixes);
+  });
+
+  it("reports the single NAT gateway of a remote module", () => {
+    const network = module("net", "github.com/acme/modules//vpc", "single_nat_gateway = true");
+    expect(read(`${network}\naws_ecs_service.app { desired_count = 2 }`).codes).toEqual(["one-gateway"]);
+  });
+});
+
+describe("counts and addresses", () => {
+  it("notes a count that cannot be evaluated, except for a bastion", () => {
+    const { findings } = read(`variable "n" {}
+      aws_rds_cluster_instance.db { count = var.n }
+      aws_instance.bastion { count = var.n }`);
+    expect(findings.map(({ severity, text }) => `${severity}: ${text}`)).toEqual([
+      "note: hasim cannot tell whether aws_rds_cluster_instance.db is redundant, because var.n has no default. The figures assume 1 instance.",
+    ]);
+  });
+
+  const pair = (green: number) =>
+    Object.entries({ blue: 2, green })
+      .map(
+        ([color, count]) => `
+      aws_lb_target_group.${color} { }
+      aws_ecs_service.${color} { desired_count = ${count}; task_definition = aws_ecs_task_definition.app.arn; load_balancer { target_group_arn = aws_lb_target_group.${color}.arn;}; service_registries { registry_arn = aws_service_discovery_service.app.arn;} }`,
+      )
+      .join("") +
+    `
+      aws_service_discovery_service.app { name = "app" }
+      aws_ecs_task_definition.app { container_definitions = jsonencode([{environment = [{name = "OWN_HOST", value = "app.local"}]}]) }`;
+
+  it("leaves out the idle half of a blue/green pair", () => expect(read(pair(0)).names).toEqual(["blue"]));
+
+  it("does not take a service's own name for a call to its sibling", () => expect(read(pair(2)).edges).toEqual([]));
+
+  it.each(["var.site_domain", '"www.example.com.s3.eu-west-1.amazonaws.com"'])("finds the origin %s", (origin) => {
+    const { edges } = read({
+      "storage/main.tf": `aws_s3_bucket.site { bucket = "www.example.com" }
+        output "site_domain" { value = aws_s3_bucket.site.bucket_domain_name;}`,
+      "edge/main.tf": `variable "site_domain" {}
+        aws_cloudfront_distribution.cdn { origin { domain_name = ${origin};} }`,
+    });
+    expect(edges).toEqual(["cdn -> site: domain_name"]);
+  });
+});
+
 describe("workloads that Terraform creates", () => {
   const CLUSTER = `${DATABASE}\naws_eks_cluster.main { }\naws_eks_fargate_profile.all { }`;
 

@@ -95,12 +95,12 @@ describe("cloud resources as services", () => {
     expect(services[0]!.assumptions!.join()).toContain("for_each");
   });
 
-  it("turns unknown values into assumptions, and not into findings", () => {
+  it("turns unknown values into assumptions and notes, and not into warnings", () => {
     const { services, codes } = read(`variable "x" {}
       aws_db_instance.db { multi_az = var.x; backup_retention_period = var.x; instance_class = var.x; availability_zone = var.x }
       aws_autoscaling_group.web { min_size = var.x; vpc_zone_identifier = var.x }
       aws_instance.gpu { count = 2; instance_type = "p5.48xlarge" }`);
-    expect(codes).toEqual([]);
+    expect(codes).toEqual(["unknown-count", "unknown-count"]);
     expect(JSON.stringify(services)).not.toMatch(/[⟦⟧]/);
     expect(services.flatMap(({ assumptions }) => assumptions)).toEqual(
       expect.arrayContaining([

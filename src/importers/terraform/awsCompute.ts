@@ -26,7 +26,8 @@ import { runsOnlyFargatePods } from "./kubernetes/translateWorkloads.js";
 import { EKS_WORKLOAD } from "./kubernetes/workload.js";
 import { createSingleMachineGroup, type TerraformMachineGroup, type TerraformResourceReaders } from "./machineGroup.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
-import { findReferencedResources, findReferringResources } from "./references.js";
+import { findReferencedResources, findReferringResources, findResourceByAddress } from "./references.js";
+import { readDatabaseModule } from "./remoteDatabases.js";
 import { findTaskCount } from "./remoteModules.js";
 
 const SPREAD_FIX = "Give it subnets in two or three zones.";
@@ -148,8 +149,11 @@ function readEcsService(
     label: isFargate ? "ECS on Fargate" : "ECS on EC2",
     role: "containers",
     nodes:
-      count.value === 0 && balancer
-        ? createAssumedValue(1, `1 task, because ${count.origin} is 0 although a load balancer sends it traffic`)
+      count.value === 0 && balancer && !isIdleColor(resource, inventory)
+        ? createAssumedValue(
+            1,
+            `${getResourceName(resource)} runs 1 task although ${count.origin} is 0, since a load balancer sends it traffic`,
+          )
         : count,
     zones,
     size: isFargate && task ? createSize(task.values.get("cpu"), readAmount("cpu"), readAmount("memory")) : undefined,
@@ -165,6 +169,13 @@ function readEcsService(
   };
 }
 
+/** Whether a service is one half of a blue/green pair whose other half has tasks. */
+function isIdleColor({ address }: TerraformResource, inventory: TerraformInventory): boolean {
+  const swapped = address.replace(/blue|green/g, (color) => (color === "blue" ? "green" : "blue"));
+  const other = swapped === address ? undefined : findResourceByAddress(inventory, swapped);
+  return other !== undefined && other.values.get("desired_count").text !== "0";
+}
+
 /** Whether a service without a launch type runs on EC2, which is the default, and not on its cluster's Fargate. */
 function mustRunOnInstances(task: TerraformResource | undefined, inventory: TerraformInventory): boolean {
   const compatible = task ? listKnownNames(task.values.get("requires_compatibilities")) : [];
@@ -178,10 +189,10 @@ const hasContainerHosts = memoize(
   new WeakMap(),
 );
 
-/** Reads a remote module whose name and inputs show that it is an ECS service. */
-function readEcsModule(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup[] {
+/** Reads a remote module whose name and inputs show that it is an ECS service or a database. */
+function readRemoteModule(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup[] {
   const count = findTaskCount(resource, inventory);
-  if (!count) return [];
+  if (!count) return flattenAndDropFalsy(readDatabaseModule(resource, inventory));
   const isFargate = resource.values.get("launch_type").text !== "EC2";
   const subnets = resource.values.keyedEntries.find(([key]) => /subnet(?:s|_ids)$/.test(key))?.[0];
   const group: TerraformMachineGroup = {
@@ -266,6 +277,6 @@ export const AWS_COMPUTE_TERRAFORM_READERS: TerraformResourceReaders = {
   aws_ecs_service: readEcsService,
   aws_eks_node_group: readEksNodeGroup,
   aws_eks_cluster: readEksCluster,
-  module: readEcsModule,
+  module: readRemoteModule,
   [EKS_WORKLOAD]: readEksWorkload,
 };

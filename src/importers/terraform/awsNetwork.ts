@@ -107,13 +107,20 @@ export function checkSingleNatGateway(
   service: ImportedService,
 ): ConfigFinding | undefined {
   const { resources } = inventory;
-  const [gateway, second] = resources.filter(({ type, isData }) => type === "aws_nat_gateway" && !isData);
+  const [gateway, second] = resources.filter(
+    ({ type, isData, values }) =>
+      (type === "aws_nat_gateway" && !isData) ||
+      (type === "module" &&
+        values.get("single_nat_gateway").text === "true" &&
+        values.get("enable_nat_gateway").text !== "false"),
+  );
+  const isRemote = gateway?.type === "module";
   // A module has its own fix only if an argument asks for one gateway. Otherwise the number may rest on an assumption.
-  const moduleFix = gateway?.translatedFrom?.fixes?.["one-gateway"];
+  const moduleFix = isRemote ? "Set `single_nat_gateway = false`." : gateway?.translatedFrom?.fixes?.["one-gateway"];
   if (!gateway || second || (gateway.assumptions?.length && !moduleFix)) return undefined;
   const zones = unique(resources.filter(({ type }) => SUBNET.test(type)).flatMap(getAwsAvailabilityZones)).sort();
-  if (zones.length < 2 || gateway.values.get("availability_mode").text === "regional") return undefined;
-  const [zone = zones[0]!] = findInstanceZones(inventory, gateway);
+  if ((zones.length < 2 && !isRemote) || gateway.values.get("availability_mode").text === "regional") return undefined;
+  const [zone = zones[0] ?? "the gateway's zone"] = findInstanceZones(inventory, gateway);
   const { domains = [], fields } = service;
   const region = domains[0]?.kind === "region" ? domains[0].name : domains[0]?.region;
   const confined = [{ name: zone, kind: "zone" as const, nodes: Number(fields.nodes?.value), region }];

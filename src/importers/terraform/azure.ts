@@ -138,6 +138,8 @@ function readSqlDatabase({ values, at }: TerraformResource): TerraformMachineGro
   };
 }
 
+const AZURE_REDIS = { zonal: "azure-redis", redundant: "azure-redis-zone-redundant", unit: "node" };
+
 /** The memory in GB of the sizes C0 to C6. */
 const REDIS_GIGABYTES = [0.25, 1, 2.5, 6, 13, 26, 53];
 
@@ -153,9 +155,28 @@ function readRedisCache(resource: TerraformResource): TerraformMachineGroup {
     nodes: countNodesWithStandby(sku, hasReplica),
     zones: hasReplica && !values.get("zones").items[0] ? [] : getZones(values, resource),
     size: createSize(capacity, gigabytes / 2, gigabytes),
-    managed: { zonal: "azure-redis", redundant: "azure-redis-zone-redundant", unit: "node" },
+    managed: AZURE_REDIS,
     fix: 'Set `sku_name = "Standard"`.',
     spreadFix: 'Set `zones = ["1", "2"]`.',
+    failover: ASYNC_REPLICATION_FIELDS,
+  };
+}
+
+/** Reads Azure Managed Redis, whose replica is in another zone. The number in its SKU is roughly its memory in GB. */
+function readManagedRedis({ values }: TerraformResource): TerraformMachineGroup {
+  const [sku, replica] = [values.get("sku_name"), readChoice(values.get("high_availability_enabled"), "true")];
+  const gigabytes = Math.max(0.5, Number(/_[A-Z](\d+)$/.exec(sku.text ?? "")?.[1]));
+  const nodes = countNodesWithStandby(replica, replica.value === "true");
+  return {
+    label: "Azure Managed Redis",
+    role: "cache",
+    engine: "redis",
+    nodes,
+    zones: nodes.value,
+    size: createSize(sku, gigabytes / 2, gigabytes),
+    managed: AZURE_REDIS,
+    assumed: ["Azure Managed Redis fails and costs like Azure Cache for Redis"],
+    fix: "Set `high_availability_enabled = true`.",
     failover: ASYNC_REPLICATION_FIELDS,
   };
 }
@@ -279,6 +300,7 @@ export const AZURE_TERRAFORM_READERS: TerraformResourceReaders = {
   azurerm_mssql_database: readSqlDatabase,
   azurerm_sql_database: readSqlDatabase,
   azurerm_redis_cache: readRedisCache,
+  azurerm_managed_redis: readManagedRedis,
   azurerm_app_service: readWebApp,
   azurerm_linux_web_app: readWebApp,
   azurerm_windows_web_app: readWebApp,

@@ -21,7 +21,7 @@ import { listStringValues, type TerraformInventory, type TerraformResource } fro
 import { findResourceByAddress } from "./references.js";
 import { type CloudRegion, createRegionLookup, findCommonestRegion, findRegion } from "./regions.js";
 import type { ServiceKind } from "./serviceKind.js";
-import { findServiceType, type ServiceType } from "./serviceTypes.js";
+import { findServiceType, guessStoreType, type ServiceType } from "./serviceTypes.js";
 
 /** A root module, a plan, a state or a CloudFormation template. */
 export interface TerraformRoot {
@@ -114,7 +114,8 @@ function listDrafts(root: TerraformRoot, notes: ImportDiagnostics): Draft[] {
     };
   });
   const typed = inventory.resources.flatMap((resource) => {
-    const type = resource.values.exists ? findServiceType(resource, inventory) : undefined;
+    const guess = MACHINE_GROUP_READERS.has(resource.type) ? undefined : guessStoreType(resource);
+    const type = resource.values.exists ? (findServiceType(resource, inventory) ?? guess) : undefined;
     return type ? [{ resource, type }] : [];
   });
   // The tables of one count or for_each are one database, and numbered machines are one application.

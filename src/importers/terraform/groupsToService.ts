@@ -64,6 +64,7 @@ export function buildServiceFromMachineGroups(
   const oneZone = checkAllNodesInOneZone(at, name, cluster.domains!, formatSpreadFix(first));
   const listRedundancyFindings = (fixed: ImportedServicePatch): ConfigFinding[] =>
     flattenAndDropFalsy<ConfigFinding>(
+      reportUnknownCount(name, nodes, at),
       nodes.value === 1 && !nodes.isAssumed && reportSingleNode(name, first, usable.length > 1, fixed),
       isKnown &&
         (!nodes.isAssumed || (first.role === "containers" && first.zones === 1)) &&
@@ -99,6 +100,23 @@ export function buildServiceFromMachineGroups(
 
 const formatSpreadFix = (group: TerraformMachineGroup): string =>
   group.spreadFix ?? (holdsData(group) ? group.fix : "Spread the nodes over two or three zones.");
+
+/** Reports a number of instances that rests on a value that cannot be evaluated, and so is not checked. */
+function reportUnknownCount(
+  name: string,
+  { value, origin, isAssumed }: ImportedValueWithOrigin<number>,
+  at: ConfigFinding["at"],
+): ConfigFinding | undefined {
+  const [, cause] = (isAssumed && /^\S+ is [^,]*, because (?:its \w+ is unknown: )?(.*)/.exec(origin)) || [];
+  if (!cause) return undefined;
+  return {
+    code: "unknown-count",
+    severity: "note",
+    at,
+    text: `hasim cannot tell whether ${name} is redundant, because ${cause}. The figures assume ${formatCountWithNoun(value, "instance")}.`,
+    change: "Commit the value that production uses, as a default or in a file of variables, or check a Terraform plan.",
+  };
+}
 
 function reportSingleNode(
   name: string,

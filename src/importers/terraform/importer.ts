@@ -4,13 +4,13 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
-import { translateName } from "./attributes.js";
+import { formatLocalName, translateName } from "./attributes.js";
 import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
 import { type CloudComponent, MACHINE_GROUP_READERS, readComponents, type TerraformRoot } from "./components.js";
 import { translateWorkloads } from "./kubernetes/translateWorkloads.js";
 import { connectComponents } from "./links/connectComponents.js";
 import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND } from "./parseResources.js";
-import { findServiceType } from "./serviceTypes.js";
+import { findServiceType, guessStoreType } from "./serviceTypes.js";
 
 /** Terraform files that do not state what will exist, each with the command that produces one that does. */
 const UNSUPPORTED_FORMS = [
@@ -59,6 +59,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   const byRoot = groupBy(kept, ({ root }) => root);
   for (const [i, root] of roots.entries()) noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, notes);
   noteUnmodeledItems(kept, leftOut, notes);
+  if (!kept.some(({ service }) => service.kubernetesNodes)) noteExternalCluster(roots, notes);
   return withGatewayFindings(roots, kept);
 }
 
@@ -104,10 +105,10 @@ function withGatewayFindings(
 
 /** Matches resource types that serve traffic, unlike networks, rules and roles. */
 const SERVING_TYPE =
-  /_(lb|(nat|application)_gateway|accelerator|cluster|instance(_v\d)?|server|virtual_machine|domain|broker|cache|function|app|api|release|deployment|state_machine|user_pool)$/;
+  /_(lb|(nat|application)_gateway|accelerator|cluster|instance(_v\d)?|server|virtual_machine|domain|broker|cache|function|app|api|release|deployment|state_machine|user_pool|database|queue|key_vault|(search|signalr|web)_service|workers?_script)$/;
 /** Types that match, but are parts of a service that is read. */
 const PART_TYPE =
-  /^(aws_(ecs|docdb)_cluster|aws_api_gateway_deployment|aws_codedeploy_app|azurerm_(ms)?sql_server|azurerm_api_management_api|\w+_(custom|pool)_domain)$/;
+  /^(aws_(ecs|docdb)_cluster|aws_api_gateway_deployment|aws_codedeploy_app|azurerm_(ms)?sql_server|azurerm_api_management_api|\w+_(custom|pool)_domain|\w*(sql|server|flexible|spanner|mongo|catalog|athena|redis_enterprise)_database|azurerm_\w+_queue)$/;
 
 /**
  * Says what a root holds that is not modeled. Source code without any service is normal, as for a network or IAM.
@@ -143,12 +144,22 @@ function noteRootLimits(
       SERVING_TYPE.test(resource.type) &&
       !PART_TYPE.test(resource.type) &&
       !MACHINE_GROUP_READERS.has(resource.type) &&
-      !findServiceType(resource, inventory),
+      !findServiceType(resource, inventory) &&
+      !guessStoreType(resource),
   );
   const kinds = listTypes(others).map((type) =>
     type === "helm_release" ? "the cluster's add-ons (helm_release)" : type,
   );
   if (others[0]) notes.omit(others[0].at, `Outages and cost of ${unique(kinds).join(", ")}.`);
+}
+
+const CLUSTER_TYPE = /^(aws_eks|google_container|\w+_kubernetes)_cluster$/;
+
+/** Names a cluster that the files only look up. */
+function noteExternalCluster(roots: readonly TerraformRoot[], notes: ImportDiagnostics): void {
+  const clusters = roots.flatMap(({ inventory }) => inventory.resources.filter(({ type }) => CLUSTER_TYPE.test(type)));
+  if (clusters[0] && clusters.every(({ isData }) => isData))
+    notes.omit(clusters[0].at, `The nodes of ${formatLocalName(clusters[0])}, a cluster that is defined elsewhere.`);
 }
 
 function noteUnmodeledItems(

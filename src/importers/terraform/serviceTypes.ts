@@ -3,6 +3,7 @@ import { findStoreKind } from "../graph/storeKinds.js";
 import { getAttribute, isAttributeTrue, listKnownNames } from "./attributes.js";
 import { UNMODELED_WORKLOAD } from "./kubernetes/workload.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
+import { readDatabaseModule } from "./remoteDatabases.js";
 import { findTaskCount, guessModuleKind } from "./remoteModules.js";
 import type { ServiceKind } from "./serviceKind.js";
 
@@ -111,12 +112,15 @@ const BY_TYPE = new Map(
 /** Data sources that stand for a database or cache which is managed elsewhere. */
 const EXTERNAL_STORES: readonly (readonly [RegExp, ServiceKind])[] = [
   [/^(?:aws_db_instance|aws_rds_cluster|google_sql_database_instance|azurerm_\w+_flexible_server)$/, "database"],
-  [/^(?:aws_elasticache_(?:cluster|replication_group)|google_redis_instance|azurerm_redis_cache)$/, "cache"],
+  [
+    /^(?:aws_elasticache_(?:cluster|replication_group)|google_redis_instance|azurerm_(?:redis_cache|managed_redis))$/,
+    "cache",
+  ],
 ];
 
 function classifyModule(resource: TerraformResource, inventory: TerraformInventory): ServiceType | undefined {
   const guess = guessModuleKind(resource, inventory);
-  if (!guess || findTaskCount(resource, inventory)) return undefined;
+  if (!guess || findTaskCount(resource, inventory) || readDatabaseModule(resource, inventory)) return undefined;
   const { kind, words } = guess;
   const label = resource.translatedFrom ? "a nested stack" : "a remote module";
   const engine = callsOthers(kind) ? undefined : words;
@@ -150,6 +154,24 @@ export function findServiceType(resource: TerraformResource, inventory: Terrafor
   const [balancerType] = listKnownNames(values.get("load_balancer_type"));
   if (row?.managed !== "aws-alb" || !balancerType || balancerType === "application") return row;
   return balancerType === "network" ? { ...row, managed: "aws-nlb" } : undefined;
+}
+
+/** Types such as `azurerm_redis_enterprise_cluster` and `aiven_kafka`, but not their users, topics and rules. */
+const STORE_PRODUCTS: readonly (readonly [RegExp, ServiceKind])[] = [
+  [/_(?:redis|valkey|memcached?|memorystore|dax)(?:_enterprise)?(?:_cluster|_instance)?$/, "cache"],
+  [/_(?:kafka|rabbitmq)(?:_cluster|_instance)?$/, "queue"],
+  [
+    /_(?:mongo(?:db)?|pg|postgres(?:ql)?|mysql|mariadb|cassandra|opensearch|rdb)(?:_cluster|_instance|_server)?$/,
+    "database",
+  ],
+];
+
+/** Recognizes a store of an unknown type by the product in the type's name. */
+export function guessStoreType({ type, isData }: TerraformResource): ServiceType | undefined {
+  const [, kind] = STORE_PRODUCTS.find(([pattern]) => pattern.test(type)) ?? [];
+  return kind && !isData && !/linked|connect|dataset|source/.test(type)
+    ? { ...unmodeled(kind, type, kind), isOptional: true }
+    : undefined;
 }
 
 export const callsOthers = (kind: ServiceKind): boolean =>

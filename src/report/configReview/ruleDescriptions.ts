@@ -44,6 +44,11 @@ const RULES: Readonly<Record<string, readonly [title: string, description: strin
     "Configure the value that is in effect.",
   ],
 
+  "unknown-count": [
+    "The number of instances is unknown",
+    "The number of instances depends on a value that is not in the files, so redundancy was not checked.",
+    "Commit the value, or check a Terraform plan.",
+  ],
   "no-standby": [
     "The database has no standby",
     "The database has no standby to fail over to.",

@@ -136,7 +136,9 @@ export function connectComponents(
         exposedBy: findEntry(component),
         auxiliaryRole: roles.get(component),
         // Nobody runs two bastion hosts.
-        findings: component.service.findings?.filter(({ effect }) => !effect || isServing(component)),
+        findings: component.service.findings?.filter(
+          ({ effect, code }) => (!effect && code !== "unknown-count") || isServing(component),
+        ),
       },
     }));
   // Nobody expects a lock table or a bucket for logs to count.

@@ -66,9 +66,17 @@ export function addReferencedEdges(
   for (const from of [...fronts, ...components.filter(({ kind }) => kind !== "front" && callsOthers(kind))])
     for (const route of graph.findRoutes(graph.listMembers(from), [CONNECTORS, LAUNCH_SETTINGS])) {
       const edge = from.kind === "front" ? createRoutingEdge(route) : createConfiguredEdge(route);
-      if (edge) edges.add(from, edge);
+      if (edge && !isOwnName(from, route, graph)) edges.add(from, edge);
     }
 }
+
+/** Whether a route leads through a name that the caller itself is registered under, as both halves of a blue/green pair are. */
+const isOwnName = (from: CloudComponent, { links }: Route, graph: ServiceGraph): boolean =>
+  links.some(
+    ({ to }) =>
+      to.type === "aws_service_discovery_service" &&
+      graph.listOutgoing(to).some((link) => graph.findOwner(link.to) === from),
+  );
 
 /** An Azure gateway lists its pools in its own resource, so its targets are known to be interchangeable if it has one. */
 const isBackendPool = ({ type, values }: TerraformResource): boolean =>

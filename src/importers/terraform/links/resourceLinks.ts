@@ -39,6 +39,7 @@ const NAMED_TYPES: ReadonlyMap<string, RegExp> = new Map(
     azurerm_storage_account: /\.core\.windows\.net|storage_?account/i,
     azurerm_cosmosdb_account: /\.(?:documents|cosmos)\.azure\.com/,
     azurerm_redis_cache: /\.redis\.cache\.windows\.net/,
+    azurerm_managed_redis: /\.redis\.azure\.net/,
     azurerm_servicebus_namespace: /\.servicebus\.windows\.net/,
     "azurerm_mssql_server azurerm_sql_server": /\.database\.windows\.net/,
     "azurerm_postgresql_flexible_server azurerm_postgresql_server": /\.postgres\.database\.azure\.com/,
@@ -157,7 +158,10 @@ export class ResourceLinks {
       if (address.includes("terraform_remote_state.")) return this.findOutputTargets(setting, attribute, inventory);
       return INCIDENTAL_ATTRIBUTES.test(attribute) ? [] : (findResourceByAddress(inventory, address) ?? []);
     });
-    return [...marked, ...this.findMentioned(setting)];
+    // Pipelines pass an output of one root to the variable of the same name in the next. One word may be a coincidence.
+    const [, unset] = /⟦\|var\.(\w{1,80}) has no default⟧/.exec(setting.text) ?? [];
+    const passed = unset?.includes("_") ? this.findOutputTargets(setting, `outputs.${unset}`, inventory) : [];
+    return [...marked, ...passed, ...this.findMentioned(setting)];
   }
 
   /** Follows an output of remote state to the other root, if only one has an output of that name. */
@@ -200,6 +204,8 @@ export class ResourceLinks {
       text,
       ...words,
       ...labels,
+      // The name of a bucket may have dots in it.
+      text.split(/\.s3[.-]/)[0]!,
       ...words.filter((word) => word.split(":")[2] !== undefined).map(inArn),
     ]);
     const context = `${key} ${text.slice(0, 200)}`;
