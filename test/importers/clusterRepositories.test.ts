@@ -200,3 +200,55 @@ describe("dependencies", () => {
     expect(listCalled("users")).toEqual(["users"]);
   });
 });
+
+describe("stores whose address is hidden", () => {
+  const shop = writeApp("shop", { namespace: "shop", container: writeEnv({ DATABASE_HOST: "$HOST" }) });
+  const importSecret = (name: string) => ({ container: `envFrom: [{secretRef: {name: ${name}}}]` });
+
+  it("finds the only database in a shared namespace, beside an operator that is named like it", () => {
+    const operator = `---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: postgres, namespace: shared}
+spec: {chart: {spec: {chart: cloudnative-pg}}}
+`;
+    const shared = [
+      writeApp("pg", { namespace: "shared", image: "postgres" }),
+      writeApp("sso", { namespace: "shared" }),
+    ];
+    expect(readGraph(writeIngress("shop"), shop, operator, ...shared).edges).toEqual(["shop -> pg"]);
+  });
+
+  it("takes a Secret for a database's if it is named after a service", () => {
+    const product = writeApp("product", importSecret("productdb-secret"));
+    expect(readGraph(product, writeApp("films", importSecret("themoviedb"))).edges).toEqual(["product -> database"]);
+    const stores = ["productdb", "usersdb"].map((name) => writeApp(name, { image: "postgres" }));
+    const users = writeApp("users", importSecret("usersdb"));
+    expect(readGraph(product, users, ...stores).edges).toEqual(["product -> productdb", "users -> usersdb"]);
+  });
+
+  it.each([
+    [{ CACHE_HOST: "redis" }, ["product -> product-db", "product -> redis"]],
+    [{ CACHE_HOST: "redis", SEARCH_URL: "http://search" }, ["product -> redis", "product -> search"]],
+  ])("gives a store that another service uses to its namesake, unless that calls the user (%j)", (env, edges) => {
+    const graph = readGraph(
+      writeApp("product", { container: writeEnv(env) }),
+      writeApp("search", { container: writeEnv({ DB_HOST: "product-db" }) }),
+      writeApp("product-db", { image: "postgres" }),
+      writeApp("redis", { image: "redis" }),
+    );
+    expect(graph.edges).toEqual([...edges, "search -> product-db"]);
+  });
+});
+
+it.each([
+  ["acme/web", /run at least 2 replicas/, "placesPods"],
+  ["postgres", /^Add a standby on another node, with data replication/, "standbysFollow"],
+  ["zookeeper", /cluster that replicates its data/, expect.any(String)],
+])("proposes a fix that suits %s on one node", (image, change, design) => {
+  const [service] = read({ "all.yaml": writeApp("main", { image, pod: "nodeName: n1" }) }).services;
+  expect(service!.findings.find(({ code }) => code === "one-host")).toMatchObject({
+    change: expect.stringMatching(change),
+    effect: { fixed: { design } },
+  });
+});

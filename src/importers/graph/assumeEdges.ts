@@ -148,28 +148,26 @@ function listUsedServices(services: readonly Service[]): Set<string> {
 /** Lists the databases, caches and brokers that only admin tools, exporters or backups are seen to call. */
 function listUnusedStores(services: readonly Service[]): Service[] {
   const used = listUsedServices(services);
-  return services.filter(
-    (service) =>
-      !used.has(service.name) &&
-      !service.auxiliaryRole &&
-      /database|cache|broker/.test(getStoreKind(service)?.family ?? ""),
-  );
+  return services.filter((service) => !used.has(service.name) && isAddressedStore(service));
 }
 
-/** `orders-db` belongs to `orders`. */
+const isAddressedStore = (service: Service): boolean =>
+  !service.auxiliaryRole && /database|cache|broker/.test(getStoreKind(service)?.family ?? "");
+
+/** `orders-db` belongs to `orders`, even if others use it too, unless `orders` has such a store or calls a user of this one. */
 function assumeOwnStores(services: readonly Service[]): AssumedEdge[] {
   const toStem = (name: string): string => listDistinctiveWords(name).join("-");
-  const stores = new Set(services.filter(getStoreKind).map(({ name }) => name));
-  const owners = groupBy(
-    services.filter(
-      (service) => isApplication(service) && !listCalledServices(service).some((name) => stores.has(name)),
-    ),
-    ({ name }) => toStem(name),
-  );
-  return listUnusedStores(services).flatMap((store): AssumedEdge[] => {
-    const stem = toStem(store.name).replace(/-(?:postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis|cache)$/, "");
-    const [owner, ...others] = owners.get(stem) ?? [];
-    return owner && stem !== "" && others.length === 0 ? [[owner, store, `it is named after ${owner.name}`]] : [];
+  const families = new Map(services.map((service) => [service.name, getStoreKind(service)?.family]));
+  const called = new Map(services.map((service) => [service.name, new Set(listCalledServices(service))]));
+  const owners = groupBy(services.filter(isApplication), ({ name }) => toStem(name));
+  return services.filter(isAddressedStore).flatMap((store): AssumedEdge[] => {
+    const stem = toStem(store.name).replace(/-(?:postgres(?:ql)?|mysql|maria|mongo|redis|cache)$/, "");
+    const isSubstitute = (name: string) =>
+      families.get(name) === families.get(store.name) || called.get(name)?.has(store.name);
+    const [owner, other] = owners.get(stem) ?? [];
+    return owner && stem !== "" && !other && !listCalledServices(owner).some(isSubstitute)
+      ? [[owner, store, `it is named after ${owner.name}`]]
+      : [];
   });
 }
 

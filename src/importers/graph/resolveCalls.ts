@@ -9,6 +9,7 @@ import {
   getManagedName,
   getStoreKind,
   isApplication,
+  listCalledServices,
   runsContainers,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
@@ -42,8 +43,8 @@ class ServiceIndex {
   private readonly byHost = new Map<string, Service[]>();
   private readonly kinds = new Map<string, StoreKind | undefined>();
   private readonly stores: Service[];
-  /** The namespaces that hold an application. */
-  private readonly occupied: ReadonlySet<string | undefined>;
+  /** What applications are seen to call, each as "NETWORK NAME" with the network of the caller. */
+  private readonly used: ReadonlySet<string>;
   private readonly matching = new Map<string, { all: Service[]; byWord: Map<string, Service[]> }>();
 
   constructor(services: readonly Service[]) {
@@ -55,7 +56,9 @@ class ServiceIndex {
         getOrCompute(this.byHost, name, () => []).push(service);
       this.kinds.set(service.name, getStoreKind(service));
     }
-    this.occupied = new Set(services.filter(isApplication).map(({ network }) => network));
+    this.used = new Set(
+      services.filter(isApplication).flatMap((one) => listCalledServices(one).map((name) => `${one.network} ${name}`)),
+    );
     this.stores = services.filter(({ name, auxiliaryRole }) => this.kinds.get(name) && !auxiliaryRole);
   }
 
@@ -109,10 +112,10 @@ class ServiceIndex {
         for (const word of unique(listDistinctiveWords(store.name))) getOrCompute(words, word, () => []).push(store);
       return { all: stores, byWord: words };
     });
-    // A store in the namespace of another application is that one's own.
-    const isForeign = ({ network }: Service): boolean =>
+    // A store in the namespace of another application that is seen to use it is that one's own.
+    const isForeign = ({ name, network }: Service): boolean =>
       network !== caller.network &&
-      this.occupied.has(network) &&
+      this.used.has(`${network} ${name}`) &&
       [network, caller.network].every((one) => one?.startsWith("namespace "));
     if (all.length === 1 && !isForeign(all[0]!))
       return { store: all[0]!, reason: `the only ${describeKind(kind)} in the files` };

@@ -19,8 +19,9 @@ export const anyWord = (patterns: string): RegExp =>
 const COMMON_WORD =
   /^(?:\d+|.|service|svc|server|app|deployment|main|this|default|primary|cluster|instance|prod(?:uction)?|dev|staging|db|database|host|addr|ur[il]|secrets?|credentials|aws|from|in)$/;
 
-/** Lists the words of a name that tell it from others: `orders` for `orders-service`. */
+/** Lists the words of a name that tell it from others: `orders` for `orders-service` and `ordersdb`. */
 export const listDistinctiveWords = (name: string): string[] =>
   toWords(name)
+    .replace(/(?<=[a-z]{4})db\b/g, "")
     .split("-")
     .filter((word) => word !== "" && !COMMON_WORD.test(word));

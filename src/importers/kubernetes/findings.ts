@@ -134,18 +134,45 @@ const checkPersistence = ({ name, manifest, pod, container, software, store }: P
 
 const SPREAD = `Add \`topologySpreadConstraints\` with \`maxSkew: 1\`, \`topologyKey: ${HOSTNAME_LABEL_KEY}\`, \`whenUnsatisfiable: DoNotSchedule\` and a \`labelSelector\` for these pods.`;
 
+const REPLICATION =
+  "data replication and automatic failover. Raising the replica count alone does not replicate the data.";
+
+const withStandby = ({ zones }: PlacedWorkload): ImportedServicePatch => ({
+  design: "standbysFollow",
+  domains: buildZoneFailureDomains(assignZonesRoundRobin(2, zones)),
+  fields: { nodes: 2, pods: undefined, platform: undefined },
+});
+
+/** Returns the fix for a data store that is confined to one node. More pods help only if they replicate its data. */
+function planStoreOnSeveralNodes(workload: PlacedWorkload): Pick<ConfigFinding, "change" | "effect"> {
+  const { replicas, store, software } = workload;
+  if (replicas.value > 1) return { change: "Run each of its pods on a different node, with its own copy of the data." };
+  const cluster = store?.findings.find(({ code }) => code === "single-replica");
+  return cluster || software.needsQuorum
+    ? {
+        change: "Run it as a cluster that replicates its data across 3 nodes.",
+        effect: cluster?.effect ?? { metric: "downtime", fixed: withPods(workload, 3, 2) },
+      }
+    : {
+        change: `Add a standby on another node, with ${REPLICATION}`,
+        effect: { metric: "downtime", fixed: withStandby(workload) },
+      };
+}
+
 function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
-  const { name, at, nodes, volume, replicas, runsOn, eligible, manifest } = workload;
+  const { name, at, nodes, volume, replicas, runsOn, eligible, manifest, software } = workload;
   const base = { code: "one-host", severity: "warning", effect: buildSharedNodeEffect(workload) } as const;
   if (nodes.value === 1) {
     const text = `${name} can run on only one node (${nodes.origin}), so it is down whenever that node is down.`;
+    if (software.hasData) return { ...base, at: nodes.at ?? at, text, ...planStoreOnSeveralNodes(workload) };
     const action =
       manifest.kind === "Pod"
         ? "Make it a Deployment"
         : eligible.length === 1
           ? "Add another node that can run it"
           : "Allow it to run on other nodes";
-    return { ...base, at: nodes.at ?? at, text, change: `${action}, and run at least 2 replicas.` };
+    const files = volume ? ", move its files to shared storage" : "";
+    return { ...base, at: nodes.at ?? at, text, change: `${action}${files}, and run at least 2 replicas.` };
   }
   if (volume?.isShared && replicas.value > 1) {
     const text = `The ${replicas.value} pods of ${name} share a volume that only one node can mount. Pods on other nodes cannot start.`;
@@ -153,7 +180,7 @@ function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
       ...base,
       at: volume.at,
       text,
-      change: "Give each pod its own volume with `volumeClaimTemplates`, or use a `ReadWriteMany` volume.",
+      change: `Give each pod its own volume with \`volumeClaimTemplates\`, ${software.hasData ? "and replicate the data between them" : "or use a `ReadWriteMany` volume"}.`,
     };
   }
   const text = `All pods of ${name} currently run on ${extractLeadingIdentifier(runsOn[0])}. If that node fails, they all go down.`;
@@ -173,14 +200,7 @@ function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
   if (software.needsQuorum) return report("Run 3 replicas.", withPods(workload, 3, 2));
   if (service.fields.state?.value === "stateless")
     return report(`Set \`${replicas.origin}: 2\`.`, withPods(workload, 2));
-  return report(
-    "Add a standby with data replication and automatic failover. Raising the replica count alone does not replicate the data.",
-    {
-      design: "standbysFollow",
-      domains: buildZoneFailureDomains(assignZonesRoundRobin(2, workload.zones)),
-      fields: { nodes: 2, pods: undefined, platform: undefined },
-    },
-  );
+  return report(`Add a standby with ${REPLICATION}`, withStandby(workload));
 }
 
 function checkSpreadSelector(workload: PlacedWorkload): MaybeFinding {

@@ -1,5 +1,6 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { unique } from "../../kernel/collections.js";
+import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
 import type { KubernetesManifest } from "../kubernetes/manifests.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { createUnmodeledService, type ImportedService } from "../shared/importedService.js";
@@ -72,5 +73,7 @@ function releaseToService({ kind, name, namespace, metadata, spec }: KubernetesM
   return {
     ...createUnmodeledService(name, metadata.at, summary),
     hosts: names.flatMap((host) => (home ? [host, `${host}.${home}`] : [host])),
+    // An operator's release is often named like the stores that it runs.
+    auxiliaryRole: classifyAuxiliaryRole({ name: chart ?? "" }),
   };
 }

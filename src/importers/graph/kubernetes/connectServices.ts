@@ -11,6 +11,7 @@ import {
 import { classifyAuxiliaryRole, findIngressControllerKind } from "../auxiliaryRoles.js";
 import { formatIngressHost, getServiceLabel } from "../hostNames.js";
 import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../storeKinds.js";
+import { listDistinctiveWords, toWords } from "../words.js";
 import { indexConfigSources } from "./configSources.js";
 import { NamespacedIndex } from "./namespacedIndex.js";
 import { type ConfigReference, PodAddressReader } from "./podAddresses.js";
@@ -35,6 +36,7 @@ export function connectKubernetesServices(
   manifests: readonly KubernetesManifest[],
 ): ImportedService[] {
   const names = new Set(services.map(({ name }) => name));
+  const stems = new Set([...names].flatMap(listDistinctiveWords));
   const workloads = new Map(allWorkloads.map((workload) => [workload.name, workload]));
   const unmodeled = services.filter(({ name, stub }) => stub?.isUnmodeled && !workloads.has(name));
   const directory = new ServiceDirectory(manifests, allWorkloads, unmodeled);
@@ -112,7 +114,11 @@ export function connectKubernetesServices(
     return {
       ...service,
       dependsOn: [...(service.dependsOn ?? []), ...edges],
-      calls: [...calls, ...references.flatMap(inferStoreFromName), ...callIngressController(exposure)],
+      calls: [
+        ...calls,
+        ...references.flatMap((reference) => inferStoreFromName(reference, stems)),
+        ...callIngressController(exposure),
+      ],
       exposedBy: exposure && { at: exposure.at, origin: exposure.origin },
       auxiliaryRole,
       engine: service.engine ?? (auxiliaryRole ? undefined : inferEngine(workload)),
@@ -200,8 +206,16 @@ function throughService(call: CalledAddress, host: string, { name, spec }: Kuber
 }
 
 /** Takes a Secret that is named like a store as a sign of that store. If all its keys are imported, one is the address. */
-function inferStoreFromName({ label, source, at, origin, isOptional, isImported }: ConfigReference): CalledAddress[] {
-  const store = label.startsWith("Secret") && !isOptional ? findStoreKind(label)?.name : undefined;
+function inferStoreFromName(
+  { label, source, at, origin, isOptional, isImported }: ConfigReference,
+  stems: ReadonlySet<string>,
+): CalledAddress[] {
+  if (!label.startsWith("Secret") || isOptional) return [];
+  // `productdb` is a database if there is a `product`. `themoviedb` is not.
+  const isOwned = toWords(label)
+    .split("-")
+    .some((word) => word.endsWith("db") && stems.has(word.slice(0, -2)));
+  const store = findStoreKind(label)?.name ?? (isOwned && "database");
   return store ? [{ store, at, origin, isUncertain: !isImported || source?.isComplete }] : [];
 }
 
