@@ -252,3 +252,31 @@ it.each([
     effect: { fixed: { design } },
   });
 });
+
+describe("an operator's database with one pod on a local volume", () => {
+  const cluster = `---
+apiVersion: postgresql.cnpg.io/v1
+kind: Cluster
+metadata: {name: pg}
+spec: {instances: 1, storage: {storageClass: local-path}}
+`;
+  const listCodes = (job: string) =>
+    read({
+      "all.yaml": `${cluster}---\napiVersion: batch/v1\nkind: CronJob\nmetadata: {name: ${job}}\nspec: {jobTemplate: {spec: {template: {spec: {containers: [{name: a, image: a}]}}}}}\n`,
+    }).services[0]!.findings.map(({ code }) => code);
+
+  it("has one warning about redundancy, and none about backups if a CronJob makes them", () => {
+    expect(listCodes("pg-backup")).toEqual(["single-replica"]);
+    expect(listCodes("reports").sort()).toEqual(["no-backups", "single-replica"]);
+  });
+});
+
+it("does not reach a store through the ingress controller that also exposes it", () => {
+  const { edges } = readGraph(
+    writeApp("traefik", { image: "traefik" }),
+    writeApp("shop", { container: writeEnv({ CACHE_HOST: "redis" }) }),
+    writeApp("redis", { image: "redis" }),
+    ...["shop", "redis"].map(writeIngress),
+  );
+  expect(edges).toEqual(["shop -> redis", "shop -> traefik"]);
+});

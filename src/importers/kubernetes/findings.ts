@@ -143,11 +143,14 @@ const withStandby = ({ zones }: PlacedWorkload): ImportedServicePatch => ({
   fields: { nodes: 2, pods: undefined, platform: undefined },
 });
 
+const findSingleMemberFinding = ({ store }: PlacedWorkload): ConfigFinding | undefined =>
+  store?.findings.find(({ code }) => code === "single-replica");
+
 /** Returns the fix for a data store that is confined to one node. More pods help only if they replicate its data. */
 function planStoreOnSeveralNodes(workload: PlacedWorkload): Pick<ConfigFinding, "change" | "effect"> {
-  const { replicas, store, software } = workload;
+  const { replicas, software } = workload;
   if (replicas.value > 1) return { change: "Run each of its pods on a different node, with its own copy of the data." };
-  const cluster = store?.findings.find(({ code }) => code === "single-replica");
+  const cluster = findSingleMemberFinding(workload);
   return cluster || software.needsQuorum
     ? {
         change: "Run it as a cluster that replicates its data across 3 nodes.",
@@ -164,6 +167,8 @@ function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
   const base = { code: "one-host", severity: "warning", effect: buildSharedNodeEffect(workload) } as const;
   if (nodes.value === 1) {
     const text = `${name} can run on only one node (${nodes.origin}), so it is down whenever that node is down.`;
+    // Each further member of a cluster gets a local volume of its own, so the finding about the single pod suffices.
+    if (volume && nodes.at === volume.at && findSingleMemberFinding(workload)) return false;
     if (software.hasData) return { ...base, at: nodes.at ?? at, text, ...planStoreOnSeveralNodes(workload) };
     const action =
       manifest.kind === "Pod"

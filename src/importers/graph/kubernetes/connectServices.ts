@@ -117,7 +117,8 @@ export function connectKubernetesServices(
       calls: [
         ...calls,
         ...references.flatMap((reference) => inferStoreFromName(reference, stems)),
-        ...callIngressController(exposure),
+        // A store's route is for its administrators. Applications reach it directly.
+        ...(workload.software.hasData ? [] : callIngressController(exposure)),
       ],
       exposedBy: exposure && { at: exposure.at, origin: exposure.origin },
       auxiliaryRole,

@@ -27,6 +27,7 @@ const cloudNativePg: Operator = {
     const hasBackups =
       archives ||
       ["barmanObjectStore", "volumeSnapshot"].some((key) => spec.get("backup", key).exists) ||
+      index.list("CronJob", namespace).some((job) => /backup|dump/.test(job.name)) ||
       index.list("ScheduledBackup", namespace).some((backup) => backup.spec.get("cluster", "name").text === name);
     const own = pickKeys(spec, { failoverDelay: "failoverDelay", maxSyncReplicas: "maxSyncReplicas" });
     return [
