@@ -14,7 +14,7 @@ const unpackElement = (id: string) => unpack(document.getElementById(id)!.textCo
 
 const [view, core] = unpackElement("core");
 const urls: Partial<Record<EngineEdition, string>> = {};
-globalThis.getEngineUrl = (edition) => {
+window.getEngineUrl = (edition) => {
   urls[edition] ??= URL.createObjectURL(
     new Blob(['"use strict";(function(){', core!, ...(edition === "full" ? unpackElement("extension") : []), "})()"], {
       type: "text/javascript;charset=utf-8",
