@@ -34,7 +34,7 @@ const readScenario = (page: Page) => page.getByLabel("Scenario text").inputValue
 
 /** Waits for the status of the files to contain a text, and for the page to finish checking them. */
 async function waitForStatus(page: Page, text: string): Promise<void> {
-  await page.locator(".config-files[aria-busy=false] .outcome", { hasText: text }).waitFor();
+  await page.locator(".config-files[aria-busy=false] .review-status", { hasText: text }).waitFor();
   await waitForPlayback(page);
 }
 

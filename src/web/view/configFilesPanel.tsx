@@ -95,7 +95,7 @@ export function ConfigFilesPanel() {
         />
       )}
       {files.length > 0 && <OpenedFileList close={close} />}
-      <div role="status" class="outcome">
+      <div role="status" class="review-status">
         {problems.map((problem) => (
           <p key={problem} class="problem bad">
             {problem.split("`").map((part, i) => (i % 2 === 0 ? part : <code key={part}>{part}</code>))}
