@@ -278,3 +278,15 @@ describe("config files that describe no cluster of their own", () => {
     expect(importFolder({ ...files, "prod/server.properties": text }).names).toContain("kafka");
   });
 });
+
+it("takes a container for a job by its Dockerfile or script, unless it restarts or has a port", () => {
+  const { names } = importFolder({
+    "compose.yaml": `services:
+  app: {build: ., command: ./migrate-and-serve.sh, ports: ["80:80"]}
+  keys: {build: ., command: ./generate-keys.sh}
+  legacy: {build: {dockerfile: db-upgrade.dockerfile}}
+  thumbnails: {build: ., command: ./generate-thumbnails.sh, restart: always}
+`,
+  });
+  expect(names.toSorted()).toEqual(["Docker host", "app", "thumbnails"]);
+});

@@ -190,6 +190,14 @@ describe("dependencies between cloud resources", () => {
     );
   });
 
+  it("do not hide an AppSync API or a scaling schedule, which have no model", () => {
+    const { exposed, omissions } = read(
+      `aws_appsync_graphql_api.graph { }\naws_appautoscaling_scheduled_action.night { }${SUBNETS}${fargate("shop", 2)}`,
+    );
+    expect(exposed).toEqual(["graph"]);
+    expect(omissions).toContainEqual(expect.stringMatching(/^Scheduled scaling/));
+  });
+
   it("cross root modules through remote state and names", () => {
     const { edges } = read({
       "data/main.tf": `${DATABASE}\naws_dynamodb_table.carts { name = "shop-carts" }\naws_msk_cluster.events { }

@@ -201,6 +201,7 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
     "DynamoDB::GlobalTable": describeTable,
     "S3::Bucket": (get) => ({ bucket: get("BucketName") }),
     "SQS::Queue": (get) => ({ name: get("QueueName") }),
+    "AppSync::GraphQLApi": () => ({ type: "aws_appsync_graphql_api" }),
     "AmazonMQ::Broker": (get) => ({ type: "aws_mq_broker", deployment_mode: get("DeploymentMode") }),
     "OpenSearchService::Domain": "aws_opensearch_domain",
     "Elasticsearch::Domain": (get) => ({ cluster_config: [get("ElasticsearchClusterConfig")] }),

@@ -158,6 +158,9 @@ const listActiveProfiles = ({ variables }: ComposeApplication): string[] =>
 const JOB_NAME =
   /(^|[-_])(init|setup|migrat(e|or|ions?)|seed(er)?|prestart|flyway|liquibase|create-?(buckets?|topics?))($|[-_])/;
 
+/** The name of a Dockerfile or of a lone script that runs once. */
+const JOB_PROGRAM = /^[\w./-]{0,200}\b(?:upgrade|migrate|migrations?|generate|seed)\b[\w-]{0,40}\.(?:sh|dockerfile)$/i;
+
 function sortByLifetime(
   containers: readonly ComposeContainer[],
   profiles: readonly string[],
@@ -181,7 +184,10 @@ function sortByLifetime(
     const keepsRunning =
       /always|unless-stopped/.test(get("restart").text ?? "") ||
       (software.product === "cassandra" && /seed/.test(name));
-    return JOB_NAME.test(name) && !keepsRunning ? "one-off job, judging by the name" : undefined;
+    // What a container runs can show a job too, unless it answers on a port.
+    const programs = get("ports").exists ? [] : [get("build", "dockerfile").text, get("command").text];
+    const isJob = JOB_NAME.test(name) || programs.some((text = "") => JOB_PROGRAM.test(text));
+    return isJob && !keepsRunning ? "one-off job, judging by the name" : undefined;
   };
   const skipped = containers.filter(findSkipReason);
   for (const group of groupByKey(skipped, findSkipReason))

@@ -103,6 +103,8 @@ function withGatewayFindings(
   }));
 }
 
+const SCALING_SCHEDULE_TYPE = /^aws_(?:appautoscaling_scheduled_action|autoscaling_schedule)$/;
+
 /** Matches resource types that serve traffic, unlike networks, rules and roles. */
 const SERVING_TYPE =
   /_(lb|(nat|application)_gateway|accelerator|cluster|instance(_v\d)?|server|virtual_machine|domain|broker|cache|function|app|api|release|deployment|state_machine|user_pool|database|queue|key_vault|(search|signalr|web)_service|workers?_script)$/;
@@ -150,6 +152,12 @@ function noteRootLimits(
   const kinds = listTypes(others).map((type) =>
     type === "helm_release" ? "the cluster's add-ons (helm_release)" : type,
   );
+  const [schedule] = managed.filter(({ type }) => SCALING_SCHEDULE_TYPE.test(type));
+  if (schedule)
+    notes.omit(
+      schedule.at,
+      "Scheduled scaling. Time for which it leaves no instance running is not counted as downtime.",
+    );
   if (others[0]) notes.omit(others[0].at, `Outages and cost of ${unique(kinds).join(", ")}.`);
 }
 

@@ -50,6 +50,7 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   "aws_opensearch_domain aws_elasticsearch_domain": unmodeled("database", "Amazon OpenSearch Service", "opensearch"),
   aws_neptune_cluster: unmodeled("database", "Amazon Neptune", "neptune"),
   aws_memorydb_cluster: unmodeled("cache", "Amazon MemoryDB", "redis"),
+  aws_appsync_graphql_api: unmodeled("front", "AppSync"),
   aws_apprunner_service: unmodeled("application", "App Runner"),
   aws_elastic_beanstalk_environment: unmodeled("application", "Elastic Beanstalk"),
   "aws_lightsail_instance aws_lightsail_container_service": unmodeled("application", "Lightsail"),

@@ -29,6 +29,9 @@ export function describeEndToEnd(endToEnd: EndToEndReview): string {
     endToEnd.clustersWithoutWorkloads.length > 0 && "its Kubernetes workloads",
   );
   const missing = omitted.length > 0 ? `, not counting ${omitted.join(" or ")}` : "";
+  const [only, other] = entryPoints;
+  if (only && !other && unmodeled.some(({ name }) => name === only.name))
+    return `Expected downtime of what ${only.name} depends on: ${formatSeconds(downtimePerYear)}/year${missing}.`;
   const each = entryPoints.flatMap((entry) => entry.downtimePerYear ?? []);
   if (entryPoints.length === 1 || each.length === 0)
     return `Expected downtime of ${nameEntryPoints(endToEnd)}: ${formatSeconds(downtimePerYear)}/year${missing}.`;
@@ -96,7 +99,7 @@ function describeAvailability({ downtimePerYear, unmodeled, entryPoints }: EndTo
   if (downtimePerYear < SIX_NINES) return unmodeled.length > 0 ? undefined : "above 99.9999%";
   const scope =
     entryPoints.length > 1
-      ? ` for all of them together, as their outages add up to ${formatSeconds(downtimePerYear)}/year`
+      ? ` with all entry points up; one or more is down for ${formatSeconds(downtimePerYear)}/year`
       : "";
   return `${unmodeled.length > 0 ? "at most " : ""}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`;
 }

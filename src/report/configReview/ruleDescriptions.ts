@@ -50,7 +50,7 @@ const RULES: Readonly<Record<string, readonly [title: string, description: strin
     "Commit the value, or check a Terraform plan.",
   ],
   "no-standby": [
-    "The database has no standby",
+    "The data store has no standby",
     "The database has no standby to fail over to.",
     "Add a standby in another zone.",
   ],
