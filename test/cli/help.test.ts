@@ -6,6 +6,7 @@ import { describeCommandFlags } from "../../src/cli/help/flagCatalog.js";
 import { getFlagPlaceholder } from "../../src/cli/help/flagPlaceholders.js";
 import { RELATED_COMMANDS, RELATED_FLAGS } from "../../src/cli/help/relatedTerms.js";
 import { parseArguments } from "../../src/cli/runCommand.js";
+import { commitAll, writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import { runShards } from "./parallel/shardHelpers.js";
 import { runHasim } from "./runCli.js";
 
@@ -95,7 +96,8 @@ describe("the examples", () => {
     const args = toArguments(line);
     const shards = args[0] === "merge" && (await runShards("sweep n+1 --vary nodes=3,4 --runs 2", 2));
     const budget = /^(run|compare|sweep|verify)$/.test(args[0]!) ? ["--max-events", "20000"] : [];
-    const { code, stdout, stderr } = await runHasim([...args, ...budget], shards || files);
+    const repository = args.includes("--base") ? commitAll(writeRepository(files)) : undefined;
+    const { code, stdout, stderr } = await runHasim([...args, ...budget], shards || files, repository);
     expect(code, stderr).toBeLessThan(2);
     if (!args.includes("--out")) expect(stdout).not.toBe("");
   }

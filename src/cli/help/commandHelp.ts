@@ -26,7 +26,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, readonly CommandName[]>> = 
 
 export const COMMAND_HELP: Readonly<Record<CommandName, CommandHelp>> = {
   check: {
-    summary: "Find failover risks in config files, and errors in scenarios",
+    summary: "Review a repository or config files for downtime and risks",
     examples: [
       ["Estimate the downtime of the system in a repository", "hasim check ."],
       ["Write the comment for a pull request", "hasim check . --base main --format markdown"],

@@ -121,7 +121,7 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
         "Not modeled",
         unmodeled.length > 0 &&
           warning(
-            `${formatDistinctNames(unmodeled.map(({ name }) => name))} (needed; describe ${unmodeled.length > 1 ? "them" : "it"} in hasim.yaml)`,
+            `${formatDistinctNames(unmodeled.map(({ name }) => name))} (needed; ${review.repository ? `describe ${unmodeled.length > 1 ? "them" : "it"} in hasim.yaml` : "pass the config files too"})`,
           ),
       ),
       ...row(
