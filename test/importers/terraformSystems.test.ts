@@ -198,6 +198,12 @@ describe("dependencies between cloud resources", () => {
     expect(omissions).toContainEqual(expect.stringMatching(/^Scheduled scaling/));
   });
 
+  it("quote no value that is misplaced as an instance type", () => {
+    const [{ assumptions }] = read('aws_db_instance.a { instance_class = "hunter2pass" }').services;
+    expect(assumptions.join()).toContain("hasim has no price for this instance_class");
+    expect(assumptions.join()).not.toContain("hunter2");
+  });
+
   it("cross root modules through remote state and names", () => {
     const { edges } = read({
       "data/main.tf": `${DATABASE}\naws_dynamodb_table.carts { name = "shop-carts" }\naws_msk_cluster.events { }

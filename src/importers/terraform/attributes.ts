@@ -68,15 +68,18 @@ export type ImportedSize = ImportedValueWithOrigin<string | { cores: number; mem
 const assumeDefaultSize = (cause: string): ImportedSize =>
   createAssumedValue(undefined, `the default instance size for the price, because ${cause}`);
 
+/** Only a value with the shape of an instance type is quoted, because any other may be a misplaced secret. */
+const INSTANCE_TYPE_SHAPE =
+  /^(?:[a-z\d.-]{2,20}\.(?:nano|micro|small|medium|metal|\d{0,3}x?large)|Standard_\w{2,20}|[a-z]\d[a-z]?-[a-z]{4,8}-\d{1,3}g?)$/;
+
 /** Reads an instance type, or the first of a list. */
 export function readInstanceType(list: YamlConfigNode | undefined): ImportedSize | undefined {
   const node = list?.items[0] ?? list;
   if (!list || !node?.text) return undefined;
   const [name] = listKnownNames(node);
   if (name && parseInstanceName(name)) return { value: name, origin: getOriginalKey(list), at: node.at };
-  return assumeDefaultSize(
-    explainUnknownAttribute(node) ?? `hasim has no price for ${name ?? `this ${getOriginalKey(list)}`}`,
-  );
+  const label = name && INSTANCE_TYPE_SHAPE.test(name) ? name : `this ${getOriginalKey(list)}`;
+  return assumeDefaultSize(explainUnknownAttribute(node) ?? `hasim has no price for ${label}`);
 }
 
 /** Creates a size from cores and memory, which are not numbers if `node` or its neighbor could not be read. */
