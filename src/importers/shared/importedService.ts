@@ -132,7 +132,7 @@ export interface ImportedService {
   readonly mayBeInternal?: boolean | undefined;
   /** Set if it is exposed only on localhost. It is then no entry point beside a public one. */
   readonly isLocalOnly?: boolean | undefined;
-  /** Its Kubernetes namespace or Compose project, if the other services there can call it without being told how. */
+  /** Its Kubernetes namespace or Compose project, if the other services there can call it by its name alone. */
   readonly network?: string | undefined;
   /** What it is, if it does not serve the application's users: "monitoring", "a load generator", "a bastion host". */
   readonly auxiliaryRole?: string | undefined;

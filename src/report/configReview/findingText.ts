@@ -70,8 +70,8 @@ export function describeFindingEffect({ of, now, mended }: Effect): string {
 }
 
 /** Whether the downtime is under a second with and without the fix, so that its figures would say nothing. */
-const isNegligible = ({ of, now, mended }: Effect): boolean =>
-  of === "downtime" && (now.mean ?? 1) < 1 && (mended?.mean ?? 0) < 1;
+const isNegligible = ({ of: metric, now: before, mended: after }: Effect): boolean =>
+  metric === "downtime" && (before.mean ?? 1) < 1 && (after?.mean ?? 0) < 1;
 
 /**
  * Builds a finding: its title, its location, what happens, the fix, and the effect of the fix. Other services with the
