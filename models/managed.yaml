@@ -30,6 +30,9 @@ managed:
   aws-api-gateway:
     sla: {value: 99.95%, grade: vendor, source: "SLA list, January 2023"}
     price: {value: $420/y, grade: assumed, source: 10 million requests a month}
+  aws-appsync:
+    sla: {value: 99.95%, grade: assumed, source: "the AppSync SLA for the Beijing region, 15 June 2021; not confirmed for the others"}
+    price: {value: $480/y, grade: assumed, source: 10 million requests a month}
   aws-route53:
     sla: {value: 100%, grade: vendor, source: "SLA list, January 2023"}
     price: {value: $54/y, grade: assumed, source: one zone and 10 million queries a month}

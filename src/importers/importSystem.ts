@@ -21,6 +21,7 @@ import type { ServiceWithConfigFormat } from "./graph/serviceTraits.js";
 import { kubernetesImporter } from "./kubernetes/importer.js";
 import { mergeImportedServices } from "./mergeServices.js";
 import { toStandaloneService } from "./pooledServices.js";
+import { fillInPresetValues } from "./presetValues.js";
 import { adviseOnHelmValues, recognizeUnsupportedFile, resemblesHelmValues } from "./recognized/unsupportedFiles.js";
 import { IMPORTERS } from "./registry.js";
 import type { UnknownServiceName } from "./settings/applySettings.js";
@@ -135,7 +136,7 @@ function importFiles(
     entryPoints,
     unknownNames,
   } = linkServices(foldDockerHost(foldNodePools(mergeImportedServices(imported))), notes, settings);
-  const checked = linked.map((service) => applyDaemonSettingLimits(service, catalog));
+  const checked = linked.map((service) => applyDaemonSettingLimits(fillInPresetValues(service, catalog), catalog));
   if (settings) notes.problems.push(...validateSettingsInStack(checked, settings, catalog));
   // A service of a named file with errors is incomplete, so more errors about it would only mislead.
   const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, catalog, notes) : [];

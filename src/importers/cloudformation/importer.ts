@@ -54,8 +54,8 @@ export function translateTemplates(
   const shared = new Set([...byName].flatMap(([name, all]) => (unique(all.map(({ stack }) => stack))[1] ? name : [])));
   return found.map(({ resource, stack }) => {
     const translatedFrom = resource.translatedFrom!;
-    // A name that several stacks use gets its stack's as a prefix.
-    const name = `${stack.parent?.resource.key ?? stack.name}.${translatedFrom.name}`;
+    // A name that several stacks use gets its stack's as a prefix: `orders` for orders/template.yaml.
+    const name = `${stack.parent?.resource.key ?? stack.name.replace(/\/template\.ya?ml$/, "")}.${translatedFrom.name}`;
     return shared.has(translatedFrom.name) ? { ...resource, translatedFrom: { ...translatedFrom, name } } : resource;
   });
 }

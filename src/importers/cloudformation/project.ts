@@ -7,6 +7,7 @@ import { inferEnvironment } from "../repository/environments.js";
 import { getFileName } from "../repository/paths.js";
 import type { Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
 import { cloudFormationImporter } from "./importer.js";
+import { isSamConfig, parseSamOverrides } from "./samConfig.js";
 import { isCloudFormationTemplate, type ParameterizedTemplateFile, parseTemplate } from "./template.js";
 
 interface TemplateFile {
@@ -17,6 +18,8 @@ interface TemplateFile {
 interface ParameterFile {
   readonly file: string;
   readonly parameters: YamlConfigNode;
+  /** For a `samconfig.toml`, the environment that these values are for. */
+  readonly section?: string;
 }
 
 const SAMPLE = /(^|\/)(examples?|samples?)\//;
@@ -26,7 +29,7 @@ export const cloudFormationProjectFormat: ProjectFormat = {
   name: cloudFormationImporter.name,
   find(files) {
     const texts = files.paths
-      .filter((file) => /\.(json|ya?ml|template)$/.test(file))
+      .filter((file) => /\.(json|ya?ml|template)$/.test(file) || isSamConfig(file))
       .map((file) => ({ file, text: undefinedIfThrows(() => files.read(file)) ?? "" }));
     const parameterFiles = texts.flatMap(parseParameterFile);
     if (parameterFiles.length === 0) return { projects: [], claimed: [] };
@@ -43,8 +46,14 @@ export const cloudFormationProjectFormat: ProjectFormat = {
   },
 };
 
-/** Parses the AWS CLI's list of `ParameterKey` and `ParameterValue`, or CodePipeline's `Parameters` object. */
+/** Parses the AWS CLI's list of `ParameterKey` and `ParameterValue`, CodePipeline's `Parameters` object, or SAM's overrides. */
 function parseParameterFile({ file, text }: ImportedTextFile): ParameterFile[] {
+  if (isSamConfig(file))
+    return [...parseSamOverrides({ file, text })].map(([section, entries]) => ({
+      file,
+      section,
+      parameters: createYamlMapping(entries[0]!, entries),
+    }));
   if (!/\bParameterKey\b|"Parameters"/.test(text) || isCloudFormationTemplate(text)) return [];
   const [root] = undefinedIfThrows(() => parseYamlConfigDocuments(createImportedTextFile(file, text))) ?? [];
   if (!root) return [];
@@ -90,7 +99,8 @@ function listProjects(source: ImportedTextFile, variants: readonly ParameterFile
     // `network-prod.json` and `app-prod.json` belong to one environment.
     const name = getFileName(values.file).replace(getStem(path), "");
     const folders = values.file.split("/").slice(0, -1);
-    const environment = inferEnvironment(folders, name, variants.length > 1 ? name : undefined);
+    const variant = values.section ?? (variants.length > 1 ? name : undefined);
+    const environment = inferEnvironment(folders, name, variant === "default" ? undefined : variant);
     return { path, render: render(values), ...(environment && { variant: values.file, environment }) };
   });
   const shared = projects.find(({ variant }) => !variant) ?? { path, render: render() };

@@ -61,6 +61,10 @@ const describeFunction = (get: PropertyReader): ResourceTranslation => ({
   environment: [{ variables: get("Environment.Variables") }],
 });
 
+const describeSearchNodes = (get: PropertyReader): TranslatedValue => [
+  { instance_count: get("InstanceCount"), zone_awareness_enabled: get("ZoneAwarenessEnabled") },
+];
+
 const describeTable = (get: PropertyReader): ResourceTranslation => ({
   type: "aws_dynamodb_table",
   name: get("TableName"),
@@ -203,8 +207,13 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
     "SQS::Queue": (get) => ({ name: get("QueueName") }),
     "AppSync::GraphQLApi": () => ({ type: "aws_appsync_graphql_api" }),
     "AmazonMQ::Broker": (get) => ({ type: "aws_mq_broker", deployment_mode: get("DeploymentMode") }),
-    "OpenSearchService::Domain": "aws_opensearch_domain",
-    "Elasticsearch::Domain": (get) => ({ cluster_config: [get("ElasticsearchClusterConfig")] }),
+    "OpenSearchService::Domain": (get) => ({
+      type: "aws_opensearch_domain",
+      cluster_config: describeSearchNodes(prefixed(get, "ClusterConfig")),
+    }),
+    "Elasticsearch::Domain": (get) => ({
+      cluster_config: describeSearchNodes(prefixed(get, "ElasticsearchClusterConfig")),
+    }),
     "Lambda::Function": describeFunction,
     "Lambda::Url": (get) => ({
       type: "aws_lambda_function_url",
@@ -226,7 +235,7 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
     "ApiGateway::Method": (get) => ({ type: "aws_api_gateway_integration", uri: get("Integration.Uri") }),
     "Route53::RecordSet": (get) => ({
       type: "aws_route53_record",
-      alias: [{ name: get("AliasTarget.DNSName") }],
+      alias: [{ name: get("AliasTarget.DNSName"), evaluate_target_health: get("AliasTarget.EvaluateTargetHealth") }],
       records: get("ResourceRecords"),
       failover_routing_policy: [{ type: get("Failover") }],
     }),
@@ -243,6 +252,7 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
     "CloudFormation::Stack": "module",
     "Serverless::Application": "module",
     "Serverless::Function": describeFunction,
+    "Serverless::GraphQLApi": "aws_appsync_graphql_api",
     "Serverless::SimpleTable": describeTable,
     "Serverless::Api": (get) => ({ type: "aws_api_gateway_rest_api", body: get("DefinitionBody") }),
     "Serverless::HttpApi": (get) => ({ type: "aws_apigatewayv2_api", body: get("DefinitionBody") }),

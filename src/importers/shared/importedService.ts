@@ -1,6 +1,7 @@
 import type { ArchitectureTraits } from "../../cluster/architectureTraits.js";
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { FaultKind } from "../../platforms/platformFailoverModel.js";
 
 /** The value of a scenario field, and where it comes from. */
@@ -15,6 +16,8 @@ export interface ImportedValueWithOrigin<T = unknown> {
   readonly formatTime?: (seconds: number) => string;
   /** Set if the file cannot determine the value. The result says so, and a value from another file takes precedence. */
   readonly isAssumed?: true;
+  /** For a field of a `standalone` form: computes the value, because importers have no preset catalog. */
+  readonly readPresets?: (catalog: PresetCatalog) => T;
 }
 
 /** Imported values by scenario path: `nodes`, `platform.settings.ttl`. */

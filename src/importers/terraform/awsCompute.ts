@@ -5,6 +5,7 @@ import { type ConfigFinding, createAssumedValue } from "../shared/importedServic
 import {
   createSize,
   findSetting,
+  formatLocalName,
   formatSettings,
   getAttribute,
   getResourceName,
@@ -23,14 +24,13 @@ import {
   findSubnetZones,
 } from "./awsNetwork.js";
 import { runsOnlyFargatePods } from "./kubernetes/translateWorkloads.js";
-import { EKS_WORKLOAD } from "./kubernetes/workload.js";
+import { MODELED_WORKLOAD } from "./kubernetes/workload.js";
 import { createSingleMachineGroup, type TerraformMachineGroup, type TerraformResourceReaders } from "./machineGroup.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
-import { findReferencedResources, findReferringResources, findResourceByAddress } from "./references.js";
-import { readDatabaseModule } from "./remoteDatabases.js";
-import { findTaskCount } from "./remoteModules.js";
+import { findReferencedResources, findReferringResources } from "./references.js";
+import { findRegion } from "./regions.js";
 
-const SPREAD_FIX = "Give it subnets in two or three zones.";
+export const SPREAD_FIX = "Give it subnets in two or three zones.";
 
 /** Says how to get two instances: by raising `key`, and those of the bounds that are lower. */
 function formatScaleFix(
@@ -149,7 +149,7 @@ function readEcsService(
     label: isFargate ? "ECS on Fargate" : "ECS on EC2",
     role: "containers",
     nodes:
-      count.value === 0 && balancer && !isIdleColor(resource, inventory)
+      count.value === 0 && balancer && !isIdleTwin(resource, inventory)
         ? createAssumedValue(
             1,
             `${getResourceName(resource)} runs 1 task although ${count.origin} is 0, since a load balancer sends it traffic`,
@@ -169,11 +169,19 @@ function readEcsService(
   };
 }
 
-/** Whether a service is one half of a blue/green pair whose other half has tasks. */
-function isIdleColor({ address }: TerraformResource, inventory: TerraformInventory): boolean {
-  const swapped = address.replace(/blue|green/g, (color) => (color === "blue" ? "green" : "blue"));
-  const other = swapped === address ? undefined : findResourceByAddress(inventory, swapped);
-  return other !== undefined && other.values.get("desired_count").text !== "0";
+/** Whether the other half of a blue/green pair has tasks, or the same service in another region does. */
+function isIdleTwin(service: TerraformResource, inventory: TerraformInventory): boolean {
+  const swapped = service.address.replace(/blue|green/g, (color) => (color === "blue" ? "green" : "blue"));
+  const isCopy = (other: TerraformResource): boolean =>
+    findRegion(other) !== findRegion(service) &&
+    (formatLocalName(other) === formatLocalName(service) ||
+      other.values.get("name").text === service.values.get("name").text);
+  return inventory.resources.some(
+    (other) =>
+      other.type === service.type &&
+      other.values.get("desired_count").text !== "0" &&
+      (other.address === swapped || isCopy(other)),
+  );
 }
 
 /** Whether a service without a launch type runs on EC2, which is the default, and not on its cluster's Fargate. */
@@ -188,42 +196,6 @@ const hasContainerHosts = memoize(
     resources.some((other) => isAutoScalingGroup(other) || other.values.get("user_data").text?.includes("ECS_CLUSTER")),
   new WeakMap(),
 );
-
-/** Reads a remote module whose name and inputs show that it is an ECS service or a database. */
-function readRemoteModule(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup[] {
-  const count = findTaskCount(resource, inventory);
-  if (!count) return flattenAndDropFalsy(readDatabaseModule(resource, inventory));
-  const isFargate = resource.values.get("launch_type").text !== "EC2";
-  const subnets = resource.values.keyedEntries.find(([key]) => /subnet(?:s|_ids)$/.test(key))?.[0];
-  const group: TerraformMachineGroup = {
-    label: isFargate ? "ECS on Fargate" : "ECS on EC2",
-    role: "containers",
-    nodes: readNodeCount(count),
-    zones: subnets ? findSubnetZones(inventory, resource, subnets) : [],
-    managed: { zonal: isFargate ? "aws-ecs-fargate" : "aws-ecs", unit: "task" },
-    isReplaced: true,
-    assumed: ["a remote module that is named after ECS, and is given a number of tasks, is one ECS service"],
-    fix: `Set ${formatSettings(resource, { [count.key]: 2 })}.`,
-    spreadFix: SPREAD_FIX,
-  };
-  return [group];
-}
-
-/** Reads the pods of a Helm release or of the Kubernetes provider, which fail and are replaced as ECS tasks are. */
-function readEksWorkload({ values }: TerraformResource): TerraformMachineGroup {
-  const isFargate = values.get("labels", "fargate").text === "true";
-  return {
-    label: isFargate ? "EKS on Fargate" : "Pods on EKS",
-    role: "containers",
-    nodes: readNodeCount(values.get("replicas")),
-    zones: listKnownNames(values.get("labels", "zones")),
-    managed: { zonal: isFargate ? "aws-ecs-fargate" : "aws-ecs", unit: "pod" },
-    isReplaced: true,
-    assumed: ["pods that Terraform creates are spread over the zones, and fail as often as ECS tasks"],
-    fix: values.get("labels", "fix").text!,
-    spreadFix: "Give the cluster subnets in two or three zones.",
-  };
-}
 
 const isAutoScalingGroup = ({ type }: TerraformResource): boolean => type === "aws_autoscaling_group";
 
@@ -255,7 +227,7 @@ function readEksCluster(resource: TerraformResource, inventory: TerraformInvento
     findReferringResources(inventory, resource, /^aws_eks_node_group$/, "cluster_name").length > 0 ||
     inventory.resources.some((other) => isAutoScalingGroup(other) && findTaggedCluster(inventory, other) === resource);
   const isFargate = runsOnlyFargatePods(inventory);
-  if (hasNodes || (isFargate && inventory.resources.some(({ type }) => type === EKS_WORKLOAD))) return [];
+  if (hasNodes || (isFargate && inventory.resources.some(({ type }) => type === MODELED_WORKLOAD))) return [];
   const reason = isFargate
     ? "3 pods on Fargate, each of which counts as a node"
     : "3 nodes, because the files have no node group for the cluster";
@@ -277,6 +249,4 @@ export const AWS_COMPUTE_TERRAFORM_READERS: TerraformResourceReaders = {
   aws_ecs_service: readEcsService,
   aws_eks_node_group: readEksNodeGroup,
   aws_eks_cluster: readEksCluster,
-  module: readRemoteModule,
-  [EKS_WORKLOAD]: readEksWorkload,
 };

@@ -25,7 +25,6 @@ import {
   countNodesWithStandby,
   createSingleMachineGroup,
   noBackupsFinding,
-  READ_REPLICA,
   SYNC_REPLICATION_FIELDS,
   type TerraformMachineGroup,
   type TerraformResourceReaders,
@@ -41,20 +40,26 @@ const CLUSTER_INSTANCE = /^aws_(rds|docdb)_cluster_instance$/;
 const readEngine = ({ values }: TerraformResource, otherwise: string): string =>
   listKnownNames(values.get("engine"))[0] ?? otherwise;
 
-function readRdsInstance(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup | string {
+function readRdsInstance(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
   const { values } = resource;
-  if (
+  const isReadReplica = Boolean(
     values.get("replicate_source_db").text ||
-    findReferencedResources(inventory, resource, "aws_db_instance", "replicate_source_db")[0]
-  )
-    return READ_REPLICA;
+      findReferencedResources(inventory, resource, "aws_db_instance", "replicate_source_db")[0],
+  );
   const multiAz = readChoice(values.get("multi_az"), "false");
   const hasStandby = multiAz.value === "true";
   const retention = values.get("backup_retention_period");
   // AWS Backup can take the place of the database's own backups.
   const isBackedUp = findReferringResources(inventory, resource, /^aws_backup_selection$/, "resources").length > 0;
   return {
-    label: multiAz.isAssumed ? "RDS" : hasStandby ? "RDS with Multi-AZ" : "RDS without Multi-AZ",
+    isReadReplica,
+    label: isReadReplica
+      ? "RDS read replica"
+      : multiAz.isAssumed
+        ? "RDS"
+        : hasStandby
+          ? "RDS with Multi-AZ"
+          : "RDS without Multi-AZ",
     role: "database",
     engine: readEngine(resource, "database"),
     nodes: countNodesWithStandby(multiAz, hasStandby),
@@ -66,6 +71,7 @@ function readRdsInstance(resource: TerraformResource, inventory: TerraformInvent
     findings: flattenAndDropFalsy<ConfigFinding>(
       (retention.text ?? "0") === "0" &&
         !isBackedUp &&
+        !isReadReplica &&
         noBackupsFinding(resource, retention, `Set ${formatSettings(resource, { backup_retention_period: 7 })}.`),
     ),
   };

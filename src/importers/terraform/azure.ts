@@ -1,5 +1,5 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { type ConfigFinding, createAssumedValue } from "../shared/importedService.js";
+import { createAssumedValue } from "../shared/importedService.js";
 import {
   createProviderDefault,
   createSize,
@@ -19,7 +19,6 @@ import {
   countAutoscaledInstances,
   countNodesWithStandby,
   createSingleMachineGroup,
-  READ_REPLICA,
   SYNC_REPLICATION_FIELDS,
   type TerraformMachineGroup,
   type TerraformResourceReaders,
@@ -91,13 +90,14 @@ const readScaleSet = (resource: TerraformResource, inventory: TerraformInventory
   isSpot: isSpot(resource),
 });
 
-function readFlexibleServer(resource: TerraformResource): TerraformMachineGroup | string {
+function readFlexibleServer(resource: TerraformResource): TerraformMachineGroup {
   const { values, type } = resource;
-  if (values.get("create_mode").text === "Replica") return READ_REPLICA;
+  const isReadReplica = values.get("create_mode").text === "Replica";
   const engine = type.includes("mysql") ? "mysql" : "postgresql";
   const mode = readChoice(getAttribute(values, "high_availability", "mode"), "Disabled");
   return {
-    label: "Azure flexible server",
+    label: isReadReplica ? "Azure read replica" : "Azure flexible server",
+    isReadReplica,
     role: "database",
     engine,
     nodes: countNodesWithStandby(mode, mode.value !== "Disabled"),
@@ -110,15 +110,15 @@ function readFlexibleServer(resource: TerraformResource): TerraformMachineGroup 
 }
 
 /** Reads a single server, the retired predecessor of the flexible one. */
-function readSingleServer(resource: TerraformResource): TerraformMachineGroup | string {
+function readSingleServer(resource: TerraformResource): TerraformMachineGroup {
   const group = readFlexibleServer(resource);
   const fix = 'Migrate to a flexible server with `high_availability { mode = "ZoneRedundant" }`.';
-  return typeof group === "string" ? group : { ...group, label: "Azure single server", fix };
+  return { ...group, label: "Azure single server", fix };
 }
 
 /** Reads an Azure SQL database. It always has a spare node, which is not charged for. */
 function readSqlDatabase({ values, at }: TerraformResource): TerraformMachineGroup | string {
-  if (values.get("create_mode").text?.endsWith("Secondary")) return READ_REPLICA;
+  if (values.get("create_mode").text?.endsWith("Secondary")) return "a geo-secondary, whose failover is not modeled";
   const sku = values.get("sku_name");
   // The DTU tiers, Basic and S0 to S3, cost a fraction of a vCore.
   const dtuCores = { Basic: 0.03, S0: 0.08, S1: 0.16, S2: 0.4, S3: 0.8 };
@@ -162,7 +162,8 @@ function readRedisCache(resource: TerraformResource): TerraformMachineGroup {
   };
 }
 
-/** Reads Azure Managed Redis, whose replica is in another zone. The number in its SKU is roughly its memory in GB. */
+/** Reads Azure Managed Redis, whose replica is in another zone and exists by default, according to the provider's
+ * documentation of `azurerm_managed_redis`. The number in its SKU is roughly its memory in GB. */
 function readManagedRedis({ values }: TerraformResource): TerraformMachineGroup {
   const [sku, replica] = [values.get("sku_name"), readChoice(values.get("high_availability_enabled"), "true")];
   const gigabytes = Math.max(0.5, Number(/_[A-Z](\d+)$/.exec(sku.text ?? "")?.[1]));
@@ -190,7 +191,7 @@ function readPlanSize(sku: YamlConfigNode, apps: number): ImportedSize {
 
 const PLAN_KEYS = ["service_plan_id", "app_service_plan_id"];
 
-function readWebApp(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
+export function readWebApp(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
   const [plan] = PLAN_KEYS.flatMap((key) =>
     findReferencedResources(inventory, resource, /^azurerm_(app_)?service_plan$/, key).filter(({ isData }) => !isData),
   );
@@ -204,7 +205,9 @@ function readWebApp(resource: TerraformResource, inventory: TerraformInventory):
   } as const;
   if (!plan)
     return { ...base, nodes: createAssumedValue(2, "2 instances, because its plan is not in the files"), zones: [] };
-  const apps = PLAN_KEYS.flatMap((key) => findReferringResources(inventory, plan, /_(web_app|app_service)$/, key));
+  const apps = PLAN_KEYS.flatMap((key) =>
+    findReferringResources(inventory, plan, /_(web_app|app_service)$|^module$/, key),
+  );
   const workers = plan.values.get("worker_count");
   return {
     ...base,
@@ -274,15 +277,6 @@ function readNodePool(resource: TerraformResource, inventory: TerraformInventory
     spreadFix: `Set ${formatSettings(resource, { zones: ["1", "2", "3"] })}.`,
     isSpot: isSpot(resource),
   };
-}
-
-/** Reports a storage account whose copies in its own region are all in one zone. */
-export function checkStorageRedundancy(resource: TerraformResource, name: string): ConfigFinding[] {
-  const { text = "", at } = resource.values.get("account_replication_type");
-  if (!/^(?:LRS|(?:RA)?GRS)$/.test(text)) return [];
-  const change = `Set ${formatSettings(resource, { account_replication_type: text.replace(/L?RS$/, "ZRS") })}.`;
-  const problem = `${name} uses ${text}, so it is down whenever one zone fails. Its figure does not include that.`;
-  return [{ code: "one-zone", severity: "warning", at, text: problem, change }];
 }
 
 export const AZURE_TERRAFORM_READERS: TerraformResourceReaders = {

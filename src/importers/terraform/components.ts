@@ -10,18 +10,20 @@ import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";
 import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
 import { AWS_BALANCER } from "./awsNetwork.js";
-import { AZURE_TERRAFORM_READERS, checkStorageRedundancy } from "./azure.js";
+import { AZURE_TERRAFORM_READERS } from "./azure.js";
 import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
-import { checkSinglePod, isWorkload } from "./kubernetes/workload.js";
+import { checkSinglePod, isWorkload, MODELED_WORKLOAD, readPods } from "./kubernetes/workload.js";
 import { findTierAddress, type TerraformMachineGroup } from "./machineGroup.js";
 import { buildUsageBasedForm } from "./managedForm.js";
 import { OTHER_TERRAFORM_READERS } from "./otherProviders.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
 import { findResourceByAddress } from "./references.js";
 import { type CloudRegion, createRegionLookup, findCommonestRegion, findRegion } from "./regions.js";
+import { readRemoteModule } from "./remoteServices.js";
 import type { ServiceKind } from "./serviceKind.js";
 import { findServiceType, guessStoreType, type ServiceType } from "./serviceTypes.js";
+import { checkStoreRedundancy } from "./storeRedundancy.js";
 
 /** A root module, a plan, a state or a CloudFormation template. */
 export interface TerraformRoot {
@@ -60,6 +62,8 @@ export const MACHINE_GROUP_READERS = new Map(
     ...AZURE_TERRAFORM_READERS,
     ...GCP_TERRAFORM_READERS,
     ...OTHER_TERRAFORM_READERS,
+    module: readRemoteModule,
+    [MODELED_WORKLOAD]: readPods,
   }),
 );
 
@@ -186,7 +190,8 @@ function checkDatabaseReplaced(
 function nameDrafts(drafts: readonly Draft[]): string[] {
   const short = drafts.map(({ root, address, resources }) => {
     const { translatedFrom } = findResourceByAddress(root.inventory, address) ?? resources[0]!;
-    const pattern = /\bmodule\.|\[0\]|\.(aws|azurerm|google|hcloud|digitalocean|proxmox)_\w+(\.this(?![\w-]))?/g;
+    const pattern =
+      /\bmodule\.|\[0\]|(?<!^data)\.(aws|azurerm|google|hcloud|digitalocean|proxmox)_\w+(\.this(?![\w-]))?/g;
     return (translatedFrom?.name ?? address).replace(pattern, "");
   });
   const byName = groupBy(drafts.keys(), (i) => short[i]);
@@ -257,7 +262,7 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
     resources,
     kind,
     region: region.name,
-    isOptional: type?.isOptional === true,
+    isOptional: (type?.isOptional ?? groups[0]?.isReadReplica) === true,
     isSpot: groups.some(({ isSpot }) => isSpot),
     service: {
       ...service,
@@ -288,11 +293,11 @@ function buildService(
   const { at } = resources[0]!;
   const { managed, label, engine } = type;
   if (!managed) {
-    const findings = isWorkload(resources[0]!) ? checkSinglePod(resources[0]!, name) : undefined;
+    const findings = (isWorkload(resources[0]!) ? checkSinglePod : checkStoreRedundancy)(resources[0]!, name);
     return { ...createUnmodeledService(name, at, `${name} (${label})`), engine, findings };
   }
   const title = label ?? MANAGED_PRODUCTS.get(managed)!.title;
   const summary = resources.length > 1 ? `${title}, ${resources.length} resources` : title;
   const form = buildUsageBasedForm({ value: managed, origin: title, at }, region);
-  return { name, at, summary, engine, ...form, findings: checkStorageRedundancy(resources[0]!, name) };
+  return { name, at, summary, engine, ...form, findings: checkStoreRedundancy(resources[0]!, name) };
 }

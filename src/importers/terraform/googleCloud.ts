@@ -20,7 +20,6 @@ import {
   countNodesWithStandby,
   createSingleMachineGroup,
   noBackupsFinding,
-  READ_REPLICA,
   SYNC_REPLICATION_FIELDS,
   type TerraformMachineGroup,
   type TerraformResourceReaders,
@@ -123,17 +122,18 @@ function readClusterPools(cluster: TerraformResource, inventory: TerraformInvent
     : pools.map((pool) => readNodePool(pool, cluster));
 }
 
-function readCloudSql(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup | string {
+function readCloudSql(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
   const { values, type } = resource;
   const key = "master_instance_name";
-  if (values.get(key).text || findReferencedResources(inventory, resource, type, key)[0]) return READ_REPLICA;
+  const isReadReplica = Boolean(values.get(key).text || findReferencedResources(inventory, resource, type, key)[0]);
   const setting = (...path: string[]) => getAttribute(values, "settings", ...path);
   const availability = readChoice(setting("availability_type"), "ZONAL");
   const isRegional = availability.value === "REGIONAL";
   const backups = setting("backup_configuration", "enabled");
   const configuration = setting("backup_configuration");
   return {
-    label: "Cloud SQL",
+    isReadReplica,
+    label: isReadReplica ? "Cloud SQL read replica" : "Cloud SQL",
     role: "database",
     engine: listKnownNames(values.get("database_version"))[0]?.split("_")[0]?.toLowerCase() ?? "database",
     nodes: countNodesWithStandby(availability, isRegional),
@@ -144,6 +144,7 @@ function readCloudSql(resource: TerraformResource, inventory: TerraformInventory
     failover: SYNC_REPLICATION_FIELDS,
     findings: flattenAndDropFalsy<ConfigFinding>(
       !isRegional &&
+        !isReadReplica &&
         (backups.text ?? "false") === "false" &&
         noBackupsFinding(
           resource,

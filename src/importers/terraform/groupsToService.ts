@@ -1,4 +1,5 @@
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { getPreset } from "../../input/presets/defaultsTracker.js";
 import { maxBy, sumBy, unique } from "../../kernel/collections.js";
 import { parseInstanceName } from "../../scenario/prices/instanceSizes.js";
 import { buildOnePodPerNodeFields } from "../kubernetes/nodes.js";
@@ -150,7 +151,7 @@ function buildRedundancyPatch(
     : buildClusterForm(group, nodes, zones, region);
   const values = Object.fromEntries(Object.entries(fields).map(([path, field]) => [path, field?.value]));
   // A platform's settings are in the file's units, and two nodes gain the same with or without them.
-  const kept = Object.entries(values).filter(([path]) => !path.startsWith("platform."));
+  const kept = Object.entries(values).filter(([path]) => !path.startsWith("platform.") && !fields[path]?.readPresets);
   return {
     ...(design && { design }),
     domains,
@@ -178,11 +179,13 @@ const INSTANCE_FAILURES: ImportedValueWithOrigin = {
   value: { hardware: {}, os: {} },
   origin: "a managed instance fails with its host",
 };
-const REPLACED_CONTAINER = { repair: { uniform: ["45s", "2min"] }, crew: false };
-const CONTAINER_FAILURES = createAssumedValue(
-  { hardware: REPLACED_CONTAINER, os: REPLACED_CONTAINER, application: {} },
-  "a container whose host fails is replaced in 45s to 2 minutes",
-);
+const CONTAINER_FAILURES: ImportedValueWithOrigin = {
+  ...createAssumedValue(undefined, "a container whose host fails is replaced as quickly as a managed one"),
+  readPresets(catalog) {
+    const replaced = { repair: getPreset(catalog, "managed.containers.restart").value, crew: false };
+    return { hardware: replaced, os: replaced, application: {} };
+  },
+};
 
 function buildClusterForm(
   group: TerraformMachineGroup,

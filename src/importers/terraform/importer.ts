@@ -79,10 +79,10 @@ function withGatewayFindings(
   const isUsed = ({ service }: CloudComponent): number => Number(called.has(service.name) || !!service.exposedBy);
   const spread = components
     .filter(
-      ({ kind, root, resources, service: { domains = [], auxiliaryRole } }) =>
+      ({ kind, root, resources, service: { domains = [], auxiliaryRole, fields } }) =>
         kind === "application" &&
         !auxiliaryRole &&
-        resources[0]!.type.startsWith("aws_") &&
+        (resources[0]!.type.startsWith("aws_") || String(fields.managed?.value).startsWith("aws-")) &&
         (domains.length > 1 || domains[0]?.kind === "region") &&
         mayUseNatGateway(root.inventory, resources[0]!),
     )
@@ -110,7 +110,7 @@ const SERVING_TYPE =
   /_(lb|(nat|application)_gateway|accelerator|cluster|instance(_v\d)?|server|virtual_machine|domain|broker|cache|function|app|api|release|deployment|state_machine|user_pool|database|queue|key_vault|(search|signalr|web)_service|workers?_script)$/;
 /** Types that match, but are parts of a service that is read. */
 const PART_TYPE =
-  /^(aws_(ecs|docdb)_cluster|aws_api_gateway_deployment|aws_codedeploy_app|azurerm_(ms)?sql_server|azurerm_api_management_api|\w+_(custom|pool)_domain|\w*(sql|server|flexible|spanner|mongo|catalog|athena|redis_enterprise)_database|azurerm_\w+_queue)$/;
+  /^(aws_(ecs|docdb)_cluster|aws_api_?gateway(v2)?_deployment|aws_codedeploy_app|azurerm_(ms)?sql_server|azurerm_api_management_api|\w+_(custom|pool)_domain|\w*(sql|server|flexible|spanner|mongo|catalog|athena|redis_enterprise)_database|azurerm_\w+_queue)$/;
 
 /**
  * Says what a root holds that is not modeled. Source code without any service is normal, as for a network or IAM.

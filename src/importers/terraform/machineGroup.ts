@@ -33,6 +33,8 @@ export interface TerraformMachineGroup {
   readonly managed?: ManagedChoice | undefined;
   /** The product of a database or cache, such as "postgres". */
   readonly engine?: string | undefined;
+  /** Set for a read replica, which counts only if an application is configured to use it. */
+  readonly isReadReplica?: boolean;
   /** Whether the provider may reclaim the machines at any time. */
   readonly isSpot?: boolean;
   /** Whether a lost machine is replaced in any of the zones, as by an Auto Scaling group. */
@@ -66,8 +68,6 @@ export type TerraformResourceReaders = Readonly<
     ) => TerraformMachineGroup | TerraformMachineGroup[] | string
   >
 >;
-
-export const READ_REPLICA = "read replica, promoted only manually";
 
 /** The end of a `for_each` key that only numbers a machine or names its zone: `web-1`, `b`, `us-east-1a`. */
 const REPLICA_SUFFIX =

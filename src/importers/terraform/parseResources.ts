@@ -33,6 +33,8 @@ export interface TerraformResource {
   readonly assumptions?: readonly string[];
   /** For source code: the resources that its values come from, whether or not those values are known. */
   readonly references?: readonly TerraformReference[];
+  /** For source code: where each environment variable that is inside a JSON string is set. */
+  readonly variableLines?: ReadonlyMap<string, SourceLocation>;
   /**
    * For a resource that stands for a CloudFormation resource or a registry module: its service's name, and the user's
    * words for its attributes, which fixes must use (`multi_az` is `MultiAZ`).

@@ -3,8 +3,8 @@ import { findStoreKind } from "../graph/storeKinds.js";
 import { getAttribute, isAttributeTrue, listKnownNames } from "./attributes.js";
 import { UNMODELED_WORKLOAD } from "./kubernetes/workload.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
-import { readDatabaseModule } from "./remoteDatabases.js";
-import { findTaskCount, guessModuleKind } from "./remoteModules.js";
+import { guessModuleKind } from "./remoteModules.js";
+import { readRemoteModule } from "./remoteServices.js";
 import type { ServiceKind } from "./serviceKind.js";
 
 /** A resource type that is a service by itself, and whose instances, if it has any, are not read. */
@@ -50,11 +50,11 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   "aws_opensearch_domain aws_elasticsearch_domain": unmodeled("database", "Amazon OpenSearch Service", "opensearch"),
   aws_neptune_cluster: unmodeled("database", "Amazon Neptune", "neptune"),
   aws_memorydb_cluster: unmodeled("cache", "Amazon MemoryDB", "redis"),
-  aws_appsync_graphql_api: unmodeled("front", "AppSync"),
+  aws_appsync_graphql_api: managed("front", "aws-appsync"),
   aws_apprunner_service: unmodeled("application", "App Runner"),
   aws_elastic_beanstalk_environment: unmodeled("application", "Elastic Beanstalk"),
   "aws_lightsail_instance aws_lightsail_container_service": unmodeled("application", "Lightsail"),
-  aws_amplify_app: unmodeled("application", "Amplify Hosting"),
+  aws_amplify_app: managed("front", "aws-cloudfront", { label: "Amplify Hosting, as a CDN" }),
 
   azurerm_lb: managed("front", "azure-load-balancer"),
   azurerm_application_gateway: managed("front", "azure-application-gateway"),
@@ -121,7 +121,7 @@ const EXTERNAL_STORES: readonly (readonly [RegExp, ServiceKind])[] = [
 
 function classifyModule(resource: TerraformResource, inventory: TerraformInventory): ServiceType | undefined {
   const guess = guessModuleKind(resource, inventory);
-  if (!guess || findTaskCount(resource, inventory) || readDatabaseModule(resource, inventory)) return undefined;
+  if (!guess || readRemoteModule(resource, inventory).length > 0) return undefined;
   const { kind, words } = guess;
   const label = resource.translatedFrom ? "a nested stack" : "a remote module";
   const engine = callsOthers(kind) ? undefined : words;
@@ -150,7 +150,8 @@ export function findServiceType(resource: TerraformResource, inventory: Terrafor
   if (isData) {
     const [, kind] = EXTERNAL_STORES.find(([pattern]) => pattern.test(type)) ?? [];
     const store = kind ? unmodeled(kind, `a ${kind} that is managed elsewhere`, kind) : row;
-    return store && !callsOthers(store.kind) ? { ...store, isOptional: true } : undefined;
+    // A load balancer that several teams share gets its routes from their roots.
+    return store && (store.kind === "front" || !callsOthers(store.kind)) ? { ...store, isOptional: true } : undefined;
   }
   const [balancerType] = listKnownNames(values.get("load_balancer_type"));
   if (row?.managed !== "aws-alb" || !balancerType || balancerType === "application") return row;
@@ -189,7 +190,7 @@ export function isPublicResource({ type, values }: TerraformResource, kind: Serv
   if (/^azurerm_(\w+_web_app|app_service)$/.test(type) || (kind === "function" && read("site_config", "cors").items[0]))
     return read("public_network_access_enabled").text !== "false";
   if (type === "google_cloud_run_v2_service") return isAttributeTrue(read("invoker_iam_disabled"));
-  if (/^aws_(apprunner_service|elastic_beanstalk_environment|amplify_app)$/.test(type)) return true;
+  if (/^aws_(apprunner_service|elastic_beanstalk_environment)$/.test(type)) return true;
   return (
     kind === "front" &&
     !isAttributeTrue(read("internal")) &&

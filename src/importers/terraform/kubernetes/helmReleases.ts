@@ -41,8 +41,8 @@ export function findStoreProduct(name: string): string | undefined {
   return kind && isProduct(kind) && kind.family !== "cloud API" ? kind.name : undefined;
 }
 
-/** Parses one item of `values`. Markers are hidden from the YAML parser, because they may hold quotes and colons. */
-function parseValues({ text = "", at }: YamlConfigNode): YamlConfigNode[] {
+/** Parses YAML in a string, such as one item of `values`. Markers are hidden from the YAML parser, because they may hold quotes and colons. */
+export function parseEmbeddedYaml({ text = "", at }: YamlConfigNode): YamlConfigNode[] {
   const markers: string[] = [];
   const plain = text.replace(/⟦[^⟦⟧]*⟧/g, (marker) => `⟦${markers.push(marker.replaceAll("\\", "")) - 1}⟧`);
   const [tree] = undefinedIfThrows(() => parseYamlConfigDocuments({ file: at.file, text: plain })) ?? [];
@@ -63,7 +63,7 @@ function parseValues({ text = "", at }: YamlConfigNode): YamlConfigNode[] {
 
 function readValues({ values, at }: TerraformResource): YamlConfigNode {
   const empty = createYamlMapping({ key: "values", at }, []);
-  const merged = values.get("values").items.flatMap(parseValues).reduce(mergeValues, empty);
+  const merged = values.get("values").items.flatMap(parseEmbeddedYaml).reduce(mergeValues, empty);
   return ["set", "set_sensitive"]
     .flatMap((key) => values.get(key).items)
     .slice(0, MAX_RELEASE_VALUES)

@@ -6,12 +6,14 @@ import type { TerraformInventory, TerraformResource } from "../parseResources.js
 import { buildConfigNode, createTranslatedResource } from "../translatedResource.js";
 import { formatResourceReference } from "../valueMarkers.js";
 import { listReleaseWorkloads } from "./helmReleases.js";
+import { translateManifest } from "./manifests.js";
 import { listIngressRoutes, listProviderWorkloads } from "./providerObjects.js";
-import { type DeclaredWorkload, EKS_WORKLOAD, getNamespace, UNMODELED_WORKLOAD } from "./workload.js";
+import { type DeclaredWorkload, getNamespace, MODELED_WORKLOAD, UNMODELED_WORKLOAD } from "./workload.js";
 
-/** The EKS cluster that workloads run on. */
-interface EksCluster {
-  readonly isFargate: boolean;
+/** The cluster that workloads run on. */
+interface PodCluster {
+  readonly platform: string;
+  readonly managed: string;
   readonly zones: readonly string[];
 }
 
@@ -24,21 +26,35 @@ export const runsOnlyFargatePods = ({ resources }: TerraformInventory): boolean 
       (type === "helm_release" && values.get("chart").text?.includes("karpenter")),
   );
 
-function findEksCluster(inventories: readonly TerraformInventory[]): EksCluster | undefined {
+/** What pods are called and modeled as, by the type of their cluster. */
+const POD_PLATFORMS = new Map([
+  ["aws_eks_cluster", { platform: "Pods on EKS", managed: "aws-ecs" }],
+  ["azurerm_kubernetes_cluster", { platform: "Pods on AKS", managed: "azure-aks-pods" }],
+  ["google_container_cluster", { platform: "Pods on GKE", managed: "gcp-gke-pods" }],
+]);
+
+function findOnlyCluster(inventories: readonly TerraformInventory[]): PodCluster | undefined {
   const [found, other] = inventories.flatMap((inventory) =>
     inventory.resources
-      .filter(({ type, isData }) => type === "aws_eks_cluster" && !isData)
-      .map((cluster) => ({ inventory, zones: findSubnetZones(inventory, cluster, "vpc_config", "subnet_ids") })),
+      .filter(({ type, isData }) => POD_PLATFORMS.has(type) && !isData)
+      .map((cluster) => ({ inventory, cluster })),
   );
   if (!found || other) return undefined;
-  return { isFargate: runsOnlyFargatePods(found.inventory), zones: typeof found.zones === "number" ? [] : found.zones };
+  const { inventory, cluster } = found;
+  const zones = findSubnetZones(inventory, cluster, "vpc_config", "subnet_ids");
+  return {
+    ...POD_PLATFORMS.get(cluster.type)!,
+    ...(runsOnlyFargatePods(inventory) && { platform: "EKS on Fargate", managed: "aws-ecs-fargate" }),
+    zones: typeof zones === "number" ? [] : zones,
+  };
 }
 
 /** Replaces the Helm releases, Deployments and StatefulSets of applications with one resource for each workload. */
 export function translateWorkloads(inventories: readonly TerraformInventory[]): TerraformInventory[] {
-  const cluster = findEksCluster(inventories);
+  const cluster = findOnlyCluster(inventories);
   return inventories.map((inventory) => {
-    const own = inventory.resources.filter(({ type, isData }) => !isData && /^(?:helm|kubernetes)_/.test(type));
+    const all = inventory.resources.map(translateManifest);
+    const own = all.filter(({ type, isData }) => !isData && /^(?:helm|kubernetes)_/.test(type));
     const declared = [
       ...own.filter(({ type }) => type === "helm_release").flatMap(listReleaseWorkloads),
       ...listProviderWorkloads(own),
@@ -57,7 +73,7 @@ export function translateWorkloads(inventories: readonly TerraformInventory[]): 
     );
     const workloads = declared.map((workload) => ({ ...workload, route: routes.get(workload)?.[0] ?? workload.route }));
     const bySource = groupBy(workloads, ({ source }) => source);
-    const resources = inventory.resources.flatMap((resource) => {
+    const resources = all.flatMap((resource) => {
       const parts = bySource.get(resource);
       return parts ? translateSource(parts, cluster) : resource;
     });
@@ -69,7 +85,7 @@ const getAddress = ({ address }: TerraformResource, index: number): string =>
   index === 0 ? address : `${address}.${index}`;
 
 const getName = ({ address }: TerraformResource): string =>
-  address.replace(/\bmodule\.|\[0\]|\.this(?![\w-])|\b(?:helm_release|kubernetes_\w+)\./g, "");
+  address.replace(/\bmodule\.|\[0\]|\.this(?![\w-])|\b(?:helm_release|kube(?:rnetes|ctl)_\w+)\./g, "");
 
 /** Lists the Application Load Balancers that the AWS controller creates, one for each Ingress. */
 function listLoadBalancers(sources: readonly (readonly DeclaredWorkload[])[]): TerraformResource[] {
@@ -91,7 +107,7 @@ function listLoadBalancers(sources: readonly (readonly DeclaredWorkload[])[]): T
 }
 
 /** Translates the workloads of one resource. The first keeps its address, so that references to it still hold. */
-function translateSource(parts: readonly DeclaredWorkload[], cluster: EksCluster | undefined): TerraformResource[] {
+function translateSource(parts: readonly DeclaredWorkload[], cluster: PodCluster | undefined): TerraformResource[] {
   const { source } = parts[0]!;
   const base = getName(source);
   const stores = parts.flatMap(({ store, section, settings }, i) =>
@@ -104,7 +120,7 @@ function translateSource(parts: readonly DeclaredWorkload[], cluster: EksCluster
     const at = (section && (replicas ?? settings).at) || source.at;
     const workload = createTranslatedResource({
       address,
-      type: cluster && replicas && !store ? EKS_WORKLOAD : UNMODELED_WORKLOAD,
+      type: cluster && replicas && !store ? MODELED_WORKLOAD : UNMODELED_WORKLOAD,
       at,
       name,
       syntax: "hcl",
@@ -121,8 +137,7 @@ function translateSource(parts: readonly DeclaredWorkload[], cluster: EksCluster
           hosts,
           namespace: getNamespace(source),
           release: source.address,
-          zones: cluster?.zones,
-          fargate: cluster?.isFargate,
+          ...cluster,
           route: route && !route.isAlb ? buildConfigNode("route", route.at, route.origin) : undefined,
         },
       },

@@ -1,6 +1,7 @@
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import type { ConfigFinding, ImportEvidence } from "../../shared/importedService.js";
-import { getAttribute } from "../attributes.js";
+import { getAttribute, listKnownNames, readNodeCount } from "../attributes.js";
+import type { TerraformMachineGroup } from "../machineGroup.js";
 import type { TerraformResource } from "../parseResources.js";
 
 export interface WorkloadRoute extends ImportEvidence {
@@ -29,12 +30,25 @@ export interface DeclaredWorkload {
   readonly route?: WorkloadRoute | undefined;
 }
 
-/** The resource types that stand for workloads. Only those on EKS have a figure. */
-export const EKS_WORKLOAD = "aws_eks_workload";
+/** The resource types that stand for workloads. Only those on a cluster that is in the files have a figure. */
+export const MODELED_WORKLOAD = "cluster_workload";
 export const UNMODELED_WORKLOAD = "kubernetes_workload";
 
 export const isWorkload = ({ type }: TerraformResource): boolean =>
-  type === EKS_WORKLOAD || type === UNMODELED_WORKLOAD;
+  type === MODELED_WORKLOAD || type === UNMODELED_WORKLOAD;
+
+/** Reads the pods of a Helm release or of the Kubernetes provider, which fail and are replaced as ECS tasks are. */
+export const readPods = ({ values }: TerraformResource): TerraformMachineGroup => ({
+  label: values.get("labels", "platform").text!,
+  role: "containers",
+  nodes: readNodeCount(values.get("replicas")),
+  zones: listKnownNames(values.get("labels", "zones")),
+  managed: { zonal: values.get("labels", "managed").text!, unit: "pod" },
+  isReplaced: true,
+  assumed: ["pods that Terraform creates are spread over the zones, and fail as often as other managed containers"],
+  fix: values.get("labels", "fix").text!,
+  spreadFix: "Give the cluster subnets in two or three zones.",
+});
 
 /** Reports a workload without a figure that has only one pod. */
 export function checkSinglePod({ values }: TerraformResource, name: string): ConfigFinding[] {

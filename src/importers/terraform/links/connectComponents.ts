@@ -27,6 +27,7 @@ import {
   endsItself,
   findAuxiliaryRole,
   findExposure,
+  findNonProductionCopies,
   ONE_OFF,
 } from "./roles.js";
 import { readIngressRules } from "./securityGroups.js";
@@ -48,16 +49,18 @@ export function connectComponents(
   const edges = new Dependencies();
   addReferencedEdges(own, graph, edges);
   addNamedEdges(own, graph, edges);
-  const dns = addDnsRouting(graph, edges);
+  const { dns, idle } = addDnsRouting(graph, edges);
   const components = [...own, ...dns];
   const isRouted = (component: CloudComponent) => edges.listCallers(component).some(({ kind }) => kind === "front");
-  const deadLetterQueues = findDeadLetterQueues(roots, graph);
+  const deadLetterQueues = findDeadLetterQueues(graph);
   const imaged = new Set(
     graph.links.resources
       .filter(({ type }) => type === "aws_ami_from_instance")
       .flatMap((image) => graph.findRoutes([image], []).map(({ to }) => to)),
   );
+  const copies = findNonProductionCopies(own);
   const roles = assignRoles(own, (component) => {
+    if (copies.has(component)) return "not production";
     if (deadLetterQueues.has(component)) return DEAD_LETTER_QUEUE;
     if (imaged.has(component) && !isRouted(component)) return "the source of a machine image";
     if (!isRouted(component) && endsItself(component, graph)) return ONE_OFF;
@@ -70,6 +73,7 @@ export function connectComponents(
       (isAccessHost && !hasWork && component.kind === "application" ? ACCESS_HOST : undefined)
     );
   });
+  for (const component of listNeededOnlyBy(idle, components, edges)) roles.set(component, STANDBY);
   const isServing = (component: CloudComponent): boolean => !roles.has(component);
   addAdmittedEdges(rules, isServing, edges);
   addPermittedEdges(own.filter(isServing), graph, edges);
@@ -111,7 +115,10 @@ export function connectComponents(
   const reached = edges.findReachable([...exposures.keys(), ...served]);
   const findEntry = (component: CloudComponent): ImportEvidence | undefined => {
     const { at, kubernetesNodes } = component.service;
-    if (isCalled(component)) return undefined;
+    // A public service is an entry point even if a background job calls it too.
+    const callers = edges.listCallers(component).filter(isServing);
+    if (callers.some((from) => !exposures.has(component) || from.kind === "front" || reached.has(from)))
+      return undefined;
     // A cluster's own load balancers are created by its workloads, and are not in the files.
     if (kubernetesNodes) return { at, origin: "the cluster, because no manifest shows what runs on it" };
     if (served.has(component) && !exposures.has(component)) return { at, origin: "no other service calls it" };
@@ -143,6 +150,19 @@ export function connectComponents(
     }));
   // Nobody expects a lock table or a bucket for logs to count.
   return { kept, leftOut: [...leftOut].filter((component) => isServing(component) || component.kind === "function") };
+}
+
+const STANDBY = "a standby that gets no traffic";
+
+/** Lists these components together with those that no others need. */
+function listNeededOnlyBy(
+  roots: readonly CloudComponent[],
+  components: readonly CloudComponent[],
+  edges: Dependencies,
+): CloudComponent[] {
+  const below = edges.findReachable(roots);
+  const needed = edges.findReachable(components.filter((component) => !below.has(component)));
+  return [...below].filter((component) => roots.includes(component) || !needed.has(component));
 }
 
 /** Adds the edges for addresses that hold only the short name of a service, such as `http://api:8080`. */
@@ -246,8 +266,11 @@ function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Depend
   );
   return graph
     .listMembersWith(component, LAUNCH_SETTINGS)
-    .flatMap((resource) => graph.links.listSettings(resource))
-    .filter((setting) => setting.isVariable && graph.links.findTargets(setting, component.root.inventory).length === 0)
+    .flatMap((resource) =>
+      graph.links
+        .listSettings(resource)
+        .filter((setting) => setting.isVariable && graph.links.findTargets(setting, resource).length === 0),
+    )
     .flatMap(({ key, text, at }) => {
       const isKnown = explainUnknownValue(text) === undefined && !/^arn:|^\/|\$/.test(text);
       // An address that is not in the files most likely belongs to the store that the service is already linked to.

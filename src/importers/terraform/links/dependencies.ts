@@ -6,7 +6,7 @@ import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import type { TerraformResource } from "../parseResources.js";
-import { callsOthers } from "../serviceTypes.js";
+import { callsOthers, isPublicResource } from "../serviceTypes.js";
 import { BACKEND_POOLS, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
 import type { ResourceLink } from "./resourceLinks.js";
 import type { IngressRule } from "./securityGroups.js";
@@ -63,12 +63,27 @@ export function addReferencedEdges(
   edges: Dependencies,
 ): void {
   const fronts = components.filter(({ kind }) => kind === "front");
-  for (const from of [...fronts, ...components.filter(({ kind }) => kind !== "front" && callsOthers(kind))])
-    for (const route of graph.findRoutes(graph.listMembers(from), [CONNECTORS, LAUNCH_SETTINGS])) {
+  const findEdges = (from: CloudComponent): ComponentEdge[] =>
+    graph.findRoutes(graph.listMembers(from), [CONNECTORS, LAUNCH_SETTINGS]).flatMap((route) => {
       const edge = from.kind === "front" ? createRoutingEdge(route) : createConfiguredEdge(route);
-      if (edge && !isOwnName(from, route, graph)) edges.add(from, edge);
-    }
+      return edge && !isOwnName(from, route, graph) ? edge : [];
+    });
+  for (const from of fronts) for (const edge of findEdges(from)) edges.add(from, edge);
+  const configured = new Map(
+    components.filter(({ kind }) => kind !== "front" && callsOthers(kind)).map((from) => [from, findEdges(from)]),
+  );
+  const served = new Map(fronts.map((front) => [front, [...edges.findReachable([front])]]));
+  const namesFrontOf = (from: CloudComponent, target: CloudComponent): boolean =>
+    configured.get(from)?.some(({ to }) => isPublicFront(to) && served.get(to)!.includes(target)) === true;
+  // Two sites that know each other's public address link to each other.
+  for (const [from, found] of configured)
+    for (const edge of found)
+      if (!isPublicFront(edge.to) || !served.get(edge.to)!.some((other) => namesFrontOf(other, from)))
+        edges.add(from, edge);
 }
+
+const isPublicFront = ({ kind, resources }: CloudComponent): boolean =>
+  kind === "front" && isPublicResource(resources[0]!, kind);
 
 /** Whether a route leads through a name that the caller itself is registered under, as both halves of a blue/green pair are. */
 const isOwnName = (from: CloudComponent, { links }: Route, graph: ServiceGraph): boolean =>
@@ -84,7 +99,8 @@ const isBackendPool = ({ type, values }: TerraformResource): boolean =>
   ["backend_address_pool", "backend_pool"].some((key) => values.get(key).items.length === 1);
 
 function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
-  if (!callsOthers(to.kind) && to.kind !== "storage" && to.kind !== "queue") return undefined;
+  const isDataSource = to.kind === "database" && links[0]!.from.type.startsWith("aws_appsync_");
+  if (!isDataSource && !callsOthers(to.kind) && to.kind !== "storage" && to.kind !== "queue") return undefined;
   const pool = links.findLast(({ from }) => isBackendPool(from))?.from;
   const { at, key } = pool ? links.at(-1)! : links[0]!;
   const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : key;
@@ -128,6 +144,8 @@ export function addAdmittedEdges(
     ofTarget.flatMap(({ group, at, isForAdmins, sources, members }) => {
       const peers = members.filter(({ kind }) => callsOthers(kind));
       if (isForAdmins || to.kind === "function" || (callsOthers(to.kind) && peers.length > 1)) return [];
+      // A read replica shares the group of its primary.
+      if (to.kind === "database" && to.isOptional && members.some(({ isOptional }) => !isOptional)) return [];
       const edge = { to, at, origin: `admitted by ${formatLocalName(group)}` };
       return sources
         .filter((admitted) => !admitted.some((from) => isServing(from) && edges.has(from, to)))

@@ -22,14 +22,11 @@ const reference = (from: string, attribute: string, to: string): ReferencePatter
 export const PART_OF: readonly ReferencePattern[] = [
   reference("aws_a?lb_listener(?:_rule)?", "load_balancer_arn listener_arn", "aws_a?lb(?:_listener)? module"),
   reference("aws_api_?gateway\\w+", "rest_api_id api_id", "aws_api_gateway_rest_api aws_apigatewayv2_api"),
+  reference("aws_appsync_data_?source", "api_id", "aws_appsync_graphql_api"),
   reference("aws_lambda_(?:alias|function_url|event_source_mapping)", "function_name", "aws_lambda_function module"),
   reference("aws_s3_bucket_website_configuration", "bucket", "aws_s3_bucket"),
   reference("aws_efs_(?:access_point|mount_target)", "file_system_id", "aws_efs_file_system"),
-  reference(
-    "aws_db_instance aws_rds_cluster_endpoint",
-    "replicate_source_db cluster_identifier",
-    "aws_(?:db|rds)_\\w+",
-  ),
+  reference("aws_rds_cluster_endpoint", "cluster_identifier", "aws_rds_\\w+"),
   reference("aws_eip(?:_association)?", "instance instance_id", "aws_instance"),
   reference("aws_(?:docdb|rds)_cluster_instance", "cluster_identifier", "aws_(?:docdb|rds)_cluster"),
   reference("azurerm_lb_backend_address_pool", "loadbalancer_id", "azurerm_lb"),
@@ -95,7 +92,7 @@ export const REVERSED: readonly ReferencePattern[] = [
 ];
 
 /** Resources that describe the machines or containers of a service. */
-export const LAUNCH_SETTINGS = anyType(`aws_launch_(?:template|configuration) aws_ecs_task_definition
+export const LAUNCH_SETTINGS = anyType(`aws_launch_(?:template|configuration) aws_ecs_(?:task|container)_definition
   google_compute_(?:region_)?instance_template`);
 
 /** Resources through which a service is configured with another one's address, or sends it requests. */

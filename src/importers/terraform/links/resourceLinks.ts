@@ -1,11 +1,12 @@
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
-import { groupBy } from "../../../kernel/collections.js";
+import { groupBy, maxBy } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import type { TerraformInventory, TerraformResource } from "../parseResources.js";
 import { findResourceByAddress, listDeclaredReferences } from "../references.js";
+import { findRegion } from "../regions.js";
 import { listResourceReferences } from "../valueMarkers.js";
 import { IGNORED_ATTRIBUTES, INCIDENTAL_ATTRIBUTES } from "./linkRules.js";
-import { listResourceSettings, type ResourceSetting } from "./settings.js";
+import { listResourceSettings, locateReference, type ResourceSetting } from "./settings.js";
 
 /** A reference from one resource to another, possibly in another root module. */
 export interface ResourceLink {
@@ -66,6 +67,22 @@ function formatKey({ translatedFrom }: TerraformResource, key: string): string {
   return Object.hasOwn(names, key) ? names[key]! : key.replace(/(?:^|_)([a-z])/g, (_, letter) => letter.toUpperCase());
 }
 
+const listModules = ({ address }: TerraformResource): string[] => address.match(/module\.[\w-]+(?:\[[^\]]*\])?/g) ?? [];
+
+/**
+ * Of the resources of one type that have the same name, returns those that `from` means: the ones in its region, and of
+ * these the ones in its own instance of a module. Weighted and failover records of one name belong together.
+ */
+function pickNearest(namesakes: readonly TerraformResource[], from: TerraformResource): readonly TerraformResource[] {
+  if (namesakes.length < 2 || namesakes[0]!.values.get("set_identifier").text) return namesakes;
+  const [region, modules] = [findRegion(from), listModules(from)];
+  const inRegion = namesakes.filter((other) => region !== undefined && findRegion(other) === region);
+  const byShared = groupBy(inRegion.length > 0 ? inRegion : namesakes, (other) =>
+    [...listModules(other), ""].findIndex((module, i) => module !== modules[i]),
+  );
+  return maxBy([...byShared], ([shared]) => shared)[1];
+}
+
 /** Finds the references between the resources of a system: by address, by id, by name and through remote state. */
 export class ResourceLinks {
   private readonly inventories = new Map<TerraformResource, TerraformInventory>();
@@ -100,7 +117,9 @@ export class ResourceLinks {
 
   listSettings(resource: TerraformResource): readonly ResourceSetting[] {
     return getOrCompute(this.settings, resource, () =>
-      listResourceSettings(resource.values).filter(({ path }) => !IGNORED_ATTRIBUTES.test(path[0] ?? "")),
+      listResourceSettings(resource.values)
+        .filter(({ path }) => !IGNORED_ATTRIBUTES.test(path[0] ?? ""))
+        .map((setting) => ({ ...setting, at: resource.variableLines?.get(setting.key) ?? setting.at })),
     );
   }
 
@@ -109,7 +128,7 @@ export class ResourceLinks {
     return getOrCompute(this.links, from, () => {
       const inventory = this.inventories.get(from)!;
       const inValues = this.listSettings(from).flatMap((setting) =>
-        this.findTargets(setting, inventory).map((to) => ({ ...setting, to })),
+        this.findTargets(setting, from).map((to) => ({ ...setting, to, at: locateReference(setting, to.address) })),
       );
       const byPath = groupBy(this.listSettings(from), ({ path }) => path.join());
       const declared = listDeclaredReferences(inventory, from)
@@ -133,9 +152,10 @@ export class ResourceLinks {
       // A name is located where it is defined, but its reference where it is used.
       const uses = new Map(declared.map(({ path, to, at }) => [`${path.join()} ${to.address}`, at]));
       const located = inValues.map((link) => {
-        const use = listResourceReferences(link.text)[0]
-          ? undefined
-          : uses.get(`${link.path.join()} ${link.to.address}`);
+        const use =
+          listResourceReferences(link.text)[0] || from.variableLines?.has(link.key)
+            ? undefined
+            : uses.get(`${link.path.join()} ${link.to.address}`);
         return { ...link, at: use ?? link.at };
       });
       return [...located, ...declared.filter(({ path, to }) => !seen.has(`${path[0]} ${to.address}`))]
@@ -153,37 +173,39 @@ export class ResourceLinks {
   }
 
   /** Finds the resources that a setting refers to. */
-  findTargets(setting: ResourceSetting, inventory: TerraformInventory): TerraformResource[] {
+  findTargets(setting: ResourceSetting, from: TerraformResource): TerraformResource[] {
+    const inventory = this.inventories.get(from)!;
     const marked = listResourceReferences(setting.text).flatMap(({ address, attribute }) => {
-      if (address.includes("terraform_remote_state.")) return this.findOutputTargets(setting, attribute, inventory);
+      if (address.includes("terraform_remote_state.")) return this.findOutputTargets(setting, attribute, from);
       return INCIDENTAL_ATTRIBUTES.test(attribute) ? [] : (findResourceByAddress(inventory, address) ?? []);
     });
     // Pipelines pass an output of one root to the variable of the same name in the next. One word may be a coincidence.
     const [, unset] = /⟦\|var\.(\w{1,80}) has no default⟧/.exec(setting.text) ?? [];
-    const passed = unset?.includes("_") ? this.findOutputTargets(setting, `outputs.${unset}`, inventory) : [];
-    return [...marked, ...passed, ...this.findMentioned(setting)];
+    const passed = unset?.includes("_") ? this.findOutputTargets(setting, `outputs.${unset}`, from) : [];
+    return [...marked, ...passed, ...this.findMentioned(setting, from)];
   }
 
   /** Follows an output of remote state to the other root, if only one has an output of that name. */
-  private findOutputTargets(
-    setting: ResourceSetting,
-    attribute: string,
-    from: TerraformInventory,
-  ): TerraformResource[] {
+  private findOutputTargets(setting: ResourceSetting, attribute: string, from: TerraformResource): TerraformResource[] {
     const [, name = ""] = /^outputs\W{1,2}([^.["\]]+)/.exec(attribute) ?? [];
-    const [inventory, another] = (this.byOutput.get(name) ?? []).filter((other) => other !== from);
+    const [inventory, another] = (this.byOutput.get(name) ?? []).filter(
+      (other) => other !== this.inventories.get(from),
+    );
     if (!inventory || another) return [];
     const outputs = listResourceSettings(inventory.outputs!.get(name));
     const keys = attribute.split(/[.["\]]+/).slice(2);
     const selected = outputs.filter(({ path }) => path.every((key, i) => key === (keys[i] || key)));
     return selected.flatMap(({ text }) => [
       ...listResourceReferences(text).flatMap(({ address }) => findResourceByAddress(inventory, address) ?? []),
-      ...this.findMentioned({ ...setting, key: `${setting.key} ${name} ${setting.text.slice(0, 20)}`, text }),
+      ...this.findMentioned({ ...setting, key: `${setting.key} ${name} ${setting.text.slice(0, 20)}`, text }, from),
     ]);
   }
 
   /** Finds the resources whose id or name a setting contains. */
-  private findMentioned({ text, key, path, isVariable }: ResourceSetting): TerraformResource[] {
+  private findMentioned(
+    { text, key, path, isVariable }: ResourceSetting,
+    from: TerraformResource,
+  ): TerraformResource[] {
     if (path.length === 1 && (key === "name" || ID_KEYS.includes(key)) && key !== "uri") return [];
     // An unknown part, such as the account in an ARN, must not split a word.
     const words = text
@@ -211,19 +233,20 @@ export class ResourceLinks {
     const context = `${key} ${text.slice(0, 200)}`;
     return [
       ...[...ids].flatMap((id) => this.byId.get(id) ?? []),
-      ...[...names].flatMap((name) =>
-        text.includes("\n")
-          ? []
-          : (this.byName.get(name) ?? []).filter(({ type }) => NAMED_TYPES.get(type)?.test(context)),
+      ...[...(text.includes("\n") ? [] : names)].flatMap((name) =>
+        [...groupBy(this.byName.get(name) ?? [], ({ type }) => type)].flatMap(([type, namesakes]) =>
+          NAMED_TYPES.get(type)?.test(context) ? pickNearest(namesakes, from) : [],
+        ),
       ),
     ];
   }
 
-  /** Returns the resource that a data source looks up by name, if exactly one has that type and name. */
+  /** Returns the resource that a data source looks up by name, if exactly one near it has that type and name. */
   private resolveDataSource(resource: TerraformResource): TerraformResource {
     const name = resource.isData ? findName(resource) : undefined;
     const type = resource.type.replace(/(?<=secret)_version$/, "");
-    const [found, another] = name ? (this.byName.get(name) ?? []).filter((other) => other.type === type) : [];
+    const namesakes = name ? (this.byName.get(name) ?? []).filter((other) => other.type === type) : [];
+    const [found, another] = pickNearest(namesakes, resource);
     return found && !another ? found : resource;
   }
 }

@@ -1,4 +1,5 @@
 import { classifyAuxiliaryRole } from "../../graph/auxiliaryRoles.js";
+import { isWorker } from "../../graph/serviceTraits.js";
 import { anyWord, toWords } from "../../graph/words.js";
 import type { ImportEvidence } from "../../shared/importedService.js";
 import { formatLocalName, getAttribute, getResourceName, isAttributeTrue } from "../attributes.js";
@@ -21,7 +22,7 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
     ACCESS_HOST,
     ["application"],
     anyWord(
-      "bastion\\w* ssh jump(?:host|box|server)? (?:open)?vpn wireguard tailscale pritunl ssm-(?:host|instance) db-(?:management|mgmt|admin|client)",
+      "bastion\\w* ssh jump(?:host|box|server)? (?:open)?vpn wireguard tailscale pritunl ssm db-(?:management|mgmt|admin|client)",
     ),
   ],
   [ONE_OFF, ["application"], /(?:^|-)(?:installer|migrat(?:e|or|ions?)|seeder)-?$/],
@@ -59,6 +60,8 @@ export function findAuxiliaryRole({ resources, kind, service }: CloudComponent):
   const { values } = resource;
   if (values.get("hash_key").text === "LockID") return "Terraform's state";
   if (service.kubernetesNodes) return undefined;
+  const routes = values.get("request_routing_rule").items;
+  if (routes[0] && routes.every((rule) => rule.get("redirect_configuration_name").text)) return "a redirect";
   // Names in the cloud often begin with the project's, so only their last word counts.
   const lastWord = toWords(values.get("tags", "Name").text ?? values.get("bucket").text ?? "")
     .replace(/(?:-(?:server|instance|host|ec2|vm|\d+)){1,3}$/, "")
@@ -68,6 +71,18 @@ export function findAuxiliaryRole({ resources, kind, service }: CloudComponent):
   const words = `${toWords(label)}-${/^(?:terraform|ci|build|deploy)$/.test(lastWord ?? "") ? "" : lastWord}`;
   const [role] = ROLES.find(([, kinds, pattern]) => kinds.includes(kind) && pattern.test(words)) ?? [];
   return role ?? (kind === "function" ? undefined : classifyAuxiliaryRole({ name: label }));
+}
+
+const PRODUCTION = anyWord("prod production prd");
+const NOT_PRODUCTION = anyWord("dev development stage staging qa uat sandbox");
+
+/** Finds the applications that are named after another environment, where some are named after production. */
+export function findNonProductionCopies(components: readonly CloudComponent[]): Set<CloudComponent> {
+  const isNamed = (words: RegExp) => (component: CloudComponent) =>
+    words.test(toWords(getResourceName(component.resources[0]!)));
+  const applications = components.filter(({ kind }) => kind === "application");
+  const others = applications.filter((application) => !isNamed(PRODUCTION)(application));
+  return new Set(others.length < applications.length ? others.filter(isNamed(NOT_PRODUCTION)) : []);
 }
 
 /** Whether the boot script of a machine ends by scaling its group to zero. */
@@ -108,7 +123,7 @@ export function findExposure(
     );
   const part = members.find((member) => PUBLISHING_PARTS.test(member.type) || grantsToAll(member));
   if (part) return { at: part.at, origin: formatLocalName(part) };
-  if (kind !== "application" || service.kubernetesNodes) return undefined;
+  if (kind !== "application" || service.kubernetesNodes || isWorker(service)) return undefined;
   const isTask = service.design === undefined;
   const hasAddress = (resource: TerraformResource): boolean => {
     const { values } = resource;

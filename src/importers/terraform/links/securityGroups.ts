@@ -5,6 +5,7 @@ import { getOrCompute } from "../../../kernel/memoize.js";
 import type { CloudComponent } from "../components.js";
 import { listStringValues, type TerraformResource } from "../parseResources.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
+import type { ResourceLink } from "./resourceLinks.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
 /** A rule of an AWS security group that admits traffic. */
@@ -40,16 +41,17 @@ export function readIngressRules(
   // EKS creates a group of its own, which rules name by an attribute of the cluster.
   const listMembers = (group: TerraformResource): CloudComponent[] =>
     members.get(group) ?? [graph.findOwner(group) ?? []].flat();
-  const createRule = (group: TerraformResource, block: YamlConfigNode, sources: TerraformResource[]): IngressRule => {
+  const createRule = (group: TerraformResource, block: YamlConfigNode, sources: ResourceLink[]): IngressRule => {
     const [port = "", protocol] = [block.get("from_port").text, block.get("protocol").text];
     const ranges = [block.get("cidr_blocks"), block.get("cidr_ipv4")].flatMap(listStringValues);
     return {
       group,
-      at: block.at,
+      // A rule in a shared module is decided where that is given its source.
+      at: sources.find(({ at }) => at.file !== block.at.file)?.at ?? block.at,
       isForAdmins:
         ADMIN_PORTS.includes(port) || METRICS_PORT.test(port) || (protocol ?? block.get("ip_protocol").text) === "icmp",
       isOpenToInternet: ranges.includes("0.0.0.0/0"),
-      sources: sources.filter((source) => source !== group).map(listMembers),
+      sources: sources.filter(({ to }) => to !== group).map(({ to }) => listMembers(to)),
       members: listMembers(group),
     };
   };
@@ -57,11 +59,10 @@ export function readIngressRules(
     const { type, values } = resource;
     if (!GROUP.test(type) && !(RULE.test(type) && values.get("type").text !== "egress")) return [];
     const links = graph.links.listLinks(resource);
-    const find = (test: (path: readonly string[]) => boolean) =>
-      links.filter(({ path }) => test(path)).map(({ to }) => to);
+    const find = (test: (path: readonly string[]) => boolean) => links.filter(({ path }) => test(path));
     if (RULE.test(type)) {
       const sources = find(([key = ""]) => /^(?:source|referenced)_security_group_id$/.test(key));
-      return find(([key]) => key === "security_group_id").map((group) => createRule(group, values, sources));
+      return find(([key]) => key === "security_group_id").map(({ to }) => createRule(to, values, sources));
     }
     // A plan does not say which of a group's rules holds a reference.
     const ingress = values.get("ingress");

@@ -21,7 +21,7 @@ const MAX_SETTING_DEPTH = 16;
 const MAX_SEARCHED_LENGTH = 100_000;
 
 const VARIABLES_KEY =
-  /^(?:variables|environment|environment_variables|env|env_variables|app_settings|connection_string|secrets)$/i;
+  /^(?:variables|(?:map_)?environment|environment_variables|env|env_variables|app_settings|connection_string|(?:map_)?secrets)$/i;
 const NAME = /^[A-Za-z_][\w.-]{0,79}$/;
 /** An assignment in a script or an env file. */
 const ASSIGNMENT = /^[ \t]*(?:export |-e |--env |echo ["']?)?([A-Z][A-Z\d_]{1,79})=(.*)$/gm;
@@ -39,6 +39,13 @@ function locateInTemplate(settings: readonly ResourceSetting[], text: string): R
   return settings.map((setting) =>
     setting.isVariable ? { ...setting, at: { ...setting.at, line: lines.get(setting.key) ?? 1 } } : setting,
   );
+}
+
+/** Returns where a setting refers to a resource: in a rendered template, the first line that does. */
+export function locateReference({ text, at, isVariable }: ResourceSetting, address: string): SourceLocation {
+  const index =
+    !isVariable && /\.(?:sh|ps1|t(?:f?t?|m)pl)$/.test(at.file) && at.line === 1 ? text.indexOf(`⟦${address}|`) : -1;
+  return index < 0 ? at : { ...at, line: text.slice(0, index).split("\n").length };
 }
 
 /** Lists the strings in a resource's values, with those inside JSON documents and the variables that scripts set. */

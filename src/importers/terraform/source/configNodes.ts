@@ -28,6 +28,7 @@ const IDENTIFIER = /^[A-Za-z_][\w-]{0,79}$/;
 export class NodeWriter {
   readonly references: TerraformReference[] = [];
   readonly assumptions = new Set<string>();
+  readonly variableLines = new Map<string, SourceLocation>();
 
   constructor(private readonly budget: EvaluationBudget) {}
 
@@ -55,6 +56,7 @@ export class NodeWriter {
       );
     if (data instanceof Map)
       return new YamlConfigNode(key, at, new Map([...data].map(([name, item]) => [name, writeChild(item, name)])));
+    for (const [name, line] of value.variables ?? []) this.variableLines.set(name, line);
     const all = [...listMarkerReferences(value), ...references];
     for (const reference of new Map(all.map((one) => [`${one.address}|${one.attribute}`, one])).values())
       this.references.push({ ...reference, path, at: reference.at ?? at });

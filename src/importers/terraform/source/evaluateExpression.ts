@@ -19,7 +19,9 @@ import {
   isMap,
   isUnknown,
   LazyObject,
+  listMarkerReferences,
   listNestedValues,
+  listVariables,
   nameValue,
   TOO_LARGE,
   UNKNOWN_OPERAND,
@@ -145,7 +147,7 @@ function evaluateIndex({ target, key, at }: ExpressionOf<"index">, scope: Scope)
   if (!isUnknown(container) && isUnknown(index)) spendOnValues([container], scope, at);
   const element = getElement(container, index);
   if (!(container.data instanceof LazyObject && container.data.address)) return element;
-  const isComputed = typeof element.data === "string" && element.data.startsWith("⟦") && !element.data.startsWith("⟦|");
+  const isComputed = typeof element.data === "string" && listMarkerReferences(element).length > 0;
   const references = element.references?.map((reference) => ({ ...reference, at }));
   return { ...element, references, at: isComputed ? at : element.at };
 }
@@ -182,7 +184,8 @@ function evaluateFor(expression: ForExpression, scope: Scope): Value {
   const groups = new Map<string, Value[]>();
   const selectors = [collection];
   for (const [key, element] of toKeysAndElements(collection)) {
-    const inner = bindName(bindName(scope, expression.keyName, key), expression.valueName, element);
+    const at = element.references?.at(-1)?.at ?? element.at;
+    const inner = bindName(bindName(scope, expression.keyName, { ...key, at }), expression.valueName, element);
     if (expression.condition) {
       const test = evaluate(expression.condition, inner);
       const place = formatSourceLocation(expression.at);
@@ -238,6 +241,9 @@ function evaluateCall({ name, args, expandsLast, at }: ExpressionOf<"call">, sco
     spendOnValues([value], scope, at);
     if (typeof result === "object") return addProvenance(value, given);
     const inputs = isConstantTime ? given : listNestedValues(given);
-    return typeof result === "string" ? addProvenance(value, inputs) : addAssumptionsOf(value, inputs);
+    const variables = name === "jsonencode" ? listVariables(inputs) : undefined;
+    return typeof result === "string"
+      ? addProvenance(value, [...inputs, { variables }])
+      : addAssumptionsOf(value, inputs);
   });
 }

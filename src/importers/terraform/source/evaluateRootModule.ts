@@ -10,6 +10,7 @@ import { ModuleInstance } from "./moduleInstance.js";
 import { findTopFolder, getRelativePath } from "./moduleSource.js";
 import type { EvaluatedInstance, ProviderReader } from "./resourceInstance.js";
 import type { ModuleDefinition, SourceLoader } from "./sourceLoader.js";
+import { getStaticText } from "./syntax/ast.js";
 import { addAssumption, createValue, type Value } from "./values.js";
 
 /** A root module, and what it is applied with. */
@@ -57,9 +58,15 @@ export function instantiateRootModule(
   const name = environment ?? findEnvironmentFolder(loader, file) ?? guessProductionName(loader, definition);
   const assumeName = (subject: string): Value =>
     addAssumption(createValue(name), `${subject} is assumed to be "${name}"`);
-  const isUnsetEnvironment = (variable: string): boolean =>
-    ENVIRONMENT_VARIABLE.test(variable) &&
-    definition.blocks.get(`variable.${variable}`)?.attributes.has("default") === false;
+  const isUnsetEnvironment = (variable: string): boolean => {
+    const attributes = ENVIRONMENT_VARIABLE.test(variable) && definition.blocks.get(`variable.${variable}`)?.attributes;
+    if (!attributes) return false;
+    // A default of "dev" is not what prod.tfvars is applied with.
+    const [byDefault, selected] = [getStaticText(attributes.get("default")), environment].map((text) =>
+      inferEnvironment([text ?? ""]),
+    );
+    return !attributes.has("default") || Boolean(byDefault && selected && byDefault !== selected);
+  };
   return new ModuleInstance({ loader, budget, folder, workspace: assumeName("terraform.workspace") }, definition, {
     address,
     depth: 0,

@@ -90,6 +90,7 @@ export function createResourceInstance(
       values: new YamlConfigNode("", block.at, new Map(nodes)),
       isData,
       references: writer.references,
+      variableLines: writer.variableLines,
       assumptions: unique([...assumptions, ...writer.assumptions]),
     };
   }

@@ -17,6 +17,8 @@ interface Provenance {
   /** The resources that it was read from, other than those that its markers name. */
   readonly references?: readonly ValueReference[] | undefined;
   readonly assumptions?: readonly string[] | undefined;
+  /** The environment variables that `jsonencode` wrote into it, with the line that sets each. */
+  readonly variables?: readonly (readonly [name: string, at: SourceLocation])[] | undefined;
 }
 
 export interface Value extends Provenance {
@@ -110,12 +112,13 @@ function mergeLists<Item>(lists: readonly (readonly Item[] | undefined)[]): read
 }
 
 export function addProvenance(value: Value, sources: readonly Provenance[]): Value {
-  if (!sources.some(({ references, assumptions }) => references || assumptions)) return value;
+  if (!sources.some(({ references, assumptions, variables }) => references || assumptions || variables)) return value;
   const all = [value, ...sources];
   return {
     ...value,
     references: mergeLists(all.map(({ references }) => references)),
     assumptions: mergeLists(all.map(({ assumptions }) => assumptions)),
+    variables: mergeLists(all.map(({ variables }) => variables)),
   };
 }
 
@@ -136,6 +139,13 @@ export function listNestedValues(values: Iterable<Value>, found: Value[] = []): 
   }
   return found;
 }
+
+/** Lists the objects with a `name` and a `value` or `valueFrom` among these, which are environment variables. */
+export const listVariables = (values: readonly Value[]): Provenance["variables"] =>
+  values.flatMap(({ data }) => {
+    const name = data instanceof Map && (data.has("value") || data.has("valueFrom")) ? data.get("name") : undefined;
+    return typeof name?.data === "string" && name.at ? [[name.data, name.at] as const] : [];
+  });
 
 /** Returns the marker that stands for a whole resource or module. */
 export const formatLazyObject = ({ address }: LazyObject): string =>

@@ -1,0 +1,48 @@
+import type { ConfigFinding } from "../shared/importedService.js";
+import { formatSettings, getAttribute, readChoice } from "./attributes.js";
+import type { TerraformResource } from "./parseResources.js";
+
+/** Reports a store whose settings show that it is not redundant, although its figure, if it has one, does not. */
+export function checkStoreRedundancy(resource: TerraformResource, name: string): ConfigFinding[] {
+  const { type, values, isData } = resource;
+  if (isData) return [];
+  const report = (
+    code: string,
+    at: ConfigFinding["at"],
+    problem: string,
+    fix: Record<string, unknown>,
+  ): ConfigFinding[] => [
+    { code, severity: "warning", at, text: `${name} ${problem}`, change: `Set ${formatSettings(resource, fix)}.` },
+  ];
+  const noStandby = "has no standby, so it is down whenever its one instance or that zone fails.";
+  const oneZone = "so it is down whenever one zone fails.";
+  switch (type) {
+    case "azurerm_storage_account": {
+      const { text = "", at } = values.get("account_replication_type");
+      const fix = { account_replication_type: text.replace(/L?RS$/, "ZRS") };
+      return /^(?:LRS|(?:RA)?GRS)$/.test(text)
+        ? report("one-zone", at, `uses ${text}, ${oneZone} Its figure does not include that.`, fix)
+        : [];
+    }
+    case "google_filestore_instance": {
+      const { text = "", at } = values.get("tier");
+      return /^(?:BASIC_(?:HDD|SSD)|STANDARD|PREMIUM|ZONAL|HIGH_SCALE_SSD)$/.test(text)
+        ? report("one-zone", at, `is in the tier ${text}, ${oneZone}`, { tier: "REGIONAL" })
+        : [];
+    }
+    case "aws_mq_broker": {
+      const { value, at } = readChoice(values.get("deployment_mode"), "SINGLE_INSTANCE");
+      const isRabbit = /^rabbit/i.test(values.get("engine_type").text ?? "");
+      const fix = { deployment_mode: isRabbit ? "CLUSTER_MULTI_AZ" : "ACTIVE_STANDBY_MULTI_AZ" };
+      return at && value === "SINGLE_INSTANCE" ? report("no-standby", at, noStandby, fix) : [];
+    }
+    case "aws_opensearch_domain":
+    case "aws_elasticsearch_domain": {
+      const { text, at } = getAttribute(values, "cluster_config", "instance_count");
+      const fix = { instance_count: 2, zone_awareness_enabled: true };
+      return text === "1" ? report("no-standby", at, noStandby, fix) : [];
+    }
+    default:
+      return [];
+  }
+}
