@@ -17,7 +17,7 @@ export interface ImportedValueWithOrigin<T = unknown> {
   /** Set if the file cannot determine the value. The result says so, and a value from another file takes precedence. */
   readonly isAssumed?: true;
   /** For a field of a `standalone` form: computes the value, because importers have no preset catalog. */
-  readonly readPresets?: (catalog: PresetCatalog) => T;
+  readonly readPresets?: (catalog: PresetCatalog) => unknown;
 }
 
 /** Imported values by scenario path: `nodes`, `platform.settings.ttl`. */

@@ -14,7 +14,7 @@ import { AZURE_TERRAFORM_READERS } from "./azure.js";
 import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
 import { checkSinglePod, isWorkload, MODELED_WORKLOAD, readPods } from "./kubernetes/workload.js";
-import { findTierAddress, type TerraformMachineGroup } from "./machineGroup.js";
+import { findTierAddress, type TerraformMachineGroup, type TerraformResourceReaders } from "./machineGroup.js";
 import { buildUsageBasedForm } from "./managedForm.js";
 import { OTHER_TERRAFORM_READERS } from "./otherProviders.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
@@ -56,7 +56,7 @@ interface Draft {
 }
 
 export const MACHINE_GROUP_READERS = new Map(
-  Object.entries({
+  Object.entries<TerraformResourceReaders[string]>({
     ...AWS_COMPUTE_TERRAFORM_READERS,
     ...AWS_DATABASE_TERRAFORM_READERS,
     ...AZURE_TERRAFORM_READERS,
