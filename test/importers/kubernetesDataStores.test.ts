@@ -43,6 +43,10 @@ const listModels = (text: string) =>
     return `${name} ${fields?.["platform.name"]?.value ?? "pods"} ${fields?.nodes?.value ?? replicas.value}`;
   });
 
+/** The Redis Clusters of these tests have three shards, each of which is a service. */
+const countServices = (models: readonly string[]): number =>
+  models.length + 2 * models.filter((model) => model.includes("redis-cluster")).length;
+
 describe("data stores in Kubernetes workloads", () => {
   testImporterProperties("operators.yml", readExampleFile("operators.yml"));
 
@@ -74,7 +78,7 @@ describe("data stores in Kubernetes workloads", () => {
   ])("models a StatefulSet as %s (%#)", (model, replicas, containers) => {
     const text = toYaml(statefulSet("s", replicas, ...containers));
     expect(listModels(text)).toEqual([`s ${model}`]);
-    expect(importChecked(text).services).toHaveLength(1);
+    expect(importChecked(text).services).toHaveLength(countServices([model]));
   });
 
   it("leaves an application with a Redis sidecar alone", () => {
@@ -184,7 +188,7 @@ describe("operators' objects", () => {
     [custom("redis.redis.opstreelabs.in/RedisCluster", "cache", { clusterSize: 3 }), ["cache redis-cluster 2"]],
   ])("models $kind (%#)", (object, models) => {
     expect(listModels(toYaml(object))).toEqual(models);
-    expect(importObjects(object).services).toHaveLength(models.length);
+    expect(importObjects(object).services).toHaveLength(countServices(models));
   });
 
   const sync = (instances: number, rest = {}) =>

@@ -24,6 +24,13 @@ export function readFirstDocument(files: RepositoryFiles, file: string): YamlCon
   return first ?? new YamlConfigNode("", { file, line: 1 }, undefined);
 }
 
+/** Lists the folders that hold a file, the outermost first. Any of them may be the top of its git repository. */
+export function listFoldersAbove(file: string): string[] {
+  const folders = [getFolder(file)];
+  while (getFolder(folders[0]!) !== folders[0]) folders.unshift(getFolder(folders[0]!));
+  return folders;
+}
+
 export const getPathInChart = ({ folder }: Chart, path: string): string =>
   folder === "." ? path : path.slice(folder.length + 1);
 

@@ -2,6 +2,7 @@ import { findSideFolder, inferEnvironment } from "../repository/environments.js"
 import { countSharedParts } from "../repository/paths.js";
 import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
 import { type Chart, findCharts, getPathInChart } from "./charts.js";
+import { readHelmfiles } from "./helmfiles.js";
 import { findInstalledReleases } from "./installedReleases.js";
 import { type ChartRelease, renderChart } from "./renderChart.js";
 import type { HelmRenderer } from "./renderer.js";
@@ -19,7 +20,8 @@ export const createHelmFormat = (renderer?: HelmRenderer): ProjectFormat => ({
 
 function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undefined): FoundProjects {
   const all = findCharts(files);
-  if (all.length === 0) return { projects: [], claimed: [] };
+  const helmfiles = readHelmfiles(all, files);
+  if (all.length + helmfiles.length === 0) return { projects: [], claimed: [] };
   // An example or a test that depends on a chart does not replace it.
   const subcharts = new Set(
     all.flatMap(({ folder, subcharts }) =>
@@ -34,13 +36,35 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
     chart.paths.filter((path) => CHART_FILE.test(getPathInChart(chart, path)) || isOwnValuesFile(chart, path)),
   );
   const valuesFiles = findValuesFiles(charts, files, new Set(own));
-  const installed = findInstalledReleases(all, files, new Set(own));
-  const used = new Set(installed.flatMap(({ valuesFiles = [] }) => valuesFiles));
-  const claimed = [...own, ...valuesFiles.map(({ file }) => file), ...used];
+  const installed = [
+    ...(all[0] ? findInstalledReleases(all, files, new Set(own)) : []),
+    ...helmfiles.flatMap(({ file, environment, local }) => local.map((release) => ({ ...release, file, environment }))),
+  ];
+  const used = new Set([...installed, ...helmfiles].flatMap(({ valuesFiles = [] }) => valuesFiles));
+  // A Helmfile that is read only in part stays unclaimed, so that the result says how to render it.
+  const partial = new Set(helmfiles.filter(({ isPartial }) => isPartial).map(({ file }) => file));
+  const claimed = [
+    ...own,
+    ...valuesFiles.map(({ file }) => file),
+    ...used,
+    ...helmfiles.map(({ file }) => file).filter((file) => !partial.has(file)),
+  ];
+  const remote = helmfiles
+    .filter(({ remote }) => remote.documents[0])
+    .map(
+      ({ file, environment, valuesFiles, remote }): Project => ({
+        path: file,
+        environment,
+        render(tracked) {
+          for (const path of [...(partial.has(file) ? [] : [file]), ...valuesFiles]) tracked.read(path);
+          return [remote];
+        },
+      }),
+    );
   if (!renderer) {
     const reason = "It is a Helm chart. Add --render to read it through your own `helm template`.";
     const skipped = charts.map((chart) => ({ file: chart.file, reason }));
-    return { projects: [], claimed, skipped };
+    return { projects: remote, claimed, skipped };
   }
   const toProject = (release: ChartRelease, values?: ValuesFile): Project => ({
     path: release.chart.folder,
@@ -48,12 +72,13 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
     environment: values?.environment,
     render: (tracked, notes) => renderChart(release, renderer, tracked, notes),
   });
-  // Where Argo CD or Flux says how a chart is installed, nothing is inferred from the names of files.
+  // Where Argo CD, Flux or Helmfile says how a chart is installed, nothing is inferred from the names of files.
   const managed = new Set(installed.map(({ chart }) => chart));
   const covered = new Set(installed.map(({ chart, environment = "" }) => `${chart.folder} ${environment}`));
   const isCovered = ({ chart, file, environment = inferEnvironment([], "", file) }: ValuesFile): boolean =>
     used.has(file) || [environment, ""].some((name) => covered.has(`${chart.folder} ${name}`));
   const projects = [
+    ...remote,
     ...charts.filter((chart) => !managed.has(chart)).map((chart) => toProject({ chart })),
     ...valuesFiles
       .filter((values) => !isCovered(values))

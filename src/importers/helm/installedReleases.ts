@@ -1,18 +1,12 @@
 import { catchUnparsable } from "../../input/configFiles/configFileText.js";
-import { parseYamlConfigDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import {
-  createYamlMapping,
-  createYamlScalar,
-  mapYamlChildren,
-  measureYamlTree,
-  relocateYamlTree,
-  setYamlPath,
-} from "../../input/configFiles/yamlTreeEdits.js";
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { createYamlScalar, mapYamlChildren, measureYamlTree } from "../../input/configFiles/yamlTreeEdits.js";
 import { groupBy } from "../../kernel/collections.js";
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
 import { countSharedParts, getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
-import type { Chart } from "./charts.js";
+import { type Chart, listFoldersAbove } from "./charts.js";
+import { MAX_APPLICATION_VALUES, parseDocuments, readInlineValues } from "./inlineValues.js";
 import type { ChartRelease } from "./renderChart.js";
 import { mergeValues } from "./unmodeledRelease.js";
 
@@ -23,8 +17,6 @@ export interface InstalledRelease extends ChartRelease {
   readonly environment: string | undefined;
 }
 
-/** A larger object is not read. Aliases can make a small file describe a vast tree. */
-const MAX_APPLICATION_VALUES = 5000;
 /** The most Applications that one ApplicationSet may generate. */
 const MAX_GENERATED_APPLICATIONS = 200;
 const MAX_GENERATED_VALUES = 500_000;
@@ -65,9 +57,7 @@ export function findInstalledReleases(
 
 /** Finds the chart that a path names. It is relative to the top of the git repository, which may be any folder above. */
 function findChart({ text, at: { file } }: YamlConfigNode, charts: ReadonlyMap<string, Chart>) {
-  const tops = [getFolder(file)];
-  while (getFolder(tops[0]!) !== tops[0]) tops.unshift(getFolder(tops[0]!));
-  const top = tops.find((folder) => text !== undefined && charts.has(joinPath(folder, text)));
+  const top = listFoldersAbove(file).find((folder) => text !== undefined && charts.has(joinPath(folder, text)));
   return top === undefined ? undefined : { top, chart: charts.get(joinPath(top, text!))! };
 }
 
@@ -111,13 +101,6 @@ function readHelmReleases(
       environment,
     };
   });
-}
-
-function parseDocuments(file: string, text: string): YamlConfigNode[] {
-  const documents = catchUnparsable(() => parseYamlConfigDocuments({ file, text }));
-  return Array.isArray(documents)
-    ? documents.filter((tree) => measureYamlTree(tree, MAX_APPLICATION_VALUES) <= MAX_APPLICATION_VALUES)
-    : [];
 }
 
 /** Lists the sets of parameters that a list generator, or a matrix of two, produces. Other generators need a server. */
@@ -184,18 +167,4 @@ function readApplication(
       inferEnvironment([], name) ??
       inferEnvironment([], namespace),
   };
-}
-
-/** Reads `valuesObject`, or else `values`, and then `parameters`, which override them. */
-function readInlineValues(helm: YamlConfigNode): YamlConfigNode {
-  const { text = "", at } = helm.get("values");
-  const [written = createYamlMapping(helm, [])] = helm.get("valuesObject").isMapping
-    ? [helm.get("valuesObject")]
-    : parseDocuments(at.file, text).map((tree) =>
-        relocateYamlTree(tree, ({ line }) => ({ ...at, line: at.line + line })),
-      );
-  return helm.get("parameters").items.reduce((values, parameter) => {
-    const name = parameter.get("name").text ?? "";
-    return /^[\w.-]{1,100}$/.test(name) ? setYamlPath(values, name.split("."), parameter.get("value")) : values;
-  }, written);
 }

@@ -114,6 +114,7 @@ export function renderChart(
   const releases = absent.map(({ dependency, name, values }) =>
     createHelmRelease(dependency.at, {
       chart: name,
+      repository: dependency.get("repository").text,
       name: nameDependency(release, name, rendered.length > 0 || absent.length > 1),
       release,
       namespace,

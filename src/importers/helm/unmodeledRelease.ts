@@ -11,6 +11,9 @@ import {
 /** A chart that is installed but whose templates are not among the files. */
 interface AbsentChart {
   readonly chart: string;
+  readonly repository?: string | undefined;
+  /** Set if it gets further values that cannot be read. */
+  readonly hasUnreadValues?: boolean;
   /** What tells it from other releases of the chart. */
   readonly name?: string | undefined;
   readonly release: string | undefined;
@@ -21,10 +24,10 @@ interface AbsentChart {
   readonly installer: string;
 }
 
-/** Describes such a chart as a Flux HelmRelease, which the Kubernetes importer turns into an unmodeled service. */
+/** Describes such a chart as a Flux HelmRelease, which the Kubernetes importer reads as far as it knows the chart. */
 export function createHelmRelease(
   at: SourceLocation,
-  { chart, name, release, namespace, values, installer }: AbsentChart,
+  { chart, repository, hasUnreadValues, name, release, namespace, values, installer }: AbsentChart,
 ): YamlConfigNode {
   const fields = {
     apiVersion: "helm.toolkit.fluxcd.io/v2",
@@ -33,6 +36,8 @@ export function createHelmRelease(
     "metadata.namespace": namespace,
     "spec.releaseName": release,
     "spec.chart.spec.chart": chart,
+    "spec.chart.spec.sourceRef.name": repository,
+    "spec.hasUnreadValues": hasUnreadValues ? "true" : undefined,
     "spec.installer": installer,
   };
   const merged = values

@@ -16,6 +16,7 @@ import { HOSTNAME_LABEL_KEY, ZONE_LABEL_KEYS } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
 import { findIneffectiveMaxSkew, findSelectorNotMatchingOwnPods } from "./schedulingRules.js";
 import type { ResolvedWorkload } from "./stateful/dataStore.js";
+import { listDataVolumes } from "./volumes.js";
 
 /** A workload with its placement and the service built from it. */
 type PlacedWorkload = ResolvedWorkload & PodPlacement & { readonly service: ImportedService };
@@ -117,25 +118,47 @@ function checkBudgetBlocksDrain({ name, replicas, budgets: [budget, second] }: P
   );
 }
 
-const EPHEMERAL_VOLUMES = ["emptyDir", "configMap", "secret", "projected", "downwardAPI"];
-
-const checkPersistence = ({ name, manifest, pod, container, software, store }: PlacedWorkload): MaybeFinding =>
-  software.hasData &&
-  !software.isCache &&
-  (store !== undefined || !container.get("command").exists) &&
-  !manifest.spec.get("volumeClaimTemplates").exists &&
-  pod.get("volumes").items.every((volume) => EPHEMERAL_VOLUMES.some((key) => volume.get(key).exists)) && {
-    code: "data-not-kept",
-    severity: "warning",
-    at: container.get("image").at,
-    text: `${name} has no persistent volume, so ${software.name} starts without its data when the pod is rescheduled.`,
-    change: "Mount a PersistentVolumeClaim.",
-  };
+function checkPersistence(workload: PlacedWorkload): MaybeFinding {
+  const { name, manifest, pod, container, software, store, volume } = workload;
+  if (!software.hasData || software.isCache || (!store && container.get("command").exists)) return false;
+  const base = { code: "data-not-kept", severity: "warning" } as const;
+  const volumes = listDataVolumes(pod);
+  const hasClaims = manifest.spec.get("volumeClaimTemplates").exists;
+  if (!hasClaims && volumes.length === 0) {
+    const isInEmptyDir = pod
+      .get("volumes")
+      .items.some((one) => one.get("emptyDir").exists && /data|stor/.test(one.get("name").text ?? ""));
+    return {
+      ...base,
+      at: container.get("image").at,
+      text: `${name} ${isInEmptyDir ? "keeps its data in an emptyDir" : "has no persistent volume"}, so ${software.name} starts without its data when the pod is rescheduled.`,
+      change: "Mount a PersistentVolumeClaim.",
+    };
+  }
+  const isOnHost = !hasClaims && volumes.every((one) => one.get("hostPath").exists);
+  const at = volume?.hostPath ?? (isOnHost && volumes[0]!.get("hostPath").at);
+  const isPinned =
+    pod.get("nodeName").exists ||
+    pod.get("nodeSelector").entries.length > 0 ||
+    pod.get("affinity", "nodeAffinity").exists;
+  return (
+    at &&
+    !isPinned && {
+      ...base,
+      at,
+      text: `${name} keeps its data in a hostPath, a folder of whichever node runs the pod. On any other node, ${software.name} starts without its data.`,
+      change: "Use a PersistentVolumeClaim whose storage class provides network or replicated disks.",
+    }
+  );
+}
 
 const SPREAD = `Add \`topologySpreadConstraints\` with \`maxSkew: 1\`, \`topologyKey: ${HOSTNAME_LABEL_KEY}\`, \`whenUnsatisfiable: DoNotSchedule\` and a \`labelSelector\` for these pods.`;
 
 const REPLICATION =
   "data replication and automatic failover. Raising the replica count alone does not replicate the data.";
+
+const SHARE_FILES =
+  "Move its files to object storage or a `ReadWriteMany` network volume, and run at least 2 replicas.";
 
 const withStandby = ({ zones }: PlacedWorkload): ImportedServicePatch => ({
   design: "standbysFollow",
@@ -166,7 +189,7 @@ function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
   const { name, at, nodes, volume, replicas, runsOn, eligible, manifest, software } = workload;
   const base = { code: "one-host", severity: "warning", effect: buildSharedNodeEffect(workload) } as const;
   if (nodes.value === 1) {
-    const text = `${name} can run on only one node (${nodes.origin}), so it is down whenever that node is down.`;
+    const text = `${name} ${volume?.hostPath && nodes.at === volume.at ? "depends on" : "can run on only"} one node (${nodes.origin}), so it is down whenever that node is down.`;
     // Each further member of a cluster gets a local volume of its own, so the finding about the single pod suffices.
     if (volume && nodes.at === volume.at && findSingleMemberFinding(workload)) return false;
     if (software.hasData) return { ...base, at: nodes.at ?? at, text, ...planStoreOnSeveralNodes(workload) };
@@ -176,6 +199,7 @@ function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
         : eligible.length === 1
           ? "Add another node that can run it"
           : "Allow it to run on other nodes";
+    if (volume && nodes.at === volume.at) return { ...base, at: volume.at, text, change: SHARE_FILES };
     const files = volume ? ", move its files to shared storage" : "";
     return { ...base, at: nodes.at ?? at, text, change: `${action}${files}, and run at least 2 replicas.` };
   }
@@ -193,7 +217,7 @@ function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
 }
 
 function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
-  const { name, at, replicas, service, software } = workload;
+  const { name, at, replicas, service, software, manifest } = workload;
   if (replicas.value > 1) return false;
   const report = (change: string, fixed: ImportedServicePatch) =>
     singleReplicaFinding(
@@ -205,7 +229,13 @@ function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
   if (software.needsQuorum) return report("Run 3 replicas.", withPods(workload, 3, 2));
   if (service.fields.state?.value === "stateless")
     return report(`Set \`${replicas.origin}: 2\`.`, withPods(workload, 2));
-  return report(`Add a standby with ${REPLICATION}`, withStandby(workload));
+  const isApplication = !software.product && manifest.kind !== "StatefulSet";
+  return report(
+    isApplication
+      ? "If it can run as several pods, move its files to object storage or a `ReadWriteMany` volume and run 2 replicas. Otherwise, add a standby with a copy of its data."
+      : `Add a standby with ${REPLICATION}`,
+    withStandby(workload),
+  );
 }
 
 function checkSpreadSelector(workload: PlacedWorkload): MaybeFinding {

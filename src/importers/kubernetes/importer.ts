@@ -24,11 +24,14 @@ import {
   ZONE_LABEL_KEYS,
 } from "./nodes.js";
 import { expandAppTemplates } from "./operators/appTemplate.js";
+import { expandKnownCharts } from "./operators/knownCharts.js";
 import { looksLikeService } from "./operators/unknownResources.js";
 import { createPodPlacer } from "./placement.js";
+import { resolveReleaseValues } from "./releaseValues.js";
 import { listRequiredNodeLabelValues } from "./schedulingRules.js";
 import { addDataStoreFindings, applyDataStore } from "./stateful/applyDataStore.js";
 import type { ResolvedWorkload } from "./stateful/dataStore.js";
+import { addRedisShards } from "./stateful/redisShards.js";
 import { resolveDataStores } from "./stateful/resolveDataStores.js";
 import {
   isOwnedByController,
@@ -65,7 +68,9 @@ function parseServices(
   configured: ConfiguredNodes = {},
 ): ImportedService[] {
   for (const source of sources) assertApiObjects(source);
-  const manifests = expandAppTemplates(parseKubernetesManifests(sources, notes));
+  const manifests = expandKnownCharts(
+    expandAppTemplates(resolveReleaseValues(parseKubernetesManifests(sources, notes))),
+  );
   const nodes = manifests.filter(({ kind }) => kind === "Node").map((manifest) => parseKubernetesNode(manifest, notes));
   const { workloads, unmodeled, unread } = resolveDataStores(
     parseKubernetesWorkloads(manifests, notes),
@@ -91,7 +96,7 @@ function parseServices(
     unmodeled,
     releases,
   );
-  return connectKubernetesServices(all, workloads, manifests);
+  return connectKubernetesServices(all, workloads, manifests).flatMap(addRedisShards);
 }
 
 /** Builds the services of the workloads that serve users, on one pool of nodes, with their findings. */

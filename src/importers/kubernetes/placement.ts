@@ -143,7 +143,12 @@ const hasOneVolume = ({ volume, replicas }: KubernetesWorkload): boolean =>
 function findNodePin(workload: KubernetesWorkload): ImportedValueWithOrigin<number> | undefined {
   const { pod, volume, manifest, at } = workload;
   if (manifest.kind === "Pod") return { value: 1, origin: "a bare Pod is not rescheduled", at };
-  if (volume?.isLocal && hasOneVolume(workload)) return { value: 1, origin: "it uses a local volume", at: volume.at };
+  if (volume?.isLocal && hasOneVolume(workload))
+    return {
+      value: 1,
+      origin: volume.hostPath ? "its data is in a hostPath volume" : "it uses a local volume",
+      at: volume.at,
+    };
   const pin = firstExistingConfigNode(pod.get("nodeName"), pod.get("nodeSelector"), pod.get("affinity"));
   const isPinned = pod.get("nodeName").text || listRequiredNodeLabelValues(pod, [HOSTNAME_LABEL_KEY]).length === 1;
   return isPinned ? { value: 1, origin: pin.key, at: pin.at } : undefined;

@@ -13,6 +13,7 @@ import {
   matchesLabelSelector,
   parseCpuOrMemoryQuantity,
 } from "./manifests.js";
+import { findVolume, type Volume } from "./volumes.js";
 
 /** A controller or pod that keeps pods running, combined with what other objects specify about it. */
 export interface KubernetesWorkload {
@@ -37,15 +38,6 @@ export interface KubernetesWorkload {
 /** A PodDisruptionBudget, as the number of pods that a drain must leave running. */
 interface DisruptionBudget extends ImportedValueWithOrigin<number> {
   readonly at: SourceLocation;
-}
-
-/** A volume that only one node can mount at a time. */
-interface Volume {
-  readonly at: SourceLocation;
-  /** Whether all pods use the same claim, and the files declare it single-node. */
-  readonly isShared: boolean;
-  /** Whether it is a disk of the node itself. */
-  readonly isLocal: boolean;
 }
 
 const KINDS = /^(Deployment(Config)?|StatefulSet|ReplicaSet|ReplicationController|Rollout|DaemonSet|Pod)$/;
@@ -216,33 +208,6 @@ function parseBudget(
   if (pods === undefined) return [];
   const kept = limit.key === "minAvailable" ? pods - others : replicas - pods;
   return [{ value: Math.max(0, Math.min(replicas, kept)), origin: limit.key, at: limit.at }];
-}
-
-const DISKS = ["awsElasticBlockStore", "gcePersistentDisk", "azureDisk", "cinder", "vsphereVolume"];
-
-function findVolume(
-  manifest: KubernetesManifest,
-  pod: YamlConfigNode,
-  all: readonly KubernetesManifest[],
-): Volume | undefined {
-  const claims = listSameNamespaceManifests(manifest, all, "PersistentVolumeClaim");
-  const claimed = (spec: YamlConfigNode, at: SourceLocation, isShared: boolean): Volume[] =>
-    spec.get("accessModes").items.some(({ text }) => text?.endsWith("Many"))
-      ? []
-      : [{ at, isShared, isLocal: /local|hostpath/.test(spec.get("storageClassName").text ?? "") }];
-  const named = pod.get("volumes").items.flatMap((volume): Volume[] => {
-    const name = volume.get("persistentVolumeClaim", "claimName");
-    const claim = claims.find((manifest) => manifest.name === name.text);
-    if (claim) return claimed(claim.spec, name.at, true);
-    // Several pods that use a claim missing from the files could not run unless it were multi-node.
-    const isSingle = (manifest.spec.get("replicas").text ?? "1") === "1";
-    const isDisk = name.exists || DISKS.some((key) => volume.get(key).exists);
-    return isSingle && isDisk ? [{ at: volume.at, isShared: false, isLocal: false }] : [];
-  });
-  const templated = manifest.spec
-    .get("volumeClaimTemplates")
-    .items.flatMap((tree) => claimed(tree.get("spec"), tree.at, false));
-  return [...templated, ...named][0];
 }
 
 export function toleratesTaint(toleration: YamlConfigNode, key = "", effect = "", value = ""): boolean {

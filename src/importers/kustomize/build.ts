@@ -7,7 +7,13 @@ import { countSharedParts, getFolder, joinPath } from "../repository/paths.js";
 import type { BuildContext } from "./buildContext.js";
 import { type FolderIndex, looksLikeManifest } from "./folderIndex.js";
 import { runGenerators } from "./generators.js";
-import { type GitOpsSource, isFluxKustomization, listGitOpsSources, substituteFluxVariables } from "./gitOpsSources.js";
+import {
+  type GitOpsSource,
+  inlineValueFiles,
+  isFluxKustomization,
+  listGitOpsSources,
+  substituteFluxVariables,
+} from "./gitOpsSources.js";
 import { getKind, getName, ObjectSet } from "./objectSet.js";
 import { resolveReferences } from "./references.js";
 import { BUILTIN_TRANSFORMERS, runTransformers, setNamespace } from "./transformers.js";
@@ -73,7 +79,9 @@ class Builder {
       else if (getKind(tree)) objects.add(tree);
     };
     this.context.spend(1, { file: path, line: 1 });
-    if (this.filter.admitsFile(path)) for (const tree of this.context.readDocuments(path)) add(tree);
+    if (this.filter.admitsFile(path))
+      for (const tree of this.context.readDocuments(path))
+        add(inlineValueFiles(tree, this.context, this.filter.admitsFile));
   }
 
   /** Applies the kustomization of the last folder on the way to `objects`. Only a component finds any there. */
@@ -82,6 +90,17 @@ class Builder {
     this.filter.admitsFile(file);
     const [kustomization] = this.context.readDocuments(file);
     if (kustomization) this.apply(objects, kustomization, way);
+    const isEmpty = kustomization
+      ? kustomization.entries.every(
+          ({ key, items }) =>
+            /^(apiVersion|kind|metadata|namespace)$/.test(key) || (/^(resources|bases)$/.test(key) && !items[0]),
+        )
+      : this.context.sources.has(file);
+    if (isEmpty)
+      this.context.notes.omit(
+        { file, line: 1 },
+        "The folder of this kustomization, which lists no resources and so deploys nothing.",
+      );
   }
 
   /** Follows the GitOps objects among `objects`, and returns all objects that end up in the cluster. */
@@ -240,6 +259,9 @@ function findBranch(from: string, to: string, objectName: string): EnvironmentBr
 const describeChart = (entry: YamlConfigNode, valuesFromFile: readonly YamlConfigNode[]): YamlConfigNode =>
   createHelmRelease(entry.at, {
     chart: entry.get("name").text ?? entry.get("chartName").text ?? "chart",
+    repository: entry.get("repo").text,
+    hasUnreadValues:
+      entry.get("additionalValuesFiles").exists || (entry.get("valuesFile").exists && !valuesFromFile[0]),
     name: entry.get("releaseName").text,
     release: entry.get("releaseName").text,
     namespace: entry.get("namespace").text,

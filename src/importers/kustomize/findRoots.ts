@@ -9,7 +9,7 @@ import { buildKustomization, type EnvironmentBranch } from "./build.js";
 import type { BuildContext } from "./buildContext.js";
 import { type FolderIndex, looksLikeManifest } from "./folderIndex.js";
 import { splitAssignment } from "./generators.js";
-import { listGitOpsSources, mayHaveGitOpsSources } from "./gitOpsSources.js";
+import { findValueFiles, listGitOpsSources, mayHaveGitOpsSources } from "./gitOpsSources.js";
 
 /** A kustomization's folder, or a file of GitOps objects, that nothing else includes. */
 export interface BuildRoot {
@@ -52,7 +52,13 @@ export function findBuildRoots(context: BuildContext, index: FolderIndex): Kusto
       !claimed.has(path) &&
       !unlisted.has(path) &&
       hasSources(path) &&
-      context.readDocuments(path).some((tree) => listGitOpsSources(tree, index).length > 0),
+      context
+        .readDocuments(path)
+        .some(
+          (tree) =>
+            listGitOpsSources(tree, index).length > 0 ||
+            tree.get("spec", "sources").items.some((source) => findValueFiles(source, context).some(Boolean)),
+        ),
   );
   const survey = (path: string, renames: boolean): BuildRoot => {
     const files = new Set<string>();

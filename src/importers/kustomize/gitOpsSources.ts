@@ -5,9 +5,14 @@ import {
   createYamlList,
   createYamlMapping,
   createYamlScalar,
+  setYamlPath,
   withYamlEntries,
 } from "../../input/configFiles/yamlTreeEdits.js";
-import { getFolder, isInFolder, joinPath } from "../repository/paths.js";
+import { listFoldersAbove } from "../helm/charts.js";
+import { readInlineValues } from "../helm/inlineValues.js";
+import { mergeValues } from "../helm/unmodeledRelease.js";
+import { isInFolder, joinPath } from "../repository/paths.js";
+import type { BuildContext } from "./buildContext.js";
 import type { FolderIndex } from "./folderIndex.js";
 import { splitAssignment } from "./generators.js";
 import { getApiGroup, getKind, type ObjectSet } from "./objectSet.js";
@@ -52,6 +57,38 @@ export function listGitOpsSources(tree: YamlConfigNode, index: FolderIndex): Git
   });
 }
 
+/** Finds the values files of this repository that an Application gives a chart from elsewhere: `$values/web.yaml`. */
+export const findValueFiles = (source: YamlConfigNode, { files }: BuildContext): (string | undefined)[] =>
+  (source.get("chart").exists ? source.get("helm", "valueFiles").items : []).map(({ text = "", at }) =>
+    listFoldersAbove(at.file)
+      .map((top) => joinPath(top, text.replace(/^[^/]*\//, "")))
+      .find((path) => text.startsWith("$") && files.has(path)),
+  );
+
+/** Moves the content of those files into the Application. */
+export function inlineValueFiles(
+  tree: YamlConfigNode,
+  context: BuildContext,
+  onRead: (path: string) => void,
+): YamlConfigNode {
+  const sources = tree.get("spec", "sources");
+  if (getKind(tree) !== "Application" || !sources.isList) return tree;
+  const inline = (source: YamlConfigNode): YamlConfigNode => {
+    const [helm, paths] = [source.get("helm"), findValueFiles(source, context)];
+    if (!paths.some(Boolean)) return source;
+    const layers = paths.flatMap((path) => {
+      if (!path) return [];
+      onRead(path);
+      return context.readDocuments(path).slice(0, 1);
+    });
+    for (const layer of layers) context.spend(layer, source.at);
+    const values = [...layers, readInlineValues(helm)].reduce(mergeValues).withKey("valuesObject");
+    const unread = helm.get("valueFiles").items.filter((_, i) => !paths[i]);
+    return withYamlEntries(source, [withYamlEntries(helm, [values, createYamlList(helm.get("valueFiles"), unread)])]);
+  };
+  return setYamlPath(tree, ["spec", "sources"], createYamlList(sources, sources.items.map(inline)));
+}
+
 /** Converts Argo CD's `old=new:tag` to an entry of `images`. */
 function toImageEntry(item: YamlConfigNode): YamlConfigNode {
   const [old, image] = splitAssignment(item.text ?? "");
@@ -69,8 +106,7 @@ function toImageEntry(item: YamlConfigNode): YamlConfigNode {
  */
 function findFolder({ text = "", at }: YamlConfigNode, index: FolderIndex, artifact?: string): string | undefined {
   const path = joinPath(artifact ?? ".", text.replace(/^\/+/, ""));
-  const tops = [getFolder(at.file)];
-  while (getFolder(tops[0]!) !== tops[0]) tops.unshift(getFolder(tops[0]!));
+  const tops = listFoldersAbove(at.file);
   const folder = tops
     .map((top) => joinPath(top, path))
     .find((candidate, i) => candidate !== tops[i] && isInFolder(candidate, tops[i]!) && index.has(candidate));

@@ -49,11 +49,14 @@ export function listRootVariants(
     const alternatives = listAlternativeBranches(root.branches);
     const environments = alternatives.map(({ environment }) => environment);
     if (alternatives.length > 0)
-      return alternatives.map((branch) => ({
-        ...whole,
-        ...nameBranch(branch),
-        excluded: environments.filter((environment) => environment !== branch.environment),
-      }));
+      return [
+        ...(isMostlyUnnamed(root, alternatives) ? [{ ...whole, excluded: environments }] : []),
+        ...alternatives.map((branch) => ({
+          ...whole,
+          ...nameBranch(branch),
+          excluded: environments.filter((environment) => environment !== branch.environment),
+        })),
+      ];
     if (complements.has(root)) return [{ ...whole, environment: complements.get(root) }];
     const isNamed = inferEnvironment(root.parts) !== undefined;
     const chosen = root.branches.find(
@@ -96,6 +99,18 @@ function listAlternativeBranches(branches: readonly EnvironmentBranch[]): Enviro
     group.some(({ environment }) => environment !== group[0].environment),
   );
   return [...groupBy(alternatives.flat(), ({ environment }) => environment).values()].map(([first]) => first);
+}
+
+/** Whether `apps/staging` and `apps/sandbox` lie among more folders that name no environment, which are production. */
+function isMostlyUnnamed({ files }: BuildRoot, branches: readonly EnvironmentBranch[]): boolean {
+  const parent = `${getFolder(branches[0]!.folder ?? "")}/`.replace(/^\.\//, "");
+  const siblings = [...files].flatMap(
+    (file) => (file.startsWith(parent) && /^([^/]+)\//.exec(file.slice(parent.length))?.[1]) || [],
+  );
+  return (
+    branches.every(({ folder, environment }) => folder && environment !== "prod") &&
+    unique(siblings).length > 2 * branches.length
+  );
 }
 
 const nameBranch = ({ environment, folder }: EnvironmentBranch): Pick<Project, "variant" | "environment"> => ({

@@ -44,10 +44,28 @@ export function gitOpsReleasesToServices(
   return services;
 }
 
-function releaseToService({ kind, name, namespace, metadata, spec }: KubernetesManifest): ImportedService | undefined {
+/** Returns the source of an Argo CD Application that installs a chart from a Helm repository. */
+export const findChartSource = (spec: YamlConfigNode): YamlConfigNode | undefined =>
+  [spec.get("source"), ...spec.get("sources").items].find((item) => item.get("chart").exists);
+
+/** A chart that a HelmRelease or an Application installs. */
+export interface ChartInstallation {
+  readonly chart: string | undefined;
+  /** The address or name of the repository that it comes from. */
+  readonly repository: string;
+  /** What the names of its objects begin with. */
+  readonly fullName: string;
+  /** The names of the Services that it probably creates. */
+  readonly serviceNames: readonly string[];
+  readonly namespace: string | undefined;
+}
+
+/** Returns undefined for an object that installs no chart. */
+export function readChartInstallation(manifest: KubernetesManifest): ChartInstallation | undefined {
+  const { kind, name, namespace, spec } = manifest;
   const isFlux = kind === "HelmRelease";
-  const source = [spec.get("source"), ...spec.get("sources").items].find((item) => item.get("chart").exists);
-  if (!isFlux && !source) return undefined;
+  const source = findChartSource(spec);
+  if (!isGitOpsRelease(manifest) || (!isFlux && !source)) return undefined;
   const helm = source?.get("helm") ?? spec;
   const chart = readName(
     source?.get("chart") ??
@@ -60,19 +78,28 @@ function releaseToService({ kind, name, namespace, metadata, spec }: KubernetesM
   const target = readName(isFlux ? spec.get("targetNamespace") : spec.get("destination", "namespace"));
   // Flux prefixes the release's default name with the target namespace.
   const release = readName(helm.get("releaseName")) ?? (isFlux && target ? `${target}-${name}` : name);
-  const override = readName(
-    firstExistingConfigNode(helm.get("values", "fullnameOverride"), helm.get("valuesObject", "fullnameOverride")),
-  );
+  const override = readName(spec.get("values", "fullnameOverride"));
+  const suffix = readName(spec.get("values", "nameOverride")) ?? chart;
   // The "fullname" helper that `helm create` writes.
-  const fullName = override ?? (chart && !release.includes(chart) ? `${release}-${chart}` : release);
-  const names = unique([...SERVICE_SUFFIXES.map((suffix) => fullName + suffix), release]);
-  const home = target ?? namespace;
+  const fullName = override ?? (suffix && !release.includes(suffix) ? `${release}-${suffix}` : release);
+  const serviceNames = unique([...SERVICE_SUFFIXES.map((ending) => fullName + ending), release]);
+  const repository = (source?.get("repoURL") ?? spec.get("chart", "spec", "sourceRef", "name")).text ?? "";
+  return { chart, repository, fullName, serviceNames, namespace: target ?? namespace };
+}
+
+function releaseToService(manifest: KubernetesManifest): ImportedService | undefined {
+  const { kind, name, metadata, spec } = manifest;
+  const installation = readChartInstallation(manifest);
+  if (!installation) return undefined;
+  const { chart, serviceNames, namespace } = installation;
   // The importers of Kustomize and Helm describe the charts that they cannot render as releases too.
-  const installer = /^(Kustomize|Helm)$/.exec(spec.get("installer").text ?? "")?.[0] ?? (isFlux ? "Flux" : "Argo CD");
+  const installer =
+    /^(Kustomize|Helm|Helmfile)$/.exec(spec.get("installer").text ?? "")?.[0] ??
+    (kind === "HelmRelease" ? "Flux" : "Argo CD");
   const summary = `${name}, ${chart ? `the Helm chart ${chart}` : "a Helm chart"} that ${installer} installs`;
   return {
     ...createUnmodeledService(name, metadata.at, summary),
-    hosts: names.flatMap((host) => (home ? [host, `${host}.${home}`] : [host])),
+    hosts: serviceNames.flatMap((host) => (namespace ? [host, `${host}.${namespace}`] : [host])),
     // An operator's release is often named like the stores that it runs.
     auxiliaryRole: classifyAuxiliaryRole({ name: chart ?? "" }),
   };

@@ -13,6 +13,10 @@ export interface UnmodeledConfigItem {
   readonly text: string;
 }
 
+/** A small number with a unit, a short word, or a URL of which only the scheme and the host are left. */
+const HARMLESS_WORD =
+  /^(?:[+-]?\d{0,5}(?:[.,]\d{1,3})?(?:[a-zA-Z%]|ms|sec|min)?|[A-Za-z][a-z]{1,4}|\w{2,10}:\/\/\*+@[\w.-]{1,20})$/;
+
 const SECONDS = { ms: 0.001, s: 1 } as const;
 
 /** Parses config values, and collects their problems and unmodeled items so that all can be reported at once. */
@@ -29,12 +33,12 @@ export class ImportDiagnostics {
     for (const omission of omissions) this.omissions.push(omission);
   }
 
-  /** Records an invalid value. Only its first word is quoted, because a line that ran into it may contain secrets. */
+  /** Records an invalid value. It may be a misplaced secret, so only its first word is quoted, and only if harmless. */
   reject({ key, text = "", at }: LocatedConfigEntry, expected: string): undefined {
     const [word = "", more] = maskSecrets(text.trim()).split(/\s+/);
     const message = isTemplatePlaceholder(word)
       ? `is a template placeholder; replace it with ${expected}, or pass the rendered file`
-      : `${quoteValueForMessage(more === undefined ? word : `${word} …`)} is not ${expected}`;
+      : `${HARMLESS_WORD.test(word) ? quoteValueForMessage(more === undefined ? word : `${word} …`) : "the value"} is not ${expected}`;
     this.problems.push({ ...at, path: key, message });
   }
 

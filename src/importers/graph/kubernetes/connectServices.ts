@@ -14,7 +14,7 @@ import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../storeKinds
 import { listDistinctiveWords, toWords } from "../words.js";
 import { indexConfigSources } from "./configSources.js";
 import { NamespacedIndex } from "./namespacedIndex.js";
-import { type ConfigReference, PodAddressReader } from "./podAddresses.js";
+import { type ConfigReference, type PodAddress, PodAddressReader } from "./podAddresses.js";
 import { getTargetNamespace, searchReleaseValues } from "./releaseValues.js";
 import { type ExternalRoute, listExternalRoutes } from "./routes.js";
 import { isService, SECONDARY_TRACK, ServiceDirectory } from "./serviceDirectory.js";
@@ -67,7 +67,7 @@ export function connectKubernetesServices(
   });
 
   const resolve = (
-    addresses: readonly CalledAddress[],
+    addresses: readonly PodAddress[],
     references: readonly Pick<ConfigReference, "label" | "at" | "origin">[],
     namespace: string | undefined,
   ) => {
@@ -82,13 +82,17 @@ export function connectKubernetesServices(
         backend ? unique(all.flatMap((one) => findTarget(one)?.names ?? [])) : undefined,
       ]),
     );
-    for (const call of addresses) {
+    for (const { reference, ...call } of addresses) {
       const target = findTarget(call);
       // A workload that is not a service, such as a DaemonSet, adds no edge and no unknown service.
       const [name, ...fallbacks] = (servers.get(call.backend) ?? target?.names ?? []).filter((other) =>
         names.has(other),
       );
-      const { at, origin, isSoft, importedFrom } = call;
+      const { origin, isSoft, importedFrom } = call;
+      // A line of the callee's own ConfigMap does not show who calls it.
+      const isCallees =
+        name && (reference?.label.includes(` ${name}`) || call.at.file === workloads.get(name)?.at.file);
+      const { at } = (isCallees && reference) || call;
       if (name) edges.push({ name, at, origin, isSoft, importedFrom, ...(fallbacks[0] && { fallbacks }) });
       else if (!target?.names[0])
         calls.push(target?.service ? throughService(call, target.host, target.service) : call);

@@ -25,6 +25,11 @@ export interface ConfigReference extends ImportEvidence {
   readonly isImported: boolean;
 }
 
+/** An address, with the pod's reference to the ConfigMap or Secret that holds it. */
+export interface PodAddress extends CalledAddress {
+  readonly reference?: ConfigReference | undefined;
+}
+
 interface Variable {
   readonly entry: ConfigEntry;
   readonly name: string;
@@ -57,7 +62,7 @@ export class PodAddressReader {
   constructor(private readonly sources: NamespacedIndex<ConfigSource>) {}
 
   read({ pod, manifest, container: main }: KubernetesWorkload): {
-    calls: CalledAddress[];
+    calls: PodAddress[];
     references: ConfigReference[];
   } {
     const references: ConfigReference[] = [];
@@ -85,7 +90,7 @@ export class PodAddressReader {
         .toReversed()
         .flatMap((item) => item.container.get("volumeMounts").items.map((mount) => [mount.get("name").text, item])),
     );
-    const soften = (container: YamlConfigNode, calls: readonly CalledAddress[]): readonly CalledAddress[] =>
+    const soften = (container: YamlConfigNode, calls: readonly PodAddress[]): readonly PodAddress[] =>
       isTelemetry(container) ? calls.map((call) => ({ ...call, isSoft: true })) : calls;
     const inContainers = containers.flatMap(({ container, variables }) =>
       soften(container, [
@@ -111,7 +116,7 @@ export class PodAddressReader {
     return { calls: [...inContainers, ...inVolumes], references };
   }
 
-  private searchVariable({ entry, name, text, from }: Variable): readonly CalledAddress[] {
+  private searchVariable({ entry, name, text, from }: Variable): readonly PodAddress[] {
     const origin = from?.source ? ` in ${from.label}` : from ? ` from ${from.label}` : "";
     const importedFrom = from?.isImported ? from.source?.id : undefined;
     // A Secret's name may say what a key such as `url` does not.
@@ -123,6 +128,7 @@ export class PodAddressReader {
       ...call,
       origin: (key === name ? call.origin : name) + origin,
       importedFrom,
+      reference: from,
     }));
   }
 

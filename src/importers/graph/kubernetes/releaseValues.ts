@@ -1,4 +1,3 @@
-import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import type { KubernetesManifest } from "../../kubernetes/manifests.js";
 import type { CalledAddress, ImportEvidence } from "../../shared/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
@@ -9,15 +8,6 @@ const MAX_RELEASE_VALUES = 5000;
 /** The number of keys that make up the name of a value. */
 const KEY_DEPTH = 3;
 const ROUTE_SWITCH = /(?:^|\.)(?:ingress|(?:http)?route)(?:\.main)?\.enabled$/i;
-
-/** Returns the values that a Flux HelmRelease or an Argo CD Application gives its chart. Other objects have none. */
-export const getReleaseValues = ({ kind, spec }: KubernetesManifest): YamlConfigNode =>
-  kind === "HelmRelease"
-    ? spec.get("values")
-    : firstExistingConfigNode(
-        spec.get("source", "helm", "valuesObject"),
-        ...spec.get("sources").items.map((source) => source.get("helm", "valuesObject")),
-      );
 
 /** Returns the namespace that a release is installed in. */
 export const getTargetNamespace = ({ spec, namespace }: KubernetesManifest): string | undefined =>
@@ -33,7 +23,7 @@ interface ReleaseClues {
 /** Finds the addresses and Secrets that a release is given, and whether it has an Ingress. Disabled sections are skipped. */
 export function searchReleaseValues(manifest: KubernetesManifest): ReleaseClues {
   const clues: ReleaseClues = { calls: [], secrets: [] };
-  const queue = [{ node: getReleaseValues(manifest), keys: [] as string[] }];
+  const queue = [{ node: manifest.spec.get("values"), keys: [] as string[] }];
   for (const { node, keys } of queue) {
     const { text, at } = node;
     const key = keys.join(".").slice(-100);

@@ -5,10 +5,10 @@
 
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { createYamlScalar, mapYamlChildren, measureYamlTree } from "../../../input/configFiles/yamlTreeEdits.js";
-import { getReleaseValues, getTargetNamespace } from "../../graph/kubernetes/releaseValues.js";
+import { getTargetNamespace } from "../../graph/kubernetes/releaseValues.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
-import { createNode, isFalse, isTrue } from "./operator.js";
+import { createManifest, createNode, isFalse, isTrue } from "./operator.js";
 
 /** Larger values are not read. Aliases can make a small file describe a vast tree. */
 const MAX_APP_TEMPLATE_VALUES = 5000;
@@ -26,7 +26,7 @@ const toRecord = (...nodes: readonly YamlConfigNode[]): Record<string, YamlConfi
 /** Replaces each release of app-template with the objects that it creates. */
 export const expandAppTemplates = (manifests: readonly KubernetesManifest[]): KubernetesManifest[] =>
   manifests.flatMap((manifest) => {
-    const values = getReleaseValues(manifest);
+    const values = manifest.spec.get("values");
     const hasImages = values
       .get("controllers")
       .entries.some((one) => one.get("containers").entries.some((item) => item.get("image", "repository").exists));
@@ -57,22 +57,8 @@ function expandRelease(manifest: KubernetesManifest, written: YamlConfigNode): K
       return { item, name: readName(item.get("forceRename")) ?? own };
     });
   };
-  const create = (
-    kind: string,
-    { item, name }: Named,
-    source: Parameters<typeof createNode>[0],
-  ): KubernetesManifest => {
-    const tree = createNode({ kind, metadata: { name, namespace }, spec: source }, item.at);
-    return {
-      kind,
-      name,
-      namespace,
-      tree,
-      metadata: tree.get("metadata"),
-      spec: tree.get("spec"),
-      status: tree.get("status"),
-    };
-  };
+  const create = (kind: string, { item, name }: Named, source: Parameters<typeof createNode>[0]): KubernetesManifest =>
+    createManifest({ kind, name, namespace }, source, item.at);
   const [controllers, services] = [listNamed("controllers"), listNamed("service")];
   const getLabels = (controller: string | undefined) => ({
     "app.kubernetes.io/name": release,

@@ -43,7 +43,11 @@ export function buildOperatedWorkload(
 }
 
 /** Builds the scheduling keys of a pod. Its rules are taken to select the pods, whose labels the operator sets. */
-function buildScheduling({ scheduling, antiAffinity, count }: OperatedPods) {
+export function buildScheduling({
+  scheduling,
+  antiAffinity,
+  count,
+}: Pick<OperatedPods, "scheduling" | "antiAffinity" | "count">) {
   const get = (key: string) => firstExistingConfigNode(count.get(key), ...scheduling.map((node) => node.get(key)));
   const selectOwn = (rule: YamlConfigNode) =>
     createNode({ ...Object.fromEntries(rule.entries.map((entry) => [entry.key, entry])), labelSelector: {} }, rule.at);

@@ -99,6 +99,17 @@ export function createNode(source: NodeSource, at: SourceLocation, key = ""): Ya
   );
 }
 
+/** Builds an object that a chart would create. */
+export function createManifest(
+  { apiVersion, ...id }: Pick<KubernetesManifest, "kind" | "name" | "namespace"> & { readonly apiVersion?: string },
+  spec: NodeSource,
+  at: SourceLocation,
+): KubernetesManifest {
+  const { kind, name, namespace } = id;
+  const tree = createNode({ apiVersion, kind, metadata: { name, namespace }, spec }, at);
+  return { ...id, tree, metadata: tree.get("metadata"), spec: tree.get("spec"), status: tree.get("status") };
+}
+
 /** Picks children of a node under new names, given as `{newName: "oldName"}`. */
 export const pickKeys = (node: YamlConfigNode, names: Readonly<Record<string, string>>): YamlConfigNode =>
   createNode(Object.fromEntries(Object.entries(names).map(([name, key]) => [name, node.get(key)])), node.at);

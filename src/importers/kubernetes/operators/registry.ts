@@ -1,6 +1,7 @@
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { readRoles } from "../stateful/detectStore.js";
 import { readEmbeddedFiles } from "../stateful/storeConfig.js";
+import { bitnamiChart } from "./bitnami.js";
 import {
   appendSuffixes,
   createNode,
@@ -99,6 +100,7 @@ function readPerconaPods(node: YamlConfigNode): OperatedPods {
 
 const PERCONA_FIXES = { "not-spread": "Set `affinity.antiAffinityTopologyKey: kubernetes.io/hostname`." };
 
+/** Source of the Services: pkg/pxc/service.go of percona/percona-xtradb-cluster-operator. */
 const perconaXtraDb: Operator = {
   name: "Percona operator",
   kind: "pxc.percona.com/PerconaXtraDBCluster",
@@ -107,13 +109,22 @@ const perconaXtraDb: Operator = {
       product: "mysql",
       type: "galera",
       pods: [readPerconaPods(object.spec.get("pxc"))],
-      serviceNames: appendSuffixes(object.name, "-pxc", "-haproxy", "-haproxy-replicas", "-proxysql"),
+      serviceNames: appendSuffixes(
+        object.name,
+        "-pxc",
+        "-pxc-unready",
+        "-haproxy",
+        "-haproxy-replicas",
+        "-proxysql",
+        "-proxysql-unready",
+      ),
       findings: [!object.spec.get("backup", "schedule").exists && reportNoBackups(object, "Add a `backup.schedule`.")],
       fixes: PERCONA_FIXES,
     },
   ],
 };
 
+/** Source of the Services: pkg/psmdb/service.go of percona/percona-server-mongodb-operator. */
 const perconaMongoDb: Operator = {
   name: "Percona operator",
   kind: "psmdb.percona.com/PerconaServerMongoDB",
@@ -191,7 +202,7 @@ const mariadb: Operator = {
 const OPERATORS = [
   ...POSTGRES_OPERATORS,
   ...REDIS_OPERATORS,
-  ...[strimziOperator, rabbitmq, eck, rookOperator],
+  ...[strimziOperator, rabbitmq, eck, rookOperator, bitnamiChart],
   ...[perconaXtraDb, perconaMongoDb, mongoDbCommunity, mariadb],
 ];
 

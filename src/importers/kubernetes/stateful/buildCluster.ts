@@ -18,6 +18,7 @@ import { buildIgnoredQuorumBeforeAfterSpec, checkVoterCount } from "../../shared
 import { collectSettings, findEnabledSetting, parseLeniently, readClusterSettings } from "./clusterSettings.js";
 import { CLUSTER_TYPES, type ClusterType, type ClusterTypeName } from "./clusterTypes.js";
 import type { DataStoreCluster } from "./dataStore.js";
+import { MAX_MODELED_SHARDS } from "./redisShards.js";
 import { findEvidence, findSetting, importEmbeddedFile, type StoreConfig } from "./storeConfig.js";
 import { reportStrictSync } from "./storeFindings.js";
 
@@ -137,7 +138,8 @@ const SPECIFICS: Partial<Record<ClusterTypeName, (input: SpecificsInput) => Spec
   sentinel: describeSentinel,
   redisCluster({ name, at, pods, notes }) {
     const masters = { value: Math.min(1000, Math.floor(pods.value / 2)), origin: "half of the pods", at: pods.at };
-    notes.omit(at, `Failovers of all but one of the ${masters.value} shards of ${name}.`);
+    if (masters.value > MAX_MODELED_SHARDS)
+      notes.omit(at, `Failovers of all but ${MAX_MODELED_SHARDS} of the ${masters.value} shards of ${name}.`);
     return {
       details: [formatCountWithNoun(masters.value, "shard")],
       settings: { masters, nodes: { ...pods, value: Math.min(2000, pods.value) } },

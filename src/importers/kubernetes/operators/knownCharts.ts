@@ -1,0 +1,70 @@
+import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { createYamlScalar } from "../../../input/configFiles/yamlTreeEdits.js";
+import { type ChartInstallation, readChartInstallation } from "../../recognized/gitOpsReleases.js";
+import type { KubernetesManifest } from "../manifests.js";
+import { isKnownBitnamiChart } from "./bitnami.js";
+import { buildScheduling } from "./operatedPods.js";
+import { createManifest, isTrue } from "./operator.js";
+
+/**
+ * Replaces the releases of widespread charts by what they create. A release stays unmodeled if some of its values are
+ * not among the files, because these could change the number of pods.
+ */
+export const expandKnownCharts = (manifests: readonly KubernetesManifest[]): KubernetesManifest[] =>
+  manifests.flatMap((manifest) => {
+    const { name, spec, metadata } = manifest;
+    const installation = readChartInstallation(manifest);
+    if (!installation || spec.get("valuesFrom").items[0] || spec.get("hasUnreadValues").exists) return manifest;
+    const { chart = "", repository, serviceNames, namespace } = installation;
+    if (!repository.includes("bitnami")) return expandIngressController(manifest, installation) ?? manifest;
+    if (!isKnownBitnamiChart(chart)) return manifest;
+    const id = { apiVersion: "charts.bitnami.com/v1", kind: "Chart", name, namespace };
+    return createManifest(id, { chart, serviceNames, values: spec.get("values") }, metadata.at);
+  });
+
+/** Source: values.yaml of traefik/traefik-helm-chart, and of charts/ingress-nginx in kubernetes/ingress-nginx. */
+function expandIngressController(
+  { name, spec, metadata: { at } }: KubernetesManifest,
+  { chart, namespace }: ChartInstallation,
+): KubernetesManifest[] | undefined {
+  const isTraefik = chart === "traefik";
+  if (!isTraefik && chart !== "ingress-nginx") return undefined;
+  const pod = isTraefik ? spec.get("values") : spec.get("values", "controller");
+  const workload = isTraefik ? pod.get("deployment") : pod;
+  const scaler = pod.get("autoscaling");
+  const count = isTrue(scaler.get("enabled"))
+    ? scaler.get("minReplicas")
+    : workload.get(isTraefik ? "replicas" : "replicaCount");
+  if (!/^\d*$/.test(count.text ?? "")) return undefined;
+  const labels = { "app.kubernetes.io/name": chart, "app.kubernetes.io/instance": name };
+  // The rules are taken to select the pods, because they are often templates.
+  const scheduling = buildScheduling({ scheduling: [pod], count });
+  const template = {
+    metadata: { labels },
+    spec: { ...scheduling, containers: [{ image: chart, resources: pod.get("resources") }] },
+  };
+  const kind = workload.get("kind").text === "DaemonSet" ? "DaemonSet" : "Deployment";
+  const controller = createManifest({ kind, name, namespace }, { template }, at);
+  // The count keeps its key, so that a fix names the chart's value.
+  const entries = new Map([...controller.spec.keyedEntries, ["replicas", createYamlScalar(count, count.text ?? "1")]]);
+  const budget = pod.get("podDisruptionBudget");
+  const hasBudget = isTraefik ? isTrue(budget.get("enabled")) : Number(count.text) > 1;
+  const [minAvailable, maxUnavailable] = ["minAvailable", "maxUnavailable"].map((key) =>
+    (isTraefik ? budget : pod).get(key),
+  );
+  const limit = maxUnavailable!.exists
+    ? { maxUnavailable }
+    : { minAvailable: minAvailable!.exists ? minAvailable : "1" };
+  return [
+    { ...controller, spec: new YamlConfigNode("spec", at, entries) },
+    ...(hasBudget
+      ? [
+          createManifest(
+            { kind: "PodDisruptionBudget", name, namespace },
+            { ...limit, selector: { matchLabels: labels } },
+            at,
+          ),
+        ]
+      : []),
+  ];
+}

@@ -1,0 +1,52 @@
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import {
+  createYamlList,
+  measureYamlTree,
+  relocateYamlTree,
+  withYamlEntries,
+} from "../../input/configFiles/yamlTreeEdits.js";
+import { memoize } from "../../kernel/memoize.js";
+import { type ConfigEntry, indexConfigSources } from "../graph/kubernetes/configSources.js";
+import { MAX_APPLICATION_VALUES, parseEmbeddedValues, readInlineValues } from "../helm/inlineValues.js";
+import { mergeValues } from "../helm/unmodeledRelease.js";
+import { findChartSource, isGitOpsRelease } from "../recognized/gitOpsReleases.js";
+import type { KubernetesManifest } from "./manifests.js";
+
+const MAX_VALUES_SOURCES = 20;
+
+/**
+ * Collects the values of each Flux HelmRelease and Argo CD Application in its `spec.values`. The sources of values that
+ * are not among the files stay in `spec.valuesFrom`.
+ */
+export function resolveReleaseValues(manifests: readonly KubernetesManifest[]): readonly KubernetesManifest[] {
+  if (!manifests.some(isGitOpsRelease)) return manifests;
+  const sources = indexConfigSources(manifests);
+  const parse = memoize((entry: ConfigEntry) => {
+    const tree = parseEmbeddedValues(entry);
+    return tree && entry.isEncoded ? relocateYamlTree(tree, () => entry.at) : tree;
+  });
+  return manifests.map((manifest) => {
+    if (!isGitOpsRelease(manifest)) return manifest;
+    const { spec, namespace } = manifest;
+    const helm = findChartSource(spec)?.get("helm");
+    const own = helm ? readInlineValues(helm) : spec.get("values");
+    if (measureYamlTree(own, MAX_APPLICATION_VALUES) > MAX_APPLICATION_VALUES) return manifest;
+    const unread = [...(helm?.get("valueFiles").items ?? [])];
+    const layers = spec.get("valuesFrom").items.flatMap((reference, i): YamlConfigNode[] => {
+      const [kind, name, key = "values.yaml", path] = ["kind", "name", "valuesKey", "targetPath"].map(
+        (field) => reference.get(field).text,
+      );
+      // A single value is nearly always a credential.
+      if (path) return [];
+      const entry = sources.get(namespace, `${kind} ${name}`)[0]?.entries.get(key);
+      const tree = entry && i < MAX_VALUES_SOURCES ? parse(entry) : undefined;
+      if (!tree && reference.get("optional").text !== "true") unread.push(reference);
+      return tree ? [tree] : [];
+    });
+    const values = [...layers, ...(own.exists || !layers[0] ? [own] : [])].reduce(mergeValues);
+    return {
+      ...manifest,
+      spec: withYamlEntries(spec, [values.withKey("values"), createYamlList(spec.get("valuesFrom"), unread)]),
+    };
+  });
+}
