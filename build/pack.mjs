@@ -2,6 +2,7 @@
 import { minifySync } from "rolldown/utils";
 import { decodeTransform, FIRST_DIGIT, MIN_RANGE } from "../dist/web/packing/decodeBlock.js";
 import {
+  CAPITAL,
   createScriptUnpacker,
   END_OF_SCRIPT,
   ESCAPE,
@@ -14,6 +15,11 @@ import {
 const VARIABLE = /\bslot_\d+\b/g;
 /** The names of a script's most frequent variables. */
 const LETTERS = "etnriaoscludfpmhgvybxwkjqz";
+/** The order in which bytes sort. Neighbors have similar contexts, which saves 1%. Other bytes come first. */
+const SORT_ORDER = "$_aeiouybcdgfhrlsmnpqjktwvxzAEIOUYBCDGFHRLSMNPQJKTWVXZ0123456789\x03 -`'\"!([{.?:=<>+*/%&|,;)]}";
+const RANKS = Array.from({ length: 256 }, (_, byte) => byte)
+  .sort((a, b) => SORT_ORDER.indexOf(String.fromCharCode(a)) - SORT_ORDER.indexOf(String.fromCharCode(b)))
+  .map((_, byte, sorted) => sorted.indexOf(byte));
 const SEGMENTS = 16;
 /** A row must fit beside a byte in a positive 32-bit integer. */
 const MAX_ROWS = 2 ** 23;
@@ -61,7 +67,9 @@ function encodeVariables(scripts) {
     };
     return Buffer.from(code)
       .toString("latin1")
-      .replace(/[^\n -~]/g, (byte) => toChars(ESCAPE, byte.charCodeAt(0) ^ 64))
+      .replace(/[^\n -~]|[A-Z](?=[a-z])/g, (byte) =>
+        /[A-Z]/.test(byte) ? toChars(CAPITAL) + byte.toLowerCase() : toChars(ESCAPE, byte.charCodeAt(0) ^ 64),
+      )
       .replace(VARIABLE, (name) => letters.get(name) ?? encode(name));
   });
 }
@@ -70,11 +78,13 @@ function encodeVariables(scripts) {
 function encodeBlock(text) {
   const length = Math.ceil((text.length + 1) / SEGMENTS) * SEGMENTS;
   const bytes = Buffer.from(`${text.padEnd(length - 1)}\0`, "latin1");
-  const starts = sortSuffixes(bytes);
+  const starts = sortSuffixes(bytes.map((byte) => RANKS[byte]));
+  const firstRows = Array(256).fill(0);
+  for (let row = length - 1; row >= 0; row--) firstRows[bytes[starts[row]]] = row;
   const transform = starts.map((start) => bytes.at(start - 1));
   const rows = Array.from({ length: SEGMENTS }, (_, i) => starts.indexOf((((i + 1) * length) / SEGMENTS) % length));
   const { tree, bits } = encodeHuffman(transform);
-  const header = { length, tree, rows };
+  const header = { length, tree, rows, firstRows };
   const digits = [];
   let [range, position] = [1, 0];
   decodeTransform(header, new Uint8Array(), (probability) => {

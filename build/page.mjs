@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { dropUnusedDeclarations } from "./dropUnusedDeclarations.mjs";
 import { writeAtomically } from "./files.mjs";
 import { PatchTracker } from "./guards.mjs";
 import { createPagePlugins, END_OF_CORE, PAGE_PATCH_NAMES } from "./pagePatches.mjs";
@@ -16,11 +17,12 @@ async function bundleScript(input, packages, patches) {
   // The index of seedrandom adds six generators that hasim does not use.
   const resolve = { alias: { seedrandom: createRequire(import.meta.url).resolve("seedrandom/seedrandom.js") } };
   const bundle = await rolldown({ input, platform: "browser", resolve, plugins, checks: { pluginTimings: false } });
-  const [{ code, moduleIds }] = (await bundle.generate({ format: "iife", minify: true, comments: false })).output;
+  const [{ code, moduleIds }] = (await bundle.generate({ format: "iife", minify: false, comments: false })).output;
   await bundle.close();
   for (const folder of moduleIds.flatMap((id) => PACKAGE_FOLDER.exec(id.replaceAll("\\", "/")) ?? []))
     packages.add(folder);
-  return code;
+  const { minifySync } = await import("rolldown/utils");
+  return minifySync("script.js", await dropUnusedDeclarations(code)).code;
 }
 
 /** Concatenates the style sheets without their comments. The shared ones come first, so that the others override them. */

@@ -33,6 +33,8 @@ const REPLACED_MODULES = {
   "no JSON Schema": [/zod.v4.core.(to-json-schema|json-schema-processors)\.js$/, emptyExports],
   // This index is built from the JSON Schema. Without it, an error still names an unknown key, but not where it belongs.
   "no key paths": [/scenario.schemaKeyPaths\.js$/, () => "export const findSchemaPathsForKey = () => [];"],
+  // hasim reads the attributes of XML elements as text, and ignores what is between the tags.
+  "no XML numbers": [/strnum.strnum\.js$/, () => "export default (text) => text;"],
   // hasim does not expand XML entities, so the parser never decodes or vets one.
   "no XML entity checks": [/is-unsafe.src.index\.js$/, () => "export let isUnsafe, HTML, XML;"],
   "no XML entities": [

@@ -9,6 +9,8 @@ interface BlockHeader {
   readonly tree: readonly number[];
   /** For each equal segment of the text, the row of the transform that holds its last byte. */
   readonly rows: readonly number[];
+  /** For each byte, the first row that starts with it. */
+  readonly firstRows: readonly number[];
 }
 
 /** The coder has 64 digits, from `?` to `~`, none of which can end a script element. */
@@ -20,7 +22,7 @@ export const MIN_RANGE = 1 << 23;
 export function decodeBlock(block: string): Uint8Array {
   const [line, digits] = block.split("\n");
   const header: BlockHeader = JSON.parse(line!);
-  return invertBurrowsWheeler(decodeTransform(header, new TextEncoder().encode(digits)), header.rows).subarray(0, -1);
+  return invertBurrowsWheeler(decodeTransform(header, new TextEncoder().encode(digits)), header).subarray(0, -1);
 }
 
 /**
@@ -53,7 +55,7 @@ export function decodeTransform(
       const x = seen[a]!;
       const y = seen[b]!;
       const z = seen[c]!;
-      const probability = ((6 * x + 7 * y + 3 * z) >> 8) | 1;
+      const probability = ((7 * x + 6 * y + 3 * z) >> 8) | 1;
       let bit: number;
       if (encodeBit) bit = encodeBit(probability);
       else {
@@ -80,7 +82,7 @@ export function decodeTransform(
       a = node;
       b = (1 << 16) | (last << 8) | node;
       c = (2 << 16) | (before << 8) | node;
-      shift = 3;
+      shift = 2;
     }
     bytes[i] = last;
   }
@@ -88,9 +90,9 @@ export function decodeTransform(
 }
 
 /** Restores a text. Nearly every step misses the cache, so the segments advance together, and their misses overlap. */
-function invertBurrowsWheeler(transform: Uint8Array, lastRows: readonly number[]): Uint8Array {
-  const links = linkRows(transform);
-  const rows = Int32Array.from(lastRows);
+function invertBurrowsWheeler(transform: Uint8Array, header: BlockHeader): Uint8Array {
+  const links = linkRows(transform, Int32Array.from(header.firstRows));
+  const rows = Int32Array.from(header.rows);
   const size = (links.length / rows.length) | 0;
   const text = new Uint8Array(links.length);
   for (let offset = size - 1; offset >= 0; offset--) {
@@ -104,17 +106,8 @@ function invertBurrowsWheeler(transform: Uint8Array, lastRows: readonly number[]
 }
 
 /** Returns the byte of each row and, in the higher bits, the row of the byte before it in the text. */
-function linkRows(transform: Uint8Array): Int32Array {
-  const nextRows = findFirstRows(transform);
+function linkRows(transform: Uint8Array, nextRows: Int32Array): Int32Array {
   const links = new Int32Array(transform.length);
   for (let row = 0; row < links.length; row++) links[row] = (nextRows[transform[row]!]!++ << 8) | transform[row]!;
   return links;
-}
-
-/** Counts, for each byte, the smaller ones. */
-function findFirstRows(transform: Uint8Array): Int32Array {
-  const counts = new Int32Array(257);
-  for (let row = 0; row < transform.length; row++) counts[transform[row]! + 1]!++;
-  for (let byte = 1; byte < 256; byte++) counts[byte]! += counts[byte - 1]!;
-  return counts;
 }

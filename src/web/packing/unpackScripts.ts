@@ -6,13 +6,15 @@ import { decodeBlock } from "./decodeBlock.js";
 export const NEW_VARIABLE = 1;
 /** Precedes a control or non-ASCII byte of the script, whose bit 6 is flipped. */
 export const ESCAPE = 2;
+/** Makes the next letter a capital, so that a word in a name compresses like the same word in a sentence. */
+export const CAPITAL = 3;
 /** This byte stands for the newest variable, the next for the one before it, and so on. */
 export const RECENT_VARIABLE = 128;
 /** From this byte on, a pair of bytes holds the number of a variable, with 7 bits in the second. */
 export const NUMBERED_VARIABLE = 160;
 
 /** Ends a script that another follows in the same block. */
-export const END_OF_SCRIPT = 3;
+export const END_OF_SCRIPT = 4;
 
 /**
  * Returns a function that unpacks a block into scripts in UTF-8. A block uses the variables of earlier ones, so their
@@ -33,7 +35,8 @@ function nameVariables(codes: Uint8Array, known: { variables: number }): Uint8Ar
   let length = 0;
   for (let i = 0; i < codes.length; i++) {
     const code = codes[i]!;
-    if (code > ESCAPE && code < RECENT_VARIABLE) script[length++] = code;
+    if (code > CAPITAL && code < RECENT_VARIABLE) script[length++] = code;
+    else if (code === CAPITAL) script[length++] = codes[++i]! ^ 32;
     else if (code === ESCAPE) script[length++] = codes[++i]! ^ 64;
     else {
       let variable: number;
