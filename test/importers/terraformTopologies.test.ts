@@ -210,3 +210,50 @@ parameter_overrides = [
     ["prod", ["7: Standby=true"]],
   ]);
 });
+
+describe("what the files leave open", () => {
+  it("puts a CDN with a foreign origin before the only load balancer, and not before a worker", () => {
+    const { edges, exposed } = read(`${site("shop", "")}${service("sidekiq", "")}
+      aws_cloudfront_distribution.cdn { origin { domain_name = "lb.example.com"; custom_origin_config { http_port = 80;};} }`);
+    expect(edges).toContain("cdn -> shop_lb: assumed: its only likely target");
+    expect(exposed).toEqual(["cdn"]);
+  });
+
+  it.each([
+    ["var.name", ["db", "shop"]],
+    ['"other"', ["db", "shop", "found"]],
+  ])("joins a data source that looks up %s to the only database if the name may be the same", (name, expected) => {
+    const { names } = read({
+      "a/main.tf": 'aws_db_instance.db { identifier = "orders" }',
+      "b/main.tf": `data "aws_db_instance" "found" {;db_instance_identifier = ${name};}
+        ${service("shop", '{name = "DB_HOST", value = data.aws_db_instance.found.address}')}`,
+    });
+    expect(names).toEqual(expected);
+  });
+
+  it("reads the variable file that Terragrunt selects by the name of the environment", () => {
+    const { findings } = read({
+      "modules/db/main.tf": `variable "standby" {}\naws_db_instance.db { multi_az = var.standby; backup_retention_period = 7 }`,
+      "env/production.tfvars": "\nstandby = false",
+      "env/production/db/terragrunt.hcl": `terraform {;source = "../../../modules/db";}
+        inputs = jsondecode(read_tfvars_file("../../\${get_env("ENVIRONMENT")}.tfvars"))`,
+    });
+    expect(findings).toMatchObject([{ code: "no-standby", at: { file: "env/production.tfvars", line: 2 } }]);
+  });
+});
+
+it.each([
+  ["", 1, ["single-replica"]],
+  ['setting { name = "MinSize"; value = 3;}', 3, []],
+  [
+    'setting { name = "MinSize"; value = 3;}; setting { name = "EnvironmentType"; value = "SingleInstance";}',
+    1,
+    ["single-replica"],
+  ],
+  ['template_name = "saved"', 2, []],
+])("counts the instances of an Elastic Beanstalk environment with `%s`", (settings, nodes, expected) => {
+  const { services, codes, edges, exposed } = read(`${DATABASE}
+    aws_elastic_beanstalk_environment.shop { setting { name = "DB_HOST"; value = aws_db_instance.db.address;}; ${settings} }`);
+  expect(services[1]!.fields.nodes!.value).toBe(nodes);
+  expect([codes, edges, exposed]).toEqual([expected, ["shop -> db: DB_HOST"], ["shop"]]);
+});

@@ -153,6 +153,14 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
           ]
         : undefined,
     }),
+    "ElasticBeanstalk::Environment": (get) => ({
+      type: "aws_elastic_beanstalk_environment",
+      tier: get("Tier.Name"),
+      setting: get("OptionSettings").items.map((option) => ({
+        name: option.get("OptionName"),
+        value: option.get("Value"),
+      })),
+    }),
     "ServiceDiscovery::Service": "aws_service_discovery_service",
     "ApplicationAutoScaling::ScalableTarget": (get) => ({
       type: "aws_appautoscaling_target",

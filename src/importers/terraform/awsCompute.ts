@@ -1,8 +1,10 @@
+import { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createAssumedValue } from "../shared/importedService.js";
 import {
+  createProviderDefault,
   createSize,
   findSetting,
   formatLocalName,
@@ -197,6 +199,30 @@ const hasContainerHosts = memoize(
   new WeakMap(),
 );
 
+/** Reads an Elastic Beanstalk environment, which is an Auto Scaling group with a minimum of 1 by default. */
+function readBeanstalkEnvironment(resource: TerraformResource): TerraformMachineGroup {
+  const { values } = resource;
+  const settings = values.get("setting");
+  const getOption = (name: string): YamlConfigNode => {
+    const option = settings.items.findLast((item) => item.get("name").text === name) ?? values;
+    const { at, text } = option.get("value");
+    return new YamlConfigNode(name, at, text);
+  };
+  const [type, minimum] = [getOption("EnvironmentType"), getOption("MinSize")];
+  const isSingle = type.text === "SingleInstance";
+  const mayBeSetElsewhere = values.get("template_name").text || settings.text;
+  const unstated = mayBeSetElsewhere ? readNodeCount() : createProviderDefault(minimum, 1);
+  return {
+    label: "Elastic Beanstalk",
+    role: "machines",
+    nodes: isSingle ? { value: 1, origin: type.key, at: type.at } : (readCount(2, minimum) ?? unstated),
+    zones: [],
+    size: readInstanceType(getOption("InstanceType")) ?? readInstanceType(getOption("InstanceTypes")),
+    isReplaced: true,
+    fix: `Set ${isSingle ? "the option `EnvironmentType` to `LoadBalanced`, and " : ""}the option \`MinSize\` to 2.`,
+  };
+}
+
 const isAutoScalingGroup = ({ type }: TerraformResource): boolean => type === "aws_autoscaling_group";
 
 function readEksNodeGroup(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
@@ -246,6 +272,7 @@ export const AWS_COMPUTE_TERRAFORM_READERS: TerraformResourceReaders = {
   aws_instance: readInstance,
   aws_spot_instance_request: readInstance,
   aws_autoscaling_group: readAutoScalingGroup,
+  aws_elastic_beanstalk_environment: readBeanstalkEnvironment,
   aws_ecs_service: readEcsService,
   aws_eks_node_group: readEksNodeGroup,
   aws_eks_cluster: readEksCluster,

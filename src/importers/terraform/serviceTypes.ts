@@ -52,7 +52,6 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   aws_memorydb_cluster: unmodeled("cache", "Amazon MemoryDB", "redis"),
   aws_appsync_graphql_api: managed("front", "aws-appsync"),
   aws_apprunner_service: unmodeled("application", "App Runner"),
-  aws_elastic_beanstalk_environment: unmodeled("application", "Elastic Beanstalk"),
   "aws_lightsail_instance aws_lightsail_container_service": unmodeled("application", "Lightsail"),
   aws_amplify_app: managed("front", "aws-cloudfront", { label: "Amplify Hosting, as a CDN" }),
 
@@ -190,7 +189,7 @@ export function isPublicResource({ type, values }: TerraformResource, kind: Serv
   if (/^azurerm_(\w+_web_app|app_service)$/.test(type) || (kind === "function" && read("site_config", "cors").items[0]))
     return read("public_network_access_enabled").text !== "false";
   if (type === "google_cloud_run_v2_service") return isAttributeTrue(read("invoker_iam_disabled"));
-  if (/^aws_(apprunner_service|elastic_beanstalk_environment)$/.test(type)) return true;
+  if (/^aws_(apprunner_service|elastic_beanstalk_environment)$/.test(type)) return read("tier").text !== "Worker";
   return (
     kind === "front" &&
     !isAttributeTrue(read("internal")) &&

@@ -1,4 +1,5 @@
 import { groupBy } from "../../../kernel/collections.js";
+import { isWorker } from "../../graph/serviceTraits.js";
 import { anyWord, toWords } from "../../graph/words.js";
 import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
@@ -56,8 +57,16 @@ export function addAssumedEdges(
     return found.length === 1 ? found[0] : undefined;
   };
   const front = findOnly((other) => other.kind === "front" && edges.listFrom(other).length === 0);
-  const unrouted = front ? listApplications(front).filter((other) => edges.listCallers(other).length === 0) : [];
-  const target = pickApplication(unrouted, FRONTEND);
+  const isUncalled = (other: CloudComponent): boolean => edges.listCallers(other).length === 0;
+  const unrouted = front
+    ? listApplications(front).filter((other) => isUncalled(other) && !isWorker(other.service))
+    : [];
+  // A CDN often names its origin by a host name whose record is kept elsewhere.
+  const origins = front ? front.resources[0]!.values.get("origin").items : [];
+  const balancer =
+    origins.some((origin) => origin.get("custom_origin_config").exists) &&
+    findOnly((other) => other !== front && other.kind === "front" && isExposed(other) && isUncalled(other));
+  const target = balancer || pickApplication(unrouted, FRONTEND);
   if (front && target)
     edges.add(front, { to: target, at: front.service.at, origin: "assumed: its only likely target" });
   addBackendTier(serving, isExposed, edges);
@@ -78,9 +87,14 @@ export function addAssumedEdges(
   }
   // Stores exist for the only application, or for what runs on the only cluster. Those in other regions are for disaster
   // recovery.
+  const reached = edges.findReachable(serving.filter(isExposed));
   const only =
     findOnly(({ kind }) => kind === "application") ??
-    findOnly(({ kind, resources }) => kind === "application" && !isWorkload(resources[0]!));
+    findOnly(({ kind, resources }) => kind === "application" && !isWorkload(resources[0]!)) ??
+    // Tools beside a cluster do not make it less likely that its workloads use the stores.
+    [findOnly((other) => other.kind === "application" && reached.has(other))].find(
+      (one) => one?.service.kubernetesNodes,
+    );
   if (!only) return;
   const isCluster = only.service.kubernetesNodes !== undefined;
   // If the files name one of an application's databases, they would name the others too.

@@ -120,7 +120,7 @@ function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
     links.find(({ isVariable }) => isVariable) ??
     links.find(({ from }) => LAUNCH_SETTINGS.test(from.type)) ??
     links[0]!;
-  if (callsOthers(to.kind) && NOT_CALLED.test(toWords(key))) return undefined;
+  if (/^no_proxy$/i.test(key) || (callsOthers(to.kind) && NOT_CALLED.test(toWords(key)))) return undefined;
   // A bucket that a boot script mentions is needed to start a machine, not to keep it running.
   const isReadAtBoot =
     to.service.fields.managed?.value === "aws-s3" && links.some(({ path }) => /^user_data/.test(path[0]!));

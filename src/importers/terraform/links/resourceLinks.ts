@@ -4,7 +4,7 @@ import { getOrCompute } from "../../../kernel/memoize.js";
 import type { TerraformInventory, TerraformResource } from "../parseResources.js";
 import { findResourceByAddress, listDeclaredReferences } from "../references.js";
 import { findRegion } from "../regions.js";
-import { listResourceReferences } from "../valueMarkers.js";
+import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
 import { IGNORED_ATTRIBUTES, INCIDENTAL_ATTRIBUTES } from "./linkRules.js";
 import { listResourceSettings, locateReference, type ResourceSetting } from "./settings.js";
 
@@ -54,6 +54,9 @@ const NAMED_TYPES: ReadonlyMap<string, RegExp> = new Map(
   }).flatMap(([types, context]) => types.split(" ").map((type) => [type, context])),
 );
 
+const LOOKED_UP_STORE =
+  /_(?:db_instance|rds_cluster|database_instance|flexible_server)$|elasticache_(?:cluster|repl)|_redis_(?:cache|instance)$/;
+
 /** The keys of attributes whose value may be an id that is a mere word, such as the name of a role. */
 const ID_ATTRIBUTE = /(?:^|_)(?:ids?|arns?|names?|roles?|profile|groups|instances?|identifier|elb|balancers|bucket)$/;
 
@@ -88,6 +91,7 @@ export class ResourceLinks {
   private readonly inventories = new Map<TerraformResource, TerraformInventory>();
   private readonly byId = new Map<string, TerraformResource[]>();
   private readonly byName: ReadonlyMap<string | undefined, readonly TerraformResource[]>;
+  private readonly byType: ReadonlyMap<string, readonly TerraformResource[]>;
   private readonly byOutput = new Map<string, TerraformInventory[]>();
   private readonly settings = new Map<TerraformResource, readonly ResourceSetting[]>();
   private readonly links = new Map<TerraformResource, readonly ResourceLink[]>();
@@ -105,10 +109,9 @@ export class ResourceLinks {
         }
       }
     }
-    this.byName = groupBy(
-      this.resources.filter(({ isData }) => !isData),
-      findName,
-    );
+    const managed = this.resources.filter(({ isData }) => !isData);
+    this.byName = groupBy(managed, findName);
+    this.byType = groupBy(managed, ({ type }) => type);
   }
 
   get resources(): TerraformResource[] {
@@ -246,7 +249,12 @@ export class ResourceLinks {
     const name = resource.isData ? findName(resource) : undefined;
     const type = resource.type.replace(/(?<=secret)_version$/, "");
     const namesakes = name ? (this.byName.get(name) ?? []).filter((other) => other.type === type) : [];
-    const [found, another] = pickNearest(namesakes, resource);
+    const isUnnamed = (other: TerraformResource): boolean =>
+      explainUnknownValue(findName(other) ?? "⟦|⟧") !== undefined;
+    // A name that cannot be evaluated may be that of the only such store.
+    const stores = resource.isData && LOOKED_UP_STORE.test(type) ? (this.byType.get(type) ?? []) : [];
+    const guessed = stores.length === 1 && [resource, ...stores].some(isUnnamed) ? stores : [];
+    const [found, another] = pickNearest(namesakes[0] ? namesakes : guessed, resource);
     return found && !another ? found : resource;
   }
 }

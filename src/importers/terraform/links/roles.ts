@@ -25,7 +25,7 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
       "bastion\\w* ssh jump(?:host|box|server)? (?:open)?vpn wireguard tailscale pritunl ssm db-(?:management|mgmt|admin|client)",
     ),
   ],
-  [ONE_OFF, ["application"], /(?:^|-)(?:installer|migrat(?:e|or|ions?)|seeder)-?$/],
+  [ONE_OFF, ["application"], /(?:^|-)(?:installer|initiali[sz](?:er|ation)|migrat(?:e|or|ions?)|seeder)-?$/],
   ["a maintenance page", ["front", "storage"], anyWord("maintenance")],
   ["a NAT instance", ["application"], anyWord("nat")],
   [

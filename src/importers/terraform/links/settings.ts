@@ -21,7 +21,7 @@ const MAX_SETTING_DEPTH = 16;
 const MAX_SEARCHED_LENGTH = 100_000;
 
 const VARIABLES_KEY =
-  /^(?:variables|(?:map_)?environment|environment_variables|env|env_variables|app_settings|connection_string|(?:map_)?secrets)$/i;
+  /^(?:variables|(?:map_)?environment|environment_variables|env|env_variables|app_settings|setting|connection_string|(?:map_)?secrets)$/i;
 const NAME = /^[A-Za-z_][\w.-]{0,79}$/;
 /** An assignment in a script or an env file. */
 const ASSIGNMENT = /^[ \t]*(?:export |-e |--env |echo ["']?)?([A-Z][A-Z\d_]{1,79})=(.*)$/gm;

@@ -28,7 +28,7 @@ interface RootModuleInputs {
 }
 
 /** Variables that name the environment. A pipeline often passes them with `-var`. */
-const ENVIRONMENT_VARIABLE = /^(env|environment|stage)(_name)?$/;
+export const ENVIRONMENT_VARIABLE = /^(env|environment|stage)(_name)?$/i;
 
 /**
  * Evaluates a root module into the resources that a plan would show. Returns no file if none of its files can be parsed.
@@ -101,7 +101,7 @@ export function buildEvaluatedFile(
   return { file, text: "", importer: "Terraform", inventory };
 }
 
-function findEnvironmentFolder({ files }: SourceLoader, file: string): string | undefined {
+export function findEnvironmentFolder({ files }: SourceLoader, file: string): string | undefined {
   const folders = getRelativePath(getFolder(findTopFolder(files.paths)), getFolder(file)).split("/");
   return folders.findLast((name) => inferEnvironment([name]));
 }

@@ -38,7 +38,7 @@ const BACKEND_BLOCK = /(^|\{)[ \t]*(backend[ \t]+"|cloud[ \t]*\{)/m;
 const UNREADABLE = "\0";
 
 const RESULT_FILE = /\.tfstate$|(^|[/._-])(tf)?(plan|state)([._-][\w-]{1,40})?\.json$/;
-const LIBRARY_FOLDER = /(^|\/)_?(\w{1,20}[-_])?modules?(\/|$)/;
+const LIBRARY_FOLDER = /(^|\/)_?(\w{1,20}[-_])?(modules?|add-?ons)(\/|$)/;
 /** A module that only its examples and tests call is what the repository deploys. */
 const EXAMPLE_FOLDER = /(^|\/)(examples?|tests?|fixtures|wrappers)(\/|$)/;
 

@@ -4,6 +4,7 @@ import { formatResourceReference } from "../valueMarkers.js";
 import { evaluateMember } from "./blocks.js";
 import { toEntries, toKnownText } from "./conversions.js";
 import { evaluateOrUnknown } from "./evaluateExpression.js";
+import { ENVIRONMENT_VARIABLE, findEnvironmentFolder } from "./evaluateRootModule.js";
 import { failCall } from "./functions/collections.js";
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
 import { EvaluationBudget } from "./limits.js";
@@ -24,6 +25,7 @@ import {
   isMap,
   LazyObject,
   listNestedValues,
+  nameValue,
   type Value,
 } from "./values.js";
 
@@ -72,12 +74,16 @@ export class TerragruntUnit {
     const named = listNestedValues(this.readArguments("terraform", "extra_arguments"))
       .map(({ data }) => (typeof data === "string" ? data.replace(/^-var-file=/, "") : ""))
       .filter((path) => path.endsWith(".tfvars"));
-    const variables = ["terraform.tfvars", ...named].flatMap((path) =>
-      [...(this.loader.parseFile(this.resolvePath(path))?.attributes ?? [])].map(
-        ([name, expression]) => [name, evaluateOrUnknown(expression, this.createScope(this.file))] as const,
-      ),
-    );
+    const variables = ["terraform.tfvars", ...named].flatMap((path) => this.readVariableFile(path) ?? []);
     return new Map([...maps.filter(({ data }) => isMap(data)).flatMap(toEntries), ...variables]);
+  }
+
+  private readVariableFile(path: string): (readonly [string, Value])[] | undefined {
+    const { attributes } = this.loader.parseFile(this.resolvePath(path)) ?? {};
+    const scope = this.createScope(this.file);
+    return (
+      attributes && [...attributes].map(([name, value]) => [name, nameValue(evaluateOrUnknown(value, scope), name)])
+    );
   }
 
   /** Returns the region of the provider that a `generate` block writes. */
@@ -162,8 +168,10 @@ export class TerragruntUnit {
       },
       get_env: ([name, fallback]) => {
         const variable = `the environment variable ${toKnownText(name)}`;
-        return fallback
-          ? addAssumption(fallback, `The default is assumed for ${variable}`)
+        if (fallback) return addAssumption(fallback, `The default is assumed for ${variable}`);
+        const environment = ENVIRONMENT_VARIABLE.test(toKnownText(name)) && findEnvironmentFolder(loader, this.file);
+        return environment
+          ? addAssumption(createValue(environment), `${variable} is assumed to be "${environment}"`)
           : createUnknown(`it comes from ${variable}`);
       },
       get_original_terragrunt_dir: () => BASE + folder,
@@ -172,8 +180,12 @@ export class TerragruntUnit {
       get_repo_root: () => BASE + findTopFolder(loader.files.paths),
       get_terraform_commands_that_need_vars: () => [],
       get_terragrunt_dir: () => BASE + folder,
+      // `read_tfvars_file` skips the JSON in between, in which values would lose their lines.
+      jsondecode: (args, scope) =>
+        isMap(args[0]?.data) ? args[0]! : TERRAFORM_FUNCTIONS.get("jsondecode")!(args, scope),
       path_relative_from_include: () => getRelativePath(folder, getParent()),
       path_relative_to_include: () => getRelativePath(getParent(), folder),
+      read_tfvars_file: ([path]) => new Map(this.readVariableFile(toKnownText(path)) ?? failCall("read_tfvars_file")),
       read_terragrunt_config: ([path, fallback]) => {
         const target = this.resolvePath(toKnownText(path));
         return loader.files.has(target) ? this.readConfig(target) : (fallback ?? failCall("read_terragrunt_config"));

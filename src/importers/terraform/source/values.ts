@@ -143,7 +143,8 @@ export function listNestedValues(values: Iterable<Value>, found: Value[] = []): 
 /** Lists the objects with a `name` and a `value` or `valueFrom` among these, which are environment variables. */
 export const listVariables = (values: readonly Value[]): Provenance["variables"] =>
   values.flatMap(({ data }) => {
-    const name = data instanceof Map && (data.has("value") || data.has("valueFrom")) ? data.get("name") : undefined;
+    const isVariable = data instanceof Map && ["value", "valueFrom", "Value", "ValueFrom"].some((key) => data.has(key));
+    const name = isVariable ? (data.get("name") ?? data.get("Name")) : undefined;
     return typeof name?.data === "string" && name.at ? [[name.data, name.at] as const] : [];
   });
 
