@@ -88,7 +88,8 @@ async function poll(queue: Queue): Promise<void> {
   if (workers?.length === 0) emit({ kind: "nobody" });
   for (const { build } of workers ?? []) if (build !== getBuildId()) emit({ kind: "foreign", build });
   const own = workers?.filter(({ build }) => build === getBuildId());
-  const count = own?.reduce((sum, { threads }) => sum + threads, 0) ?? (await queue.getActiveCount());
+  // If the server lists no connections, assume a worker: it could never become active while every job is done here first.
+  const count = own?.reduce((sum, { threads }) => sum + threads, 0) ?? Math.max(1, await queue.getActiveCount());
   // A worker has left, and there is no need to sit idle until its jobs are found stalled.
   if (own && count < workerThreads) added.forEach(release);
   workerThreads = count;

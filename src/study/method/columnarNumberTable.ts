@@ -7,6 +7,11 @@ const EMPTY = new Float64Array(0);
  */
 const BATCH_ROWS = 32;
 
+export interface IndexedColumn {
+  readonly index: number;
+  readonly values: Float64Array;
+}
+
 /**
  * A table of numbers that is appended by rows and stored by columns, as it is read. Most columns are all zero and take
  * no memory.
@@ -37,6 +42,14 @@ export class ColumnStore {
     if (columns[index] === EMPTY) this.zeros = withRoom(this.zeros, count);
     else columns[index] = withRoom(columns[index]!, count);
     return (columns[index] === EMPTY ? this.zeros : columns[index]!).subarray(0, count);
+  }
+
+  /** Returns copies of the columns that are not all zero. */
+  copyNonzeroColumns(): IndexedColumn[] {
+    this.flush();
+    return this.columns.flatMap((column, index) =>
+      column === EMPTY ? [] : { index, values: this.column(index).slice() },
+    );
   }
 
   private flush(): void {

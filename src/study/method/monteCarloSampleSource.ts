@@ -8,6 +8,7 @@ import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
 import { enforceEventLimit, type SimulationProgressCallback } from "../../solvers/simulation/eventLimit.js";
 import { createEngineToModelBridge, MonteCarloRunner } from "../../solvers/simulation/monteCarloRunner.js";
 import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
+import { ColumnStore, type IndexedColumn } from "./columnarNumberTable.js";
 import { MonteCarloBatchScheduler } from "./replicationBatchScheduler.js";
 import { WallClockLimitReachedError } from "./replicationLengthLimits.js";
 
@@ -22,9 +23,13 @@ export interface MonteCarloRunSpec {
   readonly skipDurations?: boolean | undefined;
 }
 
-/** Consecutive replications: the observer's outputs after each, concatenated, and the durations of all. */
+/** The results of consecutive replications. */
 interface ReplicationBlock {
-  readonly outputs: Float64Array;
+  readonly count: number;
+  /** Their rows by column, which compresses well. Most columns are all zero and left out. */
+  readonly columns: readonly IndexedColumn[];
+  /** The yearly outputs of each, concatenated. */
+  readonly years: Float64Array;
   readonly durations: readonly (readonly Float64Array[])[];
 }
 
@@ -84,10 +89,10 @@ export function assertSimulationNotTooLong(setup: MonteCarloRunSpec): void {
 
 const getBlockObserver = memoize(createObserver, new WeakMap());
 
-const listOutputs = (
-  { row, worstOfYears, yearlyDowntime, yearlyCost }: MonteCarloRunner,
+const listYearlyOutputs = (
+  { worstOfYears, yearlyDowntime, yearlyCost }: MonteCarloRunner,
   { byYear }: MonteCarloRunSpec,
-): Float64Array[] => (byYear ? [row, worstOfYears, yearlyDowntime, yearlyCost] : [row]);
+): Float64Array[] => (byYear ? [worstOfYears, yearlyDowntime, yearlyCost] : []);
 
 const replicateBlockTask = registerTaskFunction(
   "replications",
@@ -95,16 +100,17 @@ const replicateBlockTask = registerTaskFunction(
     const runner = getBlockObserver(setup);
     // Discard durations left over from a block that ended in an error.
     runner.takeDurations();
-    const lists = listOutputs(runner, setup);
-    const outputs = new Float64Array(count * lists.reduce((sum, { length }) => sum + length, 0));
+    const lists = listYearlyOutputs(runner, setup);
+    const rows = new ColumnStore(runner.row.length);
+    const years = new Float64Array(count * lists.reduce((sum, { length }) => sum + length, 0));
     for (let r = from, at = 0; r < from + count; r++) {
-      runner.replicate(r);
+      rows.add(runner.replicate(r));
       for (const list of lists) {
-        outputs.set(list, at);
+        years.set(list, at);
         at += list.length;
       }
     }
-    return { outputs, durations: runner.takeDurations() };
+    return { count, columns: rows.copyNonzeroColumns(), years, durations: runner.takeDurations() };
   },
 );
 
@@ -114,14 +120,14 @@ export class MonteCarloSampleSource {
   readonly blocks: MonteCarloBatchScheduler<ReplicationBlock>;
   private readonly lists: readonly Float64Array[];
   private done = 0;
-  /** The block being read, its first replication, and the read offset in it. */
+  /** The block being read, its first replication, and the read offset in its years. */
   private block: ReplicationBlock | null = null;
   private from = 0;
   private at = 0;
 
   constructor(setup: MonteCarloRunSpec) {
     this.runner = createObserver(setup);
-    this.lists = listOutputs(this.runner, setup);
+    this.lists = listYearlyOutputs(this.runner, setup);
     this.blocks = new MonteCarloBatchScheduler((from, count) => replicateBlockTask(setup, from, count));
   }
 
@@ -153,12 +159,15 @@ export class MonteCarloSampleSource {
     return this.runner;
   }
 
-  private read({ outputs, durations }: ReplicationBlock): void {
+  private read({ count, columns, years, durations }: ReplicationBlock): void {
+    const row = this.runner.row.fill(0);
+    const position = this.done - this.from;
+    for (const { index, values } of columns) row[index] = values[position]!;
     for (const list of this.lists) {
-      list.set(outputs.subarray(this.at, this.at + list.length));
+      list.set(years.subarray(this.at, this.at + list.length));
       this.at += list.length;
     }
-    if (this.at < outputs.length) return;
+    if (position + 1 < count) return;
     for (const [i, one] of this.runner.durations().entries())
       for (const serialized of durations[i]!) one.addSerialized(serialized);
     this.block = null;
