@@ -1,6 +1,7 @@
 // Measures the overhead of a queue: `npm run bench:queue`. Each round computes the same run on two local threads, and on
 // one local thread and one `hasim work` thread, through a temporary server on 127.0.0.1. Needs Linux, redis-server and
-// PostgreSQL. Arguments select servers. TOGETHER=1 starts a round's runs at once, so that a busy machine slows all alike.
+// PostgreSQL. Arguments select servers, and CASE the run. TOGETHER=1 starts a round's runs at once, so that a busy machine
+// slows all alike.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -10,7 +11,12 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
-const RUN = `run scenarios/bench/problem-b.yaml --method crude --json --replications ${process.env.REPLICATIONS ?? 500_000}`;
+/** Each takes about 30 s on one core. Problem B is the worst case: it produces the most result data per second. */
+const RUNS = {
+  cluster: "run --arch n+1 --nodes 6 --method monte-carlo --json --runs 150000",
+  "problem-b": "run scenarios/bench/problem-b.yaml --method monte-carlo --json --runs 500000",
+};
+const RUN = RUNS[process.env.CASE ?? "cluster"];
 const HOST = "127.0.0.1";
 
 const DEBIAN = "/usr/lib/postgresql";

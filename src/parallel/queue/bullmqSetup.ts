@@ -85,7 +85,11 @@ export function createDriverOptions(
     max: 4,
     connectionTimeoutMillis: timeout,
     query_timeout: timeout,
-    // A connection that breaks while the schema is being created fails its query, and must not also crash the process.
-    onConnect: (client: EventEmitter) => client.on("error", () => {}),
+    async onConnect(client: EventEmitter & { query(sql: string): Promise<unknown> }): Promise<void> {
+      // A connection that breaks while the schema is being created fails its query, and must not also crash the process.
+      client.on("error", () => {});
+      // The default method is slow to find that a result is already compressed. PostgreSQL 13 has no other.
+      await client.query("SET default_toast_compression = lz4").catch(() => {});
+    },
   };
 }
