@@ -22,6 +22,8 @@ import {
 
 const runArgs = (count: number) => `run n+1 --nodes 6 --method crude --json --replications ${count}`.split(" ");
 const RUN = runArgs(2000);
+/** Long enough for a worker to get its share, even if its thread is slow to start. */
+const SHARED = runArgs(15_000);
 const ENDLESS = [...runArgs(500_000), "--years", "100"];
 const PLAN = ["plan", join(packageRootDir, "scenarios/decisions/payment-gateway-rto-10s.yaml")];
 
@@ -121,7 +123,9 @@ describe.each([
 
   it("serves two clients with the same request, one of them over a slow connection", async () => {
     const worker = await startWorker(server.url());
-    const clients = [server.port, await startDelayProxy(server.port, 40)].map((port) => start(RUN, server.url(port)));
+    const clients = [server.port, await startDelayProxy(server.port, 40)].map((port) =>
+      start(SHARED, server.url(port)),
+    );
     for (const client of clients) {
       await expectSameBytes(client);
     }
@@ -231,7 +235,7 @@ describe.each([
     onTestFinished(restricted.remove);
     await restricted.start();
     await startWorker(restricted.url());
-    const client = start(RUN, restricted.url());
+    const client = start(SHARED, restricted.url());
     await expectSameBytes(client);
     expect(workerShare(client)).toBeGreaterThan(0.05);
     expect(client.times("\n"), client.stderr).toBe(1);
