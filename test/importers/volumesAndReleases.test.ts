@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
+import type { HelmRenderer } from "../../src/importers/helm/renderer.js";
 import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
 import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
 import { describeGraph, writeApp, writeEnv, writeIngress, writeObject } from "./graphHelpers.js";
@@ -152,4 +153,58 @@ it.each([
   ["correcthorse", "the value is not"],
 ])("quotes the replica count %s only if it cannot be a secret", (text, message) => {
   expect(getImportErrors(writeApp("web").replace("spec:\n", `spec:\n  replicas: ${text}\n`))).toContain(message);
+});
+
+it("counts the pods of the Traefik that k3s installs in kube-system", () => {
+  const config = `apiVersion: helm.cattle.io/v1
+kind: HelmChartConfig
+metadata: {name: traefik, namespace: kube-system}
+spec: {valuesContent: "deployment: {replicas: 2}"}`;
+  const files = { "web.yaml": web(""), "traefik.yaml": config };
+  expect(find(files, "traefik")!.fields["pods.count"]?.value).toBe(2);
+  expect(describeGraph(read(files)).edges).toEqual(["web -> traefik"]);
+});
+
+it("reads all instances of a base that have their own namespaces in one environment", () => {
+  const overlay = (name: string) => [
+    `overlays/prod/${name}/kustomization.yaml`,
+    { namespace: name, resources: ["../../../base"] },
+  ];
+  const system = read({
+    "base/kustomization.yaml": { resources: ["web.yaml"] },
+    "base/web.yaml": writeApp("web"),
+    ...Object.fromEntries(["blog", "shop"].map(overlay)),
+  });
+  expect(system.services.map(({ name }) => name)).toEqual(["blog/web", "shop/web"]);
+});
+
+it.each<[string, TestFiles, string]>([
+  [
+    "a ConfigMap",
+    { "flux/values.yaml": writeObject("ConfigMap", "web", 'data: {values.yaml: "replicaCount: 4"}') },
+    '{"replicaCount": 4}',
+  ],
+  [
+    "a generator",
+    {
+      "flux/kustomization.yaml": { configMapGenerator: [{ name: "web", files: ["values.yaml=own.yaml"] }] },
+      "flux/own.yaml": "replicaCount: 4",
+    },
+    "replicaCount: 4",
+  ],
+])("renders the repository's own chart with the valuesFrom in %s", (_, others, expected) => {
+  const given: string[] = [];
+  const files = createRepositoryFiles({
+    "chart/Chart.yaml": "name: web",
+    "flux/web.yaml": release("web", "./chart", "repository", "valuesFrom: [{kind: ConfigMap, name: web}]"),
+    ...others,
+  });
+  const helmRenderer: HelmRenderer = ({ values }) => {
+    given.push(...values);
+    return { output: "" };
+  };
+  importRepository({ roots: ["."], files, skipped: [] }, loadPresetCatalog(), {
+    formats: listProjectFormats({ helmRenderer }),
+  });
+  expect(given).toEqual([expected]);
 });

@@ -56,7 +56,7 @@ export function readHelmfiles(charts: readonly Chart[], files: RepositoryFiles):
       );
       return (names[0] ? names : ["default"]).map((environment): HelmfileDeployment => {
         const read = releases
-          .filter((release) => release.get("installed").text !== "false")
+          .filter((release) => isInstalled(release, environment) !== false)
           .map((release) => {
             const [name, namespace, reference = ""] = ["name", "namespace", "chart"].map(
               (key) => release.get(key).text,
@@ -77,7 +77,7 @@ export function readHelmfiles(charts: readonly Chart[], files: RepositoryFiles):
             const isPartial =
               release.get("inherit").exists ||
               release.get("condition").exists ||
-              hasPlaceholder(release.get("installed")) ||
+              isInstalled(release, environment) === undefined ||
               hasPlaceholder(inline) ||
               paths.some((path) => readText(path) === undefined || isTemplate(path));
             const valuesFiles = paths.filter((path) => files.has(path));
@@ -113,6 +113,14 @@ export function readHelmfiles(charts: readonly Chart[], files: RepositoryFiles):
         };
       });
     });
+}
+
+/** Reads `installed`, which may compare the environment's name. Returns undefined for any other template. */
+function isInstalled(release: YamlConfigNode, environment: string): boolean | undefined {
+  const text = release.get("installed").text ?? "";
+  const [, operator, name] = /^\$‹(eq|ne)_Environment_Name_(\w{1,60}?)(?:_toYaml)?›$/.exec(text) ?? [];
+  if (operator) return (name === environment.replace(/\W+/g, "_")) === (operator === "eq");
+  return text.includes("$‹") ? undefined : text !== "false";
 }
 
 const hasPlaceholder = ({ text, items, entries }: YamlConfigNode): boolean =>

@@ -2,11 +2,12 @@ import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { createYamlScalar, mapYamlChildren, measureYamlTree } from "../../input/configFiles/yamlTreeEdits.js";
 import { groupBy } from "../../kernel/collections.js";
+import { memoize } from "../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
 import { countSharedParts, getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
 import { type Chart, listFoldersAbove } from "./charts.js";
-import { MAX_APPLICATION_VALUES, parseDocuments, readInlineValues } from "./inlineValues.js";
+import { MAX_APPLICATION_VALUES, parseDocuments, parseEmbeddedValues, readInlineValues } from "./inlineValues.js";
 import type { ChartRelease } from "./renderChart.js";
 import { mergeValues } from "./unmodeledRelease.js";
 
@@ -91,17 +92,60 @@ function readHelmReleases(
     if (!chart) return [];
     const [name, namespace] = [tree.get("metadata", "name").text, readNamespace(spec.get("targetNamespace"))];
     const paths = spec.get("chart", "spec", "valuesFiles").items.map(({ text = "" }) => joinPath(top, text));
+    const folders = [first!, ...patches].map(({ at }) => getFolder(at.file)).reverse();
+    const references = spec
+      .get("valuesFrom")
+      .items.filter((one) => !one.get("targetPath").exists)
+      .slice(0, MAX_PATCHES);
+    const layers = references.map((reference) => findReferencedValues(reference, folders, files));
     return {
       chart,
       file: first!.at.file,
-      valuesFiles: paths.filter((path) => files.has(path)),
-      inlineValues: spec.get("values"),
+      valuesFiles: [...paths, ...layers.filter((layer) => typeof layer === "string")].filter((path) => files.has(path)),
+      inlineValues: [...layers.filter((layer) => typeof layer === "object"), spec.get("values")].reduce((base, next) =>
+        next.exists ? mergeValues(base, next) : base,
+      ),
+      unreadValues: references.find((_, i) => !layers[i])?.at,
       releaseName: spec.get("releaseName").text ?? (namespace ? `${namespace}-${name}` : name),
       namespace,
       environment,
     };
   });
 }
+
+/** Finds the ConfigMap of a `valuesFrom` beside its release. Returns its values, or the file from which it is generated. */
+function findReferencedValues(
+  reference: YamlConfigNode,
+  folders: readonly string[],
+  files: RepositoryFiles,
+): YamlConfigNode | string | undefined {
+  const [name, key = "values.yaml"] = ["name", "valuesKey"].map((field) => reference.get(field).text);
+  for (const tree of folders.flatMap((folder) => readFolder(files)(folder))) {
+    if (tree.get("kind").text === "ConfigMap" && tree.get("metadata", "name").text === name)
+      return parseEmbeddedValues(tree.get("data", key));
+    const generator = tree.get("configMapGenerator").items.find((one) => one.get("name").text === name);
+    const entry = generator
+      ?.get("files")
+      .items.map(({ text = "" }) => text.split("="))
+      .find(([first = ""]) => getFileName(first) === key);
+    if (entry) return joinPath(getFolder(tree.at.file), entry.at(-1)!);
+  }
+  return undefined;
+}
+
+/** Returns a function that parses the files of a folder that may define ConfigMaps. */
+const readFolder = memoize((files: RepositoryFiles) => {
+  const byFolder = groupBy(
+    files.paths.filter((path) => /\.ya?ml$/.test(path)),
+    getFolder,
+  );
+  return memoize((folder: string) =>
+    (byFolder.get(folder) ?? []).flatMap((file) => {
+      const text = catchUnparsable(() => files.read(file));
+      return typeof text === "string" && /configMap/i.test(text) ? parseDocuments(file, text) : [];
+    }),
+  );
+}, new WeakMap());
 
 /** Lists the sets of parameters that a list generator, or a matrix of two, produces. Other generators need a server. */
 function listParameters(generator: YamlConfigNode): (readonly YamlConfigNode[])[] {

@@ -1,6 +1,7 @@
 import {
   catchUnparsable,
   createImportedTextFile,
+  type SourceLocation,
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import {
@@ -35,6 +36,8 @@ export interface ChartRelease {
   readonly valuesFiles?: readonly string[];
   /** Values that override those files. */
   readonly inlineValues?: YamlConfigNode;
+  /** Where it is given further values that are not among the files. */
+  readonly unreadValues?: SourceLocation | undefined;
   readonly namespace?: string | undefined;
   readonly releaseName?: string | undefined;
 }
@@ -47,7 +50,7 @@ const MAX_RELEASE_NAME_LENGTH = 53;
  * @throws UnparsableFileError
  */
 export function renderChart(
-  { chart, valuesFiles = [], inlineValues, namespace, releaseName = chart.name }: ChartRelease,
+  { chart, valuesFiles = [], inlineValues, unreadValues, namespace, releaseName = chart.name }: ChartRelease,
   renderer: HelmRenderer,
   files: RepositoryFiles,
   notes: ImportDiagnostics,
@@ -57,6 +60,8 @@ export function renderChart(
     .toLowerCase()
     .match(/[a-z\d]+/g);
   const release = words?.join("-") ?? "release";
+  if (unreadValues)
+    notes.omit(unreadValues, `These values of the chart ${release}, which are not beside its HelmRelease.`);
   const request = {
     files: copyChart(chart, files),
     values: [

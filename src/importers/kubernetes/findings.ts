@@ -139,7 +139,7 @@ function checkPersistence(workload: PlacedWorkload): MaybeFinding {
   const at = volume?.hostPath ?? (isOnHost && volumes[0]!.get("hostPath").at);
   const isPinned =
     pod.get("nodeName").exists ||
-    pod.get("nodeSelector").entries.length > 0 ||
+    pod.get("nodeSelector").entries.some(({ key }) => !/\/(os|arch)$/.test(key)) ||
     pod.get("affinity", "nodeAffinity").exists;
   return (
     at &&

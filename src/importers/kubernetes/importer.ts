@@ -5,6 +5,7 @@ import {
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { findIngressControllerKind } from "../graph/auxiliaryRoles.js";
 import { connectKubernetesServices } from "../graph/kubernetes/connectServices.js";
 import { gitOpsReleasesToServices, isGitOpsRelease } from "../recognized/gitOpsReleases.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
@@ -215,7 +216,11 @@ function filterServingWorkloads(
   };
   const where = (matches: (workload: KubernetesWorkload) => unknown) =>
     workloads.filter(matches).map(({ manifest }) => manifest);
-  const system = where(({ manifest }) => manifest.namespace === "kube-system");
+  const system = where(
+    ({ manifest, container }) =>
+      manifest.namespace === "kube-system" &&
+      !findIngressControllerKind({ name: manifest.name, image: container.get("image").text }),
+  );
   const unread = others.filter((one) => !isOwnedByController(one) && !isScaler(one) && !isGitOpsRelease(one));
   if (system.length < workloads.length) omit(system, "in kube-system, so only the resource requests are counted");
   omit(

@@ -8,17 +8,39 @@ import {
 import { memoize } from "../../kernel/memoize.js";
 import { type ConfigEntry, indexConfigSources } from "../graph/kubernetes/configSources.js";
 import { MAX_APPLICATION_VALUES, parseEmbeddedValues, readInlineValues } from "../helm/inlineValues.js";
-import { mergeValues } from "../helm/unmodeledRelease.js";
+import { createHelmRelease, mergeValues } from "../helm/unmodeledRelease.js";
 import { findChartSource, isGitOpsRelease } from "../recognized/gitOpsReleases.js";
+import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "./manifests.js";
 
 const MAX_VALUES_SOURCES = 20;
+
+/** Describes a HelmChart of k3s, or the HelmChartConfig of its built-in Traefik, as a HelmRelease. */
+function convertK3sChart(manifest: KubernetesManifest): KubernetesManifest {
+  const { kind, name, namespace, spec, tree, metadata } = manifest;
+  const isChart = kind === "HelmChart" || (kind === "HelmChartConfig" && name === "traefik");
+  if (!isChart || !tree.get("apiVersion").text?.startsWith("helm.cattle.io/")) return manifest;
+  const chart = spec.get("chart").text ?? name;
+  const release = createHelmRelease(metadata.at, {
+    ...{ chart, name, release: name, installer: "k3s" },
+    repository: spec.get("repo").text ?? chart,
+    hasUnreadValues: spec.get("valuesSecrets").exists || spec.get("set").exists,
+    values: [parseEmbeddedValues(spec.get("valuesContent")) ?? spec.get("values")],
+  });
+  return {
+    ...manifest,
+    kind: "HelmRelease",
+    namespace: extractLeadingIdentifier(spec.get("targetNamespace").text) ?? namespace,
+    spec: release.get("spec"),
+  };
+}
 
 /**
  * Collects the values of each Flux HelmRelease and Argo CD Application in its `spec.values`. The sources of values that
  * are not among the files stay in `spec.valuesFrom`.
  */
-export function resolveReleaseValues(manifests: readonly KubernetesManifest[]): readonly KubernetesManifest[] {
+export function resolveReleaseValues(written: readonly KubernetesManifest[]): readonly KubernetesManifest[] {
+  const manifests = written.map(convertK3sChart);
   if (!manifests.some(isGitOpsRelease)) return manifests;
   const sources = indexConfigSources(manifests);
   const parse = memoize((entry: ConfigEntry) => {

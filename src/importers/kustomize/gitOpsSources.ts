@@ -1,6 +1,6 @@
 /** The objects with which Flux and Argo CD deploy a folder: a Flux `Kustomization`, an Argo CD `Application`. */
 
-import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import {
   createYamlList,
   createYamlMapping,
@@ -58,12 +58,15 @@ export function listGitOpsSources(tree: YamlConfigNode, index: FolderIndex): Git
 }
 
 /** Finds the values files of this repository that an Application gives a chart from elsewhere: `$values/web.yaml`. */
-export const findValueFiles = (source: YamlConfigNode, { files }: BuildContext): (string | undefined)[] =>
-  (source.get("chart").exists ? source.get("helm", "valueFiles").items : []).map(({ text = "", at }) =>
-    listFoldersAbove(at.file)
-      .map((top) => joinPath(top, text.replace(/^[^/]*\//, "")))
-      .find((path) => text.startsWith("$") && files.has(path)),
-  );
+export function findValueFiles(source: YamlConfigNode, { files }: BuildContext): (string | undefined)[] {
+  const find = (path: string) =>
+    listFoldersAbove(source.at.file)
+      .map((top) => joinPath(top, path))
+      .find((one) => files.has(one));
+  const { items } = source.get("helm", "valueFiles");
+  if (!items[0] || (!source.get("chart").exists && find(`${source.get("path").text}/Chart.yaml`))) return [];
+  return items.map(({ text = "" }) => (text.startsWith("$") ? find(text.replace(/^[^/]*\//, "")) : undefined));
+}
 
 /** Moves the content of those files into the Application. */
 export function inlineValueFiles(
@@ -84,7 +87,12 @@ export function inlineValueFiles(
     for (const layer of layers) context.spend(layer, source.at);
     const values = [...layers, readInlineValues(helm)].reduce(mergeValues).withKey("valuesObject");
     const unread = helm.get("valueFiles").items.filter((_, i) => !paths[i]);
-    return withYamlEntries(source, [withYamlEntries(helm, [values, createYamlList(helm.get("valueFiles"), unread)])]);
+    // A chart in another git repository is named by its path.
+    const chart = firstExistingConfigNode(source.get("chart"), source.get("path")).withKey("chart");
+    return withYamlEntries(source, [
+      chart,
+      withYamlEntries(helm, [values, createYamlList(helm.get("valueFiles"), unread)]),
+    ]);
   };
   return setYamlPath(tree, ["spec", "sources"], createYamlList(sources, sources.items.map(inline)));
 }

@@ -24,6 +24,8 @@ export function listRootVariants(
   index: FolderIndex,
 ): RootVariant[] {
   const hasWorkloads = memoize((file: string) => WORKLOAD.test(context.readText(file) ?? ""));
+  const getNamespace = ({ path }: BuildRoot): string | undefined =>
+    context.readDocuments(index.kustomizations.get(path) ?? path)[0]?.get("namespace").text;
   const countEnvironments = memoize(
     (parent: string) =>
       new Set(index.listSubfolders(parent).flatMap((one) => inferEnvironment([getFileName(one)]) ?? [])).size,
@@ -64,6 +66,15 @@ export function listRootVariants(
     );
     if (chosen && !isNamed) return [{ ...whole, ...nameBranch(chosen) }];
     const others = rivals.get(root);
+    // `prod/blog` and `prod/shop` install one base twice, if each has a namespace of its own.
+    const isInstance = (other: BuildRoot): boolean =>
+      getFolder(other.path) === getFolder(root.path) && getNamespace(other) !== getNamespace(root);
+    if (
+      isNamed &&
+      inferEnvironment(root.parts.slice(0, -1)) === inferEnvironment(root.parts) &&
+      others?.every(isInstance)
+    )
+      return [whole];
     return [others && (isNamed || !root.renames) ? { ...whole, ...nameOverlay(root, others) } : whole];
   });
 }

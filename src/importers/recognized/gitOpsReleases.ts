@@ -94,7 +94,7 @@ function releaseToService(manifest: KubernetesManifest): ImportedService | undef
   const { chart, serviceNames, namespace } = installation;
   // The importers of Kustomize and Helm describe the charts that they cannot render as releases too.
   const installer =
-    /^(Kustomize|Helm|Helmfile)$/.exec(spec.get("installer").text ?? "")?.[0] ??
+    /^(Kustomize|Helm|Helmfile|k3s)$/.exec(spec.get("installer").text ?? "")?.[0] ??
     (kind === "HelmRelease" ? "Flux" : "Argo CD");
   const summary = `${name}, ${chart ? `the Helm chart ${chart}` : "a Helm chart"} that ${installer} installs`;
   return {

@@ -19,7 +19,8 @@ const PRODUCT_IMAGES = {
   minio: /^minio$/,
   nats: /^nats(-server)?$/,
   vault: /^(vault(-enterprise)?|openbao)$/,
-  other: /^(influxdb|couchdb|neo4j|clickhouse-server)$/,
+  other:
+    /^(influxdb|couchdb|neo4j|clickhouse(-server)?|weaviate|qdrant|milvus|meilisearch|typesense|solr|arangodb|scylla|questdb|surrealdb|rethinkdb)$/,
 } as const;
 
 export type DataProduct = keyof typeof PRODUCT_IMAGES;

@@ -58,6 +58,9 @@ function readTopology(chart: string, values: YamlConfigNode): Pick<OperatedStore
   };
 }
 
+const SENTINEL_FIX =
+  "Set `architecture: replication` and `sentinel.enabled: true`, and have the clients ask Sentinel for the master.";
+
 /** Reads the object that `expandKnownCharts` puts in the place of a release. */
 export const bitnamiChart: Operator = {
   name: "Bitnami chart",
@@ -74,6 +77,8 @@ export const bitnamiChart: Operator = {
         serviceNames,
         secretNames: serviceNames.slice(0, 1),
         fixes: {
+          ...(product === "redis" && { "single-replica": SENTINEL_FIX, "no-automatic-failover": SENTINEL_FIX }),
+          ...(product === "mongodb" && { "single-replica": "Set `architecture: replicaset` and `replicaCount: 3`." }),
           "data-not-kept": "Set `persistence.enabled: true`.",
           "not-spread": "Set `podAntiAffinityPreset: hard`.",
         },

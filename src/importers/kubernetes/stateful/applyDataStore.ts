@@ -44,8 +44,8 @@ export function addDataStoreFindings(findings: readonly ConfigFinding[], { store
   if (!store) return [...findings];
   const superseded = new Set([...(store.waivedCodes ?? []), ...store.findings.map(({ code }) => code)]);
   const kept = findings.filter(({ code }) => !superseded.has(code));
-  return [
-    ...store.findings,
-    ...kept.map((finding) => ({ ...finding, change: store.fixes?.[finding.code] ?? finding.change })),
-  ];
+  return [...store.findings, ...kept].map((finding) => ({
+    ...finding,
+    change: store.fixes?.[finding.code] ?? finding.change,
+  }));
 }
