@@ -28,6 +28,8 @@ const ENVIRONMENTS_FOLDER = /^(environments?|envs?|overlays?|stages)$/i;
 const SHARED_FOLDER =
   /^(_.*|\..*|bases?|common|shared|global|defaults?|all|modules|components|templates?|network(ing)?|bootstrap|hub|dns|iam)$/i;
 
+export const isSharedFolder = (name: string): boolean => SHARED_FOLDER.test(name);
+
 /** Words in the name of a variant's file that say what kind of file it is. */
 const FILE_KIND_WORD =
   /^(values|docker|compose|stack|terraform|tfvars|auto|vars|params|parameters|ya?ml|json|env|example|sample)$/;

@@ -15,7 +15,7 @@ import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import { mentionsSloFormat } from "../slo/detectSloFormat.js";
 import { terraformImporter } from "../terraform/importer.js";
 import { type Deployable, findSideFolder, inferEnvironment, stripEnvironmentFromPath } from "./environments.js";
-import { getFileName, isInFolder } from "./paths.js";
+import { getFileName, getFolder, isInFolder } from "./paths.js";
 import type { Project, ProjectFormat, RepositoryFiles } from "./project.js";
 import { isConfigFileName, type Repository, type SkippedFile } from "./walkTree.js";
 
@@ -107,7 +107,22 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
       if (!locate(file).sideFolder) unreadable.push(error.problem);
     }
   }
-  return { deployables, unsupported, unused, unreadable, scenarios };
+  return { deployables: dropAccidentalEnvironments(deployables), unsupported, unused, unreadable, scenarios };
+}
+
+/**
+ * `sandbox`, `preview` and `demo` also name services. In the name of a manifest, they are an environment only if a
+ * folder or project has that environment too, or if the file has a variant.
+ */
+function dropAccidentalEnvironments(deployables: readonly RepositoryDeployable[]): RepositoryDeployable[] {
+  const variants = groupBy(deployables, ({ file }) => stripEnvironmentFromPath(file));
+  const isDoubtful = ({ format, file, environment = "" }: RepositoryDeployable): boolean =>
+    format === kubernetesImporter.name &&
+    /^(?:sandbox|preview|demo)$/.test(environment) &&
+    !getFolder(file).toLowerCase().includes(environment) &&
+    variants.get(stripEnvironmentFromPath(file))!.length === 1;
+  const real = new Set(deployables.filter((item) => !isDoubtful(item)).map(({ environment }) => environment));
+  return deployables.map((item) => (real.has(item.environment) ? item : { ...item, environment: undefined }));
 }
 
 /** Returns a function that finds, among the last parts of a path, a folder of options beside a base with workloads. */

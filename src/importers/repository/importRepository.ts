@@ -1,14 +1,15 @@
-import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { findSoleMachine } from "../compose/foldHost.js";
 import { composeImporter } from "../compose/importer.js";
 import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
-import { type ImportedSystem, importReadableFiles } from "../importSystem.js";
+import type { ImportedSystem } from "../importSystem.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
-import { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedService } from "../shared/importedService.js";
+import { createDeployableReader, isCloudProject, rendersManifests } from "./deployableReader.js";
+import { describeInstallations } from "./installations.js";
 import {
   DEFAULT_ENVIRONMENT,
   type EnvironmentError,
@@ -17,7 +18,7 @@ import {
   selectEnvironment,
 } from "./environments.js";
 import { findDeployables, type RepositoryDeployable } from "./findDeployables.js";
-import { countOwnServices, replaceLeftovers } from "./leftovers.js";
+import { countChartWorkloads, countOwnServices, replaceLeftovers } from "./leftovers.js";
 import { getFileName, getFolder } from "./paths.js";
 import type { ProjectFormat } from "./project.js";
 import type { Repository, SkippedFile } from "./walkTree.js";
@@ -59,32 +60,42 @@ export function importRepository(
   options: RepositoryImportOptions,
 ): ImportedRepository | EnvironmentError {
   const contents = findDeployables(repository, options.formats);
+  const reader = createDeployableReader(repository.files, catalog, options.otherFiles, options.settings);
   const isOnlyExamples = [...contents.deployables, ...contents.unsupported].every(({ sideFolder }) => sideFolder);
   const isDeployed = ({ sideFolder }: Pick<RepositoryDeployable, "sideFolder">): boolean =>
     isOnlyExamples || !sideFolder;
   const candidates = contents.deployables.filter((item) => isDeployed(item) && (!item.isAddOn || options.environment));
   // Beside manifests, a Compose file is another way to run the same services. Beside cloud resources, it is for
   // development unless its name says otherwise.
-  const hasManifests = candidates.some(({ format }) => /Kubernetes|Kustomize|Helm/.test(format));
+  const hasManifests = candidates.some(rendersManifests);
   const withoutCompose = candidates.filter(
     ({ format, environment }) => format !== composeImporter.name || (environment === "prod" && !hasManifests),
   );
   // A chart is the deployment even if it is not rendered. The figures of a laptop must not stand in for it.
-  const hasUnreadChart = contents.unsupported.some(
+  const unreadCharts = contents.unsupported.filter(
     (item) => isDeployed(item) && getFileName(item.file) === "Chart.yaml",
   );
+  const hasUnreadChart = unreadCharts.length > 0;
   const hasCharts = hasUnreadChart || candidates.some(({ format }) => format === "Helm");
   const isComposeSecondary =
     withoutCompose.length < candidates.length &&
-    (hasCharts || withoutCompose.some(({ format }) => PRIMARY_FORMAT.test(format)));
+    (hasCharts || hasManifests || withoutCompose.some(isCloudProject));
   const attempt = (
     deployables: readonly RepositoryDeployable[],
     chosen?: SelectedEnvironment | EnvironmentError,
   ): ImportedRepository | EnvironmentError => {
-    const environment = chosen ?? selectEnvironment(deployables, options.environment);
-    if (environment && "message" in environment) return environment;
-    const selected = new Set(filterByEnvironment(deployables, environment?.name));
-    const { system, problems } = importDeployables([...selected], repository, catalog, options);
+    const named = chosen ?? selectEnvironment(deployables, options.environment);
+    // A name that no environment has may be that of an installation.
+    const request = named && "message" in named ? options.environment : undefined;
+    const requested = request?.name.split("/") ?? [];
+    const environment = request ? selectEnvironment(deployables) : named;
+    if (environment && "message" in environment) return named as EnvironmentError;
+    const applicable = filterByEnvironment(deployables, environment?.name);
+    const choices = reader.choose(applicable, requested);
+    if (!requested.every((wanted) => choices.some(({ name }) => name === wanted))) return named as EnvironmentError;
+    const replaced = new Map(choices.flatMap(({ name, skipped }) => skipped.map((item) => [item, name] as const)));
+    const selected = new Set(applicable.filter((item) => !replaced.has(item)));
+    const { system, problems } = reader.read([...selected]);
     // Shared files that create nothing in the cloud, such as a state bucket's, only support the one environment that does.
     const [name, rival] = unique(
       deployables.flatMap((item) => (item.format === "Terraform" && item.environment) || []),
@@ -95,7 +106,7 @@ export function importRepository(
       return attempt(deployables, { name, why: "it is the only one with cloud resources", others });
     }
     const readOther = (other: string): ImportedSystem =>
-      importDeployables(filterByEnvironment(deployables, other), repository, catalog, options).system;
+      reader.read(filterByEnvironment(deployables, other)).system;
     const better = environment && !chosen && !options.environment && replaceLeftovers(environment, system, readOther);
     if (better) return attempt(deployables, better);
     const read = new Set(system.files.map(({ file }) => file));
@@ -104,9 +115,10 @@ export function importRepository(
       if (!isDeployed(item)) return `in a folder named ${item.sideFolder}; pass that folder to check it`;
       if (item.isAddOn) return "optional, so read only if --env gives its name";
       if (!considered.has(item)) return SECONDARY_COMPOSE_REASON;
+      if (replaced.has(item)) return `another installation of the services in ${replaced.get(item)}; select it with --env`;
       return item.environment
         ? `belongs to the environment ${item.environment}`
-        : `replaced by its variant for ${environment?.name}`;
+        : `${environment?.name} has its own version of it`;
     };
     const skipped = contents.deployables
       .filter((item) => !selected.has(item) && !read.has(item.file))
@@ -124,14 +136,17 @@ export function importRepository(
       const role = hasApplication && classifyAuxiliaryRole({ name: getFileName(getFolder(file)) });
       return role ? [{ file, reason: `part of ${role}, which users do not depend on` }] : [];
     });
+    const isBesideChart =
+      !system.services.some(isFromTerraform) &&
+      unreadCharts.some(({ file }) => countChartWorkloads(getFolder(file), repository.files) > 2 * countOwnServices(system));
     const isForTool = new Set(toolFiles.map(({ file }) => file));
     return {
       ...system,
-      // The tools beside a chart must not stand in for it.
-      ...(hasUnreadChart && !hasApplication && { services: [], entryPoints: [] }),
+      // The tools and stray manifests beside a chart must not stand in for it.
+      ...(hasUnreadChart && (!hasApplication || isBesideChart) && { services: [], entryPoints: [] }),
       repository: {
         roots: repository.roots,
-        environment,
+        environment: describeInstallations(environment, choices, request),
         skipped: [...skipped, ...toolFiles, ...contents.unused, ...repository.skipped],
         unsupported: generalizeReasons(unread.filter(({ file }) => !isForTool.has(file))),
         unreadable: [...contents.unreadable, ...problems],
@@ -176,33 +191,3 @@ const isFromTerraform = ({ at, pool }: ImportedService): boolean =>
 
 const runsCloudContainers = ({ kubernetesNodes, fields }: ImportedService): boolean =>
   kubernetesNodes !== undefined || /aws-ecs|cloud-run|container-apps/.test(String(fields.managed?.value));
-
-const PRIMARY_FORMAT = /Kubernetes|Kustomize|Helm|Terraform|CloudFormation/;
-
-function importDeployables(
-  deployables: readonly RepositoryDeployable[],
-  { files }: Repository,
-  catalog: PresetCatalog,
-  { otherFiles = [], settings }: RepositoryImportOptions,
-): { readonly system: ImportedSystem; readonly problems: readonly Problem[] } {
-  const notes = new ImportDiagnostics();
-  const formatsByFile = new Map<string, string>();
-  const sources = deployables.flatMap(({ format, render }) => {
-    const read = (path: string): string | undefined => {
-      const text = files.read(path);
-      if (text !== undefined && !formatsByFile.has(path)) formatsByFile.set(path, format);
-      return text;
-    };
-    try {
-      return render({ ...files, read }, notes);
-    } catch (error) {
-      if (!(error instanceof UnparsableFileError)) throw error;
-      notes.problems.push(error.problem);
-      return [];
-    }
-  });
-  const { system, problems } = importReadableFiles([...sources, ...otherFiles], catalog, notes, settings);
-  const others = system.files.filter(({ file }) => otherFiles.some((other) => other.file === file));
-  const read = [...formatsByFile.keys()].sort().map((file) => ({ file, format: formatsByFile.get(file)! }));
-  return { system: { ...system, files: [...read, ...others] }, problems };
-}

@@ -8,6 +8,9 @@ import {
   isForDevelopers,
   type SelectedEnvironment,
 } from "./environments.js";
+import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
+import { isInFolder, joinPath } from "./paths.js";
+import type { RepositoryFiles } from "./project.js";
 
 /** Files that hold more services than this are a system of their own, whatever the environments add. */
 const MAX_LEFTOVER_SERVICES = 5;
@@ -19,6 +22,12 @@ export const countOwnServices = ({ services, unmodeled }: ImportedSystem): numbe
   [...services, ...unmodeled].filter(
     (service) => !service.auxiliaryRole && !isIngressController(service) && !classifyAuxiliaryRole(service),
   ).length;
+
+/** Counts the templates of a chart that define a workload. */
+export const countChartWorkloads = (folder: string, { paths, read }: RepositoryFiles): number =>
+  paths
+    .filter((path) => isInFolder(path, joinPath(folder, "templates")))
+    .filter((path) => /^kind: *["']?(?:Deployment|StatefulSet)\b/m.test(ignoreUnparsable(() => read(path)) ?? "")).length;
 
 /**
  * Checks whether an environment that nobody asked for holds only what the others leave over. Returns the environment to

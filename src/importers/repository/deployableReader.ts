@@ -1,0 +1,84 @@
+import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { importReadableFiles, type PartialImport } from "../importSystem.js";
+import type { RepositorySettings } from "../settings/parseSettings.js";
+import { ImportDiagnostics } from "../shared/configValueReader.js";
+import type { RepositoryDeployable } from "./findDeployables.js";
+import { EMPTY_FOOTPRINT, type Footprint, measureCloudProject, measureManifests } from "./footprints.js";
+import { chooseInstallations, type InstallationChoice } from "./installations.js";
+import type { RepositoryFiles } from "./project.js";
+
+/** Reads selections of a repository's projects and files. Each is rendered at most once. */
+interface DeployableReader {
+  read(deployables: readonly RepositoryDeployable[]): PartialImport;
+  /** @param requested the names of the installations to prefer. */
+  choose(deployables: readonly RepositoryDeployable[], requested: readonly string[]): readonly InstallationChoice[];
+}
+
+/** With more Terraform root modules and CloudFormation templates than this, they are not compared. */
+const MAX_COMPARED_CLOUD_PROJECTS = 30;
+
+export const rendersManifests = ({ format }: RepositoryDeployable): boolean => /Kubernetes|Kustomize|Helm/.test(format);
+
+export const isCloudProject = ({ format }: RepositoryDeployable): boolean => /Terraform|CloudFormation/.test(format);
+
+/** @param otherFiles files to import along with each selection. */
+export function createDeployableReader(
+  files: RepositoryFiles,
+  catalog: PresetCatalog,
+  otherFiles: readonly ImportedTextFile[] = [],
+  settings?: RepositorySettings,
+): DeployableReader {
+  const render = memoize((deployable: RepositoryDeployable) => {
+    const notes = new ImportDiagnostics();
+    const paths = new Set<string>();
+    const read = (path: string): string | undefined => {
+      const text = files.read(path);
+      if (text !== undefined) paths.add(path);
+      return text;
+    };
+    try {
+      return { sources: deployable.render({ ...files, read }, notes), notes, paths };
+    } catch (error) {
+      if (!(error instanceof UnparsableFileError)) throw error;
+      notes.problems.push(error.problem);
+      return { sources: [], notes, paths };
+    }
+  });
+
+  function importAll(
+    deployables: readonly RepositoryDeployable[],
+    others: readonly ImportedTextFile[] = [],
+    corrections?: RepositorySettings,
+  ): PartialImport {
+    const notes = new ImportDiagnostics();
+    const formatsByFile = new Map<string, string>();
+    const sources = deployables.flatMap((deployable) => {
+      const rendered = render(deployable);
+      notes.addAll(rendered.notes);
+      for (const path of rendered.paths) getOrCompute(formatsByFile, path, () => deployable.format);
+      return rendered.sources;
+    });
+    const { system, problems } = importReadableFiles([...sources, ...others], catalog, notes, corrections);
+    const named = system.files.filter(({ file }) => others.some((other) => other.file === file));
+    const read = [...formatsByFile.keys()].sort().map((file) => ({ file, format: formatsByFile.get(file)! }));
+    return { system: { ...system, files: [...read, ...named] }, problems };
+  }
+
+  const measure = memoize(
+    (item: RepositoryDeployable): Footprint =>
+      isCloudProject(item)
+        ? measureCloudProject(importAll([item]).system, item.origin, files)
+        : measureManifests(render(item).sources),
+  );
+  return {
+    read: (deployables) => importAll(deployables, otherFiles, settings),
+    choose(deployables, requested) {
+      const [manifests, cloud] = [deployables.filter(rendersManifests), deployables.filter(isCloudProject)];
+      const compared = new Set([...manifests, ...(cloud.length > MAX_COMPARED_CLOUD_PROJECTS ? [] : cloud)]);
+      if (compared.size < 2) return [];
+      return chooseInstallations(deployables, (item) => (compared.has(item) ? measure(item) : EMPTY_FOOTPRINT), requested);
+    },
+  };
+}

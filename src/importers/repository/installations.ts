@@ -1,0 +1,128 @@
+// Repositories often hold the same system several times: for each cloud, as one file and as a folder, or for
+// environments with unusual names. Such installations are recognized by the services that they define.
+
+import { groupBy, sumBy, unique } from "../../kernel/collections.js";
+import { DEFAULT_ENVIRONMENT, isSharedFolder, type SelectedEnvironment } from "./environments.js";
+import type { RepositoryDeployable } from "./findDeployables.js";
+import type { Footprint } from "./footprints.js";
+
+/** A folder, a project or a file, with what is left in it after the choices among its own contents. */
+interface Candidate extends Footprint {
+  /** The name under which `--env` selects it. */
+  readonly name: string;
+  readonly members: readonly RepositoryDeployable[];
+  readonly choices: readonly InstallationChoice[];
+}
+
+/** One installation that is read instead of another. */
+export interface InstallationChoice {
+  readonly name: string;
+  readonly other: string;
+  readonly isProduction: boolean;
+  readonly skipped: readonly RepositoryDeployable[];
+}
+
+/**
+ * Chooses among the installations that stand side by side, in each folder from the innermost to the top one.
+ * @param requested the names of the installations to prefer.
+ * @returns the choices, the outermost first.
+ */
+export function chooseInstallations(
+  deployables: readonly RepositoryDeployable[],
+  getFootprint: (deployable: RepositoryDeployable) => Footprint,
+  requested: readonly string[],
+): readonly InstallationChoice[] {
+  const paths = new Map(deployables.map((item) => [item, item.origin === "." ? [] : item.origin.split("/")]));
+  const countRequested = ({ name, choices }: Candidate): number =>
+    requested.filter((wanted) => wanted === name || choices.some((choice) => choice.name === wanted)).length;
+  const hasEnvironment = ({ members }: Candidate): number => Number(members.some(({ environment }) => environment));
+  const byPreference = (a: Candidate, b: Candidate): number =>
+    countRequested(b) - countRequested(a) ||
+    hasEnvironment(b) - hasEnvironment(a) ||
+    Number(b.isProduction) - Number(a.isProduction) ||
+    Number(b.isExposed) - Number(a.isExposed) ||
+    countServices(b) - countServices(a) ||
+    a.name.length - b.name.length ||
+    (a.name < b.name ? -1 : 1);
+
+  function visit(items: readonly RepositoryDeployable[], depth: number, name: string): Candidate {
+    const children = [...groupBy(items, (item) => paths.get(item)![depth])].flatMap(([part, inside]) =>
+      part === undefined
+        ? inside.map((item) => ({ ...getFootprint(item), name, members: [item], choices: [] }))
+        : visit(inside, depth + 1, part.replace(/\.(ya?ml|json|template)$/, "")),
+    );
+    // Manifests with one workload each are an installation only together.
+    const isLoose = ({ members: [first, second], services }: Candidate): boolean =>
+      !second && services.length === 1 && first!.format === "Kubernetes" && paths.get(first!)!.length === depth + 1;
+    const rivals = children.filter((child) => child.services.length > 0 && !isLoose(child));
+    const kept: Candidate[] = [];
+    const choices: InstallationChoice[] = [];
+    for (const rival of [...rivals, combine(name, children.filter(isLoose))].sort(byPreference)) {
+      const winner = kept.find((other) => areAlternatives(other, rival));
+      if (!winner) kept.push(rival);
+      else {
+        const skipped = [...rival.members, ...rival.choices.flatMap((choice) => choice.skipped)];
+        choices.push({ name: winner.name, other: rival.name, isProduction: winner.isProduction, skipped });
+      }
+    }
+    const whole = combine(name, [...kept, ...children.filter(({ services }) => services.length === 0)]);
+    return { ...whole, choices: [...choices, ...whole.choices] };
+  }
+  return visit(deployables, 0, DEFAULT_ENVIRONMENT).choices;
+}
+
+/**
+ * Adds the installations to what `--env` can select. Without a named environment, the chosen one takes its place.
+ * @param request the name that selected an installation, and the flag or file that gives it.
+ */
+export function describeInstallations(
+  environment: SelectedEnvironment | undefined,
+  choices: readonly InstallationChoice[],
+  request: { readonly name: string; readonly by: string } | undefined,
+): SelectedEnvironment | undefined {
+  const [first] = choices;
+  if (!first) return environment;
+  const others = unique([...choices.map(({ other }) => other), ...(environment?.others ?? [])]);
+  if (request) return { name: request.name, why: `${request.by} selects it`, others };
+  if (environment && environment.name !== DEFAULT_ENVIRONMENT) return { ...environment, others };
+  const why = first.isProduction
+    ? "its settings call it production"
+    : "several installations define the same services, and none is more complete";
+  return { name: first.name, why, others };
+}
+
+const combine = (name: string, parts: readonly Candidate[]): Candidate => ({
+  name,
+  members: parts.flatMap(({ members }) => members),
+  choices: parts.flatMap(({ choices }) => choices),
+  services: parts.flatMap(({ services }) => services),
+  hasOwnNetwork: parts.some(({ hasOwnNetwork }) => hasOwnNetwork),
+  isExposed: parts.some(({ isExposed }) => isExposed),
+  isProduction: parts.some(({ isProduction }) => isProduction),
+});
+
+const countServices = ({ services }: Footprint): number => new Set(services.map(({ key }) => key)).size;
+
+const REGION = /(?:east|west|north|south|central)-?\d|^(?:primary|secondary|dr)$/;
+
+/** Whether two candidates define mostly the same services, and are not parts of one installation. */
+function areAlternatives(a: Candidate, b: Candidate): boolean {
+  const names = [a.name, b.name].sort();
+  const isInCloud = a.hasOwnNetwork && b.hasOwnNetwork;
+  const areRegions =
+    (isInCloud && names.every((name) => REGION.test(name))) ||
+    (a.isProduction && b.isProduction && names[1]!.startsWith(`${names[0]}-`));
+  if (areRegions || names.some(isSharedFolder)) return false;
+  const byKey = groupBy(a.services, ({ key }) => key);
+  const shared = b.services.filter(({ key, namespace }) =>
+    byKey.get(key)?.some((other) => !namespace || !other.namespace || namespace === other.namespace),
+  );
+  const count = unique(shared.map(({ key }) => key)).length;
+  const smaller = Math.min(countServices(a), countServices(b));
+  if (2 * count < smaller || count === 0) return false;
+  if (isInCloud) return count > 1 || smaller === 1;
+  // Different applications often have a `postgres` and a `redis` each, and cloud services a `service` from one module.
+  const applications = sumBy(shared, ({ isApplication }) => Number(isApplication));
+  const areManifests = [a, b].every(({ services }) => services.some(({ namespace }) => namespace !== undefined));
+  return count > 1 && applications > (areManifests ? 0 : 1);
+}
