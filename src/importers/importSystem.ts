@@ -99,13 +99,17 @@ export interface PartialImport {
   readonly problems: readonly Problem[];
 }
 
-/** Imports as much of a system as can be read, which may be nothing. */
+/**
+ * Imports as much of a system as can be read, which may be nothing.
+ * @param composed the services of a Compose file that is not deployed, as evidence of edges.
+ */
 export const importReadableFiles = (
   files: readonly ImportedTextFile[],
   catalog: PresetCatalog,
   notes: ImportDiagnostics,
   settings?: RepositorySettings,
-): PartialImport => importFiles(files, catalog, notes, runImporterOnReadableFiles, settings);
+  composed?: readonly ImportedService[],
+): PartialImport => importFiles(files, catalog, notes, runImporterOnReadableFiles, settings, composed);
 
 function importFiles(
   files: readonly ImportedTextFile[],
@@ -113,6 +117,7 @@ function importFiles(
   notes: ImportDiagnostics,
   run: typeof runImporterOnReadableFiles,
   settings?: RepositorySettings,
+  composed?: readonly ImportedService[],
 ): PartialImport {
   const slos = extractSlosFromFiles(files);
   notes.problems.push(...slos.problems);
@@ -135,7 +140,7 @@ function importFiles(
     services: linked,
     entryPoints,
     unknownNames,
-  } = linkServices(foldDockerHost(foldNodePools(mergeImportedServices(imported))), notes, settings);
+  } = linkServices(foldDockerHost(foldNodePools(mergeImportedServices(imported))), notes, settings, composed);
   const checked = linked.map((service) => applyDaemonSettingLimits(fillInPresetValues(service, catalog), catalog));
   if (settings) notes.problems.push(...validateSettingsInStack(checked, settings, catalog));
   // A service of a named file with errors is incomplete, so more errors about it would only mislead.

@@ -16,7 +16,10 @@ describe("remote modules", () => {
       aws_cloudfront_distribution.cdn { origin { domain_name = aws_lambda_function_url.api.function_url;} }
       aws_iam_policy.api { policy = aws_dynamodb_table.links.arn }
       aws_dynamodb_table.links { }`);
-    expect(edges.toSorted()).toEqual(["api -> links: allowed for aws_iam_policy.api", "cdn -> api: domain_name"]);
+    expect(edges.toSorted()).toEqual([
+      "api -> links: aws_iam_policy.api gives access to it",
+      "cdn -> api: domain_name",
+    ]);
   });
 
   it("finds an application by its inputs, and routes to it through its target group", () => {

@@ -47,7 +47,7 @@ describe("Azure systems", () => {
       azurerm_role_assignment.files { scope = azurerm_storage_account.files.id; principal_id = azurerm_linux_web_app.api.identity[0].principal_id }`);
     expect(edges).toEqual([
       "api -> orders: HOST",
-      "api ~> files: allowed for azurerm_role_assignment.files",
+      "api ~> files: azurerm_role_assignment.files gives access to it",
       "ui -> api: API",
     ]);
   });

@@ -151,7 +151,7 @@ describe("dependencies between cloud resources", () => {
       aws_security_group.one { ${admit(443, 'cidr_blocks = ["0.0.0.0/0"]')}; ${admit(22, "security_groups = [aws_security_group.two.id]")} }
       aws_security_group.two { ${admit(22, 'cidr_blocks = ["0.0.0.0/0"]')} }
       aws_security_group.db { ${admit(5432, "security_groups = [aws_security_group.one.id, aws_security_group.two.id]")} }`);
-    expect(edges).toEqual(["one -> db: admitted by aws_security_group.db"]);
+    expect(edges).toEqual(["one -> db: aws_security_group.db lets it connect"]);
     expect(exposed).toEqual(["one"]);
     expect(services.at(-1)).toMatchObject({ auxiliaryRole: "a bastion or VPN host", findings: [] });
   });
@@ -168,8 +168,8 @@ describe("dependencies between cloud resources", () => {
       aws_s3_bucket.photos { }`);
     expect(edges.sort()).toEqual([
       "api -> get: integration_uri",
-      "get -> items: allowed for aws_iam_role.get",
-      "get ~> photos: allowed for aws_iam_role.get",
+      "get -> items: aws_iam_role.get gives access to it",
+      "get ~> photos: aws_iam_role.get gives access to it",
     ]);
     expect(names).not.toContain("nightly");
   });

@@ -79,7 +79,7 @@ export function readEnvFile(
     if (source && suffix)
       notes.omit(
         { file: source.file, line: 1 },
-        `The values in ${getFileName(path)}, which is missing. This file stands in for it.`,
+        `The values in ${getFileName(path)}, which is not in the repository. The values in this file are used instead.`,
       );
     if (source) return parseEnvFile(source.file, source.text, outer);
   }

@@ -17,6 +17,9 @@ export interface ImportedEntryPoint extends ImportEvidence {
   readonly name: string;
 }
 
+/** The origin of an entry point that is one only because the files hold nothing that uses it. */
+export const STORE_WITHOUT_APPLICATION = "a data store whose application is not in these files";
+
 /**
  * Finds the services that users reach: those that are exposed, and of each format that these do not lead to, those that
  * no other service calls. Beside an application, a store or a worker is none.
@@ -26,9 +29,14 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
   const applications = new Set(serving.filter(isApplication).map(({ name }) => name));
   const leadsToApplication = ({ dependsOn = [] }: ImportedService): boolean =>
     dependsOn.some(({ name }) => applications.has(name));
-  const open = serving
-    .filter(({ exposedBy }) => exposedBy)
-    .filter((service) => applications.size === 0 || !isBackingStore(service))
+  const published = serving.filter(({ exposedBy }) => exposedBy);
+  const hasFront =
+    applications.size > 0 || published.some((service) => !isBackingStore(service) && !isIngressController(service));
+  // Beside exposed pods, an open machine that needs nothing is a node, a bastion or somebody's experiment.
+  const hasPods = published.some(({ name, format }) => format === "Kubernetes" && applications.has(name));
+  const open = published
+    .filter((service) => !hasFront || !isBackingStore(service))
+    .filter(({ isVirtualMachine, dependsOn }) => !(hasPods && isVirtualMachine && !dependsOn?.length))
     .filter((service) => applications.size === 0 || !isIngressController(service) || leadsToApplication(service));
   const isPublic = open.some(({ isLocalOnly }) => !isLocalOnly);
   const exposed = dropInternalServices(
@@ -57,7 +65,14 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
     .flatMap((group) => group.filter(({ name }) => !called.has(name)));
   return [
     ...exposed.map(({ name, exposedBy }) => ({ name, ...exposedBy! })),
-    ...uncalled.map(({ name, at }) => ({ name, at, origin: "no other service calls it" })),
+    ...uncalled.map((service) => ({
+      name: service.name,
+      at: service.at,
+      origin:
+        describesDeployment(service.format) && isBackingStore(service)
+          ? STORE_WITHOUT_APPLICATION
+          : "no other service calls it",
+    })),
   ].sort(compareNames);
 }
 

@@ -3,9 +3,10 @@ import { getFileName, getFolder } from "../repository/paths.js";
 import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
-import type { ImportedDependency } from "../shared/importedService.js";
+import type { ImportedDependency, ImportedService } from "../shared/importedService.js";
 import { assumeHiddenEdges } from "./assumeEdges.js";
 import { classifyFolderRole } from "./auxiliaryRoles.js";
+import { borrowComposeEdges } from "./borrowEdges.js";
 import { breakCycles } from "./breakCycles.js";
 import { inferBeforeClusterEdges } from "./clusterEdges.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./entryPoints.js";
@@ -31,13 +32,15 @@ interface LinkedServices {
 /**
  * Completes the dependency graph of merged services, and corrects it as hasim.yaml says. In the result, each service has
  * at most one edge to another, there is no cycle, and what is called but not described is an unmodeled service.
+ * @param composed the services of a Compose file that is not deployed, as evidence of edges.
  */
 export function linkServices(
   merged: readonly Service[],
   notes: ImportDiagnostics,
   settings?: RepositorySettings,
+  composed: readonly ImportedService[] = [],
 ): LinkedServices {
-  const inferred = inferBeforeClusterEdges(merged, inferEdges);
+  const inferred = inferBeforeClusterEdges(merged, (services) => inferEdges(services, composed));
   const corrected = settings && applyRepositorySettings(inferred, settings, notes);
   const given = corrected?.entryPoints ?? [];
   const cyclic = dropUncalledUnknowns(corrected?.services ?? inferred, given);
@@ -56,8 +59,9 @@ export function linkServices(
   };
 }
 
-function inferEdges(merged: readonly Service[]): Service[] {
-  const resolved = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
+function inferEdges(merged: readonly Service[], composed: readonly ImportedService[]): Service[] {
+  const stated = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
+  const resolved = borrowComposeEdges(stated, composed);
   const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
   const tidied = resolved.map((service) => ({ ...service, dependsOn: tidyEdges(service, auxiliary) }));
   return assumeHiddenEdges(dropUncalledUnknowns(tidied, []));

@@ -118,12 +118,12 @@ class ServiceIndex {
       this.used.has(`${network} ${name}`) &&
       [network, caller.network].every((one) => one?.startsWith("namespace "));
     if (all.length === 1 && !isForeign(all[0]!))
-      return { store: all[0]!, reason: `the only ${describeKind(kind)} in the files` };
+      return { store: all[0]!, reason: `${all[0]!.name} is the only ${describeKind(kind)}` };
     for (const clue of [call.host ?? "", call.origin, caller.name]) {
       const named = unique(
         listDistinctiveWords(clue).flatMap((word) => (byWord.get(word)?.length === 1 ? byWord.get(word)! : [])),
       );
-      if (named.length === 1) return { store: named[0]!, reason: `the ${describeKind(kind)} with a similar name` };
+      if (named.length === 1) return { store: named[0]!, reason: `${named[0]!.name} has a similar name` };
     }
     return undefined;
   }
@@ -149,7 +149,7 @@ export function resolveCalls(services: readonly Service[]): Service[] {
     const wanted = host === undefined ? kind!.name : isInternalHost(host) ? getServiceLabel(host) : host.slice(0, 100);
     const name = taken.has(wanted) ? `${wanted} (external)` : wanted;
     const what = kind ? `the ${describeKind(kind)}` : "the service";
-    const summary = host === undefined ? `${what} behind ${origin}` : `${what} at ${wanted}`;
+    const summary = host === undefined ? `${what} that ${origin} points to` : `${what} named ${wanted}`;
     return getOrCompute(unknown, name, () => ({
       ...createUnmodeledService(name, at, summary),
       engine: kind?.name,
@@ -197,7 +197,7 @@ function resolveCallsOfService(
     const isTool = !kind && host !== undefined && classifyAuxiliaryRole({ name: getServiceLabel(host) });
     if (isSoft || isTool || caller.auxiliaryRole || isOwnBusiness || isCovered || (host && isUncertain)) continue;
     const guess = kind && !THIRD_PARTY_HOST.test(host ?? "") ? index.findByKind(call, kind, caller) : undefined;
-    if (guess) add([guess.store.name], `${origin}; assumed to be ${guess.reason}`);
+    if (guess) add([guess.store.name], `${origin}; matched because ${guess.reason}`);
     else if (isUncertain || (kind?.family === "cloud API" && kind.name !== "SQS" && !isInternalHost(host ?? ".")))
       continue;
     else if (kind || isInternalHost(host!) || origin.includes("ExternalName")) add([addUnknown(call, kind)]);

@@ -11,7 +11,8 @@ import type { RepositoryFiles } from "./project.js";
 
 /** Reads selections of a repository's projects and files. Each is rendered at most once. */
 interface DeployableReader {
-  read(deployables: readonly RepositoryDeployable[]): PartialImport;
+  /** @param composeProject a project that is not deployed, but shows which services call which. */
+  read(deployables: readonly RepositoryDeployable[], composeProject?: RepositoryDeployable): PartialImport;
   /** @param requested the names of the installations to prefer. */
   choose(deployables: readonly RepositoryDeployable[], requested: readonly string[]): readonly InstallationChoice[];
 }
@@ -51,6 +52,7 @@ export function createDeployableReader(
     deployables: readonly RepositoryDeployable[],
     others: readonly ImportedTextFile[] = [],
     corrections?: RepositorySettings,
+    composeProject?: RepositoryDeployable,
   ): PartialImport {
     const notes = new ImportDiagnostics();
     const formatsByFile = new Map<string, string>();
@@ -60,7 +62,8 @@ export function createDeployableReader(
       for (const path of rendered.paths) getOrCompute(formatsByFile, path, () => deployable.format);
       return rendered.sources;
     });
-    const { system, problems } = importReadableFiles([...sources, ...others], catalog, notes, corrections);
+    const composed = composeProject && importAll([composeProject]).system.services;
+    const { system, problems } = importReadableFiles([...sources, ...others], catalog, notes, corrections, composed);
     const named = system.files.filter(({ file }) => others.some((other) => other.file === file));
     const read = [...formatsByFile.keys()].sort().map((file) => ({ file, format: formatsByFile.get(file)! }));
     return { system: { ...system, files: [...read, ...named] }, problems };
@@ -73,12 +76,16 @@ export function createDeployableReader(
         : measureManifests(render(item).sources),
   );
   return {
-    read: (deployables) => importAll(deployables, otherFiles, settings),
+    read: (deployables, composeProject) => importAll(deployables, otherFiles, settings, composeProject),
     choose(deployables, requested) {
       const [manifests, cloud] = [deployables.filter(rendersManifests), deployables.filter(isCloudProject)];
       const compared = new Set([...manifests, ...(cloud.length > MAX_COMPARED_CLOUD_PROJECTS ? [] : cloud)]);
       if (compared.size < 2) return [];
-      return chooseInstallations(deployables, (item) => (compared.has(item) ? measure(item) : EMPTY_FOOTPRINT), requested);
+      return chooseInstallations(
+        deployables,
+        (item) => (compared.has(item) ? measure(item) : EMPTY_FOOTPRINT),
+        requested,
+      );
     },
   };
 }

@@ -62,7 +62,7 @@ const isEnvironmentFolder = (folders: readonly string[], index: number): boolean
 
 /** Folders whose contents are not what the repository deploys. */
 const SIDE_FOLDER =
-  /^(\..+|_?(examples?|samples?|docs?|([\w-]*[-_])?tests?|__tests__|testdata|fixtures?|cassettes|e2e|hack|extras|contrib|experimental|vendor|third[-_]party|archived?|deprecated|old|backups?|templates?|tutorials?))$/i;
+  /^(\..+|_?(([\w-]*[-_])?(examples|samples)|(example|sample)([-_]manifests)?|docs?|([\w-]*[-_])?tests?|__tests__|testdata|fixtures?|cassettes|e2e|hack|extras|contrib|experimental|vendor|third[-_]party|archived?|deprecated|old|backups?|templates?|tutorials?))$/i;
 
 /**
  * Returns the first folder of examples, tests or docs among the folders from the repository's root down.

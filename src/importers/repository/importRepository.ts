@@ -9,7 +9,6 @@ import type { ImportedSystem } from "../importSystem.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportedService } from "../shared/importedService.js";
 import { createDeployableReader, isCloudProject, rendersManifests } from "./deployableReader.js";
-import { describeInstallations } from "./installations.js";
 import {
   DEFAULT_ENVIRONMENT,
   type EnvironmentError,
@@ -18,6 +17,7 @@ import {
   selectEnvironment,
 } from "./environments.js";
 import { findDeployables, type RepositoryDeployable } from "./findDeployables.js";
+import { describeInstallations, listInstallationNames } from "./installations.js";
 import { countChartWorkloads, countOwnServices, replaceLeftovers } from "./leftovers.js";
 import { getFileName, getFolder } from "./paths.js";
 import type { ProjectFormat } from "./project.js";
@@ -78,8 +78,10 @@ export function importRepository(
   const hasUnreadChart = unreadCharts.length > 0;
   const hasCharts = hasUnreadChart || candidates.some(({ format }) => format === "Helm");
   const isComposeSecondary =
-    withoutCompose.length < candidates.length &&
-    (hasCharts || hasManifests || withoutCompose.some(isCloudProject));
+    withoutCompose.length < candidates.length && (hasCharts || hasManifests || withoutCompose.some(isCloudProject));
+  const [composeProject] = candidates
+    .filter(({ format }) => hasManifests && format === composeImporter.name)
+    .sort((a, b) => Number(/stack/.test(a.file)) - Number(/stack/.test(b.file)) || a.file.length - b.file.length);
   const attempt = (
     deployables: readonly RepositoryDeployable[],
     chosen?: SelectedEnvironment | EnvironmentError,
@@ -87,15 +89,16 @@ export function importRepository(
     const named = chosen ?? selectEnvironment(deployables, options.environment);
     // A name that no environment has may be that of an installation.
     const request = named && "message" in named ? options.environment : undefined;
-    const requested = request?.name.split("/") ?? [];
+    const requested = options.environment?.name.split("/") ?? [];
     const environment = request ? selectEnvironment(deployables) : named;
     if (environment && "message" in environment) return named as EnvironmentError;
     const applicable = filterByEnvironment(deployables, environment?.name);
     const choices = reader.choose(applicable, requested);
-    if (!requested.every((wanted) => choices.some(({ name }) => name === wanted))) return named as EnvironmentError;
+    if (request && !requested.every((name) => applicable.some((item) => listInstallationNames(item).includes(name))))
+      return named as EnvironmentError;
     const replaced = new Map(choices.flatMap(({ name, skipped }) => skipped.map((item) => [item, name] as const)));
     const selected = new Set(applicable.filter((item) => !replaced.has(item)));
-    const { system, problems } = reader.read([...selected]);
+    const { system, problems } = reader.read([...selected], composeProject);
     // Shared files that create nothing in the cloud, such as a state bucket's, only support the one environment that does.
     const [name, rival] = unique(
       deployables.flatMap((item) => (item.format === "Terraform" && item.environment) || []),
@@ -105,8 +108,7 @@ export function importRepository(
       const others = environment.others.filter((other) => other !== name);
       return attempt(deployables, { name, why: "it is the only one with cloud resources", others });
     }
-    const readOther = (other: string): ImportedSystem =>
-      reader.read(filterByEnvironment(deployables, other)).system;
+    const readOther = (other: string): ImportedSystem => reader.read(filterByEnvironment(deployables, other)).system;
     const better = environment && !chosen && !options.environment && replaceLeftovers(environment, system, readOther);
     if (better) return attempt(deployables, better);
     const read = new Set(system.files.map(({ file }) => file));
@@ -115,7 +117,8 @@ export function importRepository(
       if (!isDeployed(item)) return `in a folder named ${item.sideFolder}; pass that folder to check it`;
       if (item.isAddOn) return "optional, so read only if --env gives its name";
       if (!considered.has(item)) return SECONDARY_COMPOSE_REASON;
-      if (replaced.has(item)) return `another installation of the services in ${replaced.get(item)}; select it with --env`;
+      if (replaced.has(item))
+        return `another installation of the services in ${replaced.get(item)}; select it with --env`;
       return item.environment
         ? `belongs to the environment ${item.environment}`
         : `${environment?.name} has its own version of it`;
@@ -138,7 +141,9 @@ export function importRepository(
     });
     const isBesideChart =
       !system.services.some(isFromTerraform) &&
-      unreadCharts.some(({ file }) => countChartWorkloads(getFolder(file), repository.files) > 2 * countOwnServices(system));
+      unreadCharts.some(
+        ({ file }) => countChartWorkloads(getFolder(file), repository.files) > 2 * countOwnServices(system),
+      );
     const isForTool = new Set(toolFiles.map(({ file }) => file));
     return {
       ...system,

@@ -22,6 +22,14 @@ export interface InstallationChoice {
   readonly skipped: readonly RepositoryDeployable[];
 }
 
+const splitPath = ({ format, file, origin }: RepositoryDeployable): string[] =>
+  (format === "CloudFormation" ? file : origin).split("/").filter((part) => part !== ".");
+
+const toName = (part: string): string => part.replace(/\.(ya?ml|json|template)$/, "");
+
+/** Lists the names under which `--env` can select an installation that holds this project or file. */
+export const listInstallationNames = (item: RepositoryDeployable): string[] => splitPath(item).map(toName);
+
 /**
  * Chooses among the installations that stand side by side, in each folder from the innermost to the top one.
  * @param requested the names of the installations to prefer.
@@ -32,7 +40,7 @@ export function chooseInstallations(
   getFootprint: (deployable: RepositoryDeployable) => Footprint,
   requested: readonly string[],
 ): readonly InstallationChoice[] {
-  const paths = new Map(deployables.map((item) => [item, item.origin === "." ? [] : item.origin.split("/")]));
+  const paths = new Map(deployables.map((item) => [item, splitPath(item)]));
   const countRequested = ({ name, choices }: Candidate): number =>
     requested.filter((wanted) => wanted === name || choices.some((choice) => choice.name === wanted)).length;
   const hasEnvironment = ({ members }: Candidate): number => Number(members.some(({ environment }) => environment));
@@ -42,6 +50,7 @@ export function chooseInstallations(
     Number(b.isProduction) - Number(a.isProduction) ||
     Number(b.isExposed) - Number(a.isExposed) ||
     countServices(b) - countServices(a) ||
+    a.members.length - b.members.length ||
     a.name.length - b.name.length ||
     (a.name < b.name ? -1 : 1);
 
@@ -49,7 +58,7 @@ export function chooseInstallations(
     const children = [...groupBy(items, (item) => paths.get(item)![depth])].flatMap(([part, inside]) =>
       part === undefined
         ? inside.map((item) => ({ ...getFootprint(item), name, members: [item], choices: [] }))
-        : visit(inside, depth + 1, part.replace(/\.(ya?ml|json|template)$/, "")),
+        : visit(inside, depth + 1, toName(part)),
     );
     // Manifests with one workload each are an installation only together.
     const isLoose = ({ members: [first, second], services }: Candidate): boolean =>
@@ -87,7 +96,7 @@ export function describeInstallations(
   if (environment && environment.name !== DEFAULT_ENVIRONMENT) return { ...environment, others };
   const why = first.isProduction
     ? "its settings call it production"
-    : "several installations define the same services, and none is more complete";
+    : "it is the fullest of several installations of the same services";
   return { name: first.name, why, others };
 }
 

@@ -2,13 +2,13 @@ import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
 import { isIngressController } from "../graph/serviceTraits.js";
 import type { ImportedSystem } from "../importSystem.js";
+import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import {
   DEFAULT_ENVIRONMENT,
   type EnvironmentError,
   isForDevelopers,
   type SelectedEnvironment,
 } from "./environments.js";
-import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import { isInFolder, joinPath } from "./paths.js";
 import type { RepositoryFiles } from "./project.js";
 
@@ -27,7 +27,8 @@ export const countOwnServices = ({ services, unmodeled }: ImportedSystem): numbe
 export const countChartWorkloads = (folder: string, { paths, read }: RepositoryFiles): number =>
   paths
     .filter((path) => isInFolder(path, joinPath(folder, "templates")))
-    .filter((path) => /^kind: *["']?(?:Deployment|StatefulSet)\b/m.test(ignoreUnparsable(() => read(path)) ?? "")).length;
+    .filter((path) => /^kind: *["']?(?:Deployment|StatefulSet)\b/m.test(ignoreUnparsable(() => read(path)) ?? ""))
+    .length;
 
 /**
  * Checks whether an environment that nobody asked for holds only what the others leave over. Returns the environment to

@@ -1,3 +1,4 @@
+import { DOCKER_HOST } from "../../importers/compose/importer.js";
 import { getFolder } from "../../importers/repository/paths.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
@@ -7,6 +8,7 @@ import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import { muted, paragraph, preformatted, type Section, titledSection } from "../format/document.js";
 import { measureLine, wrapInline } from "../format/wrapInline.js";
+import { hasOnlyStores } from "./endToEndText.js";
 import { formatDowntime } from "./findingText.js";
 
 type Edge = EndToEndReview["dependencies"][number];
@@ -23,9 +25,41 @@ interface TreeNode {
   readonly children: TreeNode[];
 }
 
+/** Whether an edge leads from an entry point to the ingress controller or proxy of the very route that exposes it. */
+const leadsToProxy = (edge: Edge, entry: EndToEndReview["entryPoints"][number]): boolean =>
+  edge.hard &&
+  edge.file === entry.file &&
+  edge.line === entry.line &&
+  [entry.evidence, `serves ${entry.evidence}`].includes(edge.evidence);
+
+const leadsToHost = ({ evidence }: Edge): boolean => evidence === `runs on the ${DOCKER_HOST}`;
+
+/**
+ * Arranges the graph as requests travel: a proxy stands in front of the entry points that need it, and the host of all
+ * containers stands once, at the end.
+ */
+function arrangeForReading({ entryPoints, dependencies }: EndToEndReview) {
+  const outgoing = groupBy(dependencies, ({ from }) => from);
+  const routes = new Set<Edge>();
+  const reversed: Edge[] = [];
+  const fronts = entryPoints.map((entry) => {
+    const route = outgoing.get(entry.name)?.find((edge) => leadsToProxy(edge, entry));
+    if (!route) return entry;
+    routes.add(route);
+    reversed.push({ ...route, from: route.to, to: route.from, fallbacks: [], evidence: entry.evidence });
+    return { ...entry, name: route.to, evidence: "receives users' requests" };
+  });
+  const edges = [...reversed, ...dependencies.filter((edge) => !routes.has(edge) && !leadsToHost(edge))];
+  return {
+    fronts: [...groupBy(fronts, ({ name }) => name).values()].map(([first]) => first),
+    edges: groupBy(edges, ({ from }) => from),
+    toHost: dependencies.filter(leadsToHost),
+  };
+}
+
 /** Builds the tree below each entry point, and counts the nodes. */
-function buildTrees({ entryPoints, dependencies }: EndToEndReview): { roots: TreeNode[]; size: number } {
-  const edges = groupBy(dependencies, ({ from }) => from);
+function buildTrees(endToEnd: EndToEndReview): { roots: TreeNode[]; size: number } {
+  const { fronts, edges, toHost } = arrangeForReading(endToEnd);
   const seen = new Map<string, TreeNode>();
   let size = 0;
   const visit = (name: string, link: TreeNode["link"]): TreeNode => {
@@ -41,7 +75,10 @@ function buildTrees({ entryPoints, dependencies }: EndToEndReview): { roots: Tre
     node.children.push(...needed.map((child) => visit(child.to, child)));
     return node;
   };
-  const roots = entryPoints.map((entry) => visit(entry.name, entry));
+  const roots = fronts.map((entry) => visit(entry.name, entry));
+  const needed = new Set(endToEnd.services.flatMap(({ name, isNeeded }) => (isNeeded ? name : [])));
+  const host = toHost.find(({ from }) => needed.has(from));
+  if (host) roots.push(visit(host.to, { ...host, evidence: "every container runs on it" }));
   return { roots, size };
 }
 
@@ -142,7 +179,7 @@ function drawTree(body: readonly TreeRow[], width: number): string[] {
 function describeUncounted({ services }: EndToEndReview, optional: ReadonlySet<string>): string {
   const byReason = groupBy(
     services.filter(({ isNeeded }) => !isNeeded),
-    ({ name, role }) => role ?? (optional.has(name) ? "optional" : "no entry point is seen to need it"),
+    ({ name, role }) => role ?? (optional.has(name) ? "optional" : "the files do not show that requests need it"),
   );
   return [...byReason]
     .map(([reason, group]) => {
@@ -180,7 +217,7 @@ export function buildDependencySections(
     rows.length === 0
       ? []
       : titledSection(
-          "What users depend on",
+          hasOnlyStores(endToEnd) ? "Data stores" : "What users depend on",
           preformatted((width) => drawTree(rows, width)),
         ),
     flattenAndDropFalsy(

@@ -1,3 +1,4 @@
+import { STORE_WITHOUT_APPLICATION } from "../../importers/graph/entryPoints.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
@@ -13,6 +14,10 @@ import { formatSeconds } from "./findingText.js";
 
 export const formatMonthlyCost = (perYear: number, currency: string): string =>
   `${formatRoughMoney(perYear / 12, currency)}/month`;
+
+/** Whether the files hold data stores, but no application that users could reach. */
+export const hasOnlyStores = ({ entryPoints }: EndToEndReview): boolean =>
+  entryPoints.length > 0 && entryPoints.every(({ evidence }) => evidence === STORE_WITHOUT_APPLICATION);
 
 /** Names what the end-to-end downtime is about. */
 export function nameEntryPoints({ entryPoints }: EndToEndReview): string {
@@ -36,7 +41,7 @@ export function describeEndToEnd(endToEnd: EndToEndReview): string {
   if (entryPoints.length === 1 || each.length === 0)
     return `Expected downtime of ${nameEntryPoints(endToEnd)}: ${formatSeconds(downtimePerYear)}/year${missing}.`;
   const [min, max] = [Math.min(...each), Math.max(...each)].map(formatSeconds);
-  return `Expected downtime of ${entryPoints.length} entry points: ${min === max ? min : `${min} to ${max}`}/year each${missing}.`;
+  return `Expected downtime of ${entryPoints.length} ${hasOnlyStores(endToEnd) ? "data stores" : "entry points"}: ${min === max ? min : `${min} to ${max}`}/year each${missing}.`;
 }
 
 export function describeTarget({ objective, service, target, result, required }: ReviewedTarget): string {
@@ -99,7 +104,7 @@ function describeAvailability({ downtimePerYear, unmodeled, entryPoints }: EndTo
   if (downtimePerYear < SIX_NINES) return unmodeled.length > 0 ? undefined : "above 99.9999%";
   const scope =
     entryPoints.length > 1
-      ? ` with all entry points up; one or more is down for ${formatSeconds(downtimePerYear)}/year`
+      ? ` for all ${entryPoints.length} together (at least one is down for ${formatSeconds(downtimePerYear)}/year)`
       : "";
   return `${unmodeled.length > 0 ? "at most " : ""}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`;
 }

@@ -4,7 +4,11 @@ import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatYearlyRate } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
-import { type ConfigReviewFinding, FINDING_SEVERITIES } from "../../results/configImportAndReviewSchemas.js";
+import {
+  type ConfigReview,
+  type ConfigReviewFinding,
+  FINDING_SEVERITIES,
+} from "../../results/configImportAndReviewSchemas.js";
 import type { Estimate } from "../../results/runResult.js";
 import {
   code,
@@ -24,6 +28,7 @@ import type { TerminalStyle } from "../format/renderDocument.js";
 import { describeConfigReviewRule } from "./ruleDescriptions.js";
 
 type Severity = ConfigReviewFinding["severity"];
+type Services = ConfigReview["services"];
 type Effect = NonNullable<ConfigReviewFinding["effect"]>;
 
 /** Turns the parts of a message that are in backticks into code. A terminal keeps the backticks, as it may lack color. */
@@ -69,6 +74,25 @@ export function describeFindingEffect({ of, now, mended }: Effect): string {
   return `${label} ${format(now)} → ${format(mended)}${isInconclusive ? " (inconclusive)" : ""}`;
 }
 
+/**
+ * Describes an effect so that the reader finds its first figure among those of the services. One that starts from
+ * another figure holds only under the finding's condition, and is given as a difference.
+ */
+function describeEffectOnService({ service, text }: ConfigReviewFinding, effect: Effect, services: Services): string {
+  const own = services.find(({ name }) => name === service)?.downtimePerYear;
+  if (effect.of !== "downtime" || !own || !effect.mended) return describeFindingEffect(effect);
+  const avoided = effect.now.mean - effect.mended.mean;
+  if (effect.now.low > own.high && formatDowntime(effect.now) !== formatDowntime(own) && avoided >= 1)
+    return `in that case, avoids ${formatSeconds(avoided)} of downtime/year that the estimates do not include`;
+  return `${describeFindingEffect(effect)}${services.length > 1 && !text.includes(service) ? ` for ${service}` : ""}`;
+}
+
+/** Puts the names of the services into a title about "the service", so that two such titles differ. */
+function nameServicesInTitle(title: string, names: readonly string[]): string {
+  const subject = names.length > 2 ? `${names[0]} and ${names.length - 1} others` : joinWithAnd(names);
+  return title.replace(/^The (?:service|data store) has\b/, () => `${subject} ${names.length > 1 ? "have" : "has"}`);
+}
+
 /** Whether the downtime is under a second with and without the fix, so that its figures would say nothing. */
 const isNegligible = ({ of: metric, now: before, mended: after }: Effect): boolean =>
   metric === "downtime" && (before.mean ?? 1) < 1 && (after?.mean ?? 0) < 1;
@@ -82,14 +106,21 @@ export function buildFindingSection(
   [finding, ...others]: readonly [ConfigReviewFinding, ...ConfigReviewFinding[]],
   style: TerminalStyle,
   maxOthers: number,
+  services: Services = [],
 ): Section {
   const { severity, text, code: rule, effect, change } = finding;
-  const { title } = describeConfigReviewRule(rule);
+  const general = describeConfigReviewRule(rule).title;
+  const names = [finding, ...others].map(({ service }) => service);
+  const title = services.length > 1 ? nameServicesInTitle(general, names) : general;
   const location = formatSourceLocation(finding);
   const description = paragraph(markCodeSpans(text, style), { indent: 2 });
   const rows = flattenAndDropFalsy<{ label: string; value: Span[] }>(
     { label: "Fix", value: markCodeSpans(change, style) },
-    effect && !isNegligible(effect) && { label: "Effect", value: [{ text: describeFindingEffect(effect) }] },
+    effect &&
+      !isNegligible(effect) && {
+        label: "Effect",
+        value: [{ text: describeEffectOnService(finding, effect, services) }],
+      },
     others.slice(0, maxOthers).map((other, i) => ({
       label: i === 0 || style.markdown ? "Also" : "",
       value: [{ text: `${other.service} (` }, code(formatSourceLocation(other)), { text: ")" }],

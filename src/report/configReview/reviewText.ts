@@ -112,7 +112,11 @@ const MAX_FINDING_GROUPS = 12;
 const MAX_ALIKE_FINDINGS = 5;
 
 /** Builds the findings. In the short form, the notes about services that users do not need are only counted. */
-function buildFindingSections({ findings, endToEnd }: ConfigReview, style: TerminalStyle, isShort: boolean): Section[] {
+function buildFindingSections(
+  { findings, endToEnd, services }: ConfigReview,
+  style: TerminalStyle,
+  isShort: boolean,
+): Section[] {
   const uncounted = new Set(endToEnd?.services.flatMap(({ name, isNeeded }) => (isNeeded ? [] : name)));
   const groups = groupAlikeFindings(
     isShort ? findings.filter(({ service, severity }) => severity !== "note" || !uncounted.has(service)) : findings,
@@ -122,7 +126,9 @@ function buildFindingSections({ findings, endToEnd }: ConfigReview, style: Termi
   const hidden = findings.filter((finding) => !listed.has(finding));
   const about = formatDistinctNames(hidden.map(({ service, file }) => service || file));
   return [
-    ...shown.map((group) => buildFindingSection(group, style, isShort ? MAX_ALIKE_FINDINGS : findings.length)),
+    ...shown.map((group) =>
+      buildFindingSection(group, style, isShort ? MAX_ALIKE_FINDINGS : findings.length, services),
+    ),
     hidden.length > 0
       ? [paragraph([`Not shown: ${countFindings(hidden)} about ${about}. To see them: `, code("--details")])]
       : [],

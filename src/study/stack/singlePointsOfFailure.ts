@@ -5,7 +5,7 @@ import { listNamedCutSets } from "../../metrics/markovSensitivityAnalysis.js";
 import type { PoolHeadroom } from "../../results/poolResultSchema.js";
 import type { MarkovSensitivityAnalysis, RunResult } from "../../results/runResult.js";
 import type { SinglePointOfFailure } from "../../results/serviceStackResult.js";
-import type { PooledService, Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { ExternalService, PooledService, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { listPoolMembers } from "../../scenario/stack/resolvePools.js";
 import { generateMarkovChain, nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
@@ -28,8 +28,12 @@ type SingleFaults = { readonly faults: readonly string[]; readonly sites: readon
 /** This many distinct clusters are searched even after the time limit is reached. */
 const ALWAYS_SEARCHED = 10;
 
+/** Whether the provider of a managed service runs it on several instances and in several zones. */
+const isRedundant = ({ managed }: ExternalService): boolean =>
+  managed !== undefined && managed.scope !== "zonal" && managed.instances !== 1;
+
 /**
- * Finds the single points of failure of the user-facing services: external services without an alternative, single
+ * Finds the single points of failure of the user-facing services: external services without redundancy, single
  * faults of clusters without an alternative, and sites that take down external services or several mutually redundant
  * services at once. An entry with `count` is listed once. `unchecked` lists the clusters too large to analyze.
  * @param pools by name. A service on a pool depends on a single host if there may be no room to restart it,
@@ -80,7 +84,7 @@ export function findSinglePointsOfFailure(
     const faults = query.clusters[service]
       ? Object.values(getSingleFaults(service) ?? {}).flat()
       : [...getSingleFaults(service)!.faults];
-    if (faults.length > 0 || (own?.kind === "external" && own.unavailability > 0))
+    if (faults.length > 0 || (own?.kind === "external" && own.unavailability > 0 && !isRedundant(own)))
       points.push({ service: name, faults });
   }
   for (const [site, inside] of getStackFailureDomains(query)) {

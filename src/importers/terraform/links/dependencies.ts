@@ -146,7 +146,7 @@ export function addAdmittedEdges(
       if (isForAdmins || to.kind === "function" || (callsOthers(to.kind) && peers.length > 1)) return [];
       // A read replica shares the group of its primary.
       if (to.kind === "database" && to.isOptional && members.some(({ isOptional }) => !isOptional)) return [];
-      const edge = { to, at, origin: `admitted by ${formatLocalName(group)}` };
+      const edge = { to, at, origin: `${formatLocalName(group)} lets it connect` };
       return sources
         .filter((admitted) => !admitted.some((from) => isServing(from) && edges.has(from, to)))
         .flat()
@@ -182,7 +182,7 @@ export function addPermittedEdges(
       if (isShared && edges.listCallers(to).length > 0) continue;
       const isSoft = to.kind !== "database" && to.kind !== "cache";
       for (const { from, identity, at } of routes)
-        edges.add(from, { to, at, origin: `allowed for ${formatLocalName(identity)}`, isSoft });
+        edges.add(from, { to, at, origin: `${formatLocalName(identity)} gives access to it`, isSoft });
     }
 }
 
