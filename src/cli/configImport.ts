@@ -5,6 +5,7 @@ import { listNeededUnmodeledServices } from "../importers/graph/modeledSystem.js
 import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
 import { countWorkloadsInYamlText } from "../importers/kubernetes/manifests.js";
 import { toStandaloneService } from "../importers/pooledServices.js";
+import { isReplacedInAnotherZone } from "../importers/serviceOverrides.js";
 import { ImportDiagnostics } from "../importers/shared/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../importers/shared/importedService.js";
 import {
@@ -112,7 +113,10 @@ export async function importAsScenario(
   const isWhole = appliesToStack && (scope === "stack" || (scope === "needs" && listFolders(files).length > 0));
   const read = await (isWhole ? readSystemForStack : readSystemFromConfigFiles)(files, flags);
   const isStack = isWhole && (scope === "stack" || read.services.length > 1 || !read.services[0]!.design);
-  const system = isStack ? read : { ...read, services: read.services.map(toStandaloneService) };
+  // `--nodes` needs to know that a scaling group has further zones, which its cluster form does not say.
+  const toCluster = (service: ImportedService): ImportedService =>
+    flags.nodes !== undefined && isReplacedInAnotherZone(service) ? service : toStandaloneService(service);
+  const system = isStack ? read : { ...read, services: read.services.map(toCluster) };
   const services = isStack ? system.services : [pickCluster(system, scope)];
   const [first] = services as [ImportedService];
   if (scope === "platform" && !first.fields["platform.name"] && flags.platform === undefined)

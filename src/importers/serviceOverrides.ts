@@ -31,8 +31,21 @@ const HOLDS_FOR_NODES: ReadonlyMap<string, (nodes: number) => boolean> = new Map
   ["strict-without-spare", (nodes: number) => nodes < 3],
 ]);
 
+/** Whether a service is a single machine whose scaling group may launch it in any of several zones. */
+export const isReplacedInAnotherZone = ({ design, domains }: ImportedService): boolean =>
+  design !== undefined && domains?.length === 1 && domains[0]!.repair !== undefined;
+
+/** A scaling group balances several machines over its zones. */
+function spreadScalingGroup(service: ImportedService, nodes: number): ImportedService {
+  const { repair, ...zone } = service.domains![0]!;
+  const names = [zone.name.replace(/ or another zone$/, ""), "a second zone"];
+  const domains = nodes > 1 ? names.map((name) => ({ ...zone, name })) : service.domains;
+  return { ...service, domains, standalone: undefined };
+}
+
 /** Applies `--nodes` to a service, spreading the nodes over its failure domains and updating its findings. */
-export function overrideNodeCount(service: ImportedService, nodes: number): ImportedService {
+export function overrideNodeCount(given: ImportedService, nodes: number): ImportedService {
+  const service = isReplacedInAnotherZone(given) ? spreadScalingGroup(given, nodes) : given;
   const used = service.domains?.filter((domain) => domain.nodes > 0) ?? [];
   const domains = service.domains?.map((domain) =>
     used.includes(domain)

@@ -32,11 +32,13 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
   const published = serving.filter(({ exposedBy }) => exposedBy);
   const hasFront =
     applications.size > 0 || published.some((service) => !isBackingStore(service) && !isIngressController(service));
-  // Beside exposed pods, an open machine that needs nothing is a node, a bastion or somebody's experiment.
+  // Beside exposed pods, an open machine that needs nothing is a node, a bastion or somebody's experiment,
+  // and a cluster is where they run.
   const hasPods = published.some(({ name, format }) => format === "Kubernetes" && applications.has(name));
   const open = published
     .filter((service) => !hasFront || !isBackingStore(service))
     .filter(({ isVirtualMachine, dependsOn }) => !(hasPods && isVirtualMachine && !dependsOn?.length))
+    .filter(({ kubernetesNodes }) => !(hasPods && kubernetesNodes))
     .filter((service) => applications.size === 0 || !isIngressController(service) || leadsToApplication(service));
   const isPublic = open.some(({ isLocalOnly }) => !isLocalOnly);
   const exposed = dropInternalServices(

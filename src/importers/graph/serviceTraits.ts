@@ -42,7 +42,11 @@ const ENDS_AS_STORE =
 export const isIngressController = (service: ImportedService): boolean =>
   service.aliases?.some((alias) => alias.startsWith("ingress:")) || findIngressControllerKind(service) !== undefined;
 
-const MANAGED_COMPUTE = /lambda|aws-ecs|cloud-run|functions|app-service|container-apps/;
+/** Whether a cloud provider runs a service's containers without Kubernetes. */
+export const runsOnContainerService = (service: ImportedService): boolean =>
+  /aws-ecs|cloud-run|container-apps/.test(getManagedName(service));
+
+const MANAGED_COMPUTE = /lambda|aws-ecs|cloud-run|functions|app-service|container-apps|-pods/;
 const INFRASTRUCTURE = /^(?:Docker host|control plane|(?:worker )?nodes)$|\bNAT\b|nat[-_ ]gateway/i;
 
 /** Whether a service only carries others or their traffic: a host, a control plane, a load balancer. */

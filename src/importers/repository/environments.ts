@@ -28,8 +28,6 @@ const ENVIRONMENTS_FOLDER = /^(environments?|envs?|overlays?|stages)$/i;
 const SHARED_FOLDER =
   /^(_.*|\..*|bases?|common|shared|global|defaults?|all|modules|components|templates?|network(ing)?|bootstrap|hub|dns|iam)$/i;
 
-export const isSharedFolder = (name: string): boolean => SHARED_FOLDER.test(name);
-
 /** Words in the name of a variant's file that say what kind of file it is. */
 const FILE_KIND_WORD =
   /^(values|docker|compose|stack|terraform|tfvars|auto|vars|params|parameters|ya?ml|json|env|example|sample)$/;
@@ -162,7 +160,11 @@ export function selectEnvironment(
       findClosestMatch(wanted, names) ?? names[0],
     );
   if (names.length === 0) return undefined;
-  if (isMostlyShared(deployables)) return select(DEFAULT_ENVIRONMENT, "none is named as the production environment");
+  const [plain, other] = names.filter(
+    (name) => !findEnvironmentWord(name) && names.some((one) => one.startsWith(`${name}-`) && findEnvironmentWord(one)),
+  );
+  if (plain && !other) return select(plain, "the others add a suffix such as -dev to its name");
+  if (isMostlyShared(deployables)) return select(DEFAULT_ENVIRONMENT, "none is named production");
   if (names.length === 1) return select(names[0]!, "it is the only environment");
   return reject(`has the environments ${joinWithAnd(names)}, and none is clearly production; select one`, names[0]);
 }

@@ -149,6 +149,9 @@ const MANIFEST_TEMPLATE = /\.(tmpl|tpl|envsubst)$/;
 
 const SCENARIO_KEY = /^(architecture|stack|needs|drill|experiment):/m;
 
+/** Backstage's catalog only looks like Kubernetes objects. */
+const CATALOG_ENTRY = /^apiVersion: *["']?backstage\.io\//m;
+
 /** Whether all objects of a file are settings for a tool, which are never applied to a cluster. */
 const isLocalConfig = (text: string): boolean =>
   text.includes("local-config") &&
@@ -157,7 +160,7 @@ const isLocalConfig = (text: string): boolean =>
 export const isSettingsFile = (path: string): boolean => /^hasim\.ya?ml$/.test(getFileName(path));
 
 function recognizeFormat(source: ImportedTextFile): string | undefined {
-  if (SCENARIO_KEY.test(source.text) || isLocalConfig(source.text)) return undefined;
+  if (SCENARIO_KEY.test(source.text) || isLocalConfig(source.text) || CATALOG_ENTRY.test(source.text)) return undefined;
   const importer = detectImporter(source);
   // Packer templates and the files that Terragrunt includes only look like Terraform.
   if (importer === terraformImporter && source.file.endsWith(".hcl")) return undefined;

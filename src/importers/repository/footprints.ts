@@ -1,6 +1,12 @@
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
-import { getManagedName, getStoreKind, isInfrastructure, isWorker } from "../graph/serviceTraits.js";
+import {
+  getManagedName,
+  getStoreKind,
+  isInfrastructure,
+  isWorker,
+  runsOnContainerService,
+} from "../graph/serviceTraits.js";
 import { findStoreKind } from "../graph/storeKinds.js";
 import { listDistinctiveWords } from "../graph/words.js";
 import type { ImportedSystem } from "../importSystem.js";
@@ -16,17 +22,27 @@ export interface Footprint {
     readonly key: string;
     /** Set for a Kubernetes workload, and empty if its manifest names none. */
     readonly namespace?: string;
+    /** The image of a workload, without its tag. */
+    readonly image?: string | undefined;
     /** Whether it runs the application's own code and answers requests. */
     readonly isApplication: boolean;
   }[];
   /** Whether it creates a cloud network, and so needs no other project. */
   readonly hasOwnNetwork: boolean;
+  /** What it provides to run containers on. Manifests provide nothing. */
+  readonly platforms: readonly ("Kubernetes" | "container service")[];
   readonly isExposed: boolean;
   /** Whether its own code calls its environment production. */
   readonly isProduction: boolean;
 }
 
-export const EMPTY_FOOTPRINT: Footprint = { services: [], hasOwnNetwork: false, isExposed: false, isProduction: false };
+export const EMPTY_FOOTPRINT: Footprint = {
+  services: [],
+  platforms: [],
+  hasOwnNetwork: false,
+  isExposed: false,
+  isProduction: false,
+};
 
 /** Gives `orders-service` and `ServiceOrders` the same key, and `orders-db` another. */
 const toKey = (name: string, isStore: boolean, fallback = name): string =>
@@ -41,10 +57,14 @@ export function measureManifests(sources: readonly ImportedTextFile[]): Footprin
       .filter(({ kind }) => /^(?:Deployment(?:Config)?|StatefulSet|Rollout|ReplicationController)$/.test(kind))
       .filter(({ spec }) => spec.get("template").get("metadata").get("labels").exists)
       .filter((manifest) => !classifyAuxiliaryRole(manifest))
-      .map(({ name, namespace = "" }) => {
+      .map(({ name, namespace = "", spec }) => {
+        const image = spec
+          .get("template", "spec", "containers")
+          .items[0]?.get("image")
+          .text?.replace(/[:@][^/]*$/, "");
         const isStore = findStoreKind(name) !== undefined;
         const isApplication = !isStore && !isWorker({ name });
-        return { key: toKey(name, isStore), namespace: namespace === "default" ? "" : namespace, isApplication };
+        return { key: toKey(name, isStore), namespace: namespace === "default" ? "" : namespace, image, isApplication };
       }),
     isExposed: manifests.some(
       ({ kind, spec }) => /Ingress|Route$/.test(kind) || /LoadBalancer|NodePort/.test(spec.get("type").text ?? ""),
@@ -67,6 +87,9 @@ export function measureCloudProject(system: ImportedSystem, path: string, { read
       const key = toKey(service.name.replace(/.*\./, ""), isStore, getManagedName(service) || service.name);
       return { key, isApplication: !isStore && !isInfrastructure(service) && !isWorker(service) };
     }),
+    platforms: services.flatMap((service) =>
+      service.kubernetesNodes ? "Kubernetes" : runsOnContainerService(service) ? "container service" : [],
+    ),
     hasOwnNetwork: system.files.some(({ file }) => matches(NETWORK, file)),
     isExposed: services.some(({ exposedBy }) => exposedBy),
     isProduction: system.files.some(({ file }) => isInFolder(file, path) && matches(PRODUCTION_SETTING, file)),

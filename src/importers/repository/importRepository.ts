@@ -5,6 +5,7 @@ import { groupBy, unique } from "../../kernel/collections.js";
 import { findSoleMachine } from "../compose/foldHost.js";
 import { composeImporter } from "../compose/importer.js";
 import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
+import { runsOnContainerService } from "../graph/serviceTraits.js";
 import type { ImportedSystem } from "../importSystem.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportedService } from "../shared/importedService.js";
@@ -148,7 +149,7 @@ export function importRepository(
     return {
       ...system,
       // The tools and stray manifests beside a chart must not stand in for it.
-      ...(hasUnreadChart && (!hasApplication || isBesideChart) && { services: [], entryPoints: [] }),
+      ...(hasUnreadChart && (!hasApplication || isBesideChart) && { services: [], entryPoints: [], omissions: [] }),
       repository: {
         roots: repository.roots,
         environment: describeInstallations(environment, choices, request),
@@ -194,5 +195,5 @@ export const SECONDARY_COMPOSE_REASON = "a Compose file beside the real deployme
 const isFromTerraform = ({ at, pool }: ImportedService): boolean =>
   pool?.replaces !== undefined || /\.(tf|tofu|hcl|tfvars)(\.json)?$/.test(at.file);
 
-const runsCloudContainers = ({ kubernetesNodes, fields }: ImportedService): boolean =>
-  kubernetesNodes !== undefined || /aws-ecs|cloud-run|container-apps/.test(String(fields.managed?.value));
+const runsCloudContainers = (service: ImportedService): boolean =>
+  service.kubernetesNodes !== undefined || runsOnContainerService(service);

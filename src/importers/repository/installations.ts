@@ -2,7 +2,7 @@
 // environments with unusual names. Such installations are recognized by the services that they define.
 
 import { groupBy, sumBy, unique } from "../../kernel/collections.js";
-import { DEFAULT_ENVIRONMENT, isSharedFolder, type SelectedEnvironment } from "./environments.js";
+import { DEFAULT_ENVIRONMENT, type SelectedEnvironment } from "./environments.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
 import type { Footprint } from "./footprints.js";
 
@@ -105,6 +105,7 @@ const combine = (name: string, parts: readonly Candidate[]): Candidate => ({
   members: parts.flatMap(({ members }) => members),
   choices: parts.flatMap(({ choices }) => choices),
   services: parts.flatMap(({ services }) => services),
+  platforms: parts.flatMap(({ platforms }) => platforms),
   hasOwnNetwork: parts.some(({ hasOwnNetwork }) => hasOwnNetwork),
   isExposed: parts.some(({ isExposed }) => isExposed),
   isProduction: parts.some(({ isProduction }) => isProduction),
@@ -112,7 +113,19 @@ const combine = (name: string, parts: readonly Candidate[]): Candidate => ({
 
 const countServices = ({ services }: Footprint): number => new Set(services.map(({ key }) => key)).size;
 
+const SHARED_PART = /^(?:bases?|common|shared|components)$/i;
 const REGION = /(?:east|west|north|south|central)-?\d|^(?:primary|secondary|dr)$/;
+
+const CLOUD = /^(?:aws|azure|gcp|google|oci|digitalocean|hetzner|eks|aks|gke)$/i;
+
+/** Whether one runs an application on a cloud's container service, and the other one on a cluster that neither creates. */
+const areOtherPlatforms = (cloud: Footprint, manifests: Footprint): boolean =>
+  cloud.hasOwnNetwork &&
+  cloud.platforms.length > 0 &&
+  !cloud.platforms.includes("Kubernetes") &&
+  manifests.isExposed &&
+  manifests.services.every(({ namespace }) => namespace !== undefined) &&
+  manifests.services.some(({ isApplication }) => isApplication);
 
 /** Whether two candidates define mostly the same services, and are not parts of one installation. */
 function areAlternatives(a: Candidate, b: Candidate): boolean {
@@ -121,10 +134,14 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
   const areRegions =
     (isInCloud && names.every((name) => REGION.test(name))) ||
     (a.isProduction && b.isProduction && names[1]!.startsWith(`${names[0]}-`));
-  if (areRegions || names.some(isSharedFolder)) return false;
+  if (areRegions || names.some((name) => SHARED_PART.test(name))) return false;
+  if (isInCloud && names.every((name) => CLOUD.test(name))) return true;
+  if (areOtherPlatforms(a, b) || areOtherPlatforms(b, a)) return true;
   const byKey = groupBy(a.services, ({ key }) => key);
-  const shared = b.services.filter(({ key, namespace }) =>
-    byKey.get(key)?.some((other) => !namespace || !other.namespace || namespace === other.namespace),
+  const shared = b.services.filter(({ key, namespace, image }) =>
+    byKey
+      .get(key)
+      ?.some((other) => !namespace || !other.namespace || namespace === other.namespace || image === other.image),
   );
   const count = unique(shared.map(({ key }) => key)).length;
   const smaller = Math.min(countServices(a), countServices(b));
@@ -132,6 +149,9 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
   if (isInCloud) return count > 1 || smaller === 1;
   // Different applications often have a `postgres` and a `redis` each, and cloud services a `service` from one module.
   const applications = sumBy(shared, ({ isApplication }) => Number(isApplication));
+  const isSeparated = shared.some(({ key, namespace }) =>
+    byKey.get(key)!.every((other) => namespace && other.namespace && namespace !== other.namespace),
+  );
   const areManifests = [a, b].every(({ services }) => services.some(({ namespace }) => namespace !== undefined));
-  return count > 1 && applications > (areManifests ? 0 : 1);
+  return count > 1 && applications > (areManifests && !isSeparated ? 0 : 1);
 }

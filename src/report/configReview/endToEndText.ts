@@ -1,4 +1,5 @@
 import { STORE_WITHOUT_APPLICATION } from "../../importers/graph/entryPoints.js";
+import { DEFAULT_ENVIRONMENT } from "../../importers/repository/environments.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
@@ -146,7 +147,7 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
       ...row(
         "Environment",
         environment &&
-          `${environment.name}, because ${environment.why}${environment.others.length > 0 ? ` (others, for --env: ${formatDistinctNames(environment.others)})` : ""}`,
+          `${environment.name === DEFAULT_ENVIRONMENT ? "only the files that belong to no environment" : environment.name}, because ${environment.why}${environment.others.length > 0 ? ` (others, for --env: ${formatDistinctNames(environment.others)})` : ""}`,
       ),
     ]),
   ];

@@ -69,7 +69,7 @@ export function rankFindings(
     // A finding about a needed service comes before those about other services, even if its effect is unknown.
     return Math.max(saved * (reach.get(service) ?? 1), 1e-3);
   };
-  return groupAlikeFindings(graded)
+  const ranked = groupAlikeFindings(graded)
     .map((group) => ({
       group: group.toSorted(
         (a, b) =>
@@ -80,8 +80,17 @@ export function rankFindings(
       saving: sumBy(group, getSaving),
     }))
     .sort((a, b) => getRank(a.group[0]!) - getRank(b.group[0]!) || b.saving - a.saving)
-    .flatMap(({ group }) => group);
+    .map(({ group }) => group);
+  const repeats = new Set(
+    [...groupBy(ranked, ([first]) => first!.code).values()].flatMap((same) => same.slice(MAX_LEADING_GROUPS_PER_RULE)),
+  );
+  return ranked
+    .toSorted((a, b) => getRank(a[0]!) - getRank(b[0]!) || Number(repeats.has(a)) - Number(repeats.has(b)))
+    .flat();
 }
+
+/** Further groups of one rule come after the other findings of their severity, so that they do not bury those. */
+const MAX_LEADING_GROUPS_PER_RULE = 2;
 
 /** The rules whose findings often apply to every service alike. */
 const MERGED_CODES: ReadonlySet<string> = new Set([
