@@ -14,6 +14,8 @@ import { type FileTree, openRepository, RepositoryLimitError } from "../importer
 import { isTerraformSourceFile } from "../importers/terraform/source/terraformFormat.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
 import type { InvalidInputResult, Problem } from "../input/diagnostics/inputProblem.js";
+import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
+import { groupBy } from "../kernel/collections.js";
 import { loadHclParser } from "./hclParser.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 
@@ -65,7 +67,12 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
     return [{ ...folder, message: "is a folder of scenarios; pass one of them", suggestion: scenarios[0] }];
   const causes = [
     ...unreadable,
-    ...new Map(unsupported.map(({ file, reason }) => [reason, { file, path: "", message: reason }])).values(),
+    ...[...groupBy(unsupported, ({ reason }) => reason)].map(([reason, [{ file }, ...alike]]) => ({
+      file,
+      path: "",
+      message:
+        alike.length > 0 ? `${reason} The same applies to ${formatCountWithNoun(alike.length, "other file")}.` : reason,
+    })),
     ...skipped
       .filter(({ reason }) => reason === SECONDARY_COMPOSE_REASON)
       .slice(0, 1)

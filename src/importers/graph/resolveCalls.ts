@@ -33,6 +33,9 @@ const CLOUD_HOSTS: readonly (readonly [pattern: RegExp, provider: string, kind: 
   [/\.redis\.(?:cache\.windows|azure)\.net$/, "azure", "Redis"],
 ];
 
+/** Stores that a variable such as `DB_HOST` is unlikely to mean. */
+const SPECIAL_PURPOSE_STORE = /influx|clickhouse|neo4j/i;
+
 const findCloudHost = (host = "") => CLOUD_HOSTS.find(([pattern]) => pattern.test(host));
 
 const getCalledKind = ({ store, host }: CalledAddress): StoreKind | undefined =>
@@ -102,6 +105,7 @@ class ServiceIndex {
     const provider = findCloudHost(call.host)?.[1];
     const isCandidate = (store: Service): boolean =>
       areCompatibleKinds(kind, this.kinds.get(store.name)!) &&
+      (isProduct(kind) || !SPECIAL_PURPOSE_STORE.test(store.engine ?? "")) &&
       (!runsContainers(store.format) || (call.host === undefined && store.format === caller.format)) &&
       (!provider || getManagedName(store).startsWith(provider) || Boolean(store.stub?.isUnmodeled));
     const key = [kind.name, provider, call.host === undefined && caller.format].join();

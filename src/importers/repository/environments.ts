@@ -164,6 +164,10 @@ export function selectEnvironment(
     (name) => !findEnvironmentWord(name) && names.some((one) => one.startsWith(`${name}-`) && findEnvironmentWord(one)),
   );
   if (plain && !other) return select(plain, "the others add a suffix such as -dev to its name");
+  // Overlays exist to be applied, so their only name is the deployment unless it names a stage.
+  const isOverlay = deployables.every(({ environment, format }) => !environment || format === "Kustomize");
+  if (names.length === 1 && isOverlay && !findEnvironmentWord(names[0]!) && !isForDevelopers(names[0]!))
+    return select(names[0]!, "it is the only environment");
   if (isMostlyShared(deployables)) return select(DEFAULT_ENVIRONMENT, "none is named production");
   if (names.length === 1) return select(names[0]!, "it is the only environment");
   return reject(`has the environments ${joinWithAnd(names)}, and none is clearly production; select one`, names[0]);

@@ -22,8 +22,8 @@ export interface Footprint {
     readonly key: string;
     /** Set for a Kubernetes workload, and empty if its manifest names none. */
     readonly namespace?: string;
-    /** The image of a workload, without its tag. */
-    readonly image?: string | undefined;
+    /** The images of a workload, without their tags. */
+    readonly images?: readonly string[];
     /** Whether it runs the application's own code and answers requests. */
     readonly isApplication: boolean;
   }[];
@@ -58,13 +58,16 @@ export function measureManifests(sources: readonly ImportedTextFile[]): Footprin
       .filter(({ spec }) => spec.get("template").get("metadata").get("labels").exists)
       .filter((manifest) => !classifyAuxiliaryRole(manifest))
       .map(({ name, namespace = "", spec }) => {
-        const image = spec
-          .get("template", "spec", "containers")
-          .items[0]?.get("image")
-          .text?.replace(/[:@][^/]*$/, "");
+        const { items } = spec.get("template", "spec", "containers");
+        const images = items.flatMap((item) => item.get("image").text?.replace(/[:@][^/]*$/, "") ?? []);
         const isStore = findStoreKind(name) !== undefined;
         const isApplication = !isStore && !isWorker({ name });
-        return { key: toKey(name, isStore), namespace: namespace === "default" ? "" : namespace, image, isApplication };
+        return {
+          key: toKey(name, isStore),
+          namespace: namespace === "default" ? "" : namespace,
+          images,
+          isApplication,
+        };
       }),
     isExposed: manifests.some(
       ({ kind, spec }) => /Ingress|Route$/.test(kind) || /LoadBalancer|NodePort/.test(spec.get("type").text ?? ""),

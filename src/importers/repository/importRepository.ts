@@ -97,7 +97,7 @@ export function importRepository(
     const choices = reader.choose(applicable, requested);
     if (request && !requested.every((name) => applicable.some((item) => listInstallationNames(item).includes(name))))
       return named as EnvironmentError;
-    const replaced = new Map(choices.flatMap(({ name, skipped }) => skipped.map((item) => [item, name] as const)));
+    const replaced = new Set(choices.flatMap(({ skipped }) => skipped));
     const selected = new Set(applicable.filter((item) => !replaced.has(item)));
     const { system, problems } = reader.read([...selected], composeProject);
     // Shared files that create nothing in the cloud, such as a state bucket's, only support the one environment that does.
@@ -118,8 +118,7 @@ export function importRepository(
       if (!isDeployed(item)) return `in a folder named ${item.sideFolder}; pass that folder to check it`;
       if (item.isAddOn) return "optional, so read only if --env gives its name";
       if (!considered.has(item)) return SECONDARY_COMPOSE_REASON;
-      if (replaced.has(item))
-        return `another installation of the services in ${replaced.get(item)}; select it with --env`;
+      if (replaced.has(item)) return "another installation of the same services; select it with --env";
       return item.environment
         ? `belongs to the environment ${item.environment}`
         : `${environment?.name} has its own version of it`;

@@ -138,10 +138,16 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
   if (isInCloud && names.every((name) => CLOUD.test(name))) return true;
   if (areOtherPlatforms(a, b) || areOtherPlatforms(b, a)) return true;
   const byKey = groupBy(a.services, ({ key }) => key);
-  const shared = b.services.filter(({ key, namespace, image }) =>
+  const shared = b.services.filter(({ key, namespace, images }) =>
     byKey
       .get(key)
-      ?.some((other) => !namespace || !other.namespace || namespace === other.namespace || image === other.image),
+      ?.some(
+        (other) =>
+          !namespace ||
+          !other.namespace ||
+          namespace === other.namespace ||
+          images!.some((image) => other.images!.includes(image)),
+      ),
   );
   const count = unique(shared.map(({ key }) => key)).length;
   const smaller = Math.min(countServices(a), countServices(b));

@@ -81,7 +81,7 @@ export function describeFindingEffect({ of, now, mended }: Effect): string {
 function describeEffectOnService({ service, text }: ConfigReviewFinding, effect: Effect, services: Services): string {
   const own = services.find(({ name }) => name === service)?.downtimePerYear;
   if (effect.of !== "downtime" || !own || !effect.mended) return describeFindingEffect(effect);
-  const avoided = effect.now.mean - effect.mended.mean;
+  const avoided = (effect.now.mean ?? 0) - (effect.mended.mean ?? 0);
   if (effect.now.low > own.high && formatDowntime(effect.now) !== formatDowntime(own) && avoided >= 1)
     return `in that case, avoids ${formatSeconds(avoided)} of downtime/year that the estimates do not include`;
   return `${describeFindingEffect(effect)}${services.length > 1 && !text.includes(service) ? ` for ${service}` : ""}`;

@@ -1,3 +1,4 @@
+import { RUNS_ON_CLUSTER } from "../../importers/graph/clusterEdges.js";
 import {
   createModeledServiceResolver,
   listNeededUnmodeledServices,
@@ -16,6 +17,11 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
   const estimate = "failure" in result ? undefined : result;
   const needed = listServicesThatUsersNeed(system);
   const resolve = createModeledServiceResolver(system);
+  const withPods = new Set(
+    system.services.flatMap(({ dependsOn = [] }) =>
+      dependsOn.flatMap(({ name, origin }) => (origin === RUNS_ON_CLUSTER ? name : [])),
+    ),
+  );
   const downtime = estimate?.downtime ?? null;
   return {
     downtimePerYear: downtime,
@@ -57,7 +63,7 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
       ...at,
     })),
     clustersWithoutWorkloads: system.services
-      .filter(({ name, kubernetesNodes }) => kubernetesNodes && needed.has(name))
+      .filter(({ name, kubernetesNodes }) => kubernetesNodes && needed.has(name) && !withPods.has(name))
       .map(({ name }) => name),
     singlePoints: listSinglePoints(system),
     unmodeled: listNeededUnmodeledServices(system).map(({ name, summary, at }) => ({
