@@ -78,13 +78,18 @@ export function describeFindingEffect({ of, now, mended }: Effect): string {
  * Describes an effect so that the reader finds its first figure among those of the services. One that starts from
  * another figure holds only under the finding's condition, and is given as a difference.
  */
-function describeEffectOnService({ service, text }: ConfigReviewFinding, effect: Effect, services: Services): string {
+function describeEffectOnService(
+  { service, text, code: rule }: ConfigReviewFinding,
+  effect: Effect,
+  services: Services,
+): string {
   const own = services.find(({ name }) => name === service)?.downtimePerYear;
   if (effect.of !== "downtime" || !own || !effect.mended) return describeFindingEffect(effect);
   const avoided = (effect.now.mean ?? 0) - (effect.mended.mean ?? 0);
   if (effect.now.low > own.high && formatDowntime(effect.now) !== formatDowntime(own) && avoided >= 1)
     return `in that case, avoids ${formatSeconds(avoided)} of downtime/year that the estimates do not include`;
-  return `${describeFindingEffect(effect)}${services.length > 1 && !text.includes(service) ? ` for ${service}` : ""}`;
+  const isNamed = `${describeConfigReviewRule(rule).title} ${text}`.includes(service.split(" ").at(-1)!);
+  return `${describeFindingEffect(effect)}${services.length > 1 && !isNamed ? ` for ${service}` : ""}`;
 }
 
 /** Puts the names of the services into a title about "the service", so that two such titles differ. */

@@ -251,3 +251,10 @@ describe("errors", () => {
     expect(listScenarioProblems(write(services, sites))).toEqual([expect.stringMatching(message)]);
   });
 });
+
+it("calls a managed service a single point of failure only if it has no standby", () => {
+  const listServices = (managed: string) =>
+    evaluate(`db: {managed: ${managed}}`).singlePoints.flatMap((point) => ("service" in point ? point.service : []));
+  expect(listServices("aws-rds")).toEqual(["db"]);
+  expect(listServices("aws-rds-multi-az")).toEqual([]);
+});
