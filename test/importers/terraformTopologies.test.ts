@@ -138,6 +138,15 @@ describe("edges", () => {
   });
 });
 
+it("shows the services of a shared module at the blocks that call it", () => {
+  const { services } = read({
+    "main.tf": 'module "a" {;source = "./site";}\nmodule "b" {;source = "./site";}',
+    "site/main.tf": site("web", ""),
+  });
+  const { exposedBy, dependsOn } = services.find(({ name }) => name === "b.web_lb")!;
+  expect([exposedBy, ...dependsOn!]).toMatchObject(Array(2).fill({ at: { file: "main.tf", line: 4 } }));
+});
+
 describe("pods", () => {
   const manifest = `kubernetes_manifest.shop { manifest = {kind = "Deployment", metadata = {name = "shop"}, spec = {replicas = 1, template = {spec = {containers = [{image = "shop", env = [{name = "DB_HOST", value = aws_db_instance.db.address}]}]}}}} }`;
 
@@ -209,6 +218,35 @@ parameter_overrides = [
     [undefined, ["2: Standby=false", "2: Name=a b"]],
     ["prod", ["7: Standby=true"]],
   ]);
+});
+
+describe("a load balancer", () => {
+  it("calls neither the host that it redirects to nor the data source that looks it up", () => {
+    const { edges, exposed } = read(`${site("forms_runner", "")}${service("admin", "")}
+      aws_cloudfront_distribution.cdn { origin { domain_name = aws_lb.forms_runner_lb.dns_name;} }
+      aws_lb_listener_rule.a { listener_arn = aws_lb_listener.forms_runner.arn; action { redirect { host = aws_cloudfront_distribution.cdn.domain_name;};} }
+      data "aws_lb" "found" {;arn = aws_lb.forms_runner_lb.arn;}`);
+    expect(edges.map((edge) => edge.split(":")[0])).toEqual([
+      "cdn -> forms_runner_lb",
+      "forms_runner_lb -> forms_runner",
+    ]);
+    expect(exposed).toEqual(["cdn"]);
+  });
+
+  it("names its targets as a gap if the files have no application", () => {
+    const { edges, services } = read(DATABASE + site("shop", "").replace(/.*aws_ecs_.*/g, ""));
+    expect(edges.map((edge) => edge.split(":")[0])).toEqual(["shop_lb -> targets", "targets -> db"]);
+    expect(services.at(-1)!.stub?.isUnmodeled).toBe(true);
+  });
+
+  it("that is before a cluster serves the Ingress of a release", () => {
+    const { exposed, edges } = read(`
+      azurerm_application_gateway.front { frontend_ip_configuration { name = "a";} }
+      azurerm_kubernetes_cluster.main { ingress_application_gateway { gateway_id = azurerm_application_gateway.front.id;} }
+      helm_release.shop { chart = "shop"; values = [yamlencode({ingress = {enabled = true}})] }`);
+    expect(exposed).toEqual(["front"]);
+    expect(edges).toContain("front -> shop: ingress.enabled");
+  });
 });
 
 describe("what the files leave open", () => {

@@ -19,6 +19,8 @@ import {
 } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
+import { addMissingTargets } from "./missingTargets.js";
+import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
 import { ResourceLinks } from "./resourceLinks.js";
 import {
   ACCESS_HOST,
@@ -50,7 +52,8 @@ export function connectComponents(
   addReferencedEdges(own, graph, edges);
   addNamedEdges(own, graph, edges);
   const { dns, idle } = addDnsRouting(graph, edges);
-  const components = [...own, ...dns];
+  const added = [...dns, ...addMissingTargets(own, graph, edges)];
+  const components = [...own, ...added];
   const isRouted = (component: CloudComponent) => edges.listCallers(component).some(({ kind }) => kind === "front");
   const deadLetterQueues = findDeadLetterQueues(graph);
   const imaged = new Set(
@@ -132,15 +135,18 @@ export function connectComponents(
         targets.some(({ to }) => to.kind === "database" && !reached.has(to)));
     return isFirst ? { at, origin: "no other service calls it" } : exposures.get(component);
   };
+  const locate = createEvidenceLocator(own);
+  const locateEntry = (component: CloudComponent, evidence = findEntry(component)) =>
+    evidence && locate(evidence, component);
   const kept = components
     .filter((component) => !leftOut.has(component))
     .map((component) => ({
       ...component,
       service: {
         ...component.service,
-        dependsOn: listDependencies(component, edges, leftOut),
-        calls: dns.includes(component) ? [] : listCalls(component, graph, edges),
-        exposedBy: findEntry(component),
+        dependsOn: listDependencies(component, edges, leftOut, locate),
+        calls: added.includes(component) ? [] : listCalls(component, graph, edges),
+        exposedBy: locateEntry(component),
         auxiliaryRole: roles.get(component),
         // Nobody runs two bastion hosts.
         findings: component.service.findings?.filter(
@@ -202,6 +208,10 @@ function addClusterEdges(
   const users = pods.filter((pod) => edges.listFrom(pod).length > 0 && !isWorker(pod.service));
   const entries = new Set(pods.some((pod) => reached.has(pod)) ? [] : users);
   const [to, other] = serving.filter(({ service }) => service.kubernetesNodes);
+  // A gateway before the cluster is what serves the pods' Ingresses.
+  const [gateway] = to && !other ? edges.listCallers(to).filter(({ kind }) => kind === "front") : [];
+  for (const pod of gateway ? pods : [])
+    if (exposures.has(pod)) edges.add(gateway!, { to: pod, ...exposures.get(pod)! });
   for (const from of to && !other ? pods : [])
     if (reached.has(from) || entries.has(from))
       edges.add(from, { to: to!, at: to!.service.at, origin: RUNS_ON_CLUSTER });
@@ -246,8 +256,12 @@ function listDependencies(
   from: CloudComponent,
   edges: Dependencies,
   leftOut: ReadonlySet<CloudComponent>,
+  locate: EvidenceLocator,
 ): ImportedDependency[] {
-  const kept = edges.listFrom(from).filter(({ to }) => !leftOut.has(to));
+  const kept = edges
+    .listFrom(from)
+    .filter(({ to }) => !leftOut.has(to))
+    .map((edge) => locate(edge, edge.to));
   return [...groupBy(kept, (edge) => edge.pool ?? edge).values()].map(([{ to, at, origin, isSoft }, ...others]) => ({
     name: to.service.name,
     at,

@@ -66,7 +66,8 @@ export function addReferencedEdges(
   const findEdges = (from: CloudComponent): ComponentEdge[] =>
     graph.findRoutes(graph.listMembers(from), [CONNECTORS, LAUNCH_SETTINGS]).flatMap((route) => {
       const edge = from.kind === "front" ? createRoutingEdge(route) : createConfiguredEdge(route);
-      return edge && !isOwnName(from, route, graph) ? edge : [];
+      // What a data source refers to is only how it is looked up.
+      return edge && !route.links[0]!.from.isData && !isOwnName(from, route, graph) ? edge : [];
     });
   for (const from of fronts) for (const edge of findEdges(from)) edges.add(from, edge);
   const configured = new Map(

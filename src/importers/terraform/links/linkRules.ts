@@ -120,11 +120,17 @@ export const IDENTITIES = anyType(
 );
 
 /** Attributes whose references are no dependencies: labels, log targets, deployment packages and the like. */
-export const IGNORED_ATTRIBUTES =
+const IGNORED_ATTRIBUTES =
   anyType(`tags? tags_all labels description comment depends_on provisioner connection lifecycle
   access_logs connection_logs logging_config access_log_settings dead_letter_\\w+ destination_config aliases
   s3_bucket s3_key code build_config source_archive_\\w+ storage_account_(?:name|access_key) boot_diagnostics
   execution_role_arn assume_role_policy lambda_function_association cors_configuration cors`);
+
+/** Whether the references at a path are no dependencies. A listener forwards nothing to a host that it matches or redirects to. */
+export const isIgnoredPath = (path: readonly string[]): boolean =>
+  IGNORED_ATTRIBUTES.test(path[0] ?? "") ||
+  /^conditions?$/.test(path[0] ?? "") ||
+  path.some((key) => key === "redirect" || key === "redirect_config");
 
 /** Attributes that other resources copy without using the resource that they come from. */
 export const INCIDENTAL_ATTRIBUTES = anyType(

@@ -5,7 +5,7 @@ import type { TerraformInventory, TerraformResource } from "../parseResources.js
 import { findResourceByAddress, listDeclaredReferences } from "../references.js";
 import { findRegion } from "../regions.js";
 import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
-import { IGNORED_ATTRIBUTES, INCIDENTAL_ATTRIBUTES } from "./linkRules.js";
+import { INCIDENTAL_ATTRIBUTES, isIgnoredPath } from "./linkRules.js";
 import { listResourceSettings, locateReference, type ResourceSetting } from "./settings.js";
 
 /** A reference from one resource to another, possibly in another root module. */
@@ -121,7 +121,7 @@ export class ResourceLinks {
   listSettings(resource: TerraformResource): readonly ResourceSetting[] {
     return getOrCompute(this.settings, resource, () =>
       listResourceSettings(resource.values)
-        .filter(({ path }) => !IGNORED_ATTRIBUTES.test(path[0] ?? ""))
+        .filter(({ path }) => !isIgnoredPath(path))
         .map((setting) => ({ ...setting, at: resource.variableLines?.get(setting.key) ?? setting.at })),
     );
   }
@@ -135,9 +135,7 @@ export class ResourceLinks {
       );
       const byPath = groupBy(this.listSettings(from), ({ path }) => path.join());
       const declared = listDeclaredReferences(inventory, from)
-        .filter(
-          ({ path, attribute = "" }) => !IGNORED_ATTRIBUTES.test(path[0]!) && !INCIDENTAL_ATTRIBUTES.test(attribute),
-        )
+        .filter(({ path, attribute = "" }) => !isIgnoredPath(path) && !INCIDENTAL_ATTRIBUTES.test(attribute))
         .map(({ path, to, at }) => {
           const keys = path.filter((key) => /^[A-Za-z_][\w.-]{0,79}$/.test(key));
           // A script has several settings at one path.

@@ -27,12 +27,13 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
   ],
   [ONE_OFF, ["application"], /(?:^|-)(?:installer|initiali[sz](?:er|ation)|migrat(?:e|or|ions?)|seeder)-?$/],
   ["a maintenance page", ["front", "storage"], anyWord("maintenance")],
+  ["not production", ["application", "front"], anyWord("p?review-apps? pr-previews?")],
   ["a NAT instance", ["application"], anyWord("nat")],
   [
     "a build tool",
     ["application"],
     anyWord(
-      "ci cicd (?<!jobs?-|task-)runners? build(?:er|kite)? jenkins sonar(?:qube)? nexus ansible gitlab devops-agent",
+      "ci cicd (?<=^|(?:module|github|gha?|actions?|hosted|e2e|test)-)runners? build(?:er|kite)? jenkins sonar(?:qube)? nexus ansible gitlab devops-agent",
     ),
   ],
   ["monitoring", ["application", "front"], anyWord("monitor(?:ing)? observability")],

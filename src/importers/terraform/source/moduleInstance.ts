@@ -95,7 +95,10 @@ export class ModuleInstance implements EvaluatedInstance {
       if (!/^(resource|data|module)$/.test(block.type)) return [];
       this.scope.budget.spendSteps(1, block.at);
       this.blockValues.get(key);
-      const resources = this.instances.get(block)!.flatMap((instance) => instance.listResources());
+      const resources = this.instances
+        .get(block)!
+        .flatMap((instance) => instance.listResources())
+        .map((resource) => (block.type === "module" ? { calledAt: block.at, ...resource } : resource));
       if (assumptions.length === 0) return resources;
       return resources.map((resource) => ({
         ...resource,
