@@ -13,11 +13,12 @@ export function parseSamOverrides({ file, text }: ImportedTextFile): Map<string,
   const overrides = new Map<string, YamlConfigNode[]>();
   let environment: string | undefined;
   let isInOverrides = false;
-  for (const [i, line] of text.split("\n").entries()) {
+  const lines = text.split("\n").map((line) => line.trim());
+  for (const [i, line] of lines.entries()) {
     const [section, key] = [SECTION.exec(line), /^(\w{1,100})(?: +=|= *["'[])/.exec(line)];
     if (section) environment = section[2] && section[1];
     if (section || key) isInOverrides = key?.[1] === "parameter_overrides";
-    if (!environment || !isInOverrides || line.trimStart().startsWith("#")) continue;
+    if (!environment || !isInOverrides || line.startsWith("#")) continue;
     for (const [, name, ...values] of line.slice(key?.[0].length).matchAll(OVERRIDE))
       getOrCompute(overrides, environment, () => []).push(
         new YamlConfigNode(name!, { file, line: i + 1 }, values.find(Boolean) ?? ""),
