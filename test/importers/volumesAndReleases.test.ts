@@ -120,6 +120,7 @@ it("needs every shard of a Redis Cluster", () => {
   const cache = writeApp("cache", { image: "redis", container: "args: [--cluster-enabled, 'yes']" });
   const system = read({ "all.yaml": web("cache") + cache.replace("spec:\n", "spec:\n  replicas: 6\n") });
   expect(describeGraph(system).needed).toEqual(["cache", "cache shard 2", "cache shard 3", "web"]);
+  expect(system.omissions).toEqual([]);
 });
 
 it("cites the caller for an address in the callee's ConfigMap", () => {
@@ -207,4 +208,35 @@ it.each<[string, TestFiles, string]>([
     formats: listProjectFormats({ helmRenderer }),
   });
   expect(given).toEqual([expected]);
+});
+
+it.each([
+  ["false", []],
+  ["true", ["web -> memcached"]],
+])("follows the address of a feature only if it is on: MEMCACHED_ENABLED=%s", (value, edges) => {
+  const environment = { MEMCACHED_ENABLED: value, MEMCACHED_LOCATION: "memcached:11211" };
+  const listEdges = (files: TestFiles) => describeGraph(read(files)).edges.filter((edge) => edge.endsWith("memcached"));
+  expect(listEdges({ "web.yaml": writeApp("web", { container: writeEnv(environment) }) })).toEqual(edges);
+  expect(listEdges({ "compose.yaml": { services: { web: { image: "shop", environment } } } })).toEqual(edges);
+});
+
+it("takes the Service of a TargetGroupBinding as an entry point", () => {
+  const binding = writeObject("TargetGroupBinding", "api", "spec: {serviceRef: {name: api}}");
+  expect(describeGraph(read({ "all.yaml": web("") + writeApp("api") + binding })).entries).toEqual(["api", "web"]);
+});
+
+it("does not take a developer's restart policy from .env, and says so", () => {
+  const system = read({ "compose.yaml": "services: {web: {image: shop, restart: $RESTART}}", ".env": "RESTART=no" });
+  expect(system.services.flatMap(({ findings = [] }) => findings.map(({ code }) => code))).toEqual(["one-host"]);
+  expect(system.omissions).toMatchObject([{ at: { file: ".env" } }]);
+});
+
+it("does not take the options of a Compose project for environments", () => {
+  const options = ["a", "b", "c"].map((name) => [`proxy/${name}.yml`, "services: {web: {ports: ['80:80']}}"]);
+  const system = read({
+    "compose.yaml": "services: {web: {image: shop}}",
+    "testing/compose.yaml": "services: {mock: {image: mock}}",
+    ...Object.fromEntries(options),
+  });
+  expect(system.repository.environment).toBeUndefined();
 });

@@ -5,6 +5,7 @@ import { findAddressesInCommand, findAddressesInVariable } from "../graph/addres
 import { listTargets } from "../graph/serviceTraits.js";
 import { findStoreKind, findStoreKindByPort } from "../graph/storeKinds.js";
 import { anyWord, toWords } from "../graph/words.js";
+import { isFeatureDisabled } from "../shared/disabledFeatures.js";
 import type { CalledAddress, ImportEvidence, ImportedDependency, ImportedService } from "../shared/importedService.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeContainer, ComposeDeployment } from "./containers.js";
@@ -120,6 +121,7 @@ export function connectComposeGroups(
     group.members
       .flatMap(({ environment, get }) => [
         ...[...environment.values()].flatMap((entry) => {
+          if (isFeatureDisabled(entry.key, environment)) return [];
           const isShared = lines.get(`${entry.at.file}:${entry.at.line} ${entry.key}`)!.length > group.members.length;
           // A variable without a value only offers the option of a bucket.
           return findAddressesInVariable(entry)

@@ -145,7 +145,10 @@ const listConfigFindings = (daemons: readonly ImportedService[]): ConfigFinding[
 
 function noteUnmodeledItems(containers: readonly ComposeContainer[], isSwarm: boolean, notes: ImportDiagnostics): void {
   const check = containers.map(({ get }) => get("healthcheck")).find(({ exists }) => exists);
-  const remark = isSwarm ? "" : " Outside a swarm, Docker does not restart unhealthy containers.";
+  const remark =
+    isSwarm || containers.some(({ software }) => software.name.endsWith("autoheal"))
+      ? ""
+      : " Outside a swarm, Docker does not restart unhealthy containers.";
   if (check) notes.omit(check.at, `Hung processes, and the healthcheck that detects them.${remark}`);
   if (isSwarm && containers.length > 1)
     notes.omit(

@@ -2,7 +2,7 @@
 
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../kernel/collections.js";
-import { findSideFolder, inferEnvironment } from "../repository/environments.js";
+import { findSideFolder, inferEnvironment, isForDevelopers } from "../repository/environments.js";
 import { getFileName, getFolder, listOuterFolders } from "../repository/paths.js";
 import type { Project } from "../repository/project.js";
 import { classifyContainerImage } from "../shared/classifyContainerImage.js";
@@ -189,13 +189,16 @@ function planNested(
       .map(getName)
       .some((name) => own.has(name) || own.has(name.slice(name.indexOf("_") + 1)));
   return plans.flatMap((plan) => {
-    const named = getEnvironment(plan, folders);
+    // `traefik/keycloak.yml` beside `traefik/web.yml` is an option of the main project, and no environment.
+    const isOption = !plan.environment && !inferEnvironment(folders, getFileName(plan.variant ?? plan.path));
+    const named = isOption ? undefined : getEnvironment(plan, folders);
     const services = plan.merged.flatMap(listServices);
     const shared = countShared(services, listServices(base));
     const environment = named ?? (isDeployment && 2 * shared >= listServices(base).length ? "prod" : undefined);
     if (shared > 0 && environment && !taken.has(environment))
       return [{ ...plan, path: base, variant: plan.variant ?? plan.path, environment }];
     const isUnreadable = !applications.get(plan.path);
+    if (shared === 0 && named && isForDevelopers(named)) return [{ ...plan, isAddOn: true }];
     return isUnreadable || (shared === 0 && (named || plan.merged.some(joinsNetwork))) ? [plan] : [];
   });
 }

@@ -107,7 +107,12 @@ function loadFiles(paths: readonly string[], folder: ComposeFolder, notes: Impor
   const variables = new Map();
   for (const name of [".env", ...specific])
     for (const entry of readEnvFile(joinPath(directory, name), folder, variables, notes) ?? [])
-      variables.set(entry.key, entry);
+      if (name === ".env" && /RESTART/.test(entry.key) && entry.text === "no")
+        notes.omit(
+          entry.at,
+          "This restart policy, which is taken to be for development. The deployment is assumed to set one that restarts containers.",
+        );
+      else variables.set(entry.key, entry);
   return loadComposeApplication(
     paths.map((path) => folder.open(path)!),
     variables,

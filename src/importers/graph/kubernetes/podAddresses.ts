@@ -1,6 +1,7 @@
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import type { KubernetesWorkload } from "../../kubernetes/workloads.js";
+import { isFeatureDisabled } from "../../shared/disabledFeatures.js";
 import type { CalledAddress, ImportEvidence } from "../../shared/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import {
@@ -94,7 +95,9 @@ export class PodAddressReader {
       isTelemetry(container) ? calls.map((call) => ({ ...call, isSoft: true })) : calls;
     const inContainers = containers.flatMap(({ container, variables }) =>
       soften(container, [
-        ...[...variables.values()].flatMap((variable) => this.searchVariable(variable)),
+        ...[...variables.values()].flatMap((variable) =>
+          isFeatureDisabled(variable.name, variables) ? [] : this.searchVariable(variable),
+        ),
         ...findAddressesInCommand(
           ["command", "args"]
             .flatMap((key) => container.get(key).items)

@@ -51,6 +51,7 @@ const ROUTE_KINDS: readonly RouteKind[] = [
     getClass: () => "istio",
   },
   { kind: /^IngressRoute(?:TCP|UDP)?$/, backends: [["routes.*.services.*", "name"]], getClass: () => "traefik" },
+  { kind: /^TargetGroupBinding$/, backends: [["serviceRef", "name"]], getClass: () => "alb" },
   { kind: /^HTTPProxy$/, backends: [["routes.*.services.*", "name"]], getClass: () => "contour" },
   {
     kind: /^Route$/,
@@ -68,7 +69,7 @@ const isServingBackend = (backend: YamlConfigNode): boolean =>
   backend.get("weight").text !== "0" &&
   ![backend.get("port", "name").text, backend.get("servicePort").text].includes("use-annotation");
 
-/** Lists the backends of Ingresses, of Gateway API routes, and of Istio's, Traefik's, Contour's and OpenShift's routes. */
+/** Lists the backends of Ingresses, of Gateway API routes, and of Istio's, Traefik's, Contour's, OpenShift's and AWS's routes. */
 export function listExternalRoutes(manifests: readonly KubernetesManifest[]): ExternalRoute[] {
   const gatewayClasses = new Map(
     manifests

@@ -15,7 +15,8 @@ export function addRedisShards(service: ImportedService): ImportedService[] {
     ...{ at, design, fields, domains, pool, timeoutPath, auxiliaryRole },
     name: `${name} shard ${i + 2}`,
     summary: `a shard of ${name}`,
-    isBackground: true,
+    // It holds data, but an address of Redis must lead to the first shard.
+    engine: "shard",
   }));
   const edges = shards.map((shard) => ({ name: shard.name, at, origin: "Redis Cluster needs every shard" }));
   return [{ ...service, dependsOn: [...dependsOn, ...edges] }, ...shards];
