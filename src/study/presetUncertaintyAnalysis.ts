@@ -1,4 +1,5 @@
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import { memoize } from "../kernel/memoize.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import { meanConfidenceInterval } from "../kernel/statistics/means/meanInterval.js";
 import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../kernel/stochasticModel.js";
@@ -12,6 +13,7 @@ import { buildMeasurementSpec, type ScenarioWithDesign, simulateDesign } from ".
 import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "./method/rareEventRun.js";
 import { isOutOfTime, type SolverRunOptions } from "./method/solverRunOptions.js";
 import { estimateMinChainStates, hasLargeStateVector } from "./method/stateSpaceSize.js";
+import { computeDefaultWarmup } from "./method/warmup.js";
 
 /**
  * The largest chain to solve, as states times cells per world. These solve instantly; larger ones would be slow, since
@@ -53,12 +55,21 @@ export interface PresetRangeVariants {
 /** The number of activities to simulate per variation. Each is more informative in a rare-event simulation. */
 const EVENT_BUDGET = { plain: 16_000, accelerated: 8_000 } as const;
 /**
+ * How many event budgets a variation may spend on letting work settle on its long-run nodes. This binds only with
+ * thousands of nodes, and the placement that remains is the same in all variations.
+ */
+const PLACEMENT_BUDGETS = 4;
+/**
  * The replication counts at which a rare-event simulation checks its budget. At the first, it checks whether the
  * cluster is ever fully healthy.
  */
 const CHECKPOINTS = [2, 5, 10, 20, 40] as const;
 /** A default that changes the downtime by less than this factor is not reported. */
 const NEGLIGIBLE_FACTOR = 1.05;
+/** A larger factor from a short plain simulation may be due to one rare, long outage, and needs confirmation. */
+const SUSPICIOUS_FACTOR = 4;
+/** The index of the first variation of a single default, after the baseline and the two extremes. */
+const FIRST_SINGLE_DEFAULT = 3;
 
 /** The estimated unavailability of one variation, with its lower confidence bound. */
 interface DownEstimate {
@@ -98,7 +109,7 @@ export function analyzeInputUncertainty(
   const simulated = () =>
     method === "accelerated" && reported !== null
       ? [exactEstimate(reported), ...simulateRareEvents(baseline, builders.slice(1), options)]
-      : mapWithinTimeLimit(builders, options, (build) => simulatePlain(build(), options));
+      : simulateAllPlain(builders, options);
   const [base = ZERO, good, bad, ...varied] = solveAll(builders, options) ?? simulated();
   return {
     inputUncertainty: good && bad ? computeSpread(base.down, [good.down, bad.down], reported) : null,
@@ -167,12 +178,32 @@ function solveOne({ design: { model } }: ScenarioWithDesign): number | null {
 }
 
 /**
+ * Simulates the baseline, the two extremes and the single defaults, in this order. A suspiciously large effect of one
+ * default is measured again with another seed, and the new factor replaces it if that is less than half as large.
+ */
+function simulateAllPlain(builders: readonly QueryFactory[], options: SolverRunOptions): DownEstimate[] {
+  const simulateAgain = memoize((build: QueryFactory): number => {
+    const { scenario, design } = build();
+    return simulatePlain({ scenario: { ...scenario, seed: `${scenario.seed}/confirmation` }, design }, options).down;
+  });
+  let base = 0;
+  return mapWithinTimeLimit([...builders.entries()], options, ([index, build]) => {
+    const estimate = simulatePlain(build(), options);
+    if (index === 0) base = estimate.down;
+    if (index < FIRST_SINGLE_DEFAULT || base === 0 || estimate.down <= SUSPICIOUS_FACTOR * base) return estimate;
+    const confirmed = (base * simulateAgain(build)) / simulateAgain(builders[0]!);
+    return 2 * confirmed < estimate.down ? exactEstimate(confirmed) : estimate;
+  });
+}
+
+/**
  * Estimates unavailability with a short plain simulation; common random numbers make up for the few replications. If
  * two replications would exceed the budget, it runs a single one of that length, since starting many nodes is work too.
  */
 function simulatePlain({ scenario, design }: ScenarioWithDesign, options: SolverRunOptions): DownEstimate {
   const allowed = EVENT_BUDGET.plain / (EVENTS_PER_FAULT * faultsPerSecond(scenario.spec));
   const horizon = Math.min(scenario.horizon, allowed);
+  const warmup = scenario.warmup ?? computeDefaultWarmup(scenario.spec, PLACEMENT_BUDGETS * allowed);
   const replications = 2 * horizon > allowed ? 1 : "auto";
   const shortRun = {
     ...options,
@@ -185,7 +216,8 @@ function simulatePlain({ scenario, design }: ScenarioWithDesign, options: Solver
     progress: undefined,
     isUntimed: true,
   } as const;
-  return exactEstimate(estimateUnavailability(simulateDesign({ ...scenario, horizon }, design, shortRun)).mean ?? 0);
+  const sample = simulateDesign({ ...scenario, horizon, warmup }, design, shortRun);
+  return exactEstimate(estimateUnavailability(sample).mean ?? 0);
 }
 
 /** Returns the total rate of independent node faults. The higher it is, the less simulated time is needed. */

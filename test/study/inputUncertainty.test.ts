@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { rackClusterScenario } from "../../bench/sizes.js";
 import type { RunResult } from "../../src/results/runResult.js";
 import { buildDesignFromScenario, listDefaultsUsedByDesign } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { analyzeInputUncertainty } from "../../src/study/presetUncertaintyAnalysis.js";
+import { runHasim } from "../cli/runCli.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 
 function toQuery(text: string) {
@@ -100,6 +102,15 @@ describe("input uncertainty", () => {
     expect(Math.abs(Math.log(range!.low / (two / 4)))).toBeLessThan(0.3);
     expect(Math.abs(Math.log(range!.high / (4 * two)))).toBeLessThan(0.3);
   });
+});
+
+it("does not blame a default for one rare outage: halving an MTBF at most quadruples the downtime", async () => {
+  // With this seed, the first run with half the MTBF of the OS has 27 times the downtime.
+  const args = "run racks.yaml --method monte-carlo --runs 2 --seed 1 --json".split(" ");
+  const { stdout } = await runHasim(args, { "racks.yaml": rackClusterScenario(100) });
+  const factors = Object.fromEntries(JSON.parse(stdout).defaultsThatMatter.map(({ what, factor }) => [what, factor]));
+  expect(factors["failures.os.life"] ?? 1).toBeLessThan(4);
+  expect(factors["failures.application.repair"]).toBeGreaterThan(2);
 });
 
 it("lists the default for latent standby failures for spares, but not for quorum members, which monitor each other", () => {

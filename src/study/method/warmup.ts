@@ -22,11 +22,12 @@ export const MAX_WARMUP_SECONDS = 1000 * YEAR;
  * matters which node serves (by class, rack, vote or failure domain), or pods accumulate where there was room, slots
  * must also reach their steady-state placement: after the longest lifetime for classes, otherwise after some node
  * failures.
+ * @param maxForPlacement limits the wait for those node failures, in seconds.
  */
-export function computeDefaultWarmup(spec: ClusterSpec): number {
+export function computeDefaultWarmup(spec: ClusterSpec, maxForPlacement = Number.POSITIVE_INFINITY): number {
   const aging = listNodeLifetimes(spec).filter((life) => spec.classes.length > 1 || life.kind !== "exponential");
   const otherAging = listOtherLifetimes(spec).filter((life) => life.kind !== "exponential");
-  const untilMoved = areNodesAlike(spec) ? 0 : meanTimeBetweenMoves(spec);
+  const untilMoved = areNodesAlike(spec) ? 0 : Math.min(maxForPlacement / WARMUP_LIFETIMES, meanTimeBetweenMoves(spec));
   const untilRenewed = Math.max(0, ...[...aging, ...otherAging].map(estimateRenewalTime));
   const remembered = Math.max(...sections.map((section) => section.memorySpan?.(spec) ?? 0));
   const mixingTime = WARMUP_LIFETIMES * Math.max(untilRenewed, untilMoved, remembered);

@@ -82,3 +82,17 @@ node: {failures: {hw: {life: {exponential: 1000000y}, repair: 8h}}}
 commonCause: {every: 1000h, repair: 10h}`);
   expect(computeDefaultWarmup(spec) / 3600).toBeLessThan(10_000);
 });
+
+it("a limit on the warm-up for placement leaves the time that repairs and aging need", () => {
+  const warmupHours = (life: string, limit?: number) => {
+    const { spec } = parseValidScenario(`architecture: orchestrated
+nodes: 3
+pods: {count: 1, perNode: 4, need: 1}
+node: {failures: {hw: {life: ${life}, repair: 8h}}}`);
+    return computeDefaultWarmup(spec, limit) / 3600;
+  };
+  expect(warmupHours("10000h")).toBeCloseTo(3 * 10_000);
+  expect(warmupHours("10000h", 1000 * 3600)).toBeCloseTo(1000);
+  expect(warmupHours("10000h", 0)).toBeCloseTo(20 * 8);
+  expect(warmupHours("{weibull: {mean: 10000h, shape: 2}}", 0)).toBeCloseTo(3 * 10_000);
+});
