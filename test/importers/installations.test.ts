@@ -71,6 +71,17 @@ describe("installations side by side", () => {
     expect(listRead({ "billing/main.tf": part, "search/main.tf": part })).toHaveLength(2);
   });
 
+  it("are not a cluster and the manifests of the releases that it installs", () => {
+    const releases = ["web", "api"].map(
+      (name) => `resource "helm_release" "${name}" {\n name = "${name}"\n chart = "${name}"\n}`,
+    );
+    const files = {
+      "infra/main.tf": `${CLOUD_ROOT}resource "aws_eks_cluster" "main" {}\n${releases.join("\n")}`,
+      "k8s/all.yaml": writeApps("web", "api") + writeIngress("web"),
+    };
+    expect(listRead(files)).toEqual(["infra/main.tf", "k8s/all.yaml"]);
+  });
+
   it("do not include a manifest that is named after a service called sandbox", () => {
     const files = { "api.yaml": writeApp("api"), "sandbox.yaml": writeApp("sandbox") };
     expect(read(files).repository.environment).toBeUndefined();

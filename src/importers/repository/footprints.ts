@@ -22,7 +22,7 @@ export interface Footprint {
     readonly key: string;
     /** Set for a Kubernetes workload, and empty if its manifest names none. */
     readonly namespace?: string;
-    /** The images of a workload, without their tags. */
+    /** The images of a workload, without registry and tag. */
     readonly images?: readonly string[];
     /** Whether it runs the application's own code and answers requests. */
     readonly isApplication: boolean;
@@ -59,7 +59,9 @@ export function measureManifests(sources: readonly ImportedTextFile[]): Footprin
       .filter((manifest) => !classifyAuxiliaryRole(manifest))
       .map(({ name, namespace = "", spec }) => {
         const { items } = spec.get("template", "spec", "containers");
-        const images = items.flatMap((item) => item.get("image").text?.replace(/[:@][^/]*$/, "") ?? []);
+        const images = items.flatMap(
+          (item) => item.get("image").text?.replace(/^[^/]*\.[^/]*\/|[:@][^/]*$/g, "") ?? [],
+        );
         const isStore = findStoreKind(name) !== undefined;
         const isApplication = !isStore && !isWorker({ name });
         return {
@@ -88,7 +90,10 @@ export function measureCloudProject(system: ImportedSystem, path: string, { read
       const service = { ...imported, format: "Terraform" };
       const isStore = getStoreKind(service) !== undefined;
       const key = toKey(service.name.replace(/.*\./, ""), isStore, getManagedName(service) || service.name);
-      return { key, isApplication: !isStore && !isInfrastructure(service) && !isWorker(service) };
+      return {
+        key,
+        isApplication: !isStore && !service.stub?.isUnmodeled && !isInfrastructure(service) && !isWorker(service),
+      };
     }),
     platforms: services.flatMap((service) =>
       service.kubernetesNodes ? "Kubernetes" : runsOnContainerService(service) ? "container service" : [],

@@ -22,6 +22,9 @@ export interface InstallationChoice {
   readonly skipped: readonly RepositoryDeployable[];
 }
 
+/** A candidate is compared with at most this many of the preferred ones in its folder. */
+const MAX_COMPARED_SIBLINGS = 100;
+
 const splitPath = ({ format, file, origin }: RepositoryDeployable): string[] =>
   (format === "CloudFormation" ? file : origin).split("/").filter((part) => part !== ".");
 
@@ -67,7 +70,7 @@ export function chooseInstallations(
     const kept: Candidate[] = [];
     const choices: InstallationChoice[] = [];
     for (const rival of [...rivals, combine(name, children.filter(isLoose))].sort(byPreference)) {
-      const winner = kept.find((other) => areAlternatives(other, rival));
+      const winner = kept.slice(0, MAX_COMPARED_SIBLINGS).find((other) => areAlternatives(other, rival));
       if (!winner) kept.push(rival);
       else {
         const skipped = [...rival.members, ...rival.choices.flatMap((choice) => choice.skipped)];
@@ -118,13 +121,19 @@ const REGION = /(?:east|west|north|south|central)-?\d|^(?:primary|secondary|dr)$
 
 const CLOUD = /^(?:aws|azure|gcp|google|oci|digitalocean|hetzner|eks|aks|gke)$/i;
 
+const hasOnlyManifests = ({ services }: Footprint): boolean =>
+  services.every(({ namespace }) => namespace !== undefined);
+
+/** Whether one creates a cluster that the other's manifests can run on. */
+const isClusterFor = (cloud: Footprint, manifests: Footprint): boolean =>
+  cloud.platforms.includes("Kubernetes") && hasOnlyManifests(manifests);
+
 /** Whether one runs an application on a cloud's container service, and the other one on a cluster that neither creates. */
 const areOtherPlatforms = (cloud: Footprint, manifests: Footprint): boolean =>
   cloud.hasOwnNetwork &&
   cloud.platforms.length > 0 &&
-  !cloud.platforms.includes("Kubernetes") &&
   manifests.isExposed &&
-  manifests.services.every(({ namespace }) => namespace !== undefined) &&
+  hasOnlyManifests(manifests) &&
   manifests.services.some(({ isApplication }) => isApplication);
 
 /** Whether two candidates define mostly the same services, and are not parts of one installation. */
@@ -136,6 +145,7 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
     (a.isProduction && b.isProduction && names[1]!.startsWith(`${names[0]}-`));
   if (areRegions || names.some((name) => SHARED_PART.test(name))) return false;
   if (isInCloud && names.every((name) => CLOUD.test(name))) return true;
+  if (isClusterFor(a, b) || isClusterFor(b, a)) return false;
   if (areOtherPlatforms(a, b) || areOtherPlatforms(b, a)) return true;
   const byKey = groupBy(a.services, ({ key }) => key);
   const shared = b.services.filter(({ key, namespace, images }) =>
