@@ -191,3 +191,20 @@ it("spreads a scaling group of one over two zones if --nodes enlarges it", () =>
   ]);
   expect(standalone).toBeUndefined();
 });
+
+describe("in a cluster of many applications", () => {
+  it("a server is not assumed to be needed by its neighbor", () => {
+    const others = [..."abcdefg"].map(
+      (letter) => writeApp(`site-${letter}`, { namespace: letter }) + writeIngress(`site-${letter}`),
+    );
+    const neighbors =
+      ["quotes", "latex"].map((name) => writeApp(name, { namespace: "apis" })).join("") + writeIngress("quotes");
+    expect(describeGraph(read({ "all.yaml": neighbors })).edges).toEqual(["quotes -> latex"]);
+    expect(describeGraph(read({ "all.yaml": neighbors + others.join("") })).edges).toEqual([]);
+  });
+
+  it("a store is no entry point beside a route to a service that is not in the files", () => {
+    const system = read({ "all.yaml": writeApp("redis", { image: "redis" }) + writeIngress("wiki") });
+    expect(describeGraph(system).entries).toEqual(["wiki"]);
+  });
+});

@@ -48,6 +48,9 @@ export function assumeHiddenEdges(services: readonly Service[]): Service[] {
 /** The most applications that are each assumed to call the same service. With more, the guess says too little. */
 const MAX_ASSUMED_CALLERS = 3;
 
+/** With more entry points, the files hold many applications, and servers in one namespace may be unrelated. */
+const MAX_ENTRY_POINTS_OF_ONE_APPLICATION = 6;
+
 const listNeeds = ({ dependsOn = [] }: Service): string[] =>
   dependsOn.filter(({ isSoft }) => !isSoft).map(({ name }) => name);
 
@@ -129,7 +132,10 @@ function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
       isApplication(service) && !isWorker(service) && !listCalledServices(service).some((name) => entries.has(name));
     return neighbors
       .filter(({ name, auxiliaryRole }) => !entries.has(name) && !called.has(name) && !auxiliaryRole)
-      .filter((service) => getStoreKind(service) || isServer(service))
+      .filter(
+        (service) =>
+          getStoreKind(service) || (entries.size <= MAX_ENTRY_POINTS_OF_ONE_APPLICATION && isServer(service)),
+      )
       .flatMap((target) =>
         (backends[0] ? backends : fronts).map(
           (front): AssumedEdge => [front, target, `same ${where}, no caller found`],

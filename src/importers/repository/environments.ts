@@ -165,7 +165,7 @@ export function selectEnvironment(
   );
   if (plain && !other) return select(plain, "the others add a suffix such as -dev to its name");
   // Overlays exist to be applied, so their only name is the deployment unless it names a stage.
-  const isOverlay = deployables.every(({ environment, format }) => !environment || format === "Kustomize");
+  const isOverlay = deployables.every(({ environment, format }) => !environment || /Kustomize|Kubernetes/.test(format));
   if (names.length === 1 && isOverlay && !findEnvironmentWord(names[0]!) && !isForDevelopers(names[0]!))
     return select(names[0]!, "it is the only environment");
   if (isMostlyShared(deployables)) return select(DEFAULT_ENVIRONMENT, "none is named production");
