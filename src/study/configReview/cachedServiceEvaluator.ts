@@ -10,10 +10,10 @@ import type { DurationQuantiles, Estimate } from "../../results/runResult.js";
 import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { withRoughPlatformTiming } from "../applyPlatformTiming.js";
 import { simulatePlatformDrill } from "../drill/simulatePlatformDrill.js";
 import { buildDesignFromScenario, evaluateDesign } from "../evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../method/solverRunOptions.js";
+import { withRoughPlatformTiming } from "../platformFaultTiming.js";
 import { createStackServiceEstimator, withoutProbeSettings } from "./stackServiceEstimator.js";
 
 /** Rough run options: a finding needs only two digits, and there may be dozens of findings. */

@@ -8,7 +8,7 @@ import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
-import { withRoughPlatformTiming } from "../applyPlatformTiming.js";
+import { withRoughPlatformTiming } from "../platformFaultTiming.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../stack/estimateStack.js";
 import { listStackCosts } from "../stack/stackCost.js";
