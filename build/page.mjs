@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { inspect } from "node:util";
 import { dropUnusedDeclarations } from "./dropUnusedDeclarations.mjs";
 import { writeAtomically } from "./files.mjs";
 import { PatchTracker } from "./guards.mjs";
@@ -11,18 +12,25 @@ import { createPagePlugins, END_OF_CORE, PAGE_PATCH_NAMES } from "./pagePatches.
 const PACKAGE_FOLDER = /^[^?]*node_modules\/(?:@[^/]+\/)?[^/]+/;
 
 /** Bundles a classic browser script with the presets inlined. Adds the folders of the bundled packages to `packages`. */
-async function bundleScript(input, packages, patches) {
+async function bundleScript(input, define, packages, patches) {
   const { rolldown } = await import("rolldown");
   const plugins = createPagePlugins(patches);
   // The index of seedrandom adds six generators that hasim does not use.
   const resolve = { alias: { seedrandom: createRequire(import.meta.url).resolve("seedrandom/seedrandom.js") } };
-  const bundle = await rolldown({ input, platform: "browser", resolve, plugins, checks: { pluginTimings: false } });
+  const options = { platform: "browser", resolve, plugins, transform: { define }, checks: { pluginTimings: false } };
+  const bundle = await rolldown({ input, ...options });
   const [{ code, moduleIds }] = (await bundle.generate({ format: "iife", minify: false, comments: false })).output;
   await bundle.close();
   for (const folder of moduleIds.flatMap((id) => PACKAGE_FOLDER.exec(id.replaceAll("\\", "/")) ?? []))
     packages.add(folder);
   const { minifySync } = await import("rolldown/utils");
   return minifySync("script.js", await dropUnusedDeclarations(code)).code;
+}
+
+/** Writes plain data as JavaScript. JSON would lose infinite numbers. */
+function toLiteral(data) {
+  const unlimited = { depth: null, maxArrayLength: null, maxStringLength: null, breakLength: Number.POSITIVE_INFINITY };
+  return `(${inspect(structuredClone(data), unlimited)})`;
 }
 
 /** Concatenates the style sheets without their comments. The shared ones come first, so that the others override them. */
@@ -43,14 +51,16 @@ function readLicense(folder) {
 export async function buildPage() {
   const patches = new PatchTracker(PAGE_PATCH_NAMES);
   const packages = new Set();
+  // These import modules of `dist/`, which the build has only just written.
+  const { packScripts } = await import("./pack.mjs");
+  const { computeFirstScreen } = await import("../dist/web/engine/firstScreen.js");
+  const define = { FIRST_SCREEN: toLiteral(computeFirstScreen()) };
   const [loader, ...scripts] = await Promise.all(
     ["packing/loader", "main", "engine/fullWorker"].map((name) =>
-      bundleScript(`dist/web/${name}.js`, packages, patches),
+      bundleScript(`dist/web/${name}.js`, define, packages, patches),
     ),
   );
   patches.assertAllMatched("build/pagePatches.mjs");
-  // It imports modules of `dist/`, which the build has only just written.
-  const { packScripts } = await import("./pack.mjs");
   const { view, core, extension } = packScripts(scripts, END_OF_CORE);
   const style = bundleStyles();
   const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;

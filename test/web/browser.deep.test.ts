@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
+import { EXAMPLES } from "../../src/web/examples.js";
 import { encodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 import { findAccessibilityViolations, launchBrowser, skipBrowserTests } from "../report/charts/browserHelpers.js";
@@ -54,6 +55,16 @@ describe.skipIf(skipBrowserTests)("the page in Chromium", () => {
       expect(await readInnerText(page, ".answer")).toMatch(/availability\s+99\.99/);
     }
     expect(requested).toEqual(["/"]);
+  });
+
+  it("shows the first example before any worker responds, as the engine then computes it", async () => {
+    const early = await chromium.newPage({ reducedMotion: "reduce", viewport: { width: 1280, height: 800 } });
+    onTestFinished(() => early.close());
+    await early.addInitScript("Worker.prototype.postMessage = () => {}");
+    await early.goto(DEFAULT_PAGE_URL);
+    expect(await readInnerText(early, ".answer")).toMatch(/refining.*infrastructure cost\/year\s+\$\d/s);
+    const computed = await openPage(DEFAULT_PAGE_URL + (await encodeShareLink({ setting: EXAMPLES[0].setting })));
+    expect(await readInnerText(early, ".theatre")).toBe(await readInnerText(computed, ".theatre"));
   });
 
   describe.each([

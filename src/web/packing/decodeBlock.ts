@@ -48,14 +48,14 @@ export function decodeTransform(
   for (let i = 0; i < bytes.length; i++) {
     let node = 0;
     let a = 256 + repeats;
-    let b = 2048 + last * 4 + (repeats & 3);
+    let b = 2048 + last;
     let c = 4096 + ((last << 4) ^ before);
     let shift = 6;
     for (;;) {
       const x = seen[a]!;
       const y = seen[b]!;
       const z = seen[c]!;
-      const probability = ((7 * x + 6 * y + 3 * z) >> 8) | 1;
+      const probability = ((6 * x + 7 * y + 3 * z) >> 8) | 1;
       let bit: number;
       if (encodeBit) bit = encodeBit(probability);
       else {
@@ -67,8 +67,8 @@ export function decodeTransform(
       }
       const target = -bit & 65535;
       seen[a] = x + ((target - x) >> shift);
-      seen[b] = y + ((target - y) >> 4);
-      seen[c] = z + ((target - z) >> 4);
+      seen[b] = y + ((target - y) >> 3);
+      seen[c] = z + ((target - z) >> 3);
       if (node === 0) {
         repeats = ((repeats << 1) | bit) & 1023;
         if (bit === 1) break;

@@ -1,5 +1,6 @@
 import { batch, signal } from "@preact/signals";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
+import type { FirstScreen } from "../engine/firstScreen.js";
 import { EngineWorker } from "../engineWorker.js";
 import { EXAMPLES } from "../examples.js";
 import type { PlaybackScenarioAndFaults, ScheduledFault, ShareLinkState } from "../shareLink.js";
@@ -36,6 +37,10 @@ const MAX_QUICK_CLUSTERS = 8;
 
 let queue = Promise.resolve();
 
+function showError({ message }: Error): void {
+  userNoticeMessage.value = message;
+}
+
 /**
  * Queues a change, so that each starts from the state the previous one left. A change that fails leaves the state
  * untouched.
@@ -45,9 +50,7 @@ function enqueue(change: () => Promise<void>): Promise<void> {
   userNoticeMessage.value = "";
   queue = queue
     .then(change)
-    .catch(({ message }: Error) => {
-      userNoticeMessage.value = message;
-    })
+    .catch(showError)
     .finally(() => pendingScenarioEditCount.value--);
   return queue;
 }
@@ -72,6 +75,19 @@ async function loadSetup(
   quickCallEngineWorker
     .call("computeQuickMetrics", scenario)
     .then((metrics) => storeScenarioMetrics(scenario, metrics), ignoreQuickEstimateFailure);
+}
+
+/** Displays the results that the build computed, and then starts the engine, which completes the playback. */
+export function showFirstScreen({ play, metrics }: FirstScreen): void {
+  storeScenarioMetrics(play.setting.scenario, metrics);
+  currentPlayback.value = play;
+  startPlaybackAt(0);
+  // Changes wait for this, but the page is not busy with it.
+  queue = new Promise((resume) => setTimeout(resume))
+    .then(async () => {
+      currentPlayback.value = (await quickCallEngineWorker.call("simulateExperimentPlayback", play.setting))!;
+    })
+    .catch(showError);
 }
 
 /** Handles a scenario that has needs but no design, by playing the recommended design once the planner has found it. */

@@ -72,8 +72,8 @@ export function ConfigFilesPanel() {
           Paste
         </button>
         <p class="aside">
-          Or drop them here: Patroni, HAProxy, Compose, Kubernetes, Terraform plans and more. They never leave your
-          browser.
+          <span>Or drop them here: Patroni, HAProxy, Compose, Kubernetes, Terraform plans and more.</span> Files never
+          leave your browser.
         </p>
         <input
           ref={picker}

@@ -28,7 +28,7 @@ export function ConfigFindings({ review: { findings, limits } }: { review: Displ
       </details>
       {currentPlayback.value?.setting.scenario !== scenario && (
         <p class="aside">
-          The scenario below is not the one of these files.{" "}
+          The simulation below shows a different scenario.{" "}
           <button type="button" class="small" onClick={() => playScenarioFromStart({ scenario })}>
             Simulate these files
           </button>
@@ -51,7 +51,11 @@ function Finding({ severity, blocks, fix }: DisplayedFinding) {
   const { fixes = [], before = "", after = "" } = appliedFixes.value ?? {};
   const isApplied = fix !== undefined && fixes.includes(fix);
   const [was, now] = [before, after].map((scenario) => metricsByScenario.value.get(scenario));
-  const change = fix === fixes.at(-1) && was?.printed && now?.printed ? `: ${describeMetricsChange(was, now)}` : "";
+  // The finding's own effect is a quick estimate, which can differ a little.
+  const change =
+    fix === fixes.at(-1) && was?.printed && now?.printed
+      ? `: ${describeMetricsChange(was, now)}, in a separate, full run`
+      : "";
   return (
     <article class={`finding ${isApplied ? "good" : SEVERITY_CLASSES[severity]}`}>
       {blocks.map(renderBlock)}
