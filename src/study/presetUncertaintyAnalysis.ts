@@ -55,11 +55,6 @@ export interface PresetRangeVariants {
 /** The number of activities to simulate per variation. Each is more informative in a rare-event simulation. */
 const EVENT_BUDGET = { plain: 16_000, accelerated: 8_000 } as const;
 /**
- * How many event budgets a variation may spend on letting work settle on its long-run nodes. This binds only with
- * thousands of nodes, and the placement that remains is the same in all variations.
- */
-const PLACEMENT_BUDGETS = 4;
-/**
  * The replication counts at which a rare-event simulation checks its budget. At the first, it checks whether the
  * cluster is ever fully healthy.
  */
@@ -203,7 +198,9 @@ function simulateAllPlain(builders: readonly QueryFactory[], options: SolverRunO
 function simulatePlain({ scenario, design }: ScenarioWithDesign, options: SolverRunOptions): DownEstimate {
   const allowed = EVENT_BUDGET.plain / (EVENTS_PER_FAULT * faultsPerSecond(scenario.spec));
   const horizon = Math.min(scenario.horizon, allowed);
-  const warmup = scenario.warmup ?? computeDefaultWarmup(scenario.spec, PLACEMENT_BUDGETS * allowed);
+  // With hundreds of nodes, waiting for work to settle on its long-run nodes would be most of the run. What is left of
+  // the initial placement is the same in all variations.
+  const warmup = scenario.warmup ?? computeDefaultWarmup(scenario.spec, allowed);
   const replications = 2 * horizon > allowed ? 1 : "auto";
   const shortRun = {
     ...options,
