@@ -138,7 +138,7 @@ describe("environments", () => {
 
   it("reads production by default and says so, or the one that --env names", async () => {
     const folder = inEach("dev", "production", "staging");
-    expect((await runIn(folder, "check .")).stdout).toMatch(/Environment +prod, because it is the production/);
+    expect((await runIn(folder, "check .")).stdout).toMatch(/Environment +prod, because production is the default/);
     for (const [flags, file] of [
       ["", "production"],
       ["--env prod", "production"],

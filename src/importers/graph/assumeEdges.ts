@@ -130,7 +130,12 @@ function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
     const where = network.startsWith("Compose") ? "Compose project" : "namespace";
     const isServer = (service: Service): boolean =>
       isApplication(service) && !isWorker(service) && !listCalledServices(service).some((name) => entries.has(name));
+    // If the files name the broker that is used, a second one of that kind is more likely a leftover.
+    const used = neighbors.filter(({ name }) => called.has(name)).map(getStoreKind);
+    const isSpare = (store: Service): boolean =>
+      getStoreKind(store)?.family === "message broker" && used.includes(getStoreKind(store));
     return neighbors
+      .filter((service) => !isSpare(service))
       .filter(({ name, auxiliaryRole }) => !entries.has(name) && !called.has(name) && !auxiliaryRole)
       .filter(
         (service) =>
@@ -138,7 +143,7 @@ function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
       )
       .flatMap((target) =>
         (backends[0] ? backends : fronts).map(
-          (front): AssumedEdge => [front, target, `same ${where}, no caller found`],
+          (front): AssumedEdge => [front, target, `it runs in the same ${where}, and no file shows who uses it`],
         ),
       );
   });

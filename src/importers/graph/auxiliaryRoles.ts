@@ -51,6 +51,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
     ),
   ],
   ["a backup tool", anyWord("velero backups?$ restic pgbackrest")],
+  ["an error page", anyWord("404 (?:error|maintenance)-?pages?")],
   ["a bastion host", anyWord("bastion jump-?(?:host|box)")],
   [
     "an operator or controller",
@@ -59,6 +60,12 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
       load-balancer-controller csi provisioner$ metallb istiod admission default-?(?:http-)?backend`),
   ],
 ];
+
+/** Whether a name is that of a service behind a single feature, without which the other requests still succeed. */
+export const isSideFeature = (name: string): boolean =>
+  /(?:^|-)(?:exporter|mcp(?:-server)?|trivy|clam(?:av|d)|gotenberg|tika)(?:-(?:service|svc|deployment))?$/.test(
+    toWords(name),
+  );
 
 const ROLE_BY_NAMESPACE: readonly (readonly [role: string, pattern: RegExp])[] = [
   ["monitoring", /^(?:monitoring|observability|prometheus|grafana|tracing|telemetry|datadog)$/],
@@ -88,7 +95,7 @@ const VENDORS =
  */
 export function classifyAuxiliaryRole({ name, image = "", namespace = "" }: RoleClues): string | undefined {
   if (findIngressControllerKind({ name, image })) return undefined;
-  const clues = [imageToWords(image), toWords(name).replace(/-(?:deployment|deploy|service|svc|\d+)$/, "")];
+  const clues = [imageToWords(image), toWords(name).replace(/-(?:deployment|deploy|service|svc|(?!404)\d+)$/, "")];
   const matches = clues.flatMap((words) => ROLE_BY_WORD.filter(([, pattern]) => pattern.test(words)));
   return (matches[0] ?? ROLE_BY_NAMESPACE.find(([, pattern]) => pattern.test(namespace)))?.[0];
 }

@@ -5,7 +5,7 @@ import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedDependency, ImportedService } from "../shared/importedService.js";
 import { assumeHiddenEdges } from "./assumeEdges.js";
-import { classifyFolderRole } from "./auxiliaryRoles.js";
+import { classifyFolderRole, isSideFeature } from "./auxiliaryRoles.js";
 import { borrowComposeEdges } from "./borrowEdges.js";
 import { breakCycles } from "./breakCycles.js";
 import { inferBeforeClusterEdges } from "./clusterEdges.js";
@@ -61,7 +61,7 @@ export function linkServices(
 
 function inferEdges(merged: readonly Service[], composed: readonly ImportedService[]): Service[] {
   const stated = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
-  const resolved = borrowComposeEdges(stated, composed);
+  const resolved = borrowComposeEdges(addRoleOfSideFeatures(stated), composed);
   const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
   const tidied = resolved.map((service) => ({ ...service, dependsOn: tidyEdges(service, auxiliary) }));
   return assumeHiddenEdges(dropUncalledUnknowns(tidied, []));
@@ -76,6 +76,21 @@ const addRoleOfFolder = (service: Service): Service =>
   service.format === "Terraform" && isApplication(service)
     ? { ...service, auxiliaryRole: classifyFolderRole(getFileName(getFolder(service.at.file))) }
     : service;
+
+/** An exporter that the application calls exports files, not metrics. Like a virus scanner, it serves one feature. */
+function addRoleOfSideFeatures(services: readonly Service[]): Service[] {
+  const called = new Set(
+    services
+      .filter(isApplication)
+      .flatMap(({ dependsOn = [] }) => dependsOn.filter(({ origin }) => !/otel|metric|statsd|prom/i.test(origin)))
+      .map(({ name }) => name),
+  );
+  return services.map((service) =>
+    called.has(service.name) && !service.exposedBy && isSideFeature(service.name)
+      ? { ...service, auxiliaryRole: "an optional feature" }
+      : service,
+  );
+}
 
 /** In a repository that holds nothing but a monitoring stack or a tool, that is the application. */
 function keepRolesIfNotAlone(services: readonly Service[]): readonly Service[] {

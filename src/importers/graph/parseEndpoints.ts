@@ -8,13 +8,16 @@ export interface Endpoint {
 }
 
 const HOST = /^(?=.*[a-z.])[a-z\d_](?:[a-z\d_.-]{0,251}[a-z\d])?$/;
-const PLACEHOLDER = /[$<{%[⟦]|change-?_?(?:me|this)|replace|placeholder|^your[-_.]|^todo$|^x{3,}$/i;
-const KEYWORD = /^(?:true|false|y|yes|n|no|on|off|none|null|nil|auto|default|disabled|enabled|\d+\.\d+(?:\.\d+)?)$/;
+const PLACEHOLDER = /[$<{%[⟦]|change-?_?(?:me|this)|replace|placeholder|^your[-_.]|^(?:todo|tbd)$|_pending$|^x{3,}$/i;
+const KEYWORD =
+  /^(?:true|false|y|yes|n|no|on|off|none|null|nil|auto|default|disabled|enabled|blackhole|dummy|unused|.*\.invalid|\d+\.\d+(?:\.\d+)?)$/;
 
 /** Parses `host` or `host:port`. */
 function parseHostAndPort(text: string, scheme?: string): Endpoint[] {
   const [name = "", port, ...rest] = text.toLowerCase().split(":");
-  if (PLACEHOLDER.test(name)) return [{ host: undefined, port: Number(rest.at(-1) ?? port) || undefined, scheme }];
+  // A chart leaves the host of an external database empty: `postgresql://:5432/shop`.
+  if (PLACEHOLDER.test(name) || (name === "" && scheme && Number(port)))
+    return [{ host: undefined, port: Number(rest.at(-1) ?? port) || undefined, scheme }];
   const host = name.replace(/\.$/, "");
   // What follows the colon may be a password whose "@" was not found, and then the "host" is a user.
   const hasValidPort = port === undefined || /^\d{1,5}$/.test(port) || /^\$[({‹A-Za-z]/.test(port);

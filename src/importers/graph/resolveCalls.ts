@@ -140,6 +140,10 @@ const describeKind = (kind: StoreKind): string =>
 const THIRD_PARTY_HOST =
   /\.(?:mongodb\.net|upstash\.io|neon\.tech|supabase\.(?:co|com)|redislabs\.com|confluent\.cloud|cloudamqp\.com|aivencloud\.com)$/;
 
+/** Returns `orders` for an address in the Secret `orders-db-secret`, which is another database than `users-db-secret`'s. */
+const findDatabaseOwner = ({ host, origin }: CalledAddress): string | undefined =>
+  host ? undefined : /Secret ([\w-]+?)-(?:db|database|postgres(?:ql)?|mysql|mongo(?:db)?)\b/.exec(origin)?.[1];
+
 /**
  * Turns each service's `calls` into edges. A store or an internal service that is nowhere in the files is added as an
  * unmodeled service. Other hosts, such as a payment provider's, are ignored.
@@ -149,11 +153,23 @@ export function resolveCalls(services: readonly Service[]): Service[] {
   const index = new ServiceIndex(sorted);
   const taken = new Set(services.map(({ name }) => name));
   const unknown = new Map<string, Service>();
-  const addUnknown = ({ host, at, origin }: CalledAddress, kind: StoreKind | undefined): string => {
-    const wanted = host === undefined ? kind!.name : isInternalHost(host) ? getServiceLabel(host) : host.slice(0, 100);
+  const owners = new Set(services.flatMap(({ calls = [] }) => calls.flatMap((call) => findDatabaseOwner(call) || [])));
+  const addUnknown = (call: CalledAddress, kind: StoreKind | undefined): string => {
+    const { host, at, origin } = call;
+    const owner = owners.size > 1 && kind?.family === "database" && findDatabaseOwner(call);
+    const unnamed = owner ? `${owner} ${kind.name}` : kind?.name;
+    const wanted =
+      host === undefined
+        ? unnamed!
+        : isInternalHost(host)
+          ? getServiceLabel(host)
+          : kind?.name === "object storage"
+            ? kind.name
+            : host.slice(0, 100);
     const name = taken.has(wanted) ? `${wanted} (external)` : wanted;
     const what = kind ? `the ${describeKind(kind)}` : "the service";
-    const summary = host === undefined ? `${what} that ${origin} points to` : `${what} named ${wanted}`;
+    const summary =
+      host === undefined || wanted === kind?.name ? `${what} that ${origin} points to` : `${what} named ${wanted}`;
     return getOrCompute(unknown, name, () => ({
       ...createUnmodeledService(name, at, summary),
       engine: kind?.name,
@@ -202,7 +218,10 @@ function resolveCallsOfService(
     if (isSoft || isTool || caller.auxiliaryRole || isOwnBusiness || isCovered || (host && isUncertain)) continue;
     const guess = kind && !THIRD_PARTY_HOST.test(host ?? "") ? index.findByKind(call, kind, caller) : undefined;
     if (guess) add([guess.store.name], `${origin}; matched because ${guess.reason}`);
-    else if (isUncertain || (kind?.family === "cloud API" && kind.name !== "SQS" && !isInternalHost(host ?? ".")))
+    else if (
+      isUncertain ||
+      (kind?.family === "cloud API" && !/SQS|storage/.test(kind.name) && !isInternalHost(host ?? "."))
+    )
       continue;
     else if (kind || isInternalHost(host!) || origin.includes("ExternalName")) add([addUnknown(call, kind)]);
   }

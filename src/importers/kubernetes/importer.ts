@@ -1,6 +1,7 @@
 import {
   assertTemplateRendered,
   type ImportedTextFile,
+  isTemplatePlaceholder,
   NoServicesError,
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
@@ -9,7 +10,7 @@ import { findIngressControllerKind } from "../graph/auxiliaryRoles.js";
 import { connectKubernetesServices } from "../graph/kubernetes/connectServices.js";
 import { gitOpsReleasesToServices, isGitOpsRelease } from "../recognized/gitOpsReleases.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
-import type { ConfigFinding, ImportedService } from "../shared/importedService.js";
+import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "../shared/importerInterface.js";
 import { assignZonesRoundRobin, formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { findClusterNodes, withConfiguredNodes } from "./clusterNodes.js";
@@ -132,6 +133,12 @@ function buildServices(
   const background = workloads.filter((workload) => !isServing.has(workload) && !isBatchJob(workload));
   return placeOnNodePool(candidates, background, cluster).map((service, i) => {
     const { workload, placement } = candidates[i]!;
+    // Without an autoscaler, nothing says how many pods a template's workload has.
+    if (
+      isTemplatePlaceholder(workload.manifest.spec.get("replicas").text ?? "") &&
+      workload.replicas.origin === "replicas"
+    )
+      return createUnmodeledService(service.name, service.at, `${service.name}, whose replica count is a placeholder`);
     const findings = listKubernetesWorkloadFindings({ ...workload, ...placement, service });
     return { ...service, findings: addDataStoreFindings(findings, workload) };
   });

@@ -2,8 +2,8 @@ import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { BoundedCache, memoize } from "../../kernel/memoize.js";
 import { createHelmRelease } from "../helm/unmodeledRelease.js";
-import { inferEnvironment } from "../repository/environments.js";
-import { countSharedParts, getFolder, joinPath } from "../repository/paths.js";
+import { inferEnvironment, isEnvironmentPath } from "../repository/environments.js";
+import { countSharedParts, getFolder, isInFolder, joinPath } from "../repository/paths.js";
 import type { BuildContext } from "./buildContext.js";
 import { type FolderIndex, looksLikeManifest } from "./folderIndex.js";
 import { runGenerators } from "./generators.js";
@@ -126,6 +126,14 @@ class Builder {
           // A controller usually manages the folder that holds its own object.
           const id = `${tree.at.file}:${tree.at.line} ${getName(tree)} ${source.folder}`;
           if (followed.has(id) || (source.folder === way.folders[0] && this.index.kustomizations.has(source.folder)))
+            continue;
+          // An Application in a base names one of the overlays, which the others do not deploy.
+          const root = way.folders[0]!;
+          if (
+            isEnvironmentPath(root) &&
+            getFolder(root) === getFolder(source.folder) &&
+            !isInFolder(tree.at.file, root)
+          )
             continue;
           followed.add(id);
           const next = this.enter(parent.way, source.folder, tree.at, getName(tree));

@@ -3,7 +3,7 @@ import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
-import { countSharedParts, getFileName, getFolder, joinPath } from "../repository/paths.js";
+import { countSharedParts, getFileName, getFolder, isInFolder, joinPath } from "../repository/paths.js";
 import type { SkippedFile } from "../repository/walkTree.js";
 import { buildKustomization, type EnvironmentBranch } from "./build.js";
 import type { BuildContext } from "./buildContext.js";
@@ -19,6 +19,8 @@ export interface BuildRoot {
   /** The kustomizations and resource files that it deploys. */
   readonly files: ReadonlySet<string>;
   readonly branches: readonly EnvironmentBranch[];
+  /** Its kustomizations' folders that an Argo CD Application or a Flux Kustomization names. */
+  readonly gitOpsFolders: readonly string[];
   /** Whether it gives its objects other names. */
   readonly renames: boolean;
 }
@@ -60,6 +62,14 @@ export function findBuildRoots(context: BuildContext, index: FolderIndex): Kusto
             tree.get("spec", "sources").items.some((source) => findValueFiles(source, context).some(Boolean)),
         ),
   );
+  const manifests = paths.filter((path) => /\.ya?ml$/.test(path) && !isExample(getFolder(path)));
+  // An ApplicationSet is not expanded, so beside one, any folder may be deployed.
+  const targets = manifests.some((path) => /^kind: *["']?ApplicationSet\b/m.test(context.readText(path) ?? ""))
+    ? []
+    : manifests
+        .filter(hasSources)
+        .flatMap((path) => context.readDocuments(path))
+        .flatMap((tree) => listGitOpsSources(tree, index).map(({ folder }) => folder));
   const survey = (path: string, renames: boolean): BuildRoot => {
     const files = new Set<string>();
     const branches: EnvironmentBranch[] = [];
@@ -67,7 +77,8 @@ export function findBuildRoots(context: BuildContext, index: FolderIndex): Kusto
     const admitsBranch = (branch: EnvironmentBranch): boolean => branches.push(branch) > 0;
     // An error is reported when the root is built in full.
     catchUnparsable(() => buildKustomization(path, context, index, { admitsFile, admitsBranch }));
-    return { path, parts: split(path), files, branches, renames };
+    const gitOpsFolders = targets.filter((folder) => files.has(index.kustomizations.get(folder) ?? ""));
+    return { path, parts: split(path), files, branches, gitOpsFolders, renames };
   };
   const candidates = [
     ...kustomizations
@@ -165,7 +176,10 @@ function readKustomizations(context: BuildContext, index: FolderIndex): Kustomiz
 /** Objects that nobody deploys but that describe the system: a dump of the nodes, an SLO. */
 const DESCRIPTIVE_OBJECT = /^kind: *(Node|NodeList|List)\b|^apiVersion: *(openslo|sloth\.|pyrra\.)/m;
 
-/** Lists the manifests that are in a kustomization's folder, or beside its patches, but that it does not name. */
+/**
+ * Lists the manifests that a kustomization does not name, but that are in its folder or beside its patches, or that it
+ * has commented out.
+ */
 function listUnlistedManifests(
   kustomizations: readonly Kustomization[],
   claimed: ReadonlySet<string>,
@@ -176,9 +190,15 @@ function listUnlistedManifests(
     kustomizations.flatMap(({ file, references }) => [file, ...references.filter((path) => /\.ya?ml$/.test(path))]),
     getFolder,
   );
-  const others = [...folders.keys()]
-    .flatMap((folder) => index.listYamlFiles(folder))
-    .filter((path) => !claimed.has(path));
+  const commentedOut = kustomizations.flatMap(({ file, folder }) =>
+    [...(context.readText(file) ?? "").matchAll(/^ *# *- +([\w./-]+)/gm)]
+      .map(([, path]) => joinPath(folder, path!))
+      .filter((path) => isInFolder(path, folder) && !index.kustomizations.has(path) && !index.isChart(path))
+      .flatMap((path) => (context.files.has(path) ? path : index.listYamlFiles(path))),
+  );
+  const others = [...[...folders.keys()].flatMap((folder) => index.listYamlFiles(folder)), ...commentedOut].filter(
+    (path) => !claimed.has(path),
+  );
   return new Set(
     others.filter((path) => {
       const text = context.readText(path) ?? "";

@@ -22,6 +22,7 @@ export const kustomizeFormat: ProjectFormat = {
         path: variant.path,
         variant: variant.variant,
         environment: variant.environment,
+        isGitOps: variant.isGitOps,
         render: (tracked, notes) => renderVariant(variant, new BuildContext(tracked, notes, shared), index),
       })),
       claimed,

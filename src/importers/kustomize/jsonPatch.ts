@@ -2,6 +2,7 @@ import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import {
   createYamlList,
   haveEqualYamlContent,
+  updateYamlPath,
   withoutYamlKeys,
   withYamlEntries,
 } from "../../input/configFiles/yamlTreeEdits.js";
@@ -12,6 +13,9 @@ export function applyJsonPatchOperation(tree: YamlConfigNode, operation: YamlCon
   const from = parsePointer(operation.get("from"));
   const op = operation.get("op").text;
   const value = op === "move" || op === "copy" ? from.reduce(getChild, tree) : operation.get("value");
+  // Kustomize keeps annotations of its own on every object while it builds, so that mapping always exists.
+  if (path.length === 3 && path[1] === "annotations" && /^(?:add|replace)$/.test(op ?? "") && path[0] === "metadata")
+    return updateYamlPath(tree, path.slice(0, 2), (node) => withYamlEntries(node, [value.withKey(path[2]!)]), true);
   switch (op) {
     case "add":
     case "remove":

@@ -41,7 +41,10 @@ function applyJsonPatch(objects: ObjectSet, object: BuiltObject, patch: YamlConf
   for (const operation of patch.items) {
     const patched = applyJsonPatchOperation(tree, operation);
     if (!patched) {
-      objects.context.notes.omit(operation.at, "This JSON patch, which does not fit its target. Kustomize rejects it.");
+      objects.context.notes.omit(
+        operation.at,
+        "This JSON patch, because its target lacks the path or value that it expects. Kustomize rejects it.",
+      );
       return;
     }
     tree = patched;

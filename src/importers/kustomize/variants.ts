@@ -1,6 +1,6 @@
 import { groupBy, maxBy, unique } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
-import { findSideFolder, inferEnvironment } from "../repository/environments.js";
+import { findSideFolder, inferEnvironment, isEnvironmentPath } from "../repository/environments.js";
 import { countSharedParts, getFileName, getFolder } from "../repository/paths.js";
 import type { Project } from "../repository/project.js";
 import type { EnvironmentBranch } from "./build.js";
@@ -9,7 +9,7 @@ import type { BuildRoot } from "./findRoots.js";
 import type { FolderIndex } from "./folderIndex.js";
 
 /** A root, built for one environment. */
-export interface RootVariant extends Pick<Project, "path" | "variant" | "environment"> {
+export interface RootVariant extends Pick<Project, "path" | "variant" | "environment" | "isGitOps"> {
   readonly root: string;
   /** The environments whose branches are left out. */
   readonly excluded: readonly string[];
@@ -46,8 +46,9 @@ export function listRootVariants(
       .flatMap((file) => context.readDocuments(file))
       .flatMap((tree) => (WORKLOAD.test(`kind: ${tree.get("kind").text}`) && tree.get("metadata", "name").text) || []),
   );
+  const rootParents = new Set(roots.map(({ path }) => getFolder(path)));
   return roots.flatMap((root): RootVariant[] => {
-    const whole = { root: root.path, path: root.path, excluded: [] };
+    const whole = { root: root.path, path: root.path, excluded: [], isGitOps: root.gitOpsFolders.length > 0 };
     const alternatives = listAlternativeBranches(root.branches);
     const environments = alternatives.map(({ environment }) => environment);
     if (alternatives.length > 0)
@@ -65,7 +66,19 @@ export function listRootVariants(
       ({ folder }) => rivals.has(root) || (folder && (isOverlay(folder) || countEnvironments(getFolder(folder)) > 1)),
     );
     if (chosen && !isNamed) return [{ ...whole, ...nameBranch(chosen) }];
+    // Applications that deploy `overlays/eu` instead of the overlays beside it are the environment `eu`.
+    const overlays = root.gitOpsFolders.filter(
+      (folder) => isEnvironmentPath(folder) && rootParents.has(getFolder(folder)),
+    );
+    if (!isNamed && unique(overlays.map(getFileName)).length === 1)
+      return [{ ...whole, variant: overlays[0], environment: inferEnvironment(overlays[0]!.split("/").slice(-2)) }];
     const others = rivals.get(root);
+    // The overlay `eu-large` replaces `eu`, although the other files of `eu` apply to it.
+    const general = isEnvironmentPath(root.path) && others?.find(({ path }) => root.path.startsWith(`${path}-`));
+    if (general && getFolder(general.path) === getFolder(root.path))
+      return [
+        { ...whole, path: general.path, variant: root.path, environment: inferEnvironment(root.parts, "", root.path) },
+      ];
     // `prod/blog` and `prod/shop` install one base twice, if each has a namespace of its own.
     const isInstance = (other: BuildRoot): boolean =>
       getFolder(other.path) === getFolder(root.path) && getNamespace(other) !== getNamespace(root);

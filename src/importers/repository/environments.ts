@@ -2,7 +2,7 @@ import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
-import { getFileName } from "./paths.js";
+import { getFileName, getFolder } from "./paths.js";
 
 const PRODUCTION = "prod";
 
@@ -14,14 +14,17 @@ const ENVIRONMENT_WORDS: ReadonlyMap<string, string> = new Map(
   [
     "prod production prd",
     "staging stage stg",
-    "dev development develop",
+    "dev development develop devel localdev",
     "test testing tst",
     "preprod preproduction",
     "nonprod nonproduction",
     "local localhost minikube",
-    ..."qa uat sandbox preview demo".split(" "),
+    ..."qa uat sandbox preview demo k3d".split(" "),
   ].flatMap((line) => line.split(" ").map((word) => [word, line.split(" ")[0]!] as const)),
 );
+
+/** The names of clouds and of their Kubernetes services. */
+export const CLOUD = /^(?:aws|azure|gcp|google|oci|digitalocean|hetzner|eks|aks|gke)$/i;
 
 /** Folders whose subfolders are environments, whatever these are called. */
 const ENVIRONMENTS_FOLDER = /^(environments?|envs?|overlays?|stages)$/i;
@@ -58,9 +61,12 @@ export const isForDevelopers = (name: string): boolean =>
 const isEnvironmentFolder = (folders: readonly string[], index: number): boolean =>
   ENVIRONMENTS_FOLDER.test(folders[index - 1] ?? "") && !SHARED_FOLDER.test(folders[index]!);
 
+/** Whether a folder is one of several environments by its place, as `overlays/eu` is. */
+export const isEnvironmentPath = (folder: string): boolean => isEnvironmentFolder(folder.split("/").slice(-2), 1);
+
 /** Folders whose contents are not what the repository deploys. */
 const SIDE_FOLDER =
-  /^(\..+|_?(([\w-]*[-_])?(examples|samples)|(example|sample)([-_]manifests)?|docs?|([\w-]*[-_])?tests?|__tests__|testdata|fixtures?|cassettes|e2e|hack|extras|contrib|experimental|vendor|third[-_]party|archived?|deprecated|old|backups?|templates?|tutorials?))$/i;
+  /^(\..+|_?(([\w-]*[-_])?(examples|samples)|(example|sample)([-_]manifests)?|docs?|([\w-]*[-_])?tests?|__tests__|testdata|fixtures?|cassettes|e2e|hack|extras|contrib|experimental|vendor|third[-_]party|archived?|deprecated|obsolete|unused|disabled|mocks?|old|backups?|templates?|tutorials?))$/i;
 
 /**
  * Returns the first folder of examples, tests or docs among the folders from the repository's root down.
@@ -110,13 +116,16 @@ export interface Deployable {
   readonly format: string;
   /** What it shares with its variants. */
   readonly origin: string;
+  /** What stands for it in a list of files. */
+  readonly file?: string;
   readonly environment: string | undefined;
+  readonly isGitOps?: boolean | undefined;
 }
 
 /** The environment that a repository is read for. */
 export interface SelectedEnvironment {
   readonly name: string;
-  /** Why it was selected: "it is the production environment". */
+  /** Why it was selected: "it is the only environment". */
   readonly why: string;
   readonly others: readonly string[];
 }
@@ -136,11 +145,15 @@ export function selectEnvironment(
   requested?: { readonly name: string; readonly by: string },
 ): SelectedEnvironment | EnvironmentError | undefined {
   const names = unique(deployables.flatMap(({ environment }) => environment ?? [])).sort();
+  const isReplaced = (other: string, name: string): boolean =>
+    other !== name && !filterByEnvironment(deployables, name).some(({ environment }) => environment === other);
   const select = (name: string, why: string): SelectedEnvironment => ({
     name,
     why,
-    others: names.filter((other) => !isPartOf(other, name)),
+    others: names.filter((other) => !isPartOf(other, name) || isReplaced(other, name)),
   });
+  const live = requested ? undefined : findGitOpsEnvironment(deployables);
+  if (live) return select(live, "Argo CD or Flux deploys it");
   const wanted = normalizeName(requested?.name ?? PRODUCTION);
   const matches = names.filter((name) => isPartOf(wanted, name));
   // A file for "prod" also applies to "prod-eu", so the most specific names are the candidates.
@@ -149,7 +162,7 @@ export function selectEnvironment(
       ? [wanted]
       : matches.filter((name) => name !== wanted);
   if (match !== undefined && rivals.length === 0)
-    return select(match, requested ? `${requested.by} selects it` : "it is the production environment");
+    return select(match, requested ? `${requested.by} selects it` : "production is the default");
   const reject = (message: string, suggestion: string | undefined): EnvironmentError => ({ message, suggestion });
   if (match !== undefined)
     return reject(`has several ${wanted} environments (${joinWithAnd([match, ...rivals])}); select one`, match);
@@ -173,6 +186,24 @@ export function selectEnvironment(
   return reject(`has the environments ${joinWithAnd(names)}, and none is clearly production; select one`, names[0]);
 }
 
+/**
+ * Finds the overlay that Argo CD or Flux deploys instead of those beside it, even if one of those is called production.
+ * An overlay that is named after another stage, such as `staging`, does not count.
+ */
+function findGitOpsEnvironment(deployables: readonly Deployable[]): string | undefined {
+  const named = deployables.filter(({ environment }) => environment);
+  const production = named.filter(({ environment }) => isPartOf(PRODUCTION, environment!));
+  if (production.some(({ isGitOps }) => isGitOps)) return undefined;
+  const parents = new Set(
+    (production[0] ? production : named).flatMap(({ file = "", isGitOps }) => (isGitOps ? [] : getFolder(file))),
+  );
+  const names = named
+    .filter(({ isGitOps, file = "" }) => isGitOps && isEnvironmentPath(file) && parents.has(getFolder(file)))
+    .map(({ environment }) => environment!)
+    .filter((name) => !findEnvironmentWord(name) && !isForDevelopers(name));
+  return names.find((name) => names.every((other) => isPartOf(name, other)));
+}
+
 /** Whether all words of one name are in another: `prod` is part of `prod-eu`. */
 const isPartOf = (part: string, whole: string): boolean =>
   part.split("-").every((word) => whole.split("-").includes(word));
@@ -190,9 +221,13 @@ function isMostlyShared(deployables: readonly Deployable[]): boolean {
   const shared = deployables.filter(({ environment }) => environment === undefined);
   const origins = new Set(shared.map(({ origin }) => origin));
   const named = deployables.filter(({ environment, origin }) => environment !== undefined && !origins.has(origin));
+  // A chart is a whole application, and the manifests for development beside it stand in for its databases.
+  const isFixture = ({ environment, format }: Deployable): boolean =>
+    environment === "local" ||
+    (format === "Kubernetes" && isForDevelopers(environment!) && shared.some((item) => item.format === "Helm"));
   return (
     [...groupBy(named, ({ environment }) => environment).values()].every(
-      (group) => group.length < shared.length || group[0].environment === "local",
+      (group) => group.length < shared.length || group.every(isFixture),
     ) && shared.length > 0
   );
 }

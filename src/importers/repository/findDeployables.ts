@@ -14,9 +14,10 @@ import { holdsOnlyComments, recognizeUnsupportedFile } from "../recognized/unsup
 import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import { mentionsSloFormat } from "../slo/detectSloFormat.js";
 import { terraformImporter } from "../terraform/importer.js";
-import { type Deployable, findSideFolder, inferEnvironment, stripEnvironmentFromPath } from "./environments.js";
+import { CLOUD, type Deployable, findSideFolder, inferEnvironment, stripEnvironmentFromPath } from "./environments.js";
 import { getFileName, getFolder, isInFolder } from "./paths.js";
 import type { Project, ProjectFormat, RepositoryFiles } from "./project.js";
+import { findRenderedTemplates } from "./renderedTemplates.js";
 import { isConfigFileName, type Repository, type SkippedFile } from "./walkTree.js";
 
 /** A project, or a file that is read on its own. */
@@ -70,13 +71,14 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
   for (const { name: format, find } of formats) {
     const found = find({ ...files, paths: files.paths.filter((path) => !claimed.has(path)) });
     for (const path of found.claimed) claimed.add(path);
-    for (const { path, variant, environment, isAddOn, render } of found.projects)
+    for (const { path, variant, environment, isAddOn, isGitOps, render } of found.projects)
       deployables.push({
         format,
         origin: path,
         file: variant ?? path,
         render,
         isAddOn,
+        isGitOps,
         ...locate(path, variant, format),
         ...(environment && { environment }),
       });
@@ -107,7 +109,25 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
       if (!locate(file).sideFolder) unreadable.push(error.problem);
     }
   }
-  return { deployables: dropAccidentalEnvironments(deployables), unsupported, unused, unreadable, scenarios };
+  const templates = findRenderedTemplates(
+    deployables.flatMap(({ format, file }) => (format === kubernetesImporter.name ? file : [])),
+    files,
+  );
+  for (const [file, rendered] of templates) unused.push({ file, reason: `a template, rendered as ${rendered}` });
+  const deployed = assignCloudFolders(
+    dropAccidentalEnvironments(deployables.filter(({ file }) => !templates.has(file))),
+  );
+  return { deployables: deployed, unsupported, unused, unreadable, scenarios };
+}
+
+/** If `aws` is an environment, the loose manifests in any folder of that name belong to it. */
+function assignCloudFolders(deployables: readonly RepositoryDeployable[]): RepositoryDeployable[] {
+  const clouds = new Set(deployables.flatMap(({ environment = "" }) => (CLOUD.test(environment) ? environment : [])));
+  return deployables.map((item) =>
+    item.environment || item.format !== kubernetesImporter.name
+      ? item
+      : { ...item, environment: item.file.split("/").findLast((folder) => clouds.has(folder)) },
+  );
 }
 
 /**

@@ -14,11 +14,12 @@ import {
   DEFAULT_ENVIRONMENT,
   type EnvironmentError,
   filterByEnvironment,
+  isForDevelopers,
   type SelectedEnvironment,
   selectEnvironment,
 } from "./environments.js";
 import { findDeployables, type RepositoryDeployable } from "./findDeployables.js";
-import { describeInstallations, listInstallationNames } from "./installations.js";
+import { addInstallations, describeInstallations, listInstallationNames } from "./installations.js";
 import { countChartWorkloads, countOwnServices, replaceLeftovers } from "./leftovers.js";
 import { getFileName, getFolder } from "./paths.js";
 import type { ProjectFormat } from "./project.js";
@@ -96,7 +97,7 @@ export function importRepository(
     const applicable = filterByEnvironment(deployables, environment?.name);
     const choices = reader.choose(applicable, requested);
     if (request && !requested.every((name) => applicable.some((item) => listInstallationNames(item).includes(name))))
-      return named as EnvironmentError;
+      return addInstallations(named as EnvironmentError, choices);
     const replaced = new Set(choices.flatMap(({ skipped }) => skipped));
     const selected = new Set(applicable.filter((item) => !replaced.has(item)));
     const { system, problems } = reader.read([...selected], composeProject);
@@ -116,7 +117,7 @@ export function importRepository(
     const considered = new Set(deployables);
     const explain = (item: RepositoryDeployable): string => {
       if (!isDeployed(item)) return `in a folder named ${item.sideFolder}; pass that folder to check it`;
-      if (item.isAddOn) return "optional, so read only if --env gives its name";
+      if (item.isAddOn) return "adds optional services; select it with --env";
       if (!considered.has(item)) return SECONDARY_COMPOSE_REASON;
       if (replaced.has(item)) return "another installation of the same services; select it with --env";
       return item.environment
@@ -139,10 +140,12 @@ export function importRepository(
       const role = hasApplication && classifyAuxiliaryRole({ name: getFileName(getFolder(file)) });
       return role ? [{ file, reason: `part of ${role}, which users do not depend on` }] : [];
     });
+    const isFixture = !options.environment && isForDevelopers(environment?.name ?? "");
     const isBesideChart =
       !system.services.some(isFromTerraform) &&
       unreadCharts.some(
-        ({ file }) => countChartWorkloads(getFolder(file), repository.files) > 2 * countOwnServices(system),
+        ({ file }) =>
+          countChartWorkloads(getFolder(file), repository.files) > (isFixture ? 1 : 2) * countOwnServices(system),
       );
     const isForTool = new Set(toolFiles.map(({ file }) => file));
     return {
@@ -189,7 +192,8 @@ function generalizeReasons(files: readonly SkippedFile[]): SkippedFile[] {
   }));
 }
 
-export const SECONDARY_COMPOSE_REASON = "a Compose file beside the real deployment; pass the file to check it";
+export const SECONDARY_COMPOSE_REASON =
+  "a Compose file beside the real deployment, used at most to find dependencies; pass the file to check it";
 
 const isFromTerraform = ({ at, pool }: ImportedService): boolean =>
   pool?.replaces !== undefined || /\.(tf|tofu|hcl|tfvars)(\.json)?$/.test(at.file);

@@ -1,8 +1,9 @@
 // Repositories often hold the same system several times: for each cloud, as one file and as a folder, or for
 // environments with unusual names. Such installations are recognized by the services that they define.
 
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, sumBy, unique } from "../../kernel/collections.js";
-import { DEFAULT_ENVIRONMENT, type SelectedEnvironment } from "./environments.js";
+import { CLOUD, DEFAULT_ENVIRONMENT, type EnvironmentError, type SelectedEnvironment } from "./environments.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
 import type { Footprint } from "./footprints.js";
 
@@ -18,7 +19,8 @@ interface Candidate extends Footprint {
 export interface InstallationChoice {
   readonly name: string;
   readonly other: string;
-  readonly isProduction: boolean;
+  /** Why it is preferred. */
+  readonly why: string;
   readonly skipped: readonly RepositoryDeployable[];
 }
 
@@ -47,9 +49,11 @@ export function chooseInstallations(
   const countRequested = ({ name, choices }: Candidate): number =>
     requested.filter((wanted) => wanted === name || choices.some((choice) => choice.name === wanted)).length;
   const hasEnvironment = ({ members }: Candidate): number => Number(members.some(({ environment }) => environment));
+  const isGitOps = ({ members }: Candidate): number => Number(members.some((item) => item.isGitOps));
   const byPreference = (a: Candidate, b: Candidate): number =>
     countRequested(b) - countRequested(a) ||
     hasEnvironment(b) - hasEnvironment(a) ||
+    isGitOps(b) - isGitOps(a) ||
     Number(b.isProduction) - Number(a.isProduction) ||
     Number(b.isExposed) - Number(a.isExposed) ||
     countServices(b) - countServices(a) ||
@@ -74,7 +78,13 @@ export function chooseInstallations(
       if (!winner) kept.push(rival);
       else {
         const skipped = [...rival.members, ...rival.choices.flatMap((choice) => choice.skipped)];
-        choices.push({ name: winner.name, other: rival.name, isProduction: winner.isProduction, skipped });
+        const why =
+          isGitOps(winner) > isGitOps(rival)
+            ? "Argo CD or Flux deploys it"
+            : winner.isProduction
+              ? "its settings call it production"
+              : "it is the fullest of several installations of the same services";
+        choices.push({ name: winner.name, other: rival.name, why, skipped });
       }
     }
     const whole = combine(name, [...kept, ...children.filter(({ services }) => services.length === 0)]);
@@ -97,10 +107,17 @@ export function describeInstallations(
   const others = unique([...choices.map(({ other }) => other), ...(environment?.others ?? [])]);
   if (request) return { name: request.name, why: `${request.by} selects it`, others };
   if (environment && environment.name !== DEFAULT_ENVIRONMENT) return { ...environment, others };
-  const why = first.isProduction
-    ? "its settings call it production"
-    : "it is the fullest of several installations of the same services";
-  return { name: first.name, why, others };
+  return { name: first.name, why: first.why, others };
+}
+
+/** Adds the installations to the error about a name that `--env` cannot select. */
+export function addInstallations(error: EnvironmentError, choices: readonly InstallationChoice[]): EnvironmentError {
+  const names = unique(choices.flatMap(({ name, other }) => [name, other])).sort();
+  if (names.length === 0) return error;
+  return {
+    message: `${error.message.replace(/; it has only one.*/, "")}; its installations are ${joinWithAnd(names)}`,
+    suggestion: error.suggestion ?? names[0],
+  };
 }
 
 const combine = (name: string, parts: readonly Candidate[]): Candidate => ({
@@ -118,8 +135,6 @@ const countServices = ({ services }: Footprint): number => new Set(services.map(
 
 const SHARED_PART = /^(?:bases?|common|shared|components)$/i;
 const REGION = /(?:east|west|north|south|central)-?\d|^(?:primary|secondary|dr)$/;
-
-const CLOUD = /^(?:aws|azure|gcp|google|oci|digitalocean|hetzner|eks|aks|gke)$/i;
 
 const hasOnlyManifests = ({ services }: Footprint): boolean =>
   services.every(({ namespace }) => namespace !== undefined);

@@ -31,6 +31,8 @@ export interface Project {
   readonly environment?: string | undefined;
   /** Set if its variant only adds optional services. It is then read only if `--env` names it. */
   readonly isAddOn?: boolean | undefined;
+  /** Set if an Argo CD Application or a Flux Kustomization in the repository names it or a part of it. */
+  readonly isGitOps?: boolean | undefined;
   /**
    * Evaluates it. Is called only if its environment is selected. The files read through `files` are listed as read.
    * A problem in one file goes into `notes.problems`, and the rest is still returned.

@@ -8,6 +8,7 @@ import {
   type ImportedDependency,
   type ImportedService,
 } from "../../shared/importedService.js";
+import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import { classifyAuxiliaryRole, findIngressControllerKind } from "../auxiliaryRoles.js";
 import { formatIngressHost, getServiceLabel } from "../hostNames.js";
 import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../storeKinds.js";
@@ -135,7 +136,7 @@ export function connectKubernetesServices(
     .filter(([name]) => !names.has(name))
     .map(([name, { at, origin }]) => createUnmodeledService(name, at, `${name}, the backend of ${origin}`));
   const byLocation = new Map(manifests.map((manifest) => [manifest.metadata.at, manifest]));
-  return [...services, ...balancers, ...missing].map((service) => {
+  return [...services, ...balancers, ...missing, ...listExternalClusters(manifests, names)].map((service) => {
     const workload = workloads.get(service.name);
     if (workload) return connect(service, workload);
     if (!service.stub?.isUnmodeled) return service;
@@ -151,6 +152,23 @@ export function connectKubernetesServices(
       auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole({ name: service.name, namespace }),
     };
   });
+}
+
+/** Lists the PostgreSQL clusters that are not in the files, but in which CloudNativePG creates a database. */
+function listExternalClusters(manifests: readonly KubernetesManifest[], names: ReadonlySet<string>): ImportedService[] {
+  const clusters = new Map<string, ImportedService>();
+  for (const { kind, tree, spec, namespace = "default" } of manifests) {
+    const { text, at } = spec.get("cluster", "name");
+    const name = extractLeadingIdentifier(text);
+    if (kind !== "Database" || !tree.get("apiVersion").text?.startsWith("postgresql.cnpg.io/")) continue;
+    if (name && ![...names].some((other) => other.split(/[/ ]/).includes(name)))
+      clusters.set(name, {
+        ...createUnmodeledService(name, at, `the PostgreSQL cluster named ${name}`),
+        engine: "PostgreSQL",
+        network: `namespace ${namespace}`,
+      });
+  }
+  return [...clusters.values()];
 }
 
 /** Creates the entry point for an exposed Service that selects copies of one workload, of which one is enough. */
