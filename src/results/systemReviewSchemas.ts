@@ -58,6 +58,9 @@ export const endToEndReviewSchema = z
         ...evidence,
       }),
     ),
+    otherUses: z
+      .array(z.object({ from: stringSchema, ...evidence }))
+      .describe("What else the settings and permissions of needed services name. Its downtime is not included."),
     services: z.array(
       z.object({
         name: stringSchema,

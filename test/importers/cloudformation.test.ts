@@ -127,7 +127,7 @@ describe("CloudFormation's resources", () => {
   Replica: { Type: "AWS::RDS::DBInstance", Condition: IsLarge }
   Absent: { Type: "AWS::RDS::DBInstance", Condition: IsOther }`,
     });
-    const assumption = "The condition IsLarge is false, because parameter Size has no default";
+    const assumption = "The condition IsLarge is assumed to be false, because parameter Size has no default";
     expect(names).toEqual(["Db", "Other"]);
     expect([find("Db").assumptions, find("Other").assumptions]).toEqual([[assumption], []]);
     expect(notes.omissions.map(({ text }) => text)).toEqual([`Replica, which a condition turns off. ${assumption}.`]);

@@ -6,6 +6,7 @@ import { explainUnknownValue, formatUnknownValue, listResourceReferences } from 
 /** What an intrinsic function can ask of the stack in which it is evaluated. */
 export interface EvaluationScope {
   readonly mappings: YamlConfigNode;
+  readonly includes: ReadonlyMap<string, YamlConfigNode> | undefined;
   evaluate(node: YamlConfigNode): YamlConfigNode;
   /** Evaluates `Ref`, or `Fn::GetAtt` if an attribute is given. The result is at `use` unless it has its own line. */
   resolve(use: YamlConfigNode, name: string, attribute?: string): YamlConfigNode;

@@ -7,7 +7,7 @@ import { getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { dropAlternativeStacks } from "./alternatives.js";
 import { toText } from "./intrinsicFunctions.js";
-import { type EvaluatedValue, Stack, type StackLinks, UNKNOWN_STACK_NAME } from "./stack.js";
+import { type EvaluatedValue, PARAMETER_STORE, Stack, type StackLinks, UNKNOWN_STACK_NAME } from "./stack.js";
 import type { Template } from "./template.js";
 
 /** Limits on the stacks that one template nests, directly or through others. */
@@ -15,6 +15,12 @@ const MAX_NESTED_STACKS = 200;
 const MAX_NESTING_DEPTH = 10;
 /** CloudFormation's own limit. */
 const MAX_EXPORT_NAME_LENGTH = 255;
+
+/** An export, or a parameter that a stack writes to the Parameter Store. */
+interface SharedValue {
+  readonly stack: Stack;
+  evaluate(): EvaluatedValue;
+}
 
 export const isNestedStack = (resource: YamlConfigNode): boolean =>
   /^AWS::(CloudFormation::Stack|Serverless::Application)$/.test(resource.get("Type").text ?? "");
@@ -36,7 +42,7 @@ function listBranches(resource: YamlConfigNode): YamlConfigNode[] {
  * @throws UnparsableFileError beyond the limits.
  */
 export function linkStacks(templates: readonly Template[], notes: ImportDiagnostics): Stack[] {
-  const exports = new Map<string, { stack: Stack; output: string }[]>();
+  const exports = new Map<string, SharedValue[]>();
   const links: StackLinks = { depth: 0, findExport: (name) => findExport(name, exports) };
   const findTemplate = indexTemplates(templates);
   const sameName = groupBy(templates, ({ file }) => getStackName(file));
@@ -58,9 +64,26 @@ export function linkStacks(templates: readonly Template[], notes: ImportDiagnost
     stack.template.root
       .get("Outputs")
       .entries.filter((output) => output.get("Export").exists && stack.checkCondition(output).holds)
-      .map((output) => ({ stack, output: output.key, name: stack.evaluate(output.get("Export", "Name")).node })),
+      .map((output) => ({
+        stack,
+        evaluate: () => stack.evaluateOutput(output.key),
+        name: stack.evaluate(output.get("Export", "Name")).node,
+      })),
   );
   for (const entry of exported) getOrCompute(exports, toText(entry.name), () => []).push(entry);
+  const stored = stacks.flatMap((stack) =>
+    stack.template.root
+      .get("Resources")
+      .entries.filter(
+        (resource) => resource.get("Type").text === "AWS::SSM::Parameter" && stack.checkCondition(resource).holds,
+      )
+      .map((resource) => ({
+        stack,
+        evaluate: () => stack.evaluate(resource.get("Properties", "Value")),
+        name: stack.evaluate(resource.get("Properties", "Name")).node,
+      })),
+  );
+  for (const entry of stored) getOrCompute(exports, PARAMETER_STORE + toText(entry.name), () => []).push(entry);
   return stacks;
 }
 
@@ -121,14 +144,11 @@ function expandStack(root: Stack, findTemplate: TemplateFinder, links: StackLink
  * Finds the export with this name. Most exports start with the name of their stack, which is in no template, so that
  * part matches anything. If that leaves several, the file that has the stack's name decides.
  */
-function findExport(
-  name: string,
-  exports: ReadonlyMap<string, readonly { stack: Stack; output: string }[]>,
-): EvaluatedValue | undefined {
+function findExport(name: string, exports: ReadonlyMap<string, readonly SharedValue[]>): EvaluatedValue | undefined {
   const tail = name.slice(-MAX_EXPORT_NAME_LENGTH);
   const patterns = [...tail.matchAll(/[-:]/g)].map(({ index }) => UNKNOWN_STACK_NAME + tail.slice(index));
   const matches = [name, ...patterns].map((pattern) => exports.get(pattern)).find(Boolean) ?? [];
   const named = matches.filter(({ stack }) => name.toLowerCase().includes(stack.name.toLowerCase()));
   const [match, second] = matches.length > 1 ? named : matches;
-  return match && !second ? match.stack.evaluateOutput(match.output) : undefined;
+  return match && !second ? match.evaluate() : undefined;
 }

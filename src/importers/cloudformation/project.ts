@@ -4,7 +4,7 @@ import { createYamlMapping } from "../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, maxBy, minBy } from "../../kernel/collections.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { inferEnvironment } from "../repository/environments.js";
-import { getFileName } from "../repository/paths.js";
+import { getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
 import { cloudFormationImporter } from "./importer.js";
 import { isSamConfig, parseSamOverrides } from "./samConfig.js";
@@ -24,7 +24,7 @@ interface ParameterFile {
 
 const SAMPLE = /(^|\/)(examples?|samples?)\//;
 
-/** Templates that have parameter files, such as `params/prod.json`. Any other template is read on its own. */
+/** Templates that have parameter files, such as `params/prod.json`, or include files. Any other template is read on its own. */
 export const cloudFormationProjectFormat: ProjectFormat = {
   name: cloudFormationImporter.name,
   find(files) {
@@ -32,13 +32,21 @@ export const cloudFormationProjectFormat: ProjectFormat = {
       .filter((file) => /\.(json|ya?ml|template)$/.test(file) || isSamConfig(file))
       .map((file) => ({ file, text: undefinedIfThrows(() => files.read(file)) ?? "" }));
     const parameterFiles = texts.flatMap(parseParameterFile);
-    if (parameterFiles.length === 0) return { projects: [], claimed: [] };
+    const including = texts.filter(
+      (source) => listIncludedFiles(source, files).length > 0 && isCloudFormationTemplate(source.text),
+    );
+    if (parameterFiles.length + including.length === 0) return { projects: [], claimed: [] };
     const findTemplate = indexByParameter(texts.filter(({ text }) => isCloudFormationTemplate(text)));
-    const groups = [...groupBy(parameterFiles, findTemplate)].flatMap(([template, all]) => {
+    const groups: { source: ImportedTextFile; variants: ParameterFile[] }[] = [
+      ...groupBy(parameterFiles, findTemplate),
+    ].flatMap(([template, all]) => {
       // A template that is deployed does not take its values from a sample.
       const variants = all.filter(({ file }) => !SAMPLE.test(file) || SAMPLE.test(template?.source.file ?? ""));
       return template && variants[0] ? [{ source: template.source, variants }] : [];
     });
+    for (const { file, text } of including)
+      if (!groups.some(({ source }) => source.file === file))
+        groups.push({ source: createImportedTextFile(file, text), variants: [] });
     return {
       projects: groups.flatMap(({ source, variants }) => listProjects(source, variants)),
       claimed: groups.flatMap(({ source, variants }) => [source.file, ...variants.map(({ file }) => file)]),
@@ -62,6 +70,13 @@ function parseParameterFile({ file, text }: ImportedTextFile): ParameterFile[] {
     ...root.get("Parameters").entries,
   ].filter((entry) => entry.text !== undefined);
   return entries.length > 0 ? [{ file, parameters: createYamlMapping(root, entries) }] : [];
+}
+
+/** Finds the files that a template includes, by their relative paths or, for uploaded ones, by their names. */
+function listIncludedFiles({ file, text }: ImportedTextFile, files: RepositoryFiles): string[] {
+  return [...text.matchAll(/AWS::Include[\s\S]{0,200}?([\w./-]{1,200}\.(?:ya?ml|json))/g)].flatMap(
+    ([, path]) => [path!, getFileName(path!)].map((name) => joinPath(getFolder(file), name)).find(files.has) ?? [],
+  );
 }
 
 const getStem = (path: string): string => getFileName(path).split(".")[0]!;
@@ -92,7 +107,8 @@ function listProjects(source: ImportedTextFile, variants: readonly ParameterFile
   const path = source.file;
   const render = (values?: ParameterFile) => (files: RepositoryFiles) => {
     for (const file of [path, values?.file ?? path]) files.read(file);
-    const rendered: ParameterizedTemplateFile = { ...source, parameters: values?.parameters };
+    const included = listIncludedFiles(source, files).map((file) => ({ file, text: files.read(file)! }));
+    const rendered: ParameterizedTemplateFile = { ...source, parameters: values?.parameters, included };
     return [rendered];
   };
   const projects = variants.map((values): Project => {

@@ -240,7 +240,11 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
       default_cache_behavior: [get("DistributionConfig.DefaultCacheBehavior")],
     }),
     "ApiGateway::RestApi": "aws_api_gateway_rest_api",
-    "ApiGateway::Method": (get) => ({ type: "aws_api_gateway_integration", uri: get("Integration.Uri") }),
+    "ApiGateway::Method": (get) => ({
+      type: "aws_api_gateway_integration",
+      uri: get("Integration.Uri"),
+      credentials: get("Integration.Credentials"),
+    }),
     "Route53::RecordSet": (get) => ({
       type: "aws_route53_record",
       alias: [{ name: get("AliasTarget.DNSName"), evaluate_target_health: get("AliasTarget.EvaluateTargetHealth") }],

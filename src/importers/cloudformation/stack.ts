@@ -1,6 +1,7 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { createYamlList, createYamlMapping, createYamlScalar } from "../../input/configFiles/yamlTreeEdits.js";
+import { getFileName } from "../repository/paths.js";
 import { formatResourceReference, formatUnknownValue, listResourceReferences } from "../terraform/valueMarkers.js";
 import {
   createUnknownNode,
@@ -29,6 +30,9 @@ export interface StackLinks {
   depth: number;
   findExport(name: string): EvaluatedValue | undefined;
 }
+
+/** Precedes the name of a stored parameter among those of the exports, which cannot contain a blank. */
+export const PARAMETER_STORE = "Parameter Store ";
 
 export const UNKNOWN_STACK_NAME = formatUnknownValue("the stack's name is chosen at deployment");
 
@@ -94,7 +98,7 @@ export class Stack {
       const [assumptions, causes] = [new Set<string>(), [] as string[]];
       const node = this.createScope(assumptions, causes).evaluate(definition);
       const cause = definition.exists ? causes[0] : "it is not defined";
-      if (cause) assumptions.add(`The condition ${name} is ${node.text === "true"}, because ${cause}`);
+      if (cause) assumptions.add(`The condition ${name} is assumed to be ${node.text === "true"}, because ${cause}`);
       return { node, assumptions: [...assumptions] };
     });
   }
@@ -103,8 +107,15 @@ export class Stack {
     const { key: name } = declaration;
     if (/^true$/i.test(declaration.get("NoEcho").text ?? ""))
       return unknown(declaration, `parameter ${name} is secret`);
-    if (declaration.get("Type").text?.startsWith("AWS::SSM::Parameter::Value"))
-      return unknown(declaration, `parameter ${name} comes from the Parameter Store`);
+    const value = this.evaluateArgument(declaration);
+    if (!declaration.get("Type").text?.startsWith("AWS::SSM::Parameter::Value")) return value;
+    const stored = this.links.findExport(PARAMETER_STORE + toText(value.node));
+    return stored ? flatten(stored) : unknown(declaration, `parameter ${name} comes from the Parameter Store`);
+  }
+
+  /** Evaluates what is passed for a parameter, or else its default. */
+  private evaluateArgument(declaration: YamlConfigNode): EvaluatedValue {
+    const { key: name } = declaration;
     const passed = this.parent?.resource.get("Properties", "Parameters", name) ?? this.template.parameters?.get(name);
     const given = passed && flatten((this.parent?.stack ?? this).evaluate(passed));
     if (given?.node.exists) return given;
@@ -148,6 +159,7 @@ export class Stack {
     };
     const scope: EvaluationScope = {
       mappings: this.template.root.get("Mappings"),
+      includes: this.template.includes,
       evaluate: (node) => {
         scope.charge(node, 1, node.text?.length);
         try {
@@ -199,6 +211,9 @@ function evaluateNode(node: YamlConfigNode, scope: EvaluationScope): YamlConfigN
   // An IAM statement has a `Condition` too, but that is a mapping.
   const isCall = call && (/^(Ref$|Fn::)/.test(call.key) || (call.key === "Condition" && call.text !== undefined));
   if (!isCall) return createYamlMapping(node, evaluateAll(entries));
+  const location = call.key === "Fn::Transform" ? scope.evaluate(call.get("Parameters", "Location")).text : undefined;
+  const included = location && scope.includes?.get(getFileName(location));
+  if (included) return scope.evaluate(included);
   const result =
     INTRINSIC_FUNCTIONS.get(call.key)?.(call, scope) ?? createUnknownNode(node, `hasim does not evaluate ${call.key}`);
   if (typeof result === "boolean") return createYamlScalar(node, String(result));

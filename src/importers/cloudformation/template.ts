@@ -3,6 +3,7 @@ import { parseTaggedYamlDocuments, type YamlConfigNode } from "../../input/confi
 
 import { stripJsonComments } from "../../input/yaml/cleanPastedText.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
+import { getFileName } from "../repository/paths.js";
 
 /** A parsed CloudFormation template. Its short tags are written out: `!Ref Vpc` is `{ Ref: Vpc }`. */
 export interface Template {
@@ -10,11 +11,14 @@ export interface Template {
   readonly root: YamlConfigNode;
   /** The values from a parameter file, by parameter name. */
   readonly parameters?: YamlConfigNode | undefined;
+  /** The files that `AWS::Include` inserts, by their names without a folder. */
+  readonly includes?: ReadonlyMap<string, YamlConfigNode>;
 }
 
-/** A template together with the values of one of its parameter files. */
+/** A template together with the values of one of its parameter files, and the files that it includes. */
 export interface ParameterizedTemplateFile extends ImportedTextFile {
   readonly parameters: YamlConfigNode | undefined;
+  readonly included: readonly ImportedTextFile[];
 }
 
 const RESOURCE_TYPE = /\bType["']?[ \t]{0,40}:\s{0,40}["']?AWS::\w{1,40}::\w/;
@@ -46,5 +50,11 @@ export function parseTemplate(source: ImportedTextFile): Template {
       source,
       "looks like a CloudFormation template, but has no top-level Resources section; check its indentation",
     );
-  return { file: source.file, root, parameters: (source as Partial<ParameterizedTemplateFile>).parameters };
+  const { parameters, included = [] } = source as Partial<ParameterizedTemplateFile>;
+  const includes = included.flatMap((file) =>
+    (undefinedIfThrows(() => parseTaggedYamlDocuments(file, expandShortTag)) ?? []).map(
+      (tree) => [getFileName(file.file), tree] as const,
+    ),
+  );
+  return { file: source.file, root, parameters, includes: new Map(includes) };
 }

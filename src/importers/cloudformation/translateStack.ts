@@ -9,6 +9,7 @@ import { groupBy, unique } from "../../kernel/collections.js";
 import { getFileName } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
+import { explainUnknownAttribute } from "../terraform/attributes.js";
 import type { TerraformResource } from "../terraform/parseResources.js";
 import { buildConfigNode, createTranslatedResource } from "../terraform/translatedResource.js";
 import { formatResourceReference, listResourceReferences } from "../terraform/valueMarkers.js";
@@ -42,7 +43,12 @@ export function translateStack(stack: Stack, notes: ImportDiagnostics): Terrafor
     }
     if (isNestedStack(declaration))
       notes.omit(at, `The nested stack ${key}, because its template is not in the files.`);
-    return translateResource(stack, declaration, condition.assumptions);
+    const translated = translateResource(stack, declaration, condition.assumptions);
+    const isApi = /Api$/.test(declaration.get("Type").text ?? "");
+    const isElsewhere = ["DefinitionUri", "BodyS3Location"].some((name) => declaration.get("Properties", name).exists);
+    if (isApi && (isElsewhere || explainUnknownAttribute(translated[0]!.values.get("body"))))
+      notes.omit(at, `What the OpenAPI definition of ${key} calls, because that file was not read.`);
+    return translated;
   });
   for (const [assumption, same] of groupBy(assumedAway, (item) => item.assumption)) {
     const names = formatDistinctNames(same.map(({ declaration }) => declaration.key));

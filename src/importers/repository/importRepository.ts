@@ -124,8 +124,11 @@ export function importRepository(
         ? `belongs to the environment ${item.environment}`
         : `${environment?.name} has its own version of it`;
     };
+    // A root module is not skipped if it was read with other variables.
+    const rootModules = new Set([...selected].flatMap(({ format, origin }) => (format === "Terraform" ? origin : [])));
     const skipped = contents.deployables
       .filter((item) => !selected.has(item) && !read.has(item.file))
+      .filter(({ format, file }) => format !== "Terraform" || !rootModules.has(file))
       .map((item) => ({ file: item.file, reason: explain(item) }));
     // Skaffold only deploys the manifests and charts that are read anyway.
     const unread = filterByEnvironment(

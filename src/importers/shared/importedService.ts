@@ -123,6 +123,8 @@ export interface ImportedService {
   readonly dependsOn?: readonly ImportedDependency[] | undefined;
   /** The addresses that it calls, beyond `dependsOn`. Each becomes an edge to a service of any format, or to an unknown one. */
   readonly calls?: readonly CalledAddress[] | undefined;
+  /** What its settings and permissions name besides the services of the system: a variable, or a product such as KMS. */
+  readonly otherUses?: readonly ImportEvidence[] | undefined;
   /** The host names, besides its own name, under which others call it: a container name, an RDS identifier. */
   readonly aliases?: readonly string[] | undefined;
   /** The product, if it stores data and is not a `managed` service that shows this: an image name or an engine. */

@@ -1,4 +1,5 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { createAssumedValue } from "../shared/importedService.js";
 import {
   createProviderDefault,
@@ -14,6 +15,7 @@ import {
   readInstanceType,
   readNodeCount,
 } from "./attributes.js";
+import { checkFailoverGroup } from "./azureFailoverGroups.js";
 import {
   ASYNC_REPLICATION_FIELDS,
   countAutoscaledInstances,
@@ -117,7 +119,12 @@ function readSingleServer(resource: TerraformResource): TerraformMachineGroup {
 }
 
 /** Reads an Azure SQL database. It always has a spare node, which is not charged for. */
-function readSqlDatabase({ values, at }: TerraformResource): TerraformMachineGroup | string {
+function readSqlDatabase(
+  resource: TerraformResource,
+  inventory: TerraformInventory,
+  notes: ImportDiagnostics,
+): TerraformMachineGroup | string {
+  const { values, at } = resource;
   if (values.get("create_mode").text?.endsWith("Secondary")) return "a geo-secondary, whose failover is not modeled";
   const sku = values.get("sku_name");
   // The DTU tiers, Basic and S0 to S3, cost a fraction of a vCore.
@@ -131,6 +138,12 @@ function readSqlDatabase({ values, at }: TerraformResource): TerraformMachineGro
     engine: "sqlserver",
     nodes: { value: 2, origin: "a primary and its spare", at },
     ...readZoneRedundancy(values.get("zone_redundant")),
+    ...(/^(?:Basic|S\d+)$/.test(sku.text ?? "") && {
+      spreadFix:
+        "Move to a vCore or Premium `sku_name`, because Basic and Standard cannot span zones, and set `zone_redundant = true`.",
+    }),
+    assumed: ["an Azure SQL database has two instances: its primary, and a spare that Azure keeps"],
+    findings: checkFailoverGroup(resource, inventory, notes),
     size: sku.exists ? createSize(sku, cores, cores * 5) : undefined,
     managed: { zonal: "azure-sql", redundant: "azure-sql-zone-redundant", instances: { value: 1, origin: "" } },
     fix: "",
@@ -200,6 +213,7 @@ export function readWebApp(resource: TerraformResource, inventory: TerraformInve
     label: "App Service",
     role: "containers",
     managed: { zonal: "azure-app-service" },
+    assumed: ["App Service itself is down as often as its SLA allows, which more instances do not change"],
     isReplaced: true,
     fix: `Set ${formatScaleFix(minimums, "worker_count")} and \`zone_balancing_enabled = true\` on its plan, which must be a Premium one.`,
   } as const;

@@ -1,3 +1,4 @@
+import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
@@ -244,6 +245,21 @@ function listShortNames(resource: TerraformResource): string[] {
     .flatMap(listKnownNames);
 }
 
+/** Says so if a finding rests on the default of a variable, which a pipeline may override. */
+function nameDecidingDefault({ defaults }: TerraformInventory, finding: ConfigFinding): ConfigFinding {
+  const variable = defaults?.get(formatSourceLocation(finding.at));
+  if (!variable) return finding;
+  const { name, flag } = variable;
+  // The block that a fix would add exists, and the variable turns it on.
+  const change =
+    flag === undefined ? finding.change : finding.change.replace(/^Add `\w+ \{[^`]*`/, `Set \`${name} = ${!flag}\``);
+  return {
+    ...finding,
+    text: `${finding.text} This assumes the default of the variable \`${name}\`.`,
+    change: change.includes(`\`${name} `) ? change : `${change} The variable to change is \`${name}\`.`,
+  };
+}
+
 function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudComponent {
   const { root, resources, type } = draft;
   const store = draft.groups[0]?.role === "machines" ? findHostedStore(draft.address) : undefined;
@@ -266,11 +282,13 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
     isSpot: groups.some(({ isSpot }) => isSpot),
     service: {
       ...service,
-      findings: service.findings?.map((finding) => ({
-        ...finding,
-        text: finding.text.startsWith(`${address} `) ? name + finding.text.slice(address.length) : finding.text,
-        change: fixes?.[finding.code] ?? finding.change,
-      })),
+      findings: service.findings?.map((finding) =>
+        nameDecidingDefault(root.inventory, {
+          ...finding,
+          text: finding.text.startsWith(`${address} `) ? name + finding.text.slice(address.length) : finding.text,
+          change: fixes?.[finding.code] ?? finding.change,
+        }),
+      ),
       hosts: readNames(["private_ip"]),
       aliases:
         kind === "database" || kind === "cache"

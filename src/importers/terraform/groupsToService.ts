@@ -241,7 +241,7 @@ function buildDesign(group: TerraformMachineGroup, nodes: ImportedValueWithOrigi
   if (nodes.value === 1) return { design: "sharesLoad", fields: { nodes, ...(isReplaced && STATELESS) } };
   const need = createAssumedValue(
     Math.floor(nodes.value / 2),
-    "half of a service's instances, rounded down, can carry its full load",
+    "a service stays up while half of its instances are up (1 of 2 or 3, 2 of 4 or 5)",
   );
   return {
     design: "sharesLoad",

@@ -8,6 +8,7 @@ import { formatLocalName, translateName } from "./attributes.js";
 import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
 import { type CloudComponent, MACHINE_GROUP_READERS, readComponents, type TerraformRoot } from "./components.js";
 import { translateWorkloads } from "./kubernetes/translateWorkloads.js";
+import { findProductByPrefix, findProductByType } from "./links/cloudProducts.js";
 import { connectComponents } from "./links/connectComponents.js";
 import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND } from "./parseResources.js";
 import { findServiceType, guessStoreType } from "./serviceTypes.js";
@@ -59,6 +60,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   const byRoot = groupBy(kept, ({ root }) => root);
   for (const [i, root] of roots.entries()) noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, notes);
   noteUnmodeledItems(kept, leftOut, notes);
+  noteEnabledApis(roots, kept, notes);
   if (!kept.some(({ service }) => service.kubernetesNodes)) noteExternalCluster(roots, notes);
   return withGatewayFindings(roots, kept);
 }
@@ -107,7 +109,7 @@ const SCALING_SCHEDULE_TYPE = /^aws_(?:appautoscaling_scheduled_action|autoscali
 
 /** Matches resource types that serve traffic, unlike networks, rules and roles. */
 const SERVING_TYPE =
-  /_(lb|(nat|application)_gateway|accelerator|cluster|instance(_v\d)?|server|virtual_machine|domain|broker|cache|function|app|api|release|deployment|state_machine|user_pool|database|queue|key_vault|(search|signalr|web)_service|workers?_script)$/;
+  /_(lb|(nat|application)_gateway|accelerator|cluster|instance(_v\d)?|server|virtual_machine|domain|broker|cache|function|app|api|release|deployment|state_machine|user_pool|database|queue|key_vault|(search|signalr|web)_service|cognitive_account|db_proxy|linked_server|replication_configuration|(?<=azurerm_)firewall|workers?_script)$/;
 /** Types that match, but are parts of a service that is read. */
 const PART_TYPE =
   /^(aws_(ecs|docdb)_cluster|aws_api_?gateway(v2)?_deployment|aws_codedeploy_app|azurerm_(ms)?sql_server|azurerm_api_management_api|\w+_(custom|pool)_domain|\w*(sql|server|flexible|spanner|mongo|catalog|athena|redis_enterprise)_database|azurerm_\w+_queue)$/;
@@ -159,6 +161,32 @@ function noteRootLimits(
       "Scheduled scaling. Time for which it leaves no instance running is not counted as downtime.",
     );
   if (others[0]) notes.omit(others[0].at, `Outages and cost of ${unique(kinds).join(", ")}.`);
+}
+
+/** Names the Google Cloud APIs for applications that are enabled, but that no resource or permission accounts for. */
+function noteEnabledApis(
+  roots: readonly TerraformRoot[],
+  kept: readonly CloudComponent[],
+  notes: ImportDiagnostics,
+): void {
+  const named = new Set([
+    ...kept.flatMap(({ service }) => service.otherUses?.map(({ origin }) => origin) ?? []),
+    ...kept.map(({ resources }) => findProductByType(resources[0]!.type)?.title),
+  ]);
+  const enabled = roots
+    .flatMap(({ inventory }) => inventory.resources)
+    .flatMap(({ type, values }) =>
+      type === "google_project_service" ? [values.get("service")] : values.get("activate_apis").items,
+    )
+    .flatMap(({ text = "", at }) => {
+      const title = findProductByPrefix(text.replace(".googleapis.com", ""))?.title;
+      return title && title !== "Cloud Storage" && !named.has(title) ? [{ title, at }] : [];
+    });
+  if (enabled[0] && kept[0])
+    notes.omit(
+      enabled[0].at,
+      `Outages of APIs that the project enables: ${unique(enabled.map(({ title }) => title)).join(", ")}.`,
+    );
 }
 
 const CLUSTER_TYPE = /^(aws_eks|google_container|\w+_kubernetes)_cluster$/;

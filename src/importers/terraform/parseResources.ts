@@ -50,6 +50,14 @@ export interface TerraformResource {
   };
 }
 
+/** A variable of a root module that no file sets. */
+export interface VariableDefault {
+  readonly name: string;
+  readonly at: SourceLocation;
+  /** The default, if it is true or false. */
+  readonly flag?: boolean;
+}
+
 /** The resources of a Terraform plan or state. */
 export interface TerraformInventory {
   readonly resources: readonly TerraformResource[];
@@ -58,6 +66,8 @@ export interface TerraformInventory {
   readonly changes: readonly YamlConfigNode[];
   /** For source code: the root module's outputs, by name. */
   readonly outputs?: YamlConfigNode;
+  /** For source code: the defaults that decide values, by the `file:line` of those values. */
+  readonly defaults?: ReadonlyMap<string, VariableDefault>;
 }
 
 /**

@@ -21,7 +21,12 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
       const { text = "", at } = values.get("account_replication_type");
       const fix = { account_replication_type: text.replace(/L?RS$/, "ZRS") };
       return /^(?:LRS|(?:RA)?GRS)$/.test(text)
-        ? report("one-zone", at, `uses ${text}, ${oneZone} Its figure does not include that.`, fix)
+        ? report(
+            "one-zone",
+            at,
+            `uses ${text}, ${oneZone} Its downtime above comes from the SLA, and leaves those outages out.`,
+            fix,
+          )
         : [];
     }
     case "google_filestore_instance": {

@@ -6,7 +6,7 @@ import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelp
 import { groupBy } from "../../kernel/collections.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
-import { muted, paragraph, preformatted, type Section, titledSection } from "../format/document.js";
+import { list, muted, paragraph, preformatted, type Section, titledSection } from "../format/document.js";
 import { measureLine, wrapInline } from "../format/wrapInline.js";
 import { hasOnlyStores } from "./endToEndText.js";
 import { formatDowntime } from "./findingText.js";
@@ -190,6 +190,45 @@ function describeUncounted({ services }: EndToEndReview, optional: ReadonlySet<s
     .join("; ");
 }
 
+/** Without `--details`, more lines of other uses than this become one, and a line names at most this many. */
+const MAX_USE_LINES = 6;
+const MAX_USES_PER_LINE = 24;
+
+/** Lists what the needed services use besides each other, with one line for the services that use the same. */
+function buildOtherUsesSection({ otherUses }: EndToEndReview, isDetailed: boolean): Section {
+  if (otherUses.length === 0) return [];
+  const folder = findCommonFolder(otherUses.map(({ file }) => file));
+  const describe = (uses: EndToEndReview["otherUses"]): string => {
+    const distinct = [...groupBy(uses, ({ evidence }) => evidence).values()].map(([first]) => first);
+    const shown = isDetailed ? distinct : distinct.slice(0, MAX_USES_PER_LINE);
+    const byFile = [...groupBy(shown, ({ file }) => file)].map(([file, same]) =>
+      [
+        ...groupBy(
+          same.toSorted((a, b) => a.line - b.line),
+          ({ line }) => line,
+        ),
+      ]
+        .map(
+          ([line, group], i) =>
+            `${group.map(({ evidence }) => evidence).join(", ")} (${i === 0 ? file.slice(folder.length) : ""}:${line})`,
+        )
+        .join(", "),
+    );
+    const hidden = distinct.length - shown.length;
+    return `${formatDistinctNames(uses.map(({ from }) => from))}: ${byFile.join("; ")}${hidden > 0 ? `; and ${hidden} more (--details lists them)` : ""}`;
+  };
+  const alike = groupBy([...groupBy(otherUses, ({ from }) => from).values()], (uses) =>
+    uses.map(({ evidence }) => evidence).join(),
+  );
+  const groups = [...alike.values()].map((same) => same.flat());
+  const isMerged = !isDetailed && groups.length > MAX_USE_LINES;
+  return titledSection(
+    "Also in their settings and permissions, but not counted",
+    ...(folder ? [paragraph(`Files are in ${folder}`, { indent: 2 })] : []),
+    list(isMerged ? [`Among ${describe(otherUses)}`] : groups.map(describe)),
+  );
+}
+
 /**
  * Builds the tree of what the entry points need, and the list of the services that they do not need.
  * @param isDetailed whether every edge has its own row.
@@ -211,7 +250,7 @@ export function buildDependencySections(
       "Azure's multi-tenant services are estimated from their SLAs, which gives more downtime than the outage records used for AWS and Google Cloud.",
     "The total counts an outage once, even if it hits several services.",
     rows.length < size && "--details shows the line of every dependency.",
-    "To correct this tree, use hasim.yaml.",
+    "To add or remove a dependency, write a hasim.yaml (see docs/reference/hasim-yaml.md).",
   );
   return [
     rows.length === 0
@@ -224,5 +263,6 @@ export function buildDependencySections(
       uncounted !== "" && paragraph(`Not counted: ${uncounted}.`, { indent: 2 }),
       rows.length > 0 && paragraph(muted(legend.join(" ")), { indent: 2 }),
     ),
+    buildOtherUsesSection(endToEnd, isDetailed),
   ];
 }

@@ -105,7 +105,7 @@ function describeAvailability({ downtimePerYear, unmodeled, entryPoints }: EndTo
   if (downtimePerYear < SIX_NINES) return unmodeled.length > 0 ? undefined : "above 99.9999%";
   const scope =
     entryPoints.length > 1
-      ? ` for all ${entryPoints.length} together (at least one is down for ${formatSeconds(downtimePerYear)}/year)`
+      ? ` for ${entryPoints.length === 2 ? "both" : `all ${entryPoints.length}`} together (at least one is down for ${formatSeconds(downtimePerYear)}/year)`
       : "";
   return `${unmodeled.length > 0 ? "at most " : ""}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`;
 }

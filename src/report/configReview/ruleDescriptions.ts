@@ -256,6 +256,16 @@ const RULES: Readonly<Record<string, readonly [title: string, description: strin
     "A constraint from a manual move or ban is still in force.",
     "Clear the constraint.",
   ],
+  "listener-bypassed": [
+    "Clients bypass the failover group",
+    "A connection string names the primary server, so its clients do not follow a failover.",
+    "Connect to the failover group's listener.",
+  ],
+  "manual-region-failover": [
+    "Failover to the other region is manual",
+    "The secondary database takes over only when an operator starts the failover.",
+    "Alert on the outage and rehearse the failover.",
+  ],
   "no-automatic-failover": [
     "No automatic failover",
     "No node takes over without an operator.",

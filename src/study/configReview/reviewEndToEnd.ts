@@ -51,6 +51,14 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
         evidence: origin,
       })),
     ),
+    otherUses: [
+      ...system.services.filter(({ name }) => needed.has(name)),
+      ...listNeededUnmodeledServices(system),
+    ].flatMap(({ name: from, otherUses = [], dependsOn = [] }) =>
+      otherUses
+        .filter(({ origin }) => !dependsOn.some((edge) => edge.origin.split(";")[0] === origin))
+        .map(({ at, origin }) => ({ from, ...at, evidence: origin })),
+    ),
     services: system.services.map(({ name, auxiliaryRole }) => ({
       name,
       isNeeded: needed.has(name),

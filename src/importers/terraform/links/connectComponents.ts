@@ -21,6 +21,7 @@ import { addDnsRouting } from "./dnsRouting.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
 import { addMissingTargets } from "./missingTargets.js";
 import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
+import { listOtherUses } from "./otherUses.js";
 import { ResourceLinks } from "./resourceLinks.js";
 import {
   ACCESS_HOST,
@@ -30,6 +31,7 @@ import {
   findAuxiliaryRole,
   findExposure,
   findNonProductionCopies,
+  findPublicBuckets,
   ONE_OFF,
 } from "./roles.js";
 import { readIngressRules } from "./securityGroups.js";
@@ -104,6 +106,11 @@ export function connectComponents(
   for (const { from, edge } of hosted) edges.add(from, edge);
   const served = addClusterEdges(components.filter(isServing), exposures, edges);
 
+  // A public bucket must not take the place of applications whose own entry points are not in the files.
+  const mayAddBuckets = exposures.size > 0 || !own.some((other) => isServing(other) && callsOthers(other.kind));
+  const buckets = new Map(mayAddBuckets ? [...findPublicBuckets(graph)].filter(([bucket]) => isServing(bucket)) : []);
+  for (const [bucket, grant] of buckets) if (!exposures.has(bucket)) exposures.set(bucket, grant);
+
   const isCalled = (component: CloudComponent) => edges.listCallers(component).some(isServing);
   const isLeftOut = (component: CloudComponent): boolean => {
     const { service, isOptional } = component;
@@ -119,7 +126,9 @@ export function connectComponents(
   const findEntry = (component: CloudComponent): ImportEvidence | undefined => {
     const { at, kubernetesNodes } = component.service;
     // A public service is an entry point even if a background job calls it too.
-    const callers = edges.listCallers(component).filter(isServing);
+    const callers = edges
+      .listCallers(component)
+      .filter((from) => isServing(from) && (from.kind === "front" || !buckets.has(component)));
     if (callers.some((from) => !exposures.has(component) || from.kind === "front" || reached.has(from)))
       return undefined;
     // A cluster's own load balancers are created by its workloads, and are not in the files.
@@ -146,6 +155,7 @@ export function connectComponents(
         ...component.service,
         dependsOn: listDependencies(component, edges, leftOut, locate),
         calls: added.includes(component) ? [] : listCalls(component, graph, edges),
+        otherUses: added.includes(component) ? [] : listOtherUses(component, graph, edges),
         exposedBy: locateEntry(component),
         auxiliaryRole: roles.get(component),
         // Nobody runs two bastion hosts.

@@ -52,7 +52,7 @@ export class Dependencies {
 }
 
 /** Variables for an address that a service only compares, or hands to browsers. */
-const NOT_CALLED =
+export const NOT_CALLED =
   anyWord(`cors origins? allow(?:ed)? trusted csrf cookie redirects? callback logout cdn cloudfront assets?
   (?:front-?end|client|site|ui|web|app|public)-(?:base-)?(?:ur[il]s?|domain|host)`);
 
@@ -99,8 +99,11 @@ const isBackendPool = ({ type, values }: TerraformResource): boolean =>
   BACKEND_POOLS.test(type) ||
   ["backend_address_pool", "backend_pool"].some((key) => values.get(key).items.length === 1);
 
+/** APIs that can call a table or a queue themselves. */
+const API_TYPE = /^aws_(?:appsync|api_?gateway)/;
+
 function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
-  const isDataSource = to.kind === "database" && links[0]!.from.type.startsWith("aws_appsync_");
+  const isDataSource = to.kind === "database" && API_TYPE.test(links[0]!.from.type);
   if (!isDataSource && !callsOthers(to.kind) && to.kind !== "storage" && to.kind !== "queue") return undefined;
   const pool = links.findLast(({ from }) => isBackendPool(from))?.from;
   const { at, key } = pool ? links.at(-1)! : links[0]!;
@@ -168,7 +171,7 @@ export function addPermittedEdges(
   edges: Dependencies,
 ): void {
   const found = components
-    .filter(({ kind }) => kind === "application" || kind === "function")
+    .filter(({ kind, resources }) => kind === "application" || kind === "function" || API_TYPE.test(resources[0]!.type))
     .flatMap((from) =>
       graph.findRoutes(graph.listMembers(from), [PERMISSIONS, LAUNCH_SETTINGS, CONNECTORS]).flatMap(({ to, links }) => {
         // A remote module creates its own role from the policy that it is given.

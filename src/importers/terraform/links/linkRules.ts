@@ -64,14 +64,18 @@ export const REVERSED: readonly ReferencePattern[] = [
   reference("aws_db_proxy_(?:target|default_target_group)", "db_proxy_name", "aws_db_proxy"),
   reference("\\w+_secret_version", "secret_id secret", "aws_secretsmanager_secret google_secret_manager_secret"),
   reference("aws_iam_(?:role_)?policy(?:_attachment)?", "roles?", "aws_iam_role"),
-  reference("google_(?:storage|pubsub|spanner)_\\w+_iam_(?:member|binding)", "members?", "google_service_account"),
+  reference(
+    "google_(?:project|(?:storage|pubsub|spanner|kms|secret|bigquery)_\\w+)_iam_(?:member|binding)",
+    "members?",
+    "google_service_account",
+  ),
   reference("google_compute_\\w+_group_manager", "target_pools", "google_compute_target_pool"),
   reference("google_compute_(?:instance|forwarding_rule)", "network_interface ip_address", "google_compute_address"),
   reference("azurerm_(?:ms)?sql_database", "server_(?:id|name)", "azurerm_(?:ms)?sql_server"),
   reference(
     "azurerm_(?:cosmosdb_sql_)?role_assignment",
     "principal_id",
-    "azurerm_\\w+_(?:app|service|machine|set|identity|consumption)",
+    "azurerm_\\w+_(?:app|service|machine|set|identity|consumption) module",
   ),
   reference("azurerm_cdn_frontdoor_origin", "cdn_frontdoor_origin_group_id", "azurerm_cdn_frontdoor_origin_group"),
   reference("azurerm_traffic_manager_\\w*endpoint", "profile_(?:id|name)", "azurerm_traffic_manager_profile"),
@@ -101,7 +105,7 @@ export const CONNECTORS = anyType(`aws_a?lb_target_group(?:_attachment)? aws_(?:
   aws_secretsmanager_secret(?:_version)? aws_ssm_parameter template_file (?:template_)?cloudinit_config
   azurerm_key_vault_secret azurerm_(?:ms)?sql_server azurerm_network_interface(?:_\\w+_pool_association)?
   azurerm_public_ip azurerm_private_endpoint azurerm_cdn_frontdoor_origin azurerm_traffic_manager_\\w*endpoint
-  azurerm_lb_backend_address_pool_address hcloud_load_balancer_target google_compute_address
+  azurerm_lb_backend_address_pool_address hcloud_load_balancer_target google_compute_(?:address|forwarding_rule)
   google_compute_(?:region_)?(?:backend_(?:service|bucket)|network_endpoint_group) google_compute_(?:instance_group|target_pool)
   google_secret_manager_secret(?:_version)? kubernetes_(?:secret|config_map)(?:_v1)?`);
 
@@ -130,7 +134,7 @@ const IGNORED_ATTRIBUTES =
 export const isIgnoredPath = (path: readonly string[]): boolean =>
   IGNORED_ATTRIBUTES.test(path[0] ?? "") ||
   /^conditions?$/.test(path[0] ?? "") ||
-  path.some((key) => key === "redirect" || key === "redirect_config");
+  path.some((key) => /^(?:redirect(?:_config)?|responses|response_parameters)$/.test(key));
 
 /** Attributes that other resources copy without using the resource that they come from. */
 export const INCIDENTAL_ATTRIBUTES = anyType(

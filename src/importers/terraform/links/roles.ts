@@ -100,6 +100,21 @@ export const admitsOnlyAdmins = ({ service }: CloudComponent, rules: readonly In
   rules.length > 0 &&
   rules.every((rule) => rule.isForAdmins);
 
+/** Finds the buckets that anyone may read, each with the grant that says so. */
+export function findPublicBuckets(graph: ServiceGraph): Map<CloudComponent, ImportEvidence> {
+  const grants = graph.links.resources.filter(
+    (resource) =>
+      /^(?:google_storage_bucket_iam_\w+|aws_s3_bucket(?:_acl)?)$/.test(resource.type) &&
+      graph.links.listSettings(resource).some(({ text }) => text === "allUsers" || text === "public-read"),
+  );
+  return new Map(
+    grants.flatMap((grant) => {
+      const bucket = graph.findOwner(grant) ?? graph.findRoutes([grant], [])[0]?.to;
+      return bucket?.kind === "storage" ? [[bucket, { at: grant.at, origin: "anyone may read it" }] as const] : [];
+    }),
+  );
+}
+
 /** Parts that publish their service. */
 const PUBLISHING_PARTS = /^aws_(?:lambda_function_url|s3_bucket_website_configuration)$/;
 

@@ -5,6 +5,7 @@ import { getFileName, getFolder } from "../../repository/paths.js";
 import type { EvaluatedTerraformFile } from "../parseResources.js";
 import { NodeWriter } from "./configNodes.js";
 import { compareTexts, toEntries } from "./conversions.js";
+import { DecidingVariables } from "./decidingVariables.js";
 import type { EvaluationBudget } from "./limits.js";
 import { ModuleInstance } from "./moduleInstance.js";
 import { findTopFolder, getRelativePath } from "./moduleSource.js";
@@ -67,14 +68,18 @@ export function instantiateRootModule(
     );
     return !attributes.has("default") || Boolean(byDefault && selected && byDefault !== selected);
   };
-  return new ModuleInstance({ loader, budget, folder, workspace: assumeName("terraform.workspace") }, definition, {
-    address,
-    depth: 0,
-    assumptions,
-    readVariable: (variable) =>
-      readVariable(variable) ?? (isUnsetEnvironment(variable) ? assumeName(`var.${variable}`) : undefined),
-    readProvider: readProvider ?? (() => undefined),
-  });
+  return new ModuleInstance(
+    { loader, budget, folder, workspace: assumeName("terraform.workspace"), deciding: new DecidingVariables() },
+    definition,
+    {
+      address,
+      depth: 0,
+      assumptions,
+      readVariable: (variable) =>
+        readVariable(variable) ?? (isUnsetEnvironment(variable) ? assumeName(`var.${variable}`) : undefined),
+      readProvider: readProvider ?? (() => undefined),
+    },
+  );
 }
 
 /** Lists the resources of root modules, and the outputs that only one of them has. */
@@ -97,7 +102,14 @@ export function buildEvaluatedFile(
     .filter(([, same]) => same.length === 1)
     .map(([key, [[, value]]]) => [key, writer.write(value, [key], at)] as const);
   const configuration = new YamlConfigNode("", at, undefined);
-  const inventory = { resources, configuration, changes: [], outputs: new YamlConfigNode("", at, new Map(outputs)) };
+  const defaults = new Map(roots.flatMap((root) => [...(root.defaults ?? [])]));
+  const inventory = {
+    resources,
+    defaults,
+    configuration,
+    changes: [],
+    outputs: new YamlConfigNode("", at, new Map(outputs)),
+  };
   return { file, text: "", importer: "Terraform", inventory };
 }
 

@@ -3,6 +3,7 @@ import { memoize } from "../../../kernel/memoize.js";
 import { joinPath } from "../../repository/paths.js";
 import type { TerraformResource } from "../parseResources.js";
 import { type BlockInstance, evaluateMember, expandBlock } from "./blocks.js";
+import type { DecidingVariables } from "./decidingVariables.js";
 import { evaluate, evaluateOrUnknown, unknownIfInvalid } from "./evaluateExpression.js";
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
 import { createLimitError, type EvaluationBudget, MAX_MODULE_DEPTH } from "./limits.js";
@@ -21,6 +22,7 @@ interface RootContext {
   readonly budget: EvaluationBudget;
   readonly folder: string;
   readonly workspace: Value;
+  readonly deciding: DecidingVariables;
 }
 
 /** What a module gets from its caller. */
@@ -89,12 +91,20 @@ export class ModuleInstance implements EvaluatedInstance {
     this.value = createValue(this.outputs);
   }
 
+  get defaults(): DecidingVariables["defaults"] {
+    return this.root.deciding.defaults;
+  }
+
   listResources(): TerraformResource[] {
-    const { assumptions } = this.inputs;
-    return [...this.definition.blocks].flatMap(([key, block]) => {
+    const { assumptions, depth } = this.inputs;
+    const { deciding, loader } = this.root;
+    const all = [...this.definition.blocks].flatMap(([key, block]) => {
       if (!/^(resource|data|module)$/.test(block.type)) return [];
       this.scope.budget.spendSteps(1, block.at);
       this.blockValues.get(key);
+      if (this.instances.get(block)!.length === 0)
+        deciding.addTurnedOff(block, this.scope, this.listCalledTypes(block));
+      else if (block.type === "resource") deciding.addConditions(block, this.scope);
       const resources = this.instances
         .get(block)!
         .flatMap((instance) => instance.listResources())
@@ -105,6 +115,18 @@ export class ModuleInstance implements EvaluatedInstance {
         assumptions: unique([...assumptions, ...(resource.assumptions ?? [])]),
       }));
     });
+    if (depth === 0) deciding.noteTurnedOff(loader.notes);
+    return all;
+  }
+
+  /** Lists the resource types in the local module that a block calls, without parsing that module. */
+  private listCalledTypes({ type, attributes }: Block): string[] {
+    const { loader } = this.root;
+    const source = type === "module" ? getStaticText(attributes.get("source")) : undefined;
+    const folder = source && findModuleFolder(loader.folders, this.definition.folder, source);
+    return (loader.folders.get(folder ?? "") ?? []).flatMap(
+      (file) => loader.readText(file)?.text.match(/(?<=^resource ")\w+/gm) ?? [],
+    );
   }
 
   private createNamespace(name: string): Value | undefined {
@@ -147,6 +169,7 @@ export class ModuleInstance implements EvaluatedInstance {
       block.attributes.get("type"),
     ];
     if (!value) return createUnknown(`var.${name} has no default`, block.at);
+    if (isUnset && this.inputs.depth === 0) this.root.deciding.addDefault(name, value);
     if (!type) return value;
     const at = value.at ?? block.at;
     this.scope.budget.spendSteps(value.size, at);

@@ -1,6 +1,6 @@
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { unique } from "../../../kernel/collections.js";
-import type { TerraformResource } from "../parseResources.js";
+import type { TerraformInventory, TerraformResource } from "../parseResources.js";
 import { formatResourceReference } from "../valueMarkers.js";
 import { type BlockInstance, evaluateMember, listMemberNames } from "./blocks.js";
 import { NodeWriter } from "./configNodes.js";
@@ -13,6 +13,8 @@ import { createValue, isList, LazyObject, replaceData, type Value } from "./valu
 export interface EvaluatedInstance {
   /** What a reference to it evaluates to. */
   readonly value: Value;
+  /** For a root module, complete once its resources are listed. */
+  readonly defaults?: TerraformInventory["defaults"];
   listResources(): TerraformResource[];
 }
 

@@ -1,7 +1,9 @@
 import { groupBy } from "../../../kernel/collections.js";
+import { inferEnvironment } from "../../repository/environments.js";
 import { getFileName, getFolder } from "../../repository/paths.js";
 import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../../repository/project.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
+import { findComparedEnvironments } from "./comparedEnvironments.js";
 import { evaluateOrUnknown } from "./evaluateExpression.js";
 import { evaluateRootModule } from "./evaluateRootModule.js";
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
@@ -58,8 +60,9 @@ function findProjects(parser: HclParser, cache: ParseCache, files: RepositoryFil
   const loader = createLoader(files);
   const readText = (path: string): string => loader.readText(path)?.text ?? UNREADABLE;
   const texts = new Map([...folders].map(([folder, paths]) => [folder, paths.map(readText).join("\n")]));
+  const top = findTopFolder(files.paths);
   const terragrunt = findTerragruntUnits(loader, createLoader);
-  const { roots, unused } = findRootModules(findTopFolder(files.paths), folders, texts, terragrunt.modules);
+  const { roots, unused } = findRootModules(top, folders, texts, terragrunt.modules);
   const variableFiles = files.paths.filter(isVariableFile);
   const listVariables = (root: string): Set<string> =>
     new Set([...texts.get(root)!.matchAll(VARIABLE_BLOCK)].map(([, name]) => name!));
@@ -71,15 +74,27 @@ function findProjects(parser: HclParser, cache: ParseCache, files: RepositoryFil
     new Map(roots.map((root) => [root, listVariables(root)])),
     readText,
   );
-  const projects = roots.flatMap((root) =>
-    listVariableSets(root, filesByRoot.get(root) ?? [], readText).map(
-      (set): Project => ({
-        path: root,
-        variant: set.variant,
-        render: (source, notes) => renderProject(createLoader(source, notes), root, set),
-      }),
-    ),
+  const sets = roots.flatMap((root) =>
+    listVariableSets(root, filesByRoot.get(root) ?? [], readText).map((set) => ({ root, set })),
   );
+  // The checked folder may be one environment's, but a repository's name, such as load-test-tool, is none.
+  const listFolders = (root: string): string[] => [
+    ...getRelativePath(top, root).split("/"),
+    getFileName(top).replace(/.*[-_].*/, ""),
+  ];
+  const hasEnvironments =
+    terragrunt.projects.length > 0 || sets.some(({ root, set }) => set.variant || inferEnvironment(listFolders(root)));
+  const code = hasEnvironments ? "" : [...texts.values()].join("\n");
+  const projects = sets.flatMap(({ root, set }) => {
+    const createProject = (environment?: string, value?: string): Project => ({
+      path: root,
+      variant: set.variant,
+      environment,
+      render: (source, notes) => renderProject(createLoader(source, notes), root, set, value),
+    });
+    const compared = findComparedEnvironments(texts.get(root)!, code, set.files.map(readText).join("\n"));
+    return compared.size > 0 ? [...compared].map(([name, value]) => createProject(name, value)) : [createProject()];
+  });
   const reason = "a Terraform module that no root module calls; pass its folder to check it with its defaults";
   const results = files.paths.filter(
     (path) => RESULT_FILE.test(path) && rootSet.has(getFolder(path.replace(/terraform\.tfstate\.d\/[^/]+\//, ""))),
@@ -125,6 +140,7 @@ function renderProject(
   loader: SourceLoader,
   folder: string,
   { variant, files }: VariableSet,
+  environment = variant && getVariableFileStem(variant),
 ): ReturnType<Project["render"]> {
   const budget = new EvaluationBudget();
   const scope: Scope = {
@@ -146,6 +162,6 @@ function renderProject(
   return evaluateRootModule(loader, budget, {
     folder,
     variables,
-    environment: variant && getVariableFileStem(variant),
+    environment,
   });
 }

@@ -1,0 +1,102 @@
+import { groupBy } from "../../../kernel/collections.js";
+import { findAddressesInVariable } from "../../graph/addresses.js";
+import { findStoreKind } from "../../graph/storeKinds.js";
+import { anyWord, toWords } from "../../graph/words.js";
+import type { ImportEvidence } from "../../shared/importedService.js";
+import type { CloudComponent } from "../components.js";
+import type { TerraformResource } from "../parseResources.js";
+import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
+import { type CloudProduct, findGrantedProduct, findProductByPrefix, findProductByType } from "./cloudProducts.js";
+import { type Dependencies, NOT_CALLED } from "./dependencies.js";
+import { CONNECTORS, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
+import type { ServiceGraph } from "./serviceGraph.js";
+import type { ResourceSetting } from "./settings.js";
+
+/** Variables that name another service by something other than its address. */
+const SERVICE_KEY =
+  /(?:^|-)(?:issuer|authority|tenant-id|(?:bucket|table|queue|topic)(?:-(?:name|arn|id))?)$|(?:oidc|oauth2?|auth0|okta|sso|saml)-(?:\w+-)?(?:domain|client-id)$|(?<!^(?:admin|app|internal|secret|service))-api-?(?:key|token)$/;
+
+/** Variables for telemetry, and for links that pages only show. */
+const NOT_NEEDED = anyWord(`app(?:lication)?-?insights sentry otel datadog dd new-?relic splunk logs? analytics gtm rum
+  feedback survey privacy terms help support contact docs? guidance logo link inner start website docker registry`);
+
+/** Stands for an address that the files do not hold. */
+const SOME_HOST = "unknown.invalid";
+
+/** Whether a variable's name or value shows that it points to another service. */
+function pointsToService({ key, text, at }: ResourceSetting, isIndirect: boolean, usesStore: boolean): boolean {
+  const words = toWords(key);
+  if (NOT_CALLED.test(words) || /^(?:true|false|none|null|[\d.]{0,6})$/i.test(text)) return false;
+  if (SERVICE_KEY.test(words)) return true;
+  const value = isIndirect && !/^\w{2,20}:\/\//.test(text) ? SOME_HOST : text.replace(/⟦[^⟦⟧]*⟧/g, SOME_HOST);
+  const readsAddress = listResourceReferences(text).some(
+    ({ address, attribute }) => /(?:^|\.)data\./.test(address) && /host|ur[il]|endpoint|fqdn|dns_name/.test(attribute),
+  );
+  const calls = findAddressesInVariable({ key, text: value, at });
+  // An address that is not in the files most likely belongs to the store that the service is already linked to.
+  if (isIndirect && usesStore && calls.some(({ store }) => /database|cache/.test(findStoreKind(store)?.family ?? "")))
+    return false;
+  return (
+    readsAddress ||
+    calls.some(
+      ({ isSoft, isUncertain }) => (!isSoft || /smtp/.test(words)) && (!isUncertain || value.startsWith("https://")),
+    )
+  );
+}
+
+/** Returns what the variables for one service share: `search` for SEARCH_URL and SEARCH_API_KEY. */
+const getStem = (key: string): string =>
+  toWords(key).replace(/-(?:api-)?(?:key|token|url|endpoint|host|name|arn)$/, "");
+
+/** Lists the roles, policies and grants of a service. */
+function listPermissions(members: readonly TerraformResource[], graph: ServiceGraph): TerraformResource[] {
+  const found = new Set(members);
+  for (const resource of found)
+    for (const { to } of graph.listOutgoing(resource))
+      if (PERMISSIONS.test(to.type) || /^google_\w+_iam_/.test(to.type)) found.add(to);
+  return [...found];
+}
+
+/**
+ * Lists what the variables and permissions of a service name, apart from the services of the system. Each is named by
+ * its variable or its product, and never by a value.
+ */
+export function listOtherUses(component: CloudComponent, graph: ServiceGraph, edges: Dependencies): ImportEvidence[] {
+  if (component.kind !== "application" && component.kind !== "function") return [];
+  const members = graph.listMembersWith(component, LAUNCH_SETTINGS);
+  const linked = edges.listFrom(component).map(({ to }) => to.resources[0]!.type);
+  const usesStore = edges.listFrom(component).some(({ to }) => to.kind === "database" || to.kind === "cache");
+  const stems = new Set(edges.listFrom(component).map(({ origin }) => getStem(origin)));
+  const describe = (product: CloudProduct | undefined, { at }: ResourceSetting): ImportEvidence[] =>
+    product && !linked.some((type) => product.types?.test(type)) ? [{ at, origin: product.title }] : [];
+  const linksByKey = groupBy(
+    members.flatMap((member) => graph.listOutgoing(member)),
+    ({ key }) => key,
+  );
+  const configured = members.flatMap((resource) =>
+    graph.links.listSettings(resource).flatMap((setting) => {
+      const { key, text, at, isVariable } = setting;
+      if (!isVariable || NOT_NEEDED.test(toWords(key))) return [];
+      const targets = [
+        ...graph.links.findTargets(setting, resource),
+        ...(linksByKey.get(key) ?? []).map(({ to }) => to),
+      ];
+      const [, prefix] = /^arn:[^:]*:([\w-]+):/.exec(text) ?? [];
+      const product =
+        targets.map(({ type }) => findProductByType(type)).find(Boolean) ??
+        findProductByPrefix(text.startsWith("@Microsoft.KeyVault") ? "key-vault" : (prefix ?? ""));
+      if (targets.some((target) => graph.findOwner(target))) return [];
+      const isLinked =
+        stems.has(getStem(key)) || (targets.length > 0 && graph.findRoutes(targets, [CONNECTORS]).length > 0);
+      const isIndirect = product !== undefined || explainUnknownValue(text) !== undefined;
+      return [
+        ...(!isLinked && pointsToService(setting, isIndirect, usesStore) ? [{ at, origin: key }] : []),
+        ...describe(product, setting),
+      ];
+    }),
+  );
+  const granted = listPermissions(members, graph)
+    .flatMap((resource) => graph.links.listSettings(resource))
+    .flatMap((setting) => describe(findGrantedProduct(setting.key, setting.text), setting));
+  return [...groupBy([...configured, ...granted], ({ origin }) => origin).values()].map(([first]) => first);
+}
