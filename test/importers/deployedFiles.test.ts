@@ -1,13 +1,16 @@
 import { describe, expect, it } from "vitest";
+import { loadHclParser } from "../../src/api/hclParser.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
 import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
 import { describeGraph, writeApp, writeEnv, writeIngress } from "./graphHelpers.js";
 import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";
 
+const formats = listProjectFormats({ hclParser: await loadHclParser() });
+
 const read = (files: TestFiles, name?: string) =>
   importRepository({ roots: ["."], files: createRepositoryFiles(files), skipped: [] }, loadPresetCatalog(), {
-    formats: listProjectFormats({}),
+    formats,
     environment: name === undefined ? undefined : { name, by: "--env" },
   }) as ImportedRepository;
 
@@ -73,6 +76,13 @@ describe("the overlay that is read", () => {
     expect(read({ "web.yaml": writeApp("web"), "kustomization.yaml": kustomization }).omissions).toEqual([]);
   });
 
+  it("is not merged with a cloud's resources if it runs on premises", () => {
+    const database = 'provider "aws" {}\nresource "aws_db_instance" "main" {\n engine = "postgres"\n}\n';
+    const files = { ...createOverlays("homelab"), "terraform/aws/main.tf": database };
+    expect(read(files)).toHaveProperty("message", expect.stringContaining("aws and homelab"));
+    expect(listNames(files, "homelab")).toEqual(["web"]);
+  });
+
   it("is listed with the installations if --env names none", () => {
     const all = writeApp("web") + writeApp("api");
     expect(read({ "aws/all.yaml": all, "gcp/all.yaml": all }, "azure")).toEqual({
@@ -93,6 +103,11 @@ describe("manifests that are not deployed", () => {
     const files = { ...createOverlays("aws", "production"), "setup/aws/queue.yaml": writeApp("queue") };
     expect(listNames(files)).toEqual(["web"]);
     expect(listNames(files, "aws")).toEqual(["queue", "web"]);
+  });
+
+  it("include an old copy, even if it has more services", () => {
+    const all = writeApp("web") + writeApp("api");
+    expect(listNames({ "shop/all.yaml": all, "shop-old/all.yaml": all + writeApp("search") })).toEqual(["api", "web"]);
   });
 
   it("include those that a kustomization has commented out", () => {
@@ -132,6 +147,11 @@ describe("what a service needs", () => {
   it("includes the cluster of a CloudNativePG database", () => {
     const database = "---\napiVersion: postgresql.cnpg.io/v1\nkind: Database\nmetadata: {name: shop}\n";
     expect(describeWeb({}, `${database}spec: {cluster: {name: shared}}\n`).edges).toEqual(["web -> shared"]);
+  });
+
+  it("is the store that has the called name after a prefix", () => {
+    const store = writeApp("prod-postgres", { image: "postgres:16" });
+    expect(describeWeb({ DB_HOST: "postgres" }, store)).toMatchObject({ edges: ["web -> prod-postgres"], unknown: [] });
   });
 
   it("tells apart the databases of differently named Secrets", () => {

@@ -102,6 +102,15 @@ class ServiceIndex {
 
   /** Finds the store that a call must mean: the only one of its kind, or the only one that shares a word with it. */
   findByKind(call: CalledAddress, kind: StoreKind, caller: Service): { store: Service; reason: string } | undefined {
+    // Kustomize's `namePrefix` renames a store, but not the variable that holds its address.
+    const [renamed, rival] = this.stores.filter(
+      ({ name, network }) =>
+        network &&
+        network === caller.network &&
+        name.endsWith(`-${call.host}`) &&
+        areCompatibleKinds(kind, this.kinds.get(name)!),
+    );
+    if (renamed && !rival) return { store: renamed, reason: `${renamed.name} has a similar name` };
     const provider = findCloudHost(call.host)?.[1];
     const isCandidate = (store: Service): boolean =>
       areCompatibleKinds(kind, this.kinds.get(store.name)!) &&

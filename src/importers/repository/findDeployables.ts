@@ -14,7 +14,14 @@ import { holdsOnlyComments, recognizeUnsupportedFile } from "../recognized/unsup
 import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import { mentionsSloFormat } from "../slo/detectSloFormat.js";
 import { terraformImporter } from "../terraform/importer.js";
-import { CLOUD, type Deployable, findSideFolder, inferEnvironment, stripEnvironmentFromPath } from "./environments.js";
+import {
+  CLOUD,
+  type Deployable,
+  findSideFolder,
+  inferEnvironment,
+  isForDevelopers,
+  stripEnvironmentFromPath,
+} from "./environments.js";
 import { getFileName, getFolder, isInFolder } from "./paths.js";
 import type { Project, ProjectFormat, RepositoryFiles } from "./project.js";
 import { findRenderedTemplates } from "./renderedTemplates.js";
@@ -120,14 +127,21 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
   return { deployables: deployed, unsupported, unused, unreadable, scenarios };
 }
 
-/** If `aws` is an environment, the loose manifests in any folder of that name belong to it. */
+/**
+ * If `aws` is an environment, the loose manifests in any folder of that name belong to it. Beside an environment on
+ * premises, so does the cloud code there.
+ */
 function assignCloudFolders(deployables: readonly RepositoryDeployable[]): RepositoryDeployable[] {
   const clouds = new Set(deployables.flatMap(({ environment = "" }) => (CLOUD.test(environment) ? environment : [])));
-  return deployables.map((item) =>
-    item.environment || item.format !== kubernetesImporter.name
-      ? item
-      : { ...item, environment: item.file.split("/").findLast((folder) => clouds.has(folder)) },
-  );
+  const names = deployables.flatMap(({ environment = "" }) => (isForDevelopers(environment) ? [] : environment || []));
+  const isOnPremises = names.length > 0 && names.every((name) => /^(?:home-?lab|on-?prem\w*|bare-?metal)$/.test(name));
+  return deployables.map((item) => {
+    const isOwnFolder = (folder: string): boolean =>
+      item.format === kubernetesImporter.name
+        ? clouds.has(folder)
+        : isOnPremises && item.format === terraformImporter.name && CLOUD.test(folder);
+    return { ...item, environment: item.environment ?? item.file.split("/").findLast(isOwnFolder)?.toLowerCase() };
+  });
 }
 
 /**

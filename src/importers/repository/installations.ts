@@ -27,6 +27,8 @@ export interface InstallationChoice {
 /** A candidate is compared with at most this many of the preferred ones in its folder. */
 const MAX_COMPARED_SIBLINGS = 100;
 
+const RETIRED = /(?:^|[-_.])(?:old|legacy|deprecated|bak|backup|copy|orig)(?:[-_.]|$)/i;
+
 const splitPath = ({ format, file, origin }: RepositoryDeployable): string[] =>
   (format === "CloudFormation" ? file : origin).split("/").filter((part) => part !== ".");
 
@@ -49,11 +51,11 @@ export function chooseInstallations(
   const countRequested = ({ name, choices }: Candidate): number =>
     requested.filter((wanted) => wanted === name || choices.some((choice) => choice.name === wanted)).length;
   const hasEnvironment = ({ members }: Candidate): number => Number(members.some(({ environment }) => environment));
-  const isGitOps = ({ members }: Candidate): number => Number(members.some((item) => item.isGitOps));
   const byPreference = (a: Candidate, b: Candidate): number =>
     countRequested(b) - countRequested(a) ||
+    Number(RETIRED.test(a.name)) - Number(RETIRED.test(b.name)) ||
     hasEnvironment(b) - hasEnvironment(a) ||
-    isGitOps(b) - isGitOps(a) ||
+    Number(isGitOps(b)) - Number(isGitOps(a)) ||
     Number(b.isProduction) - Number(a.isProduction) ||
     Number(b.isExposed) - Number(a.isExposed) ||
     countServices(b) - countServices(a) ||
@@ -78,19 +80,22 @@ export function chooseInstallations(
       if (!winner) kept.push(rival);
       else {
         const skipped = [...rival.members, ...rival.choices.flatMap((choice) => choice.skipped)];
-        const why =
-          isGitOps(winner) > isGitOps(rival)
-            ? "Argo CD or Flux deploys it"
-            : winner.isProduction
-              ? "its settings call it production"
-              : "it is the fullest of several installations of the same services";
-        choices.push({ name: winner.name, other: rival.name, why, skipped });
+        choices.push({ name: winner.name, other: rival.name, why: explainChoice(winner, rival), skipped });
       }
     }
     const whole = combine(name, [...kept, ...children.filter(({ services }) => services.length === 0)]);
     return { ...whole, choices: [...choices, ...whole.choices] };
   }
   return visit(deployables, 0, DEFAULT_ENVIRONMENT).choices;
+}
+
+const isGitOps = ({ members }: Candidate): boolean => members.some((item) => item.isGitOps);
+
+function explainChoice(winner: Candidate, rival: Candidate): string {
+  if (RETIRED.test(rival.name) && !RETIRED.test(winner.name)) return `${rival.name} is named like an old copy`;
+  if (isGitOps(winner) && !isGitOps(rival)) return "Argo CD or Flux deploys it";
+  if (winner.isProduction) return "its settings call it production";
+  return "it is the fullest of several installations of the same services";
 }
 
 /**
