@@ -37,6 +37,21 @@ describe("what a service uses besides the services of the system", () => {
     expect(uses).toEqual(["DynamoDB", "the textract API"]);
   });
 
+  it("includes the load balancers, backends and identity providers that are defined elsewhere", () => {
+    const uses = listOtherUses(`
+      aws_s3_bucket.site { }
+      aws_cloudfront_distribution.own { origin { domain_name = aws_s3_bucket.site.bucket_regional_domain_name;} }
+      aws_cloudfront_distribution.cdn { origin { domain_name = "shop.example.com";} }
+      aws_apigatewayv2_api.api { }
+      aws_apigatewayv2_authorizer.jwt { api_id = aws_apigatewayv2_api.api.id; jwt_configuration { issuer = "https://id.example.com";} }
+      aws_ecs_service.app { load_balancer { target_group_arn = "arn:aws:elasticloadbalancing:other";} }`);
+    expect(uses.sort()).toEqual([
+      "a backend that hasim could not identify",
+      "a load balancer that is defined elsewhere",
+      "an identity provider",
+    ]);
+  });
+
   it("comes from project roles, and from enabled APIs that nothing accounts for", () => {
     const text = `
       google_service_account.app { }
@@ -135,6 +150,16 @@ describe("CloudFormation", () => {
   it("names a definition that it could not read", async () => {
     const { omissions } = await readRepository([writeRepository({ "template.yaml": API })], {});
     expect(omissions.map(({ text }) => text).join()).toContain("OpenAPI definition of Api");
+  });
+
+  it("evaluates production if a condition compares the environment with it", async () => {
+    const template = `Parameters: { Environment: { Type: String, Default: dev } }
+Conditions: { IsLive: !Equals [!Ref Environment, prod] }
+Resources:
+  Db: { Type: "AWS::RDS::DBInstance", Properties: { MultiAZ: !If [IsLive, true, false] } }`;
+    const [database] = (await readRepository([writeRepository({ "template.yaml": template })], {})).services;
+    expect(database!.fields.nodes?.value).toBe(2);
+    expect(database!.assumptions).toContain("The parameter Environment is prod, and not its default");
   });
 
   it("links stacks through the Parameter Store", async () => {

@@ -1,6 +1,7 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { createYamlList, createYamlMapping, createYamlScalar } from "../../input/configFiles/yamlTreeEdits.js";
+import { inferEnvironment } from "../repository/environments.js";
 import { getFileName } from "../repository/paths.js";
 import { formatResourceReference, formatUnknownValue, listResourceReferences } from "../terraform/valueMarkers.js";
 import {
@@ -39,6 +40,7 @@ export const UNKNOWN_STACK_NAME = formatUnknownValue("the stack's name is chosen
 /** A dynamic reference, or a template expression that `createImportedTextFile` has replaced. */
 const DEPLOY_TIME_TEXT = /\$‹[^‹›]*›|\{\{resolve:/g;
 const DEPLOY_TIME_VALUE = formatUnknownValue("it is filled in at deployment");
+const ENVIRONMENT_PARAMETER = /(?:env|environment|stage)(?:name|type)?$/i;
 const PRODUCTION_NAME = /^(prod|production|prd)$/i;
 
 /** A template with values for its parameters. Evaluates each of its values on demand. */
@@ -119,11 +121,36 @@ export class Stack {
     const passed = this.parent?.resource.get("Properties", "Parameters", name) ?? this.template.parameters?.get(name);
     const given = passed && flatten((this.parent?.stack ?? this).evaluate(passed));
     if (given?.node.exists) return given;
+    const [compared, byDefault] = [this.findComparedProduction(declaration), declaration.get("Default")];
+    // Staging is deployed for real, so it may be what the template is for.
+    if (compared && inferEnvironment([byDefault.text!]) === "staging")
+      return { node: byDefault, assumptions: [`The parameter ${name} has its default, and is not ${compared.text}`] };
+    if (compared)
+      return { node: compared, assumptions: [`The parameter ${name} is ${compared.text}, and not its default`] };
     if (declaration.get("Default").exists) return flatten(this.evaluate(declaration.get("Default")));
     const production = declaration.get("AllowedValues").items.find(({ text = "" }) => PRODUCTION_NAME.test(text));
     return production
       ? { node: production, assumptions: [`The parameter ${name}, which has no default, is ${production.text}`] }
       : unknown(declaration, `parameter ${name} has no default`);
+  }
+
+  /** For a parameter that names the environment and defaults to another: the production value in conditions or mappings. */
+  private findComparedProduction(declaration: YamlConfigNode): YamlConfigNode | undefined {
+    const { root, parameters } = this.template;
+    const byDefault = inferEnvironment([declaration.get("Default").text ?? ""]);
+    if (
+      this.parent ||
+      parameters ||
+      inferEnvironment([], getFileName(this.template.file)) ||
+      !byDefault ||
+      byDefault === "prod" ||
+      !ENVIRONMENT_PARAMETER.test(declaration.key)
+    )
+      return undefined;
+    const name = [root.get("Conditions"), root.get("Mappings")]
+      .flatMap((section) => listWords(section))
+      .find((word) => PRODUCTION_NAME.test(word));
+    return name === undefined ? undefined : createYamlScalar(declaration, name);
   }
 
   private resolve(use: YamlConfigNode, name: string, attribute: string | undefined, scope: EvaluationScope) {
@@ -187,6 +214,12 @@ export class Stack {
     return scope;
   }
 }
+
+/** Lists the keys and values in the first few levels of a section. */
+const listWords = (node: YamlConfigNode, levels = 6): string[] =>
+  levels === 0
+    ? []
+    : [node.key, node.text ?? "", ...[...node.items, ...node.entries].flatMap((child) => listWords(child, levels - 1))];
 
 const unknown = (use: YamlConfigNode, cause: string): EvaluatedValue => ({
   node: createUnknownNode(use, cause),

@@ -209,7 +209,7 @@ function noteUnmodeledItems(
   if (unused[0] && kept[0])
     notes.omit(
       unused[0].service.at,
-      `${listNames(unused)}, because nothing shows that requests need ${unused[1] ? "them" : "it"}.`,
+      `${listNames(unused)}, because hasim found no path from an entry point to ${unused[1] ? "them" : "it"}.`,
     );
   const spot = kept.filter(({ isSpot }) => isSpot);
   if (spot[0]) notes.omit(spot[0].service.at, `Interruptions of spot or preemptible instances (${listNames(spot)}).`);

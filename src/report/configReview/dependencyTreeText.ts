@@ -179,12 +179,12 @@ function drawTree(body: readonly TreeRow[], width: number): string[] {
 function describeUncounted({ services }: EndToEndReview, optional: ReadonlySet<string>): string {
   const byReason = groupBy(
     services.filter(({ isNeeded }) => !isNeeded),
-    ({ name, role }) => role ?? (optional.has(name) ? "optional" : "the files do not show that requests need it"),
+    ({ name, role }) => role ?? (optional.has(name) ? "optional" : "hasim found no path from an entry point to it"),
   );
   return [...byReason]
     .map(([reason, group]) => {
       const names = group.map(({ name }) => name);
-      const why = group.length > 1 ? reason.replace(/need it$/, "need them") : reason;
+      const why = group.length > 1 ? reason.replace(/to it$/, "to them") : reason;
       return `${group.length > 12 ? formatDistinctNames(names) : names.join(", ")} (${why})`;
     })
     .join("; ");

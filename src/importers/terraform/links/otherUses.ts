@@ -57,11 +57,32 @@ function listPermissions(members: readonly TerraformResource[], graph: ServiceGr
   return [...found];
 }
 
+const dropRepeats = (uses: readonly ImportEvidence[]): ImportEvidence[] =>
+  [...groupBy(uses, ({ origin }) => origin).values()].map(([first]) => first);
+
+/** Lists the identity providers of a load balancer, CDN or gateway, and its backends that are not in the files. */
+function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: Dependencies): ImportEvidence[] {
+  const isGuessed = edges.listFrom(front).some(({ origin }) => origin.startsWith("assumed"));
+  return graph.listMembers(front).flatMap((member) =>
+    graph.links.listSettings(member).flatMap(({ key, path, text, at }) => {
+      if (/^(?:issuer|provider_arns|user_pool_(?:arn|id))$/.test(key)) return { at, origin: "an identity provider" };
+      const isBackend = /^origins?$/.test(path[0]!) ? key === "domain_name" : /uri$/.test(key) && /^https?:/.test(text);
+      const isLinked = () =>
+        graph
+          .listOutgoing(member)
+          .filter((link) => link.path[0] === path[0] && (link.path[1] === path[1] || !/^\d/.test(link.path[1] ?? "")))
+          .some(({ to }) => graph.findOwner(to) ?? graph.findRoutes([to], [CONNECTORS])[0]);
+      return isBackend && !isGuessed && !isLinked() ? { at, origin: "a backend that hasim could not identify" } : [];
+    }),
+  );
+}
+
 /**
  * Lists what the variables and permissions of a service name, apart from the services of the system. Each is named by
  * its variable or its product, and never by a value.
  */
 export function listOtherUses(component: CloudComponent, graph: ServiceGraph, edges: Dependencies): ImportEvidence[] {
+  if (component.kind === "front") return dropRepeats(listOtherBackends(component, graph, edges));
   if (component.kind !== "application" && component.kind !== "function") return [];
   const members = graph.listMembersWith(component, LAUNCH_SETTINGS);
   const linked = edges.listFrom(component).map(({ to }) => to.resources[0]!.type);
@@ -98,5 +119,8 @@ export function listOtherUses(component: CloudComponent, graph: ServiceGraph, ed
   const granted = listPermissions(members, graph)
     .flatMap((resource) => graph.links.listSettings(resource))
     .flatMap((setting) => describe(findGrantedProduct(setting.key, setting.text), setting));
-  return [...groupBy([...configured, ...granted], ({ origin }) => origin).values()].map(([first]) => first);
+  const [balancer] = ["load_balancer", "target_group_arns"].flatMap((key) => members[0]!.values.get(key).items);
+  const isBehindOther = balancer && !edges.listCallers(component).some(({ kind }) => kind === "front");
+  const fronts = isBehindOther ? [{ at: balancer.at, origin: "a load balancer that is defined elsewhere" }] : [];
+  return dropRepeats([...fronts, ...configured, ...granted]);
 }

@@ -125,7 +125,11 @@ export function findExposure(
   rules: readonly IngressRule[] = [],
 ): ImportEvidence | undefined {
   const { resources, kind, service } = component;
-  if (isPublicResource(resources[0]!, kind)) return { at: service.at, origin: "reachable from the internet" };
+  const isRestricted =
+    (rules.length > 0 && !rules.some(({ isOpenToInternet }) => isOpenToInternet)) ||
+    getAttribute(resources[0]!.values, "site_config", "ip_restriction").items.length > 0;
+  if (isPublicResource(resources[0]!, kind))
+    return { at: service.at, origin: isRestricted ? "has a public address" : "reachable from the internet" };
   if (isWorkload(resources[0]!)) {
     const { text, at } = resources[0]!.values.get("labels", "route");
     return text ? { at, origin: text } : undefined;
