@@ -11,11 +11,13 @@ describe("what a service uses besides the services of the system", () => {
     const uses = listOtherUses(
       `
       variable "issuer" {}
+      variable "orders" {}
       data "azurerm_linux_web_app" "other" { name = "other" }
       azurerm_redis_cache.cache { sku_name = "Standard" }
       azurerm_linux_web_app.app { app_settings = { ${[
         'BILLING_URL = "https://user:hunter2@billing.example.com/v1"',
         "CASES = data.azurerm_linux_web_app.other.default_hostname",
+        "ORDERS_URL = var.orders",
         "OIDC_ISSUER = var.issuer",
         'SESSION_SECRET = "@Microsoft.KeyVault(SecretUri=x)"',
         "REDIS_HOST = azurerm_redis_cache.cache.hostname",
@@ -25,7 +27,7 @@ describe("what a service uses besides the services of the system", () => {
         'USE_QUEUE = "true"',
       ].join(", ")} } }`.replace("app_settings = { ", "app_settings = {"),
     );
-    expect(uses).toEqual(["BILLING_URL", "CASES", "OIDC_ISSUER", "Key Vault"]);
+    expect(uses).toEqual(["BILLING_URL", "CASES", "ORDERS_URL", "OIDC_ISSUER", "Key Vault"]);
   });
 
   it("is named by the product that an IAM action is for, even an unknown one", () => {

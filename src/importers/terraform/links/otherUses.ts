@@ -21,7 +21,7 @@ const NOT_NEEDED = anyWord(`app(?:lication)?-?insights sentry otel datadog dd ne
   feedback survey privacy terms help support contact docs? guidance logo link inner start website docker registry`);
 
 /** Stands for an address that the files do not hold. */
-const SOME_HOST = "unknown.invalid";
+const SOME_HOST = "unknown.host";
 
 /** Whether a variable's name or value shows that it points to another service. */
 function pointsToService({ key, text, at }: ResourceSetting, isIndirect: boolean, usesStore: boolean): boolean {
@@ -39,7 +39,8 @@ function pointsToService({ key, text, at }: ResourceSetting, isIndirect: boolean
   return (
     readsAddress ||
     calls.some(
-      ({ isSoft, isUncertain }) => (!isSoft || /smtp/.test(words)) && (!isUncertain || value.startsWith("https://")),
+      ({ isSoft, isUncertain }) =>
+        (!isSoft || /smtp|mail/.test(words)) && (!isUncertain || value.startsWith("https://")),
     )
   );
 }
@@ -88,6 +89,11 @@ export function listOtherUses(component: CloudComponent, graph: ServiceGraph, ed
   const linked = edges.listFrom(component).map(({ to }) => to.resources[0]!.type);
   const usesStore = edges.listFrom(component).some(({ to }) => to.kind === "database" || to.kind === "cache");
   const stems = new Set(edges.listFrom(component).map(({ origin }) => getStem(origin)));
+  // EXPORT_BUCKET means the bucket named export, if the service is linked to that in another way.
+  const namesLinkedStore = (key: string): boolean => {
+    const [, stem] = /^(.+)-(?:bucket|table|queue|topic)$/.exec(getStem(key)) ?? [];
+    return stem !== undefined && edges.listFrom(component).some(({ to }) => toWords(to.service.name).endsWith(stem));
+  };
   const describe = (product: CloudProduct | undefined, { at }: ResourceSetting): ImportEvidence[] =>
     product && !linked.some((type) => product.types?.test(type)) ? [{ at, origin: product.title }] : [];
   const linksByKey = groupBy(
@@ -108,7 +114,9 @@ export function listOtherUses(component: CloudComponent, graph: ServiceGraph, ed
         findProductByPrefix(text.startsWith("@Microsoft.KeyVault") ? "key-vault" : (prefix ?? ""));
       if (targets.some((target) => graph.findOwner(target))) return [];
       const isLinked =
-        stems.has(getStem(key)) || (targets.length > 0 && graph.findRoutes(targets, [CONNECTORS]).length > 0);
+        stems.has(getStem(key)) ||
+        namesLinkedStore(key) ||
+        (targets.length > 0 && graph.findRoutes(targets, [CONNECTORS]).length > 0);
       const isIndirect = product !== undefined || explainUnknownValue(text) !== undefined;
       return [
         ...(!isLinked && pointsToService(setting, isIndirect, usesStore) ? [{ at, origin: key }] : []),
