@@ -7,7 +7,7 @@ import { getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { dropAlternativeStacks } from "./alternatives.js";
 import { toText } from "./intrinsicFunctions.js";
-import { type EvaluatedValue, PARAMETER_STORE, Stack, type StackLinks, UNKNOWN_STACK_NAME } from "./stack.js";
+import { type EvaluatedValue, Stack, type StackLinks, toStoredName, UNKNOWN_STACK_NAME } from "./stack.js";
 import type { Template } from "./template.js";
 
 /** Limits on the stacks that one template nests, directly or through others. */
@@ -83,7 +83,7 @@ export function linkStacks(templates: readonly Template[], notes: ImportDiagnost
         name: stack.evaluate(resource.get("Properties", "Name")).node,
       })),
   );
-  for (const entry of stored) getOrCompute(exports, PARAMETER_STORE + toText(entry.name), () => []).push(entry);
+  for (const entry of stored) getOrCompute(exports, toStoredName(toText(entry.name)), () => []).push(entry);
   return stacks;
 }
 

@@ -32,14 +32,18 @@ export interface StackLinks {
   findExport(name: string): EvaluatedValue | undefined;
 }
 
-/** Precedes the name of a stored parameter among those of the exports, which cannot contain a blank. */
-export const PARAMETER_STORE = "Parameter Store ";
+/** Names a stored parameter among the exports, whose names have no blank. Only its words count, as in a placeholder. */
+export const toStoredName = (name: string): string => `Parameter Store ${name.match(/\w+/g)?.join("_")}`;
 
 export const UNKNOWN_STACK_NAME = formatUnknownValue("the stack's name is chosen at deployment");
 
 /** A dynamic reference, or a template expression that `createImportedTextFile` has replaced. */
 const DEPLOY_TIME_TEXT = /\$‹[^‹›]*›|\{\{resolve:/g;
 const DEPLOY_TIME_VALUE = formatUnknownValue("it is filled in at deployment");
+/** What evaluation leaves of `{{resolve:ssm:NAME:VERSION}}`. */
+const STORED_PARAMETER = /^⟦[^⟧]*⟧ssm:([^:]+)(?::\d+)?\}\}$/;
+/** What `createImportedTextFile` leaves of one that has no variable. */
+const STORED_PLACEHOLDER = /^\$‹resolve_ssm_(?!secure_)(\w+?)(?:_\d+)?›$/;
 const ENVIRONMENT_PARAMETER = /(?:env|environment|stage)(?:name|type)?$/i;
 const PRODUCTION_NAME = /^(prod|production|prd)$/i;
 
@@ -111,7 +115,7 @@ export class Stack {
       return unknown(declaration, `parameter ${name} is secret`);
     const value = this.evaluateArgument(declaration);
     if (!declaration.get("Type").text?.startsWith("AWS::SSM::Parameter::Value")) return value;
-    const stored = this.links.findExport(PARAMETER_STORE + toText(value.node));
+    const stored = this.links.findExport(toStoredName(toText(value.node)));
     return stored ? flatten(stored) : unknown(declaration, `parameter ${name} comes from the Parameter Store`);
   }
 
@@ -192,7 +196,10 @@ export class Stack {
         try {
           if (++this.links.depth > MAX_EVALUATION_DEPTH)
             throw new UnparsableFileError(node.at, `nests values more than ${MAX_EVALUATION_DEPTH} levels deep`);
-          return evaluateNode(node, scope).withKey(node.key);
+          const value = evaluateNode(node, scope);
+          const [, name] = STORED_PARAMETER.exec(value.text ?? "") ?? STORED_PLACEHOLDER.exec(node.text ?? "") ?? [];
+          const stored = name && this.links.findExport(toStoredName(name));
+          return (stored ? createYamlScalar(node, toText(use(stored))) : value).withKey(node.key);
         } finally {
           this.links.depth--;
         }

@@ -9,7 +9,7 @@ import { groupBy, unique } from "../../kernel/collections.js";
 import { getFileName } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
-import { explainUnknownAttribute } from "../terraform/attributes.js";
+import { explainUnknownAttribute, getAttribute, getResourceName } from "../terraform/attributes.js";
 import type { TerraformResource } from "../terraform/parseResources.js";
 import { buildConfigNode, createTranslatedResource } from "../terraform/translatedResource.js";
 import { formatResourceReference, listResourceReferences } from "../terraform/valueMarkers.js";
@@ -54,7 +54,7 @@ export function translateStack(stack: Stack, notes: ImportDiagnostics): Terrafor
     const names = formatDistinctNames(same.map(({ declaration }) => declaration.key));
     notes.omit(same[0].declaration.at, `${names}, which a condition turns off. ${assumption}.`);
   }
-  return dropDeploymentHelpers([...new Map(resources.map((resource) => [resource.address, resource])).values()]);
+  return dropDeploymentHelpers([...new Map(resources.map((resource) => [resource.address, resource])).values()], notes);
 }
 
 /** Matches the types that are worth a note if an assumption leaves them out. */
@@ -160,8 +160,8 @@ function normalizeValues(node: YamlConfigNode): YamlConfigNode {
 const listScalars = (node: YamlConfigNode): YamlConfigNode[] =>
   node.text === undefined ? [...node.entries, ...node.items].flatMap(listScalars) : [node];
 
-/** Removes the functions behind custom resources, which run only during a deployment. */
-function dropDeploymentHelpers(resources: readonly TerraformResource[]): TerraformResource[] {
+/** Removes the functions behind custom resources and CodeDeploy hooks, which run only during a deployment. */
+function dropDeploymentHelpers(resources: readonly TerraformResource[], notes: ImportDiagnostics): TerraformResource[] {
   const listAddresses = (nodes: readonly YamlConfigNode[]): string[] =>
     nodes.flatMap(({ text = "" }) => listResourceReferences(text).map(({ address }) => address));
   const providers = new Set(listAddresses(resources.map(({ values }) => values.get("service_token"))));
@@ -169,6 +169,13 @@ function dropDeploymentHelpers(resources: readonly TerraformResource[]): Terrafo
   const handlers = resources
     .filter(({ address }) => providers.has(address))
     .flatMap(({ values }) => listAddresses(values.get("environment").items[0]?.get("variables").entries ?? []));
-  const helpers = new Set([...providers, ...handlers]);
+  const hooks = new Set(
+    listAddresses(
+      resources.flatMap(({ values }) => listScalars(getAttribute(values, "deployment_preference", "hooks"))),
+    ),
+  );
+  for (const hook of resources.filter(({ address }) => hooks.has(address)))
+    notes.omit(hook.at, `${getResourceName(hook)}, a hook that runs only during a deployment.`);
+  const helpers = new Set([...providers, ...handlers, ...hooks]);
   return resources.filter(({ type, address }) => type !== "aws_lambda_function" || !helpers.has(address));
 }

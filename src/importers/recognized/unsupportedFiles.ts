@@ -128,6 +128,13 @@ const KINDS: readonly UnsupportedKind[] = [
       "Check its CloudFormation template with `serverless package && hasim check .serverless/cloudformation-template-update-stack.json`.",
   },
   {
+    kind: "the configuration of an app on a hosting platform",
+    matches: (source) =>
+      isNamed(source, /^(?:(?:fly|netlify|railway|wrangler)\.toml|(?:railway|vercel|wrangler)\.json)$/) ||
+      (isNamed(source, /^amplify\.ya?ml$/) && /^[ -]*frontend *:/m.test(source.text)),
+    advise: () => "To count that app, describe it in a hasim.yaml, or estimate it with `hasim init`.",
+  },
+  {
     kind: "a cdk8s program",
     matches: (source) => isNamed(source, /^cdk8s\.yaml$/) || importsPackage(source, /from ["']?cdk8s\b/),
     advise: () => "Check its manifests with `cdk8s synth --stdout | hasim check -`.",

@@ -4,12 +4,13 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
-import { formatLocalName, translateName } from "./attributes.js";
+import { formatLocalName, getResourceName, isAttributeTrue, translateName } from "./attributes.js";
 import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
 import { type CloudComponent, MACHINE_GROUP_READERS, readComponents, type TerraformRoot } from "./components.js";
 import { translateWorkloads } from "./kubernetes/translateWorkloads.js";
 import { findProductByPrefix, findProductByType } from "./links/cloudProducts.js";
 import { connectComponents } from "./links/connectComponents.js";
+import { noteJobs } from "./links/jobs.js";
 import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND } from "./parseResources.js";
 import { findServiceType, guessStoreType } from "./serviceTypes.js";
 
@@ -56,10 +57,11 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   const translated = translateWorkloads(parsed.map(({ inventory }) => inventory));
   // Plans and states keep the services that saved baselines have.
   const roots = parsed.map((root, i) => (root.isSource ? { ...root, inventory: translated[i]! } : root));
-  const { kept, leftOut } = connectComponents(roots, readComponents(roots, notes));
+  const { kept, leftOut, graph } = connectComponents(roots, readComponents(roots, notes));
   const byRoot = groupBy(kept, ({ root }) => root);
   for (const [i, root] of roots.entries()) noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, notes);
   noteUnmodeledItems(kept, leftOut, notes);
+  noteJobs(graph, notes);
   noteEnabledApis(roots, kept, notes);
   if (!kept.some(({ service }) => service.kubernetesNodes)) noteExternalCluster(roots, notes);
   return withGatewayFindings(roots, kept);
@@ -151,16 +153,25 @@ function noteRootLimits(
       !findServiceType(resource, inventory) &&
       !guessStoreType(resource),
   );
-  const kinds = listTypes(others).map((type) =>
-    type === "helm_release" ? "the cluster's add-ons (helm_release)" : type,
-  );
   const [schedule] = managed.filter(({ type }) => SCALING_SCHEDULE_TYPE.test(type));
   if (schedule)
     notes.omit(
       schedule.at,
       "Scheduled scaling. Time for which it leaves no instance running is not counted as downtime.",
     );
-  if (others[0]) notes.omit(others[0].at, `Outages and cost of ${unique(kinds).join(", ")}.`);
+  const firstOfType = [...groupBy(others, ({ type }) => type).values()].map(([first]) => first);
+  for (const inFile of groupBy(firstOfType, ({ at }) => at.file).values()) {
+    const kinds = listTypes(inFile).join(", ").replace("helm_release", "the cluster's add-ons ($&)");
+    notes.omit(inFile[0].at, `Outages and cost of ${kinds}.`);
+  }
+  const proxied = managed.filter(
+    ({ type, values }) => type.startsWith("cloudflare_") && isAttributeTrue(values.get("proxied")),
+  );
+  if (proxied[0])
+    notes.omit(
+      proxied[0].at,
+      `Outages of Cloudflare's proxy, which receives the requests for ${formatDistinctNames(proxied.map(getResourceName))}.`,
+    );
 }
 
 /** Names the Google Cloud APIs for applications that are enabled, but that no resource or permission accounts for. */

@@ -24,7 +24,7 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
         ? report(
             "one-zone",
             at,
-            `uses ${text}, ${oneZone} Its downtime above comes from the SLA, and leaves those outages out.`,
+            `uses ${text}, ${oneZone} The estimate for it is based on Azure's SLA, and does not include zone outages.`,
             fix,
           )
         : [];

@@ -223,7 +223,7 @@ function buildOtherUsesSection({ otherUses }: EndToEndReview, isDetailed: boolea
   const groups = [...alike.values()].map((same) => same.flat());
   const isMerged = !isDetailed && groups.length > MAX_USE_LINES;
   return titledSection(
-    "Also in their settings and permissions, but not counted",
+    "Also in these services' settings and permissions, but not counted",
     ...(folder ? [paragraph(`Files are in ${folder}`, { indent: 2 })] : []),
     list(isMerged ? [`Among ${describe(otherUses)}`] : groups.map(describe)),
   );

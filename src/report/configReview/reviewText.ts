@@ -31,7 +31,7 @@ export function describeFindingCount(review: ConfigReview): string {
   const isIncomplete =
     repository && (endToEnd?.unmodeled.length || endToEnd?.singlePoints.length || repository.unsupported.length);
   if (findings.length === 0 && isIncomplete)
-    return `No findings in ${nameConfigFiles(review)}, but not everything in them could be evaluated.`;
+    return `No findings in ${nameConfigFiles(review)}, but not everything could be evaluated.`;
   const isGrouped = repository && groupAlikeFindings(findings).length < findings.length;
   return `Found ${countFindings(findings) || "no problems"} in ${nameConfigFiles(review)}${isGrouped ? ", grouped below by their fix" : ""}.`;
 }

@@ -24,6 +24,13 @@ const hasWord = ({ service }: CloudComponent, words: RegExp): boolean =>
 function addBackendTier(serving: readonly CloudComponent[], isExposed: ExposureTest, edges: Dependencies): void {
   const isApplication = ({ kind, service }: CloudComponent) => kind === "application" && !service.kubernetesNodes;
   const [from, another] = [...edges.findReachable(serving.filter(isExposed))].filter(isApplication);
+  // A front end that is published beside its back end, and needs nothing else, calls it from the browser.
+  const pair = serving.filter(isApplication).filter(isExposed);
+  const [site, api] = [/\bfront-?end\b/, /\b(?:back-?end|api)\b/].map((words) =>
+    pair.find((one) => hasWord(one, words)),
+  );
+  if (pair.length === 2 && site && api && edges.listFrom(site).length === 0)
+    edges.add(site, { to: api, at: api.service.at, origin: "assumed: it is the only back end" });
   if (!from || another || !hasWord(from, FRONTEND)) return;
   const [to, other] = serving.filter(
     (component) =>

@@ -16,6 +16,7 @@ import {
   addReferencedEdges,
   Dependencies,
   findContainerHosts,
+  isLinkedStore,
 } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
@@ -32,7 +33,9 @@ import {
   findExposure,
   findNonProductionCopies,
   findPublicBuckets,
+  listensOnHost,
   ONE_OFF,
+  readsTableStream,
 } from "./roles.js";
 import { readIngressRules } from "./securityGroups.js";
 import { ServiceGraph } from "./serviceGraph.js";
@@ -41,6 +44,7 @@ import { ServiceGraph } from "./serviceGraph.js";
 export interface ConnectedComponents {
   readonly kept: readonly CloudComponent[];
   readonly leftOut: readonly CloudComponent[];
+  readonly graph: ServiceGraph;
 }
 
 /** Connects the components of a system. Weaker evidence of a dependency counts only where stronger evidence is missing. */
@@ -69,6 +73,7 @@ export function connectComponents(
     if (deadLetterQueues.has(component)) return DEAD_LETTER_QUEUE;
     if (imaged.has(component) && !isRouted(component)) return "the source of a machine image";
     if (!isRouted(component) && endsItself(component, graph)) return ONE_OFF;
+    if (!isRouted(component) && readsTableStream(component, graph)) return "a stream consumer";
     const isServed = edges.listCallers(component).some((from) => from.kind === "front" && !findAuxiliaryRole(from));
     if (component.kind === "storage" && isServed) return undefined;
     const isAccessHost = edges.listCallers(component).length === 0 && admitsOnlyAdmins(component, rules.get(component));
@@ -97,6 +102,10 @@ export function connectComponents(
   markBackgroundFunctions(components, [...exposures.keys()], edges, roles);
   const hosted = findContainerHosts(own, graph);
   const hosts = new Set(hosted.map(({ edge }) => edge.to));
+  for (const { from: to, edge } of hosted)
+    for (const front of isServing(to) && !isRouted(to) && listensOnHost(to, graph) ? edges.listCallers(edge.to) : [])
+      if (front.kind === "front")
+        edges.add(front, { to, at: to.service.at, origin: "it has the HTTP port of its host" });
   addAssumedEdges(
     components.filter((component) => isServing(component) && !hosts.has(component)),
     (component) => exposures.has(component),
@@ -159,13 +168,23 @@ export function connectComponents(
         exposedBy: locateEntry(component),
         auxiliaryRole: roles.get(component),
         // Nobody runs two bastion hosts.
-        findings: component.service.findings?.filter(
-          ({ effect, code }) => (!effect && code !== "unknown-count") || isServing(component),
-        ),
+        findings: component.service.findings
+          ?.filter(({ effect, code }) => (!effect && code !== "unknown-count") || isServing(component))
+          .map((finding) =>
+            finding.code === "single-replica" &&
+            listensOnHost(component, graph) &&
+            hosted.some(({ from }) => from === component)
+              ? { ...finding, change: `${finding.change} Its host port is fixed, so each task needs its own machine.` }
+              : finding,
+          ),
       },
     }));
   // Nobody expects a lock table or a bucket for logs to count.
-  return { kept, leftOut: [...leftOut].filter((component) => isServing(component) || component.kind === "function") };
+  return {
+    kept,
+    graph,
+    leftOut: [...leftOut].filter((component) => isServing(component) || component.kind === "function"),
+  };
 }
 
 const STANDBY = "a standby that gets no traffic";
@@ -281,10 +300,13 @@ function listDependencies(
   }));
 }
 
+/** Variables for notifications to a team's chat, which requests do not need. */
+const CHAT_KEY = /(?:slack|teams|discord).{0,20}hook/i;
+
 /** Lists the addresses in a service's variables that are no references, so that they can be linked across formats. */
 function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Dependencies): CalledAddress[] {
   if (!callsOthers(component.kind)) return [];
-  const usesStore = edges.listFrom(component).some(({ to }) => to.kind === "database" || to.kind === "cache");
+  const targets = edges.listFrom(component).map(({ to }) => to);
   const linked = new Set(
     edges.listFrom(component).flatMap(({ to }) => (to.kind === "application" && to.service.aliases) || []),
   );
@@ -295,11 +317,13 @@ function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Depend
         .listSettings(resource)
         .filter((setting) => setting.isVariable && graph.links.findTargets(setting, resource).length === 0),
     )
-    .flatMap(({ key, text, at }) => {
-      const isKnown = explainUnknownValue(text) === undefined && !/^arn:|^\/|\$/.test(text);
-      // An address that is not in the files most likely belongs to the store that the service is already linked to.
+    .flatMap(({ key, text, at, isSecretName }) => {
+      if (CHAT_KEY.test(key)) return [];
+      const isKnown = !isSecretName && explainUnknownValue(text) === undefined && !/^arn:|^\/|\$/.test(text);
       if (!isKnown)
-        return usesStore ? [] : findAddressesInVariable({ key, text: undefined, at }).filter(({ store }) => store);
+        return findAddressesInVariable({ key, text: undefined, at }).filter(
+          ({ store }) => store && !isLinkedStore(store, targets),
+        );
       return findAddressesInVariable({ key, text, at }).filter(
         ({ host = "" }) => !(isInternalHost(host) && linked.has(getServiceLabel(host))),
       );

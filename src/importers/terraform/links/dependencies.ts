@@ -1,5 +1,6 @@
 import { groupBy } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
+import { findStoreKind } from "../../graph/storeKinds.js";
 import { anyWord, toWords } from "../../graph/words.js";
 import type { ImportEvidence } from "../../shared/importedService.js";
 import { formatLocalName } from "../attributes.js";
@@ -50,6 +51,10 @@ export class Dependencies {
     getOrCompute(this.incoming, edge.to, () => []).push(from);
   }
 }
+
+/** Whether a store whose address is not in the files is most likely one that a service is already linked to. */
+export const isLinkedStore = (store: string | undefined, linked: readonly CloudComponent[]): boolean =>
+  linked.some(({ kind }) => kind === "cache" || (kind === "database" && findStoreKind(store)?.family !== "cache"));
 
 /** Variables for an address that a service only compares, or hands to browsers. */
 export const NOT_CALLED =
@@ -177,7 +182,9 @@ export function addPermittedEdges(
         // A remote module creates its own role from the policy that it is given.
         const policy = links[0]!.from.type === "module" && PERMISSIONS.test(links[0]!.to.type) ? links[0] : undefined;
         const identity = (links.find((link) => IDENTITIES.test(link.to.type)) ?? policy)?.to;
-        return identity && !callsOthers(to.kind) ? [{ from, to, identity, at: links.at(-1)!.at }] : [];
+        // A service does not run as an account that one of its variables names.
+        const isNamed = links.some((link) => link.isVariable && link.to.type === "google_service_account");
+        return identity && !isNamed && !callsOthers(to.kind) ? [{ from, to, identity, at: links.at(-1)!.at }] : [];
       }),
     );
   for (const ofIdentity of groupBy(found, ({ identity }) => identity).values())

@@ -7,14 +7,14 @@ import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
 import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
 import { type CloudProduct, findGrantedProduct, findProductByPrefix, findProductByType } from "./cloudProducts.js";
-import { type Dependencies, NOT_CALLED } from "./dependencies.js";
+import { type Dependencies, isLinkedStore, NOT_CALLED } from "./dependencies.js";
 import { CONNECTORS, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 import type { ResourceSetting } from "./settings.js";
 
 /** Variables that name another service by something other than its address. */
 const SERVICE_KEY =
-  /(?:^|-)(?:issuer|authority|tenant-id|(?:bucket|table|queue|topic)(?:-(?:name|arn|id))?)$|(?:oidc|oauth2?|auth0|okta|sso|saml)-(?:\w+-)?(?:domain|client-id)$|(?<!^(?:admin|app|internal|secret|service))-api-?(?:key|token)$/;
+  /(?:^|-)(?:issuer|authority|tenant-id|(?:bucket|table|queue|topic)(?:-(?:name|arn|id))?)$|(?:oidc|oauth2?|auth0|okta|sso|saml)-(?:\w+-)?(?:domain|client-id)$|(?<!^(?:admin|app|internal|secret|service))-(?:api-?(?:key|token)|client-key|token-id)$|(?<!^(?:azure|arm)|identity)-client-id$/;
 
 /** Variables for telemetry, and for links that pages only show. */
 const NOT_NEEDED = anyWord(`app(?:lication)?-?insights sentry otel datadog dd new-?relic splunk logs? analytics gtm rum
@@ -24,7 +24,11 @@ const NOT_NEEDED = anyWord(`app(?:lication)?-?insights sentry otel datadog dd ne
 const SOME_HOST = "unknown.host";
 
 /** Whether a variable's name or value shows that it points to another service. */
-function pointsToService({ key, text, at }: ResourceSetting, isIndirect: boolean, usesStore: boolean): boolean {
+function pointsToService(
+  { key, text, at }: ResourceSetting,
+  isIndirect: boolean,
+  used: readonly CloudComponent[],
+): boolean {
   const words = toWords(key);
   if (NOT_CALLED.test(words) || /^(?:true|false|none|null|[\d.]{0,6})$/i.test(text)) return false;
   if (SERVICE_KEY.test(words)) return true;
@@ -33,8 +37,10 @@ function pointsToService({ key, text, at }: ResourceSetting, isIndirect: boolean
     ({ address, attribute }) => /(?:^|\.)data\./.test(address) && /host|ur[il]|endpoint|fqdn|dns_name/.test(attribute),
   );
   const calls = findAddressesInVariable({ key, text: value, at });
-  // An address that is not in the files most likely belongs to the store that the service is already linked to.
-  if (isIndirect && usesStore && calls.some(({ store }) => /database|cache/.test(findStoreKind(store)?.family ?? "")))
+  if (
+    isIndirect &&
+    calls.some(({ store }) => /database|cache/.test(findStoreKind(store)?.family ?? "") && isLinkedStore(store, used))
+  )
     return false;
   return (
     readsAddress ||
@@ -87,7 +93,7 @@ export function listOtherUses(component: CloudComponent, graph: ServiceGraph, ed
   if (component.kind !== "application" && component.kind !== "function") return [];
   const members = graph.listMembersWith(component, LAUNCH_SETTINGS);
   const linked = edges.listFrom(component).map(({ to }) => to.resources[0]!.type);
-  const usesStore = edges.listFrom(component).some(({ to }) => to.kind === "database" || to.kind === "cache");
+  const used = edges.listFrom(component).map(({ to }) => to);
   const stems = new Set(edges.listFrom(component).map(({ origin }) => getStem(origin)));
   // EXPORT_BUCKET means the bucket named export, if the service is linked to that in another way.
   const namesLinkedStore = (key: string): boolean => {
@@ -117,9 +123,9 @@ export function listOtherUses(component: CloudComponent, graph: ServiceGraph, ed
         stems.has(getStem(key)) ||
         namesLinkedStore(key) ||
         (targets.length > 0 && graph.findRoutes(targets, [CONNECTORS]).length > 0);
-      const isIndirect = product !== undefined || explainUnknownValue(text) !== undefined;
+      const isIndirect = setting.isSecretName || product !== undefined || explainUnknownValue(text) !== undefined;
       return [
-        ...(!isLinked && pointsToService(setting, isIndirect, usesStore) ? [{ at, origin: key }] : []),
+        ...(!isLinked && pointsToService(setting, isIndirect, used) ? [{ at, origin: key }] : []),
         ...describe(product, setting),
       ];
     }),

@@ -60,8 +60,13 @@ const LOOKED_UP_STORE =
 /** The keys of attributes whose value may be an id that is a mere word, such as the name of a role. */
 const ID_ATTRIBUTE = /(?:^|_)(?:ids?|arns?|names?|roles?|profile|groups|instances?|identifier|elb|balancers|bucket)$/;
 
+/** References that are the same throughout a deployment, so that a name with one is still a name. */
+const CONSTANT = /\bdata\.aws_(?:caller_identity|region)\./;
+
 const findName = ({ values }: TerraformResource): string | undefined =>
-  NAME_KEYS.map((key) => values.get(key).text).find((name) => name && listResourceReferences(name).length === 0);
+  NAME_KEYS.map((key) => values.get(key).text).find(
+    (name) => name && listResourceReferences(name).every(({ address }) => CONSTANT.test(address)),
+  );
 
 /** Returns the name that an attribute has in the user's file. Those of a CloudFormation template are in Pascal case. */
 function formatKey({ translatedFrom }: TerraformResource, key: string): string {

@@ -63,6 +63,7 @@ export function findAuxiliaryRole({ resources, kind, service }: CloudComponent):
   if (service.kubernetesNodes) return undefined;
   const routes = values.get("request_routing_rule").items;
   if (routes[0] && routes.every((rule) => rule.get("redirect_configuration_name").text)) return "a redirect";
+  if (values.get("default_url_redirect").items[0] && !values.get("path_matcher").items[0]) return "a redirect";
   // Names in the cloud often begin with the project's, so only their last word counts.
   const lastWord = toWords(values.get("tags", "Name").text ?? values.get("bucket").text ?? "")
     .replace(/(?:-(?:server|instance|host|ec2|vm|\d+)){1,3}$/, "")
@@ -93,6 +94,18 @@ export const endsItself = (component: CloudComponent, graph: ServiceGraph): bool
     .listMembersWith(component, LAUNCH_SETTINGS)
     .some((member) => graph.links.listSettings(member).some(({ text }) => /--desired-capacity[ =]0\b/.test(text)));
 
+/** Whether a remote module or nested stack is given the stream of a table's changes. */
+export const readsTableStream = ({ kind, resources: [resource] }: CloudComponent, graph: ServiceGraph): boolean =>
+  kind === "application" &&
+  resource!.type === "module" &&
+  graph.links.listSettings(resource!).some(({ key, text }) => /(?:\||dynamo_?db_?)stream_?arn/i.test(`${key} ${text}`));
+
+/** Whether an ECS service takes port 80 or 443 of the machine that it runs on. */
+export const listensOnHost = (component: CloudComponent, graph: ServiceGraph): boolean =>
+  graph
+    .listMembersWith(component, LAUNCH_SETTINGS)
+    .some(({ values }) => /"hostPort": *(?:80|443)\b/.test(values.get("container_definitions").text ?? ""));
+
 /** Whether a machine accepts nothing but logins. */
 export const admitsOnlyAdmins = ({ service }: CloudComponent, rules: readonly IngressRule[] = []): boolean =>
   service.design !== undefined &&
@@ -100,17 +113,21 @@ export const admitsOnlyAdmins = ({ service }: CloudComponent, rules: readonly In
   rules.length > 0 &&
   rules.every((rule) => rule.isForAdmins);
 
-/** Finds the buckets that anyone may read, each with the grant that says so. */
+/** Finds the buckets that anyone may read, each with the grant or website setting that says so. */
 export function findPublicBuckets(graph: ServiceGraph): Map<CloudComponent, ImportEvidence> {
   const grants = graph.links.resources.filter(
     (resource) =>
       /^(?:google_storage_bucket_iam_\w+|aws_s3_bucket(?:_acl)?)$/.test(resource.type) &&
-      graph.links.listSettings(resource).some(({ text }) => text === "allUsers" || text === "public-read"),
+      graph.links
+        .listSettings(resource)
+        .some(({ key, text }) => text === "allUsers" || text === "public-read" || key === "index_document"),
   );
   return new Map(
     grants.flatMap((grant) => {
       const bucket = graph.findOwner(grant) ?? graph.findRoutes([grant], [])[0]?.to;
-      return bucket?.kind === "storage" ? [[bucket, { at: grant.at, origin: "anyone may read it" }] as const] : [];
+      const isWebsite = graph.links.listSettings(grant).some(({ key }) => key === "index_document");
+      const origin = isWebsite ? "hosts a website" : "anyone may read it";
+      return bucket?.kind === "storage" ? [[bucket, { at: grant.at, origin }] as const] : [];
     }),
   );
 }

@@ -11,6 +11,8 @@ export interface ResourceSetting {
   readonly key: string;
   /** Whether it is an environment variable or an app setting. */
   readonly isVariable: boolean;
+  /** Set if the text only says where a variable's value is stored, as the name and version of a secret do. */
+  readonly isSecretName?: boolean;
   readonly text: string;
   readonly at: SourceLocation;
 }
@@ -22,6 +24,7 @@ const MAX_SEARCHED_LENGTH = 100_000;
 
 const VARIABLES_KEY =
   /^(?:variables|(?:map_)?environment|environment_variables|env|env_variables|app_settings|setting|connection_string|(?:map_)?secrets)$/i;
+const SECRET_KEY = /^(?:value_?from|value_source|secret_name)$/i;
 const NAME = /^[A-Za-z_][\w.-]{0,79}$/;
 /** An assignment in a script or an env file. */
 const ASSIGNMENT = /^[ \t]*(?:export |-e |--env |echo ["']?)?([A-Z][A-Z\d_]{1,79})=(.*)$/gm;
@@ -51,14 +54,15 @@ export function locateReference({ text, at, isVariable }: ResourceSetting, addre
 /** Lists the strings in a resource's values, with those inside JSON documents and the variables that scripts set. */
 export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] {
   const settings: ResourceSetting[] = [];
-  const enter = (outer: Context, key: string, name: unknown): Pick<Context, "key" | "isVariable"> => {
+  const enter = (outer: Context, key: string, name: unknown): Pick<Context, "key" | "isVariable" | "isSecretName"> => {
+    const isSecretName = outer.isSecretName || SECRET_KEY.test(key);
     // A variable is either an entry of a map, or an item of a list with a name and a value.
-    if (outer.isVariable) return { key: outer.key, isVariable: true };
+    if (outer.isVariable) return { key: outer.key, isVariable: true, isSecretName };
     const isInVariables = VARIABLES_KEY.test(outer.key);
     const hasName = typeof name === "string" && key.toLowerCase() !== "name";
     const own = isInVariables && hasName ? name : key;
     const isVariable = isInVariables && !VARIABLES_KEY.test(key) && (hasName || name === undefined);
-    return { key: NAME.test(own) ? own : outer.key, isVariable };
+    return { key: NAME.test(own) ? own : outer.key, isVariable, isSecretName: isSecretName && hasName };
   };
   const addJson = (value: unknown, context: Context, depth: number): void => {
     if (typeof value === "string") settings.push({ ...context, text: value });
