@@ -23,6 +23,9 @@ function fold(
   const workloads = services.filter((service) => service.pool === pool);
   const front = findEntryPoints(workloads).map(({ name }) => name);
   const first = front.toSorted()[0] ?? workloads[0]!.name;
+  // What the nodes may reach is for the back ends, if any of them receives traffic.
+  const backends = front.filter((name) => !/(?:^|-)(?:front-?end|front|fe|ui)(?:-|$)/.test(name));
+  const heirs = backends.length > 0 ? backends : front;
   const others = services.filter((service) => service !== nodes);
   const edges = (nodes.dependsOn ?? []).map((edge) =>
     edge.origin.startsWith("assumed") ? { ...edge, origin: ASSUMED_FOR_CLUSTER } : edge,
@@ -35,7 +38,7 @@ function fold(
           ? []
           : front.map((name) => ({ ...edge, name })),
     );
-    const inherited = service.pool === pool && front.includes(service.name) ? edges : [];
+    const inherited = service.pool === pool && heirs.includes(service.name) ? edges : [];
     const known = new Set(redirected?.map(({ name }) => name));
     return {
       ...service,

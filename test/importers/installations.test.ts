@@ -56,6 +56,26 @@ describe("installations side by side", () => {
     expect(listRead({ "a/all.yaml": write("a", "shop"), "b/all.yaml": write("b", "shop") })).toEqual(["a/all.yaml"]);
   });
 
+  it("may be a public cloud deployment and manifests for the same databases", () => {
+    const files = {
+      "infra/main.tf": `${CLOUD_ROOT}resource "aws_lb" "api" {\n internal = false\n}\n`,
+      "k8s/all.yaml": writeApps("web", "api", "search", "orders-db", "users-db") + writeIngress("web"),
+    };
+    expect(listRead(files)).toEqual(["k8s/all.yaml"]);
+    expect(listRead(files, "infra")).toEqual(["infra/main.tf"]);
+  });
+
+  it("follow the selected environment if their folders are named after environments", () => {
+    const files = {
+      "overlays/onprem/all.yaml": writeApps("web"),
+      "overlays/hosted/all.yaml": writeApps("web"),
+      "terraform/onprem/cache.yaml": writeApps("redis"),
+      "terraform/hosted/main.tf": CLOUD_ROOT,
+    };
+    expect(listRead(files, "onprem")).toEqual(["overlays/onprem/all.yaml", "terraform/onprem/cache.yaml"]);
+    expect(listRead(files, "hosted")).toEqual(["overlays/hosted/all.yaml", "terraform/hosted/main.tf"]);
+  });
+
   it("yield to the root module whose settings call it production", () => {
     const files = {
       "alpaca/main.tf": CLOUD_ROOT,

@@ -1,7 +1,7 @@
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
-import { findAddressesInCommand, findAddressesInVariable } from "../graph/addresses.js";
+import { findAddressesInCommand, findAddressesInEnvironment } from "../graph/addresses.js";
 import { listTargets } from "../graph/serviceTraits.js";
 import { findStoreKind, findStoreKindByPort } from "../graph/storeKinds.js";
 import { anyWord, toWords } from "../graph/words.js";
@@ -124,7 +124,7 @@ export function connectComposeGroups(
           if (isFeatureDisabled(entry.key, environment)) return [];
           const isShared = lines.get(`${entry.at.file}:${entry.at.line} ${entry.key}`)!.length > group.members.length;
           // A variable without a value only offers the option of a bucket.
-          return findAddressesInVariable(entry)
+          return findAddressesInEnvironment(entry, environment)
             .filter(({ store }) => entry.text !== undefined || findStoreKind(store)?.family !== "cloud API")
             .map((call) => (isShared ? { ...call, importedFrom: entry.at.file } : call));
         }),

@@ -22,6 +22,11 @@ const NOT_CALLED_KEY =
   anyWord(`cors origins? allow(?:ed)? trusted whitelist allowlist csrf csp cookie audience referr?er
   redirects? callback return logout advertised? announce listen listeners? bind no-proxy self virtual letsencrypt
   (?:front-?end|client|site|ui|web|app|root|home|docs)-(?:base-)?ur[il]s?$ ^(?:base|nextauth)-url$ ^host-?name$`);
+/** Keys that end like an address, but hold a switch, a mail address, a link or the service's own host. */
+const NOT_AN_ADDRESS_KEY = anyWord(
+  `^(?:server-|https?-|front-?end-)?(?:host|addr|address|url|endpoint)$ hostname$ siteurl enabled? disabled? use secret from sender reply
+  e?mail-address logo icon terms privacy`,
+);
 const PUBLIC_KEY = anyWord("(?:public|external)(?:ur[il]|host)?");
 /** Build tools put these variables into the code that browsers run. */
 const BROWSER_KEY = /^(?:vite|react-app|vue-app|(?:next|nuxt|expo)-public)-/;
@@ -46,6 +51,40 @@ export function findAddressesInVariable({ key, text, at }: LocatedConfigEntry): 
   if (NOT_CALLED_KEY.test(words.replace(BROWSER_KEY, ""))) return [];
   const endpoints = value === undefined ? [{ host: undefined }] : parseEndpoints(value);
   return endpoints.flatMap((endpoint) => classifyEndpoint(endpoint, words, at, key.slice(0, 100)));
+}
+
+/**
+ * Finds the addresses in one of a container's variables. A variable that is named like an address always gives one, even
+ * if its value is empty or unknown, so that it becomes either an edge or a named gap.
+ */
+export function findAddressesInEnvironment(
+  entry: LocatedConfigEntry,
+  variables: ReadonlyMap<string, { readonly text?: string | undefined }>,
+  found: readonly CalledAddress[] = findAddressesInVariable(entry),
+): CalledAddress[] {
+  const { key, text, at } = entry;
+  const [words, origin] = [toWords(key), key.slice(0, 100)];
+  const isAddress =
+    ADDRESS_KEY.test(words) &&
+    ![NOT_CALLED_KEY, PUBLIC_KEY, BROWSER_KEY, NOT_AN_ADDRESS_KEY].some((other) => other.test(words));
+  if (found.length > 0)
+    return found.map((call) =>
+      isAddress || call.store || (!call.isUncertain && !NOT_AN_ADDRESS_KEY.test(words))
+        ? { ...call, setting: origin }
+        : call,
+    );
+  if (!isAddress) return [];
+  if (text?.trim() !== "") {
+    const isHidden = text === undefined || parseEndpoints(text).some(({ host }) => host === undefined);
+    return isHidden ? [{ at, origin, setting: origin, isUncertain: true }] : [];
+  }
+  // An empty DB_HOST is filled in at deployment if DB_DRIVER or DB_PORT shows the product.
+  const prefix = key.replace(/(?:_(?:ur[il]|host|addr|dsn))+$/i, "");
+  const product = (findStoreKind(key)?.family === "database" ? [...variables] : [])
+    .filter(([name]) => name.startsWith(prefix) && /^$|driver|type|vendor|engine|port/i.test(name.slice(prefix.length)))
+    .map(([, other]) => findStoreKindByPort(Number(other.text)) ?? findStoreKind(other.text))
+    .find((kind) => kind?.family === "database" && isProduct(kind));
+  return [{ at, origin, setting: `empty ${origin}`, store: product?.name, isUncertain: !product || undefined }];
 }
 
 function classifyEndpoint(

@@ -47,7 +47,8 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
   [
     "a deployment tool",
     anyWord(
-      "argo-?cd argo-rollouts fluxcd flagger jenkins tekton gitlab-runner actions-runner watchtower renovate atlantis",
+      `argo-?cd argo-rollouts fluxcd flagger jenkins tekton gitlab-runner actions-runner watchtower renovate atlantis
+      ^(?:docker|container)-registry$`,
     ),
   ],
   ["a backup tool", anyWord("velero backups?$ restic pgbackrest")],

@@ -20,6 +20,7 @@ import {
 } from "./serviceTraits.js";
 import { dropFindingsOfCopies } from "./shards.js";
 import { dropUnlikelySharedEdges } from "./sharedSettings.js";
+import { areCompatibleKinds } from "./storeKinds.js";
 
 type Service = ServiceWithConfigFormat;
 
@@ -40,7 +41,7 @@ export function linkServices(
   settings?: RepositorySettings,
   composed: readonly ImportedService[] = [],
 ): LinkedServices {
-  const inferred = inferBeforeClusterEdges(merged, (services) => inferEdges(services, composed));
+  const inferred = mergeUnknownStores(inferBeforeClusterEdges(merged, (services) => inferEdges(services, composed)));
   const corrected = settings && applyRepositorySettings(inferred, settings, notes);
   const given = corrected?.entryPoints ?? [];
   const cyclic = dropUncalledUnknowns(corrected?.services ?? inferred, given);
@@ -65,6 +66,29 @@ function inferEdges(merged: readonly Service[], composed: readonly ImportedServi
   const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
   const tidied = resolved.map((service) => ({ ...service, dependsOn: tidyEdges(service, auxiliary) }));
   return assumeHiddenEdges(dropUncalledUnknowns(tidied, []));
+}
+
+/** An address that is not in the files means the store of that kind to which its service was linked in another way. */
+function mergeUnknownStores(services: readonly Service[]): Service[] {
+  const kinds = new Map(services.map((service) => [service.name, getStoreKind(service)]));
+  const unknown = new Set(toNames(services.filter(({ format, name, engine }) => format === "" && name === engine)));
+  const isSameStore = (vague: ImportedDependency, known: ImportedDependency): boolean => {
+    const [one, other] = [kinds.get(vague.name), kinds.get(known.name)];
+    const isPair = unknown.has(vague.name) && !unknown.has(known.name) && !known.isSoft;
+    return Boolean(isPair && one && other && one.family !== "cloud API" && areCompatibleKinds(one, other));
+  };
+  const merged = services.map((service) => {
+    const edges = service.dependsOn ?? [];
+    const vague = edges.filter(({ name }) => unknown.has(name));
+    const dependsOn = edges
+      .filter((edge) => !(unknown.has(edge.name) && edges.some((known) => isSameStore(edge, known))))
+      .map((edge) => {
+        const clue = edge.origin.startsWith("assumed") && vague.find((one) => isSameStore(one, edge));
+        return clue ? { ...edge, at: clue.at, origin: `assumed: ${clue.origin} points to it` } : edge;
+      });
+    return vague.length > 0 ? { ...service, dependsOn } : service;
+  });
+  return dropUncalledUnknowns(merged, []);
 }
 
 const toNames = (items: readonly { readonly name: string }[]): string[] => items.map(({ name }) => name);

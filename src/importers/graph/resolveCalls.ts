@@ -1,7 +1,12 @@
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
-import { type CalledAddress, createUnmodeledService, type ImportedDependency } from "../shared/importedService.js";
+import {
+  type CalledAddress,
+  createUnmodeledService,
+  type ImportEvidence,
+  type ImportedDependency,
+} from "../shared/importedService.js";
 import { classifyAuxiliaryRole, findIngressControllerKind } from "./auxiliaryRoles.js";
 import { formatIngressHost, getServiceLabel, isInternalHost, listNamePrefixes } from "./hostNames.js";
 import {
@@ -155,7 +160,7 @@ const findDatabaseOwner = ({ host, origin }: CalledAddress): string | undefined 
 
 /**
  * Turns each service's `calls` into edges. A store or an internal service that is nowhere in the files is added as an
- * unmodeled service. Other hosts, such as a payment provider's, are ignored.
+ * unmodeled service. The variables for other hosts, such as a payment provider's, become `otherUses`.
  */
 export function resolveCalls(services: readonly Service[]): Service[] {
   const sorted = services.toSorted(compareNames);
@@ -187,7 +192,7 @@ export function resolveCalls(services: readonly Service[]): Service[] {
   };
   const resolved = new Map(sorted.map((caller) => [caller, resolveCallsOfService(caller, index, addUnknown)]));
   return [
-    ...services.map((service) => ({ ...service, calls: undefined, dependsOn: resolved.get(service) })),
+    ...services.map((service) => ({ ...service, calls: undefined, ...resolved.get(service) })),
     ...[...unknown.values()].sort(compareNames),
   ];
 }
@@ -196,8 +201,9 @@ function resolveCallsOfService(
   caller: Service,
   index: ServiceIndex,
   addUnknown: (call: CalledAddress, kind: StoreKind | undefined) => string,
-): ImportedDependency[] {
-  const edges = [...(caller.dependsOn ?? [])];
+): Pick<Service, "dependsOn" | "otherUses"> {
+  const edges: ImportedDependency[] = [...(caller.dependsOn ?? [])];
+  const unlinked = new Map<string, ImportEvidence>();
   const reached = new Set(edges.flatMap(({ name }) => index.getKind(name) ?? []));
   const ownKind = index.getKind(caller.name);
   // The hosts of one list of brokers are alternatives. Calls without a host come last, as the weakest evidence.
@@ -208,12 +214,13 @@ function resolveCallsOfService(
     host ? 0 : isUncertain ? 2 : 1;
   for (const list of [...lists.values()].sort((a, b) => rank(a) - rank(b))) {
     const [call] = list;
-    const { host, at, origin, isSoft, importedFrom, isUncertain } = call;
+    const { host, at, origin, isSoft, importedFrom, isUncertain, setting } = call;
     const kind = getCalledKind(call);
     const add = ([name, ...fallbacks]: readonly string[], evidence = origin): void => {
       edges.push({ name: name!, at, origin: evidence, isSoft, importedFrom, ...(fallbacks[0] && { fallbacks }) });
       const found = index.getKind(name!) ?? kind;
       if (found) reached.add(found);
+      if (setting) unlinked.delete(setting);
     };
     const targets = list.flatMap((one) => (one.host && index.findByHost(one, one.host, caller)?.name) || []);
     if (targets.length > 0) {
@@ -223,6 +230,7 @@ function resolveCallsOfService(
     // A store's other addresses are its own or its peers'.
     const isOwnBusiness = ownKind && (kind?.family !== "coordinator" || ownKind.family === "coordinator");
     const isCovered = !host && kind && [...reached].some((other) => areCompatibleKinds(kind, other));
+    if (setting && !isOwnBusiness && !isCovered) unlinked.set(setting, { at, origin: setting });
     const isTool = !kind && host !== undefined && classifyAuxiliaryRole({ name: getServiceLabel(host) });
     if (isSoft || isTool || caller.auxiliaryRole || isOwnBusiness || isCovered || (host && isUncertain)) continue;
     const guess = kind && !THIRD_PARTY_HOST.test(host ?? "") ? index.findByKind(call, kind, caller) : undefined;
@@ -234,5 +242,5 @@ function resolveCallsOfService(
       continue;
     else if (kind || isInternalHost(host!) || origin.includes("ExternalName")) add([addUnknown(call, kind)]);
   }
-  return edges;
+  return { dependsOn: edges, otherUses: [...(caller.otherUses ?? []), ...unlinked.values()] };
 }

@@ -245,6 +245,22 @@ export function filterByEnvironment<T extends Deployable>(deployables: readonly 
   );
 }
 
+/**
+ * Returns the other environment that a path is for, if it is in a folder of that name beside one for the selected
+ * environment: `terraform/azure` beside `terraform/onprem`.
+ */
+export function findRivalEnvironment(
+  path: string,
+  { name, others }: SelectedEnvironment,
+  paths: readonly string[],
+): string | undefined {
+  return path.split("/").find((folder, i, parts) => {
+    if (!others.includes(folder)) return false;
+    const sibling = [...parts.slice(0, i), name, ""].join("/");
+    return name !== DEFAULT_ENVIRONMENT && paths.some((other) => other.startsWith(sibling));
+  });
+}
+
 /** Removes the name of an environment from a file's name, so that `haproxy.prod.cfg` is a variant of `haproxy.cfg`. */
 export const stripEnvironmentFromPath = (path: string): string =>
   path.replace(/[^/]+$/, (name) =>

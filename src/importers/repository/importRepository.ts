@@ -14,6 +14,7 @@ import {
   DEFAULT_ENVIRONMENT,
   type EnvironmentError,
   filterByEnvironment,
+  findRivalEnvironment,
   isForDevelopers,
   type SelectedEnvironment,
   selectEnvironment,
@@ -94,7 +95,11 @@ export function importRepository(
     const requested = options.environment?.name.split("/") ?? [];
     const environment = request ? selectEnvironment(deployables) : named;
     if (environment && "message" in environment) return named as EnvironmentError;
-    const applicable = filterByEnvironment(deployables, environment?.name);
+    const findOwner = (item: RepositoryDeployable): string | undefined =>
+      item.environment ?? (environment && findRivalEnvironment(item.file, environment, repository.files.paths));
+    const applicable = filterByEnvironment(deployables, environment?.name).filter(
+      (item) => item.environment || !findOwner(item),
+    );
     const choices = reader.choose(applicable, requested);
     if (request && !requested.every((name) => applicable.some((item) => listInstallationNames(item).includes(name))))
       return addInstallations(named as EnvironmentError, choices);
@@ -120,8 +125,8 @@ export function importRepository(
       if (item.isAddOn) return "adds optional services; select it with --env";
       if (!considered.has(item)) return SECONDARY_COMPOSE_REASON;
       if (replaced.has(item)) return "another installation of the same services; select it with --env";
-      return item.environment
-        ? `belongs to the environment ${item.environment}`
+      return findOwner(item)
+        ? `belongs to the environment ${findOwner(item)}`
         : `${environment?.name} has its own version of it`;
     };
     // A root module is not skipped if it was read with other variables.

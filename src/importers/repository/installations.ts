@@ -3,7 +3,13 @@
 
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, sumBy, unique } from "../../kernel/collections.js";
-import { CLOUD, DEFAULT_ENVIRONMENT, type EnvironmentError, type SelectedEnvironment } from "./environments.js";
+import {
+  CLOUD,
+  DEFAULT_ENVIRONMENT,
+  type EnvironmentError,
+  isForDevelopers,
+  type SelectedEnvironment,
+} from "./environments.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
 import type { Footprint } from "./footprints.js";
 
@@ -50,11 +56,14 @@ export function chooseInstallations(
   const paths = new Map(deployables.map((item) => [item, splitPath(item)]));
   const countRequested = ({ name, choices }: Candidate): number =>
     requested.filter((wanted) => wanted === name || choices.some((choice) => choice.name === wanted)).length;
-  const hasEnvironment = ({ members }: Candidate): number => Number(members.some(({ environment }) => environment));
+  // An overlay for development usually runs on a laptop, and a cloud project of that name does not.
+  const rankEnvironment = ({ members, hasOwnNetwork }: Candidate): number =>
+    Number(members.some(({ environment }) => environment)) +
+    Number(hasOwnNetwork && members.some(({ environment = "" }) => isForDevelopers(environment)));
   const byPreference = (a: Candidate, b: Candidate): number =>
     countRequested(b) - countRequested(a) ||
     Number(RETIRED.test(a.name)) - Number(RETIRED.test(b.name)) ||
-    hasEnvironment(b) - hasEnvironment(a) ||
+    rankEnvironment(b) - rankEnvironment(a) ||
     Number(isGitOps(b)) - Number(isGitOps(a)) ||
     Number(b.isProduction) - Number(a.isProduction) ||
     Number(b.isExposed) - Number(a.isExposed) ||
@@ -95,7 +104,7 @@ function explainChoice(winner: Candidate, rival: Candidate): string {
   if (RETIRED.test(rival.name) && !RETIRED.test(winner.name)) return `${rival.name} is named like an old copy`;
   if (isGitOps(winner) && !isGitOps(rival)) return "Argo CD or Flux deploys it";
   if (winner.isProduction) return "its settings call it production";
-  return "it is the fullest of several installations of the same services";
+  return "the same services are defined several times, and this copy is the most complete";
 }
 
 /**
@@ -156,6 +165,10 @@ const areOtherPlatforms = (cloud: Footprint, manifests: Footprint): boolean =>
   hasOnlyManifests(manifests) &&
   manifests.services.some(({ isApplication }) => isApplication);
 
+/** Whether one serves users from its own machines, and the other one from manifests. */
+const isOnMachines = (cloud: Footprint, manifests: Footprint): boolean =>
+  cloud.hasOwnNetwork && cloud.isExposed && manifests.isExposed && hasOnlyManifests(manifests);
+
 /** Whether two candidates define mostly the same services, and are not parts of one installation. */
 function areAlternatives(a: Candidate, b: Candidate): boolean {
   const names = [a.name, b.name].sort();
@@ -180,6 +193,7 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
       ),
   );
   const count = unique(shared.map(({ key }) => key)).length;
+  if (count > 1 && (isOnMachines(a, b) || isOnMachines(b, a))) return true;
   const smaller = Math.min(countServices(a), countServices(b));
   if (2 * count < smaller || count === 0) return false;
   if (isInCloud) return count > 1 || smaller === 1;

@@ -61,7 +61,7 @@ export function replaceLeftovers(
     name: first,
     why: others.some((other) => other !== first && isForDevelopers(other))
       ? "the others are for development or lack the application"
-      : "it is the only one with the application",
+      : "it has the most services",
     others: others.filter((other) => other !== first),
   };
 }

@@ -60,6 +60,8 @@ export interface CalledAddress extends Omit<ImportedDependency, "name" | "fallba
   readonly port?: number | undefined;
   /** What answers there, if the scheme, port or variable shows it: "PostgreSQL", "Redis", "database". */
   readonly store?: string | undefined;
+  /** What to list among the caller's `otherUses` if the address gives no edge: the name of its variable. */
+  readonly setting?: string | undefined;
   /** The backend of a proxy that it is a server of. One server of a backend is enough. */
   readonly backend?: string | undefined;
   /** Set if the value may not be an address at all. It then counts only if it names a service in the files. */

@@ -14,6 +14,7 @@ import { formatIngressHost, getServiceLabel } from "../hostNames.js";
 import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../storeKinds.js";
 import { listDistinctiveWords, toWords } from "../words.js";
 import { indexConfigSources } from "./configSources.js";
+import { isFileServer, listFileServerEdges } from "./fileServers.js";
 import { NamespacedIndex } from "./namespacedIndex.js";
 import { type ConfigReference, type PodAddress, PodAddressReader } from "./podAddresses.js";
 import { getTargetNamespace, searchReleaseValues } from "./releaseValues.js";
@@ -67,6 +68,10 @@ export function connectKubernetesServices(
     };
   });
 
+  const fileServers = allWorkloads.filter((workload) => names.has(workload.name) && isFileServer(workload));
+  const mounts = new Map(allWorkloads.map((one) => [one.name, listFileServerEdges(one, fileServers, manifests)]));
+  const mounted = new Set([...mounts.values()].flat().map(({ name }) => name));
+
   const resolve = (
     addresses: readonly PodAddress[],
     references: readonly Pick<ConfigReference, "label" | "at" | "origin">[],
@@ -115,10 +120,12 @@ export function connectKubernetesServices(
       workload.manifest.namespace,
     );
     const exposure = exposures.get(service.name);
-    const auxiliaryRole = service.auxiliaryRole ?? classifyAuxiliaryRole(clues);
+    const auxiliaryRole = mounted.has(service.name)
+      ? undefined
+      : (service.auxiliaryRole ?? classifyAuxiliaryRole(clues));
     return {
       ...service,
-      dependsOn: [...(service.dependsOn ?? []), ...edges],
+      dependsOn: [...(service.dependsOn ?? []), ...edges, ...(mounts.get(service.name) ?? [])],
       calls: [
         ...calls,
         ...references.flatMap((reference) => inferStoreFromName(reference, stems)),

@@ -6,6 +6,7 @@ import type { CalledAddress, ImportEvidence } from "../../shared/importedService
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import {
   findAddressesInCommand,
+  findAddressesInEnvironment,
   findAddressesInFile,
   findAddressesInVariable,
   MAX_ADDRESS_VALUE_LENGTH,
@@ -36,6 +37,7 @@ interface Variable {
   readonly name: string;
   readonly text: string | undefined;
   readonly from?: ConfigReference | undefined;
+  readonly isFromPod?: boolean;
 }
 
 /** `$(NAME)` of Kubernetes, `${NAME}` and `$NAME` of shells and templates, and Spring's `${NAME:default}`. */
@@ -96,7 +98,9 @@ export class PodAddressReader {
     const inContainers = containers.flatMap(({ container, variables }) =>
       soften(container, [
         ...[...variables.values()].flatMap((variable) =>
-          isFeatureDisabled(variable.name, variables) ? [] : this.searchVariable(variable),
+          variable.isFromPod || isFeatureDisabled(variable.name, variables)
+            ? []
+            : this.searchVariable(variable, variables),
         ),
         ...findAddressesInCommand(
           ["command", "args"]
@@ -119,7 +123,10 @@ export class PodAddressReader {
     return { calls: [...inContainers, ...inVolumes], references };
   }
 
-  private searchVariable({ entry, name, text, from }: Variable): readonly PodAddress[] {
+  private searchVariable(
+    { entry, name, text, from }: Variable,
+    variables: ReadonlyMap<string, Variable>,
+  ): readonly PodAddress[] {
     const origin = from?.source ? ` in ${from.label}` : from ? ` from ${from.label}` : "";
     const importedFrom = from?.isImported ? from.source?.id : undefined;
     // A Secret's name may say what a key such as `url` does not.
@@ -127,7 +134,8 @@ export class PodAddressReader {
       text === undefined && from && !findStoreKind(name) && /^(?:host|ur[il]|dsn)$/i.test(name)
         ? `${from.label} ${name}`
         : name;
-    return this.search(entry, key, text).map((call) => ({
+    const found = this.search(entry, key, text);
+    return findAddressesInEnvironment({ key: name, text, at: entry.at }, variables, found).map((call) => ({
       ...call,
       origin: (key === name ? call.origin : name) + origin,
       importedFrom,
@@ -201,6 +209,7 @@ function listVariables(
       variables.set(name, {
         name,
         entry,
+        isFromPod: item.get("valueFrom").exists,
         text: text.length > MAX_ADDRESS_VALUE_LENGTH ? text : expand(text, variables),
       });
       continue;
