@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
-/** Each takes about 30 s on one core. Problem B is the worst case: it produces the most result data per second. */
+/** Each takes about 30 s on one core. */
 const RUNS = {
   cluster: "run --arch n+1 --nodes 6 --method monte-carlo --json --runs 150000",
   "problem-b": "run scenarios/bench/problem-b.yaml --method monte-carlo --json --runs 500000",
