@@ -104,6 +104,8 @@ describe("auxiliary roles", () => {
     ["admin", "dpage/pgadmin4", "an admin tool"],
     ["loadgenerator", "acme/tools", "a load generator"],
     ["postgres-operator", "acme/postgres-operator", "an operator or controller"],
+    ["kafka", "acme/cerebro_w_kafka", undefined],
+    ["web", "acme/nginx-with-exporter", undefined],
     ["dashboard", "acme/dashboard", undefined],
     ["operator-portal", "acme/portal", undefined],
     ["otel-demo-cart", "ghcr.io/open-telemetry/demo:cart", undefined],

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { runHasim } from "../cli/runCli.js";
 import {
   getImportErrors,
   importChecked,
@@ -13,6 +14,18 @@ const override = (text: string) => `services: {${text}}\n`;
 
 describe("Compose and stack files", () => {
   testImporterProperties("compose.yml", file);
+
+  it("gives replicas that are pinned to one swarm node the downtime of a single one", async () => {
+    const check = async (replicas: number) => {
+      const deploy = `{replicas: ${replicas}, placement: {constraints: [node.hostname == a]}}`;
+      const text = override(`web: {image: acme/web, ports: ["80:80"], deploy: ${deploy}}, api: {image: acme/api}`);
+      return (await runHasim(["check", "stack.yml"], { "stack.yml": text })).stdout;
+    };
+    const [one, two] = [await check(1), await check(2)];
+    const downtime = (output: string) => /^ +web +(\d+m) /m.exec(output)![1];
+    expect(downtime(two)).toBe(downtime(one));
+    expect(two).toContain("Remove this constraint");
+  });
 
   it("puts all containers on one host", () => {
     const { services, codes } = importChecked(file);

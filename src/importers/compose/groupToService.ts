@@ -110,12 +110,16 @@ function adaptToSwarm(
     `${name} ${pinnedBy ? "can run on only one node" : "has only one container"}, so every crash and every failure of its node is an outage.`,
     hasState
       ? "Add a standby with data replication and automatic failover."
-      : "Set `replicas: 2`, and run them on different nodes.",
+      : replicas.value > 1
+        ? "Remove this constraint, so that the replicas run on different nodes."
+        : "Set `replicas: 2`, and run them on different nodes.",
     hasState
       ? { design: "standbysFollow", fields: { nodes: 2, pods: undefined } }
       : { design: "placesPods", fields: { nodes: 3, pods: { count: 2, need: 1, perNode: 1 } } },
   );
-  const asWorkload = { "pool.replicas": restartsPromptly(first) ? replicas : undefined };
+  const independent =
+    pin && replicas.value > 1 ? { value: 1, origin: "all replicas share one node", at: pin.at } : replicas;
+  const asWorkload = { "pool.replicas": restartsPromptly(first) ? independent : undefined };
   const findings = flattenAndDropFalsy<ConfigFinding>(
     service.findings,
     (pinnedBy || replicas.value === 1) && singleFinding,

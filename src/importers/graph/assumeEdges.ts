@@ -210,7 +210,9 @@ function assumeSoleStores(services: readonly Service[]): AssumedEdge[] {
   }
   return [...groupBy(listUnusedStores(services), (store) => getStoreKind(store)!.family)]
     .filter(([, { length }]) => length === 1)
-    .flatMap(([family, [store]]) =>
-      callers.map((caller): AssumedEdge => [caller, store, `it is the only ${family}, and no file shows who uses it`]),
-    );
+    .flatMap(([family, [store]]) => {
+      const isAlone = addressed.every((other) => other === store || getStoreKind(other)!.family !== family);
+      const reason = `it is the only ${family}${isAlone ? ", and no file shows who uses it" : " without a known user"}`;
+      return callers.map((caller): AssumedEdge => [caller, store, reason]);
+    });
 }

@@ -96,7 +96,9 @@ const VENDORS =
  */
 export function classifyAuxiliaryRole({ name, image = "", namespace = "" }: RoleClues): string | undefined {
   if (findIngressControllerKind({ name, image })) return undefined;
-  const clues = [imageToWords(image), toWords(name).replace(/-(?:deployment|deploy|service|svc|(?!404)\d+)$/, "")];
+  // An image such as `nginx-with-exporter` bundles a tool with something else.
+  const imageWords = imageToWords(image).replace(/.*-(?:with|w)-.*/, "");
+  const clues = [imageWords, toWords(name).replace(/-(?:deployment|deploy|service|svc|(?!404)\d+)$/, "")];
   const matches = clues.flatMap((words) => ROLE_BY_WORD.filter(([, pattern]) => pattern.test(words)));
   return (matches[0] ?? ROLE_BY_NAMESPACE.find(([, pattern]) => pattern.test(namespace)))?.[0];
 }
