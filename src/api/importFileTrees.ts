@@ -10,7 +10,12 @@ import {
   readRepositorySettings,
   type SettingsTolerance,
 } from "../importers/repository/repositorySettings.js";
-import { type FileTree, openRepository, RepositoryLimitError } from "../importers/repository/walkTree.js";
+import {
+  type FileTree,
+  IGNORED_VALUES_REASON,
+  openRepository,
+  RepositoryLimitError,
+} from "../importers/repository/walkTree.js";
 import { isTerraformSourceFile } from "../importers/terraform/source/terraformFormat.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
 import type { InvalidInputResult, Problem } from "../input/diagnostics/inputProblem.js";
@@ -65,7 +70,13 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
   const folder = { file: roots.join(", "), path: "" };
   if (scenarios[0] && files.length === 0)
     return [{ ...folder, message: "is a folder of scenarios; pass one of them", suggestion: scenarios[0] }];
+  const listSkipped = (cause: string): Problem[] =>
+    skipped
+      .filter(({ reason }) => reason === cause)
+      .slice(0, 1)
+      .map(({ file, reason }) => ({ file, path: "", message: `skipped: ${reason}` }));
   const causes = [
+    ...listSkipped(IGNORED_VALUES_REASON),
     ...unreadable,
     ...[...groupBy(unsupported, ({ reason }) => reason)].map(([reason, [{ file }, ...alike]]) => ({
       file,
@@ -73,10 +84,7 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
       message:
         alike.length > 0 ? `${reason} The same applies to ${formatCountWithNoun(alike.length, "other file")}.` : reason,
     })),
-    ...skipped
-      .filter(({ reason }) => reason === SECONDARY_COMPOSE_REASON)
-      .slice(0, 1)
-      .map(({ file, reason }) => ({ file, path: "", message: `skipped: ${reason}` })),
+    ...listSkipped(SECONDARY_COMPOSE_REASON),
     ...omissions.map(({ at, text }) => ({ ...at, path: "", message: `not modeled: ${text}` })),
   ].slice(0, MAX_LISTED_FILES);
   const where = environment?.others[0]

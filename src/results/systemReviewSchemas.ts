@@ -21,6 +21,9 @@ export const repositorySummarySchema = z
       .object({ name: stringSchema, why: stringSchema, others: stringListSchema })
       .nullable()
       .describe("The environment that was read. Null if the files distinguish none."),
+    developmentCompose: fileWithReason
+      .optional()
+      .describe("A Compose file that was evaluated although it may be for development, and what suggests that."),
     skipped: z.array(fileWithReason).describe("Files that do not belong to this deployment."),
     unsupported: z.array(fileWithReason).describe("Files that belong to it but are not read, each with what to do."),
     unreadable: z

@@ -143,6 +143,19 @@ describe("dependencies between cloud resources", () => {
     expect(JSON.stringify(found)).not.toContain("hunter2");
   });
 
+  it("do not follow a shared security group to a cache if the settings name the other cache in its group", () => {
+    const cache = (name: string) =>
+      `aws_elasticache_cluster.${name} { engine = "redis"; security_group_ids = [aws_security_group.data.id] }`;
+    const { edges } = read(`
+      ${cache("used")}
+      ${cache("spare")}
+      aws_instance.one { vpc_security_group_ids = [aws_security_group.apps.id]; user_data = aws_elasticache_cluster.used.cluster_address }
+      aws_instance.two { vpc_security_group_ids = [aws_security_group.apps.id] }
+      aws_security_group.apps { ingress { from_port = 443; cidr_blocks = ["0.0.0.0/0"];} }
+      aws_security_group.data { ingress { from_port = 6379; security_groups = [aws_security_group.apps.id];} }`);
+    expect(edges).toEqual(["one -> used: user_data"]);
+  });
+
   it("follow security groups, but not from a host that admits only logins", () => {
     const admit = (port: number, source: string) => `ingress { from_port = ${port}; ${source};}`;
     const { edges, services, exposed } = read(`${DATABASE}

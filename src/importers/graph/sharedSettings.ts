@@ -1,8 +1,8 @@
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { groupBy } from "../../kernel/collections.js";
 import type { ImportedDependency } from "../shared/importedService.js";
-import { getStoreKind, type ServiceWithConfigFormat } from "./serviceTraits.js";
-import { listDistinctiveWords } from "./words.js";
+import { getStoreKind, isWorker, type ServiceWithConfigFormat } from "./serviceTraits.js";
+import { anyWord, listDistinctiveWords, toWords } from "./words.js";
 
 interface ImportedEdge {
   readonly caller: ServiceWithConfigFormat;
@@ -46,9 +46,12 @@ const listKeysOfOthers = (edges: readonly ImportedEdge[], selected: ReadonlySet<
     .filter((same) => new Set(same.map(locate)).size > 1)
     .flat();
 
+const USER_INTERFACE = anyWord("front-?end ui");
+
 /**
  * The importers that users reach, or else those that the file does not name, are the front: they call the services that
  * it names. The others use the stores. A store's key that names one importer, such as ORDERS_DB_URL, is that one's.
+ * A user interface leaves the stores to a back end that imports the file too, even if users reach both.
  */
 function listUnlikelyEdges(
   edges: readonly ImportedEdge[],
@@ -62,6 +65,9 @@ function listUnlikelyEdges(
   const unnamed = applications.filter(({ name }) => !named.has(name));
   const front = new Set(([exposed, unnamed].find(({ length }) => length > 0) ?? applications).map(({ name }) => name));
   const hasBackends = applications.some(({ name }) => named.has(name) && !front.has(name));
+  const isInterface = (name: string): boolean => USER_INTERFACE.test(toWords(name));
+  const hasServer = applications.some((service) => !isInterface(service.name) && !isWorker(service));
+  const leavesStores = (name: string): boolean => (front.has(name) && hasBackends) || (isInterface(name) && hasServer);
   const byWord = groupBy(
     applications.flatMap(({ name }) => listDistinctiveWords(name).map((word) => ({ word, name }))),
     ({ word }) => word,
@@ -73,7 +79,7 @@ function listUnlikelyEdges(
   const isLikely = ({ caller: { name }, edge }: ImportedEdge): boolean => {
     const target = kinds.get(edge.name);
     if (kinds.get(name)) return target?.family === "coordinator";
-    if (target) return (findOwner(edge) ?? (front.has(name) && hasBackends ? undefined : name)) === name;
+    if (target) return (findOwner(edge) ?? (leavesStores(name) ? undefined : name)) === name;
     if (!importers.has(edge.name)) return front.has(name) || !named.has(name) || Boolean(edge.isSoft);
     return front.has(name) && !(named.has(name) && importers.get(edge.name)!.exposedBy);
   };

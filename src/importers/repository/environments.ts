@@ -66,10 +66,10 @@ export const isEnvironmentPath = (folder: string): boolean => isEnvironmentFolde
 
 /** Folders whose contents are not what the repository deploys. */
 const SIDE_FOLDER =
-  /^(\..+|_?(([\w-]*[-_])?(examples|samples)|(example|sample)([-_]manifests)?|docs?|([\w-]*[-_])?tests?|__tests__|testdata|fixtures?|cassettes|e2e|hack|extras|contrib|experimental|vendor|third[-_]party|archived?|deprecated|obsolete|unused|disabled|mocks?|old|backups?|templates?|tutorials?))$/i;
+  /^(\..+|_?(([\w-]*[-_])?(examples|samples)|(example|sample)([-_]manifests)?|docs?|([\w-]*[-_])?tests?|__tests__|testdata|fixtures?|cassettes|e2e|hack|extras|contrib|experimental|vendor|third[-_]party|archived?|deprecated|obsolete|unused|disabled|mocks?|maintenance[-_]?pages?|old|backups?|templates?|tutorials?))$/i;
 
 /**
- * Returns the first folder of examples, tests or docs among the folders from the repository's root down.
+ * Returns the first folder of examples, tests, docs or a maintenance page among the folders from the repository's root down.
  * @param isDeployed exempts a folder whatever its name.
  */
 export const findSideFolder = (
@@ -134,6 +134,8 @@ export interface SelectedEnvironment {
 export interface EnvironmentError {
   readonly message: string;
   readonly suggestion: string | undefined;
+  /** The environments to choose from, if the suggestion is only the first of them. */
+  readonly candidates?: readonly string[];
 }
 
 /**
@@ -164,8 +166,15 @@ export function selectEnvironment(
   if (match !== undefined && rivals.length === 0)
     return select(match, requested ? `${requested.by} selects it` : "production is the default");
   const reject = (message: string, suggestion: string | undefined): EnvironmentError => ({ message, suggestion });
+  const offer = (message: string, candidates: readonly string[]): EnvironmentError => ({
+    ...reject(message, candidates[0]),
+    candidates,
+  });
   if (match !== undefined)
-    return reject(`has several ${wanted} environments (${joinWithAnd([match, ...rivals])}); select one`, match);
+    return offer(`has several ${wanted} environments (${joinWithAnd([match, ...rivals])}); select one`, [
+      match,
+      ...rivals,
+    ]);
   if (requested && wanted === DEFAULT_ENVIRONMENT) return select(wanted, `${requested.by} selects it`);
   if (requested)
     return reject(
@@ -183,7 +192,7 @@ export function selectEnvironment(
     return select(names[0]!, "it is the only environment");
   if (isMostlyShared(deployables)) return select(DEFAULT_ENVIRONMENT, "none is named production");
   if (names.length === 1) return select(names[0]!, "it is the only environment");
-  return reject(`has the environments ${joinWithAnd(names)}, and none is clearly production; select one`, names[0]);
+  return offer(`has the environments ${joinWithAnd(names)}, and none is clearly production; select one`, names);
 }
 
 /**

@@ -10,6 +10,7 @@ import type { ImportedSystem } from "../importSystem.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportedService } from "../shared/importedService.js";
 import { createDeployableReader, isCloudProject, rendersManifests } from "./deployableReader.js";
+import { borrowsCloudEnvironment, type DevelopmentCompose, findDevelopmentCompose } from "./developmentCompose.js";
 import {
   DEFAULT_ENVIRONMENT,
   type EnvironmentError,
@@ -21,7 +22,12 @@ import {
 } from "./environments.js";
 import { findDeployables, type RepositoryDeployable } from "./findDeployables.js";
 import { addInstallations, describeInstallations, listInstallationNames } from "./installations.js";
-import { countChartWorkloads, countOwnServices, replaceLeftovers } from "./leftovers.js";
+import {
+  countChartWorkloads,
+  countOwnServices,
+  replaceLeftovers,
+  suggestEnvironmentWithServices,
+} from "./leftovers.js";
 import { getFileName, getFolder } from "./paths.js";
 import type { ProjectFormat } from "./project.js";
 import type { Repository, SkippedFile } from "./walkTree.js";
@@ -34,6 +40,7 @@ export interface ImportedRepository extends ImportedSystem {
 interface RepositorySummary {
   readonly roots: readonly string[];
   readonly environment: SelectedEnvironment | undefined;
+  readonly developmentCompose?: DevelopmentCompose | undefined;
   /** Files that do not belong to the selected deployment. */
   readonly skipped: readonly SkippedFile[];
   /** Files that belong to it but are in a form that is not read, each with what to do. */
@@ -64,7 +71,10 @@ export function importRepository(
 ): ImportedRepository | EnvironmentError {
   const contents = findDeployables(repository, options.formats);
   const reader = createDeployableReader(repository.files, catalog, options.otherFiles, options.settings);
-  const isOnlyExamples = [...contents.deployables, ...contents.unsupported].every(({ sideFolder }) => sideFolder);
+  // Beside examples, Netlify or Vercel most likely publishes the project's documentation.
+  const isOnlyExamples = [...contents.deployables, ...contents.unsupported].every(
+    ({ file, sideFolder }) => sideFolder || /^(?:netlify\.toml|vercel\.json)$/.test(getFileName(file)),
+  );
   const isDeployed = ({ sideFolder }: Pick<RepositoryDeployable, "sideFolder">): boolean =>
     isOnlyExamples || !sideFolder;
   const candidates = contents.deployables.filter((item) => isDeployed(item) && (!item.isAddOn || options.environment));
@@ -89,12 +99,14 @@ export function importRepository(
     deployables: readonly RepositoryDeployable[],
     chosen?: SelectedEnvironment | EnvironmentError,
   ): ImportedRepository | EnvironmentError => {
+    const readOther = (other: string): ImportedSystem => reader.read(filterByEnvironment(deployables, other)).system;
     const named = chosen ?? selectEnvironment(deployables, options.environment);
     // A name that no environment has may be that of an installation.
     const request = named && "message" in named ? options.environment : undefined;
     const requested = options.environment?.name.split("/") ?? [];
     const environment = request ? selectEnvironment(deployables) : named;
-    if (environment && "message" in environment) return named as EnvironmentError;
+    if (environment && "message" in environment)
+      return suggestEnvironmentWithServices(named as EnvironmentError, readOther);
     const findOwner = (item: RepositoryDeployable): string | undefined =>
       item.environment ?? (environment && findRivalEnvironment(item.file, environment, repository.files.paths));
     const applicable = filterByEnvironment(deployables, environment?.name).filter(
@@ -115,7 +127,6 @@ export function importRepository(
       const others = environment.others.filter((other) => other !== name);
       return attempt(deployables, { name, why: "it is the only one with cloud resources", others });
     }
-    const readOther = (other: string): ImportedSystem => reader.read(filterByEnvironment(deployables, other)).system;
     const better = environment && !chosen && !options.environment && replaceLeftovers(environment, system, readOther);
     if (better) return attempt(deployables, better);
     const read = new Set(system.files.map(({ file }) => file));
@@ -156,13 +167,17 @@ export function importRepository(
           countChartWorkloads(getFolder(file), repository.files) > (isFixture ? 1 : 2) * countOwnServices(system),
       );
     const isForTool = new Set(toolFiles.map(({ file }) => file));
+    const developmentCompose = findDevelopmentCompose([...selected], system, repository.files);
+    // The name of the cloud code's environment must not label the figures of a laptop.
+    const isUnnamed = developmentCompose && borrowsCloudEnvironment([...selected], system);
     return {
       ...system,
       // The tools and stray manifests beside a chart must not stand in for it.
       ...(hasUnreadChart && (!hasApplication || isBesideChart) && { services: [], entryPoints: [], omissions: [] }),
       repository: {
         roots: repository.roots,
-        environment: describeInstallations(environment, choices, request),
+        environment: describeInstallations(isUnnamed ? undefined : environment, choices, request),
+        developmentCompose,
         skipped: [...skipped, ...toolFiles, ...contents.unused, ...repository.skipped],
         unsupported: generalizeReasons(unread.filter(({ file }) => !isForTool.has(file))),
         unreadable: [...contents.unreadable, ...problems],

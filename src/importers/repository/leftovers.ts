@@ -23,6 +23,21 @@ export const countOwnServices = ({ services, unmodeled }: ImportedSystem): numbe
     (service) => !service.auxiliaryRole && !isIngressController(service) && !classifyAuxiliaryRole(service),
   ).length;
 
+/** The most environments that are read to find one to suggest. */
+const MAX_SUGGESTION_PROBES = 12;
+
+/** Suggests the first candidate that has a service of the application, or none. An overlay may hold only an add-on. */
+export function suggestEnvironmentWithServices(
+  { message, suggestion, candidates }: EnvironmentError,
+  read: (environment: string) => ImportedSystem,
+): EnvironmentError {
+  const hasServices = (name: string): boolean => countOwnServices({ ...read(name), unmodeled: [] }) > 0;
+  return {
+    message,
+    suggestion: candidates ? candidates.slice(0, MAX_SUGGESTION_PROBES).find(hasServices) : suggestion,
+  };
+}
+
 /** Counts the templates of a chart that define a workload. */
 export const countChartWorkloads = (folder: string, { paths, read }: RepositoryFiles): number =>
   paths
@@ -56,6 +71,7 @@ export function replaceLeftovers(
     return {
       message: `has the environments ${joinWithAnd(others)}, and none is clearly production; select one`,
       suggestion: first,
+      candidates: deployed[0] ? deployed : others,
     };
   return {
     name: first,

@@ -127,6 +127,9 @@ export function openRepository(trees: readonly FileTree[], patterns: readonly st
 
 const toMebibytes = (bytes: number): string => `${Math.ceil(bytes / 1024 / 1024)} MiB`;
 
+export const IGNORED_VALUES_REASON =
+  "ignored by .gitignore and not tracked by git, so its chart has no default values; check a git checkout that tracks it, or remove it from .gitignore";
+
 function walkTree(tree: FileTree, extraRules: Ignore) {
   const files = new Map<string, { readonly target: string; readonly entry: TreeEntry }>();
   const [links, skipped]: [string[], SkippedFile[]] = [[], []];
@@ -137,6 +140,7 @@ function walkTree(tree: FileTree, extraRules: Ignore) {
     if (count > MAX_REPOSITORY_ENTRIES)
       throw new RepositoryLimitError(tree.root, `more than ${formatInteger(MAX_REPOSITORY_ENTRIES)} files and folders`);
     const own = entries.find(({ name, kind }) => name === ".gitignore" && kind === "file");
+    const isChart = entries.some(({ name }) => name === "Chart.yaml");
     const scopes = [...outer];
     if (own && own.getSize() <= MAX_TEXT_BYTES)
       scopes.push({
@@ -150,7 +154,8 @@ function walkTree(tree: FileTree, extraRules: Ignore) {
       const skip = (reason: string): void => {
         if (entry.kind !== "file" || isConfigFileName(file)) skipped.push({ file, reason });
       };
-      if (isIgnored(scopes, pattern) && !tree.isTracked?.(file)) skip("ignored by .gitignore");
+      if (isIgnored(scopes, pattern) && !tree.isTracked?.(file))
+        skip(isChart && entry.name === "values.yaml" ? IGNORED_VALUES_REASON : "ignored by .gitignore");
       else if (extraRules.ignores(pattern)) skip("ignored by hasim.yaml");
       else if (entry.kind === "file") files.set(file, { target: file, entry });
       else if (entry.kind === "link") links.push(file);

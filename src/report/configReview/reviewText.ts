@@ -5,7 +5,17 @@ import { formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelp
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { ConfigImportSummary, ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
-import { code, headline, list, muted, paragraph, type Section, table, titledSection } from "../format/document.js";
+import {
+  code,
+  headline,
+  list,
+  muted,
+  paragraph,
+  type Section,
+  table,
+  titledSection,
+  warning,
+} from "../format/document.js";
 import type { TerminalStyle } from "../format/renderDocument.js";
 import { buildBaselineDiffSection } from "./baselineDiff.js";
 import { buildDependencySections } from "./dependencyTreeText.js";
@@ -150,10 +160,18 @@ export function buildConfigReviewSections(
   const found = describeFindingCount(review);
   const checked = paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 });
   const isShort = repository !== undefined && !isDetailed;
+  const { file, reason } = repository?.developmentCompose ?? {};
+  const caveat = file
+    ? [
+        paragraph(
+          warning(`These figures are for ${file}, which may be for development rather than production: ${reason}.`),
+        ),
+      ]
+    : [];
   const opening = endToEnd
     ? [
         repository
-          ? [headline(describeEndToEnd(endToEnd)), paragraph(found), checked]
+          ? [headline(describeEndToEnd(endToEnd)), ...caveat, paragraph(found), checked]
           : [headline(found), checked, paragraph(describeEndToEnd(endToEnd))],
         buildEndToEndFacts(review),
         ...buildDependencySections(endToEnd, review.services, isDetailed),

@@ -7,9 +7,10 @@ export function summarizeRepository(
   system: ImportedSystem | ImportedRepository,
 ): Pick<ConfigImportSummary, "repository"> {
   if (!("repository" in system)) return {};
-  const { roots, environment = null, skipped, unsupported, unreadable } = system.repository;
+  const { roots, environment = null, developmentCompose, skipped, unsupported, unreadable } = system.repository;
   return {
     repository: {
+      ...(developmentCompose && { developmentCompose }),
       roots,
       environment,
       skipped,

@@ -142,7 +142,8 @@ function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
 
 /**
  * Adds the edges that security groups allow. Where several services share the group that is admitted, and references
- * show which of them use the target, the others are not linked.
+ * show which of them use the target, the others are not linked. None is linked if references show that they use another
+ * store of the same kind in the target's group, because that explains the rule.
  */
 export function addAdmittedEdges(
   rules: ReadonlyMap<CloudComponent, readonly IngressRule[]>,
@@ -156,7 +157,14 @@ export function addAdmittedEdges(
       // A read replica shares the group of its primary.
       if (to.kind === "database" && to.isOptional && members.some(({ isOptional }) => !isOptional)) return [];
       const edge = { to, at, origin: `${formatLocalName(group)} lets it connect` };
+      const twins = members.filter(
+        ({ kind, service }) =>
+          (kind === "database" || kind === "cache") && kind === to.kind && service.engine === to.service.engine,
+      );
+      const usesTwin = (from: CloudComponent): boolean =>
+        isServing(from) && twins.some((twin) => edges.has(from, twin));
       return sources
+        .filter((admitted) => admitted.length < 2 || !admitted.some(usesTwin))
         .filter((admitted) => !admitted.some((from) => isServing(from) && edges.has(from, to)))
         .flat()
         .filter((from) => callsOthers(from.kind) && isServing(from))
