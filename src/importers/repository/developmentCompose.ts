@@ -34,8 +34,8 @@ export const borrowsCloudEnvironment = (selected: readonly RepositoryDeployable[
   hasOnlyComposeServices(system);
 
 /**
- * Finds a Compose file that shows signs of being for a developer's machine. One that is named for an environment is
- * taken at its word, unless cloud code deploys that environment too.
+ * Finds a Compose file that shows signs of being for a developer's machine. One that is named after an environment is
+ * assumed to be deployed there, unless cloud code deploys that environment too.
  */
 export function findDevelopmentCompose(
   selected: readonly RepositoryDeployable[],

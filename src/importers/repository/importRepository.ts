@@ -168,11 +168,11 @@ export function importRepository(
       );
     const isForTool = new Set(toolFiles.map(({ file }) => file));
     const developmentCompose = findDevelopmentCompose([...selected], system, repository.files);
-    // The name of the cloud code's environment must not label the figures of a laptop.
+    // Do not report a development Compose file under the name of the cloud code's environment.
     const isUnnamed = developmentCompose && borrowsCloudEnvironment([...selected], system);
     return {
       ...system,
-      // The tools and stray manifests beside a chart must not stand in for it.
+      // If the chart is not rendered, do not report the tools and stray manifests beside it as the system.
       ...(hasUnreadChart && (!hasApplication || isBesideChart) && { services: [], entryPoints: [], omissions: [] }),
       repository: {
         roots: repository.roots,

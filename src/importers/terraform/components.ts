@@ -245,7 +245,7 @@ function listShortNames(resource: TerraformResource): string[] {
     .flatMap(listKnownNames);
 }
 
-/** Says so if a finding rests on the default of a variable, which a pipeline may override. */
+/** Adds a caveat to a finding that depends on a variable's default, which a pipeline may override. */
 function nameDecidingDefault({ defaults }: TerraformInventory, finding: ConfigFinding): ConfigFinding {
   const variable = defaults?.get(formatSourceLocation(finding.at));
   if (!variable) return finding;

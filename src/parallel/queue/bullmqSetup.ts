@@ -88,7 +88,7 @@ export function createDriverOptions(
     async onConnect(client: EventEmitter & { query(sql: string): Promise<unknown> }): Promise<void> {
       // A connection that breaks while the schema is being created fails its query, and must not also crash the process.
       client.on("error", () => {});
-      // The default method is slow to find that a result is already compressed. PostgreSQL 13 has no other.
+      // Results are already compressed, and lz4 gives up on them sooner than the default, pglz. PostgreSQL 13 lacks it.
       await client.query("SET default_toast_compression = lz4").catch(() => {});
     },
   };

@@ -88,7 +88,7 @@ async function poll(queue: Queue): Promise<void> {
   if (workers?.length === 0) emit({ kind: "nobody" });
   for (const { build } of workers ?? []) if (build !== getBuildId()) emit({ kind: "foreign", build });
   const own = workers?.filter(({ build }) => build === getBuildId());
-  // If the server lists no connections, assume a worker: it could never become active while every job is done here first.
+  // If the server does not list connections, assume one worker. Otherwise this process would claim every job first.
   const count = own?.reduce((sum, { threads }) => sum + threads, 0) ?? Math.max(1, await queue.getActiveCount());
   // A worker has left, and there is no need to sit idle until its jobs are found stalled.
   if (own && count < workerThreads) added.forEach(release);
