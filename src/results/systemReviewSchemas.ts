@@ -56,6 +56,9 @@ export const endToEndReviewSchema = z
       z.object({
         from: stringSchema,
         to: stringSchema,
+        kind: z
+          .enum(["call", "proxy", "host"])
+          .describe("Whether the service calls it, is reached by users through it, or is a container on it."),
         fallbacks: stringListSchema.describe("Services that take over while that one is down."),
         hard: z.boolean().describe("False if the caller keeps serving without it."),
         ...evidence,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { checkAsJson, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const CALLERS = ["cart", "orders", "prices", "search"];
 
@@ -27,6 +27,24 @@ describe("the dependency tree", () => {
     );
     const detailed = (await runIn(folder, "check . --details")).stdout;
     for (const name of CALLERS) expect(detailed).toMatch(new RegExp(`─ auth .* k8s/${name}.yaml:14 `));
+  });
+
+  it("draws a proxy in front and the host once, by the kind of their edges", async () => {
+    const folder = writeRepository({
+      "compose.yaml": `services:
+        proxy: {image: traefik, ports: ["80:80"]}
+        web: {image: shop/web, labels: [traefik.enable=true], depends_on: [db]}
+        db: {image: postgres}`,
+    });
+    const { dependencies } = (await checkAsJson(folder)).review.endToEnd;
+    expect(dependencies.filter(({ from }: { from: string }) => from === "web")).toMatchObject([
+      { to: "db", kind: "call" },
+      { to: "proxy", kind: "proxy" },
+      { to: "Docker host", kind: "host" },
+    ]);
+    expect((await runIn(folder, "check .")).stdout).toMatch(
+      /\n {2}proxy .*\n {2}└─ web .*\n +└─ db .*\n {2}Docker host /,
+    );
   });
 
   it("names the common folder once if the paths are too long", async () => {

@@ -152,7 +152,7 @@ export function connectComposeGroups(
           ? [{ ...edge, name: getName(needed) }]
           : [];
       }),
-      route && proxy && { name: getName(proxy), at: route.at, origin: route.origin },
+      route && proxy && { name: getName(proxy), kind: "proxy", at: route.at, origin: route.origin },
     );
   };
 

@@ -116,7 +116,7 @@ function buildServices(
       ...(isPart ? { stub: { formats: [], isUnmodeled: true }, auxiliaryRole: "a failover manager" } : others),
       dependsOn: flattenAndDropFalsy(
         dependsOn,
-        !isSwarm && { name: DOCKER_HOST, at: service.at, origin: "runs on the Docker host" },
+        !isSwarm && { name: DOCKER_HOST, kind: "host", at: service.at, origin: "runs on the Docker host" },
       ),
       findings: [...service.findings!, ...listConfigFindings(daemons)],
     };

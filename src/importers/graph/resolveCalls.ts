@@ -217,7 +217,15 @@ function resolveCallsOfService(
     const { host, at, origin, isSoft, importedFrom, isUncertain, setting } = call;
     const kind = getCalledKind(call);
     const add = ([name, ...fallbacks]: readonly string[], evidence = origin): void => {
-      edges.push({ name: name!, at, origin: evidence, isSoft, importedFrom, ...(fallbacks[0] && { fallbacks }) });
+      edges.push({
+        name: name!,
+        at,
+        origin: evidence,
+        isSoft,
+        importedFrom,
+        ...(call.kind && { kind: call.kind }),
+        ...(fallbacks[0] && { fallbacks }),
+      });
       const found = index.getKind(name!) ?? kind;
       if (found) reached.add(found);
       if (setting) unlinked.delete(setting);

@@ -45,6 +45,8 @@ export interface ImportEvidence {
 export interface ImportedDependency extends ImportEvidence {
   /** The name of the service that is needed. */
   readonly name: string;
+  /** Set if it is not called, but is the proxy through which users reach the service, or the host of all containers. */
+  readonly kind?: "proxy" | "host" | undefined;
   /** Set if the caller keeps serving without it, as without a trace collector. It then adds no downtime. */
   readonly isSoft?: boolean | undefined;
   /** Services that take over while `name` is down. One of them all is enough. */

@@ -1,4 +1,3 @@
-import { DOCKER_HOST } from "../../importers/compose/importer.js";
 import { getFolder } from "../../importers/repository/paths.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
@@ -25,15 +24,6 @@ interface TreeNode {
   readonly children: TreeNode[];
 }
 
-/** Whether an edge leads from an entry point to the ingress controller or proxy of the very route that exposes it. */
-const leadsToProxy = (edge: Edge, entry: EndToEndReview["entryPoints"][number]): boolean =>
-  edge.hard &&
-  edge.file === entry.file &&
-  edge.line === entry.line &&
-  [entry.evidence, `serves ${entry.evidence}`].includes(edge.evidence);
-
-const leadsToHost = ({ evidence }: Edge): boolean => evidence === `runs on the ${DOCKER_HOST}`;
-
 /**
  * Arranges the graph as requests travel: a proxy stands in front of the entry points that need it, and the host of all
  * containers stands once, at the end.
@@ -43,17 +33,17 @@ function arrangeForReading({ entryPoints, dependencies }: EndToEndReview) {
   const routes = new Set<Edge>();
   const reversed: Edge[] = [];
   const fronts = entryPoints.map((entry) => {
-    const route = outgoing.get(entry.name)?.find((edge) => leadsToProxy(edge, entry));
+    const route = outgoing.get(entry.name)?.find(({ kind, hard }) => hard && kind === "proxy");
     if (!route) return entry;
     routes.add(route);
     reversed.push({ ...route, from: route.to, to: route.from, fallbacks: [], evidence: entry.evidence });
     return { ...entry, name: route.to, evidence: "receives users' requests" };
   });
-  const edges = [...reversed, ...dependencies.filter((edge) => !routes.has(edge) && !leadsToHost(edge))];
+  const edges = [...reversed, ...dependencies.filter((edge) => !routes.has(edge) && edge.kind !== "host")];
   return {
     fronts: [...groupBy(fronts, ({ name }) => name).values()].map(([first]) => first),
     edges: groupBy(edges, ({ from }) => from),
-    toHost: dependencies.filter(leadsToHost),
+    toHost: dependencies.filter(({ kind }) => kind === "host"),
   };
 }
 

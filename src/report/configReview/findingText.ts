@@ -92,10 +92,10 @@ function describeEffectOnService(
   return `${describeFindingEffect(effect)}${services.length > 1 && !isNamed ? ` for ${service}` : ""}`;
 }
 
-/** Puts the names of the services into a title about "the service", so that two such titles differ. */
-function nameServicesInTitle(title: string, names: readonly string[]): string {
+/** Writes a title that names the services, so that two findings of one rule differ. */
+function nameServicesInTitle(missing: string, names: readonly string[]): string {
   const subject = names.length > 2 ? `${names[0]} and ${names.length - 1} others` : joinWithAnd(names);
-  return title.replace(/^The (?:service|data store) has\b/, () => `${subject} ${names.length > 1 ? "have" : "has"}`);
+  return `${subject} ${names.length > 1 ? "have" : "has"} no ${missing}`;
 }
 
 /** Whether the downtime is under a second with and without the fix, so that its figures would say nothing. */
@@ -114,9 +114,9 @@ export function buildFindingSection(
   services: Services = [],
 ): Section {
   const { severity, text, code: rule, effect, change } = finding;
-  const general = describeConfigReviewRule(rule).title;
+  const { title: general, missing } = describeConfigReviewRule(rule);
   const names = [finding, ...others].map(({ service }) => service);
-  const title = services.length > 1 ? nameServicesInTitle(general, names) : general;
+  const title = missing && services.length > 1 ? nameServicesInTitle(missing, names) : general;
   const location = formatSourceLocation(finding);
   const description = paragraph(markCodeSpans(text, style), { indent: 2 });
   const rows = flattenAndDropFalsy<{ label: string; value: Span[] }>(

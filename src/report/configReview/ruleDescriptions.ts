@@ -4,9 +4,11 @@ export interface ConfigRuleDescription {
   readonly title: string;
   readonly description: string;
   readonly fix: string;
+  /** What a service with this finding lacks, for a headline that names the service: "mongo has no standby". */
+  readonly missing?: string | undefined;
 }
 
-const RULES: Readonly<Record<string, readonly [title: string, description: string, fix: string]>> = {
+const RULES: Readonly<Record<string, readonly [title: string, description: string, fix: string, missing?: string]>> = {
   "cannot-be-read": [
     "The file is invalid",
     "The file is invalid or of an unknown format, so it was not analyzed.",
@@ -53,6 +55,7 @@ const RULES: Readonly<Record<string, readonly [title: string, description: strin
     "The data store has no standby",
     "The database has no standby to fail over to.",
     "Add a standby in another zone.",
+    "standby",
   ],
   "not-spread": [
     "Pods are not spread across nodes",
@@ -93,6 +96,7 @@ const RULES: Readonly<Record<string, readonly [title: string, description: strin
     "The service has no redundancy",
     "The service has no replica that could take over.",
     "Add a replica.",
+    "redundancy",
   ],
   "single-server": ["A backend has only one server", "A backend has only one server.", "Add a second server."],
 
@@ -405,6 +409,6 @@ const FALLBACK_RULE = [
 
 /** Describes the rule behind a finding's code. The description does not depend on the files that were checked. */
 export function describeConfigReviewRule(code: string): ConfigRuleDescription {
-  const [title, description, fix] = RULES[code] ?? FALLBACK_RULE;
-  return { title, description, fix };
+  const [title, description, fix, missing] = RULES[code] ?? FALLBACK_RULE;
+  return { title, description, fix, missing };
 }

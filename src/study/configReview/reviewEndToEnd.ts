@@ -42,9 +42,10 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
       return { name, ...at, evidence: origin, downtimePerYear: own };
     }),
     dependencies: [...system.services, ...system.unmodeled].flatMap(({ name: from, dependsOn = [] }) =>
-      dependsOn.map(({ name: to, fallbacks = [], isSoft, at, origin }) => ({
+      dependsOn.map(({ name: to, kind = "call" as const, fallbacks = [], isSoft, at, origin }) => ({
         from,
         to,
+        kind,
         fallbacks,
         hard: !isSoft,
         ...at,

@@ -251,7 +251,15 @@ function inferStoreFromName(
 
 const callIngressController = (exposure: Exposure | undefined): CalledAddress[] =>
   exposure?.controller
-    ? [{ host: exposure.controller, at: exposure.at, origin: `serves ${exposure.origin}`, isUncertain: true }]
+    ? [
+        {
+          host: exposure.controller,
+          kind: "proxy",
+          at: exposure.at,
+          origin: `serves ${exposure.origin}`,
+          isUncertain: true,
+        },
+      ]
     : [];
 
 /** Recognizes a store by its image or, for a custom image, by the port that it listens on or a name such as `orders-db`. */
