@@ -195,7 +195,7 @@ describe("the text of check", () => {
           network_configuration { subnets = [aws_subnet.a.id, aws_subnet.b.id] }
         }`,
     });
-    expect(text).toMatch(/Effect +in that case, avoids 2\dm of downtime\/year that the estimates do not include/);
+    expect(text).toMatch(/Effect +avoids 2\dm of downtime\/year from this risk, which the estimates above leave out/);
   });
 });
 

@@ -118,7 +118,7 @@ resource "aws_db_instance" "db" { multi_az = var.environment == "production" }`,
   it("are named if they turn a main resource off", async () => {
     const { omissions } = await readRepository([writeRepository(FILES)], {});
     expect(omissions.map(({ text }) => text)).toContain(
-      "What is turned off: aws_cloudfront_distribution.cdn (by `with_cdn`).",
+      "Resources that are not created with these settings: aws_cloudfront_distribution.cdn (turned off by `with_cdn`).",
     );
   });
 

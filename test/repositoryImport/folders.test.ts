@@ -150,7 +150,7 @@ describe("environments", () => {
   });
 
   it.each([
-    [["dev", "staging"], "", 'none is clearly production; select one; try "--env dev"'],
+    [["dev", "staging"], "", 'none is clearly production; select one; try "--env staging"'],
     [["prod-eu", "prod-us"], "", "several prod environments (prod-eu and prod-us)"],
     [["dev", "prod"], " --env prdo", 'it has dev and prod; try "--env prod"'],
   ])("does not guess among %j", async (names, flags, message) => {

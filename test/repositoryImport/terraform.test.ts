@@ -140,7 +140,7 @@ describe("files beside Terraform source", () => {
       "compose.prod.yml": "services:\n  api:\n    image: shop/api\n",
     });
     expect(text).toContain("0 unreadable");
-    expect(text).toContain("a Compose file beside the real deployment");
+    expect(text).toContain("another way to run the system");
   });
 
   it("evaluates a .tf file that is named beside a folder, and refuses a lone variable file", async () => {

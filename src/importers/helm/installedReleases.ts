@@ -1,13 +1,13 @@
 import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { createYamlScalar, mapYamlChildren, measureYamlTree } from "../../input/configFiles/yamlTreeEdits.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
 import { countSharedParts, getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
+import { createApplicationSetExpander } from "./applicationSets.js";
 import { type Chart, listFoldersAbove } from "./charts.js";
-import { MAX_APPLICATION_VALUES, parseDocuments, parseEmbeddedValues, readInlineValues } from "./inlineValues.js";
+import { parseDocuments, parseEmbeddedValues, readInlineValues } from "./inlineValues.js";
 import type { ChartRelease } from "./renderChart.js";
 import { mergeValues } from "./unmodeledRelease.js";
 
@@ -18,9 +18,6 @@ export interface InstalledRelease extends ChartRelease {
   readonly environment: string | undefined;
 }
 
-/** The most Applications that one ApplicationSet may generate. */
-const MAX_GENERATED_APPLICATIONS = 200;
-const MAX_GENERATED_VALUES = 500_000;
 const MAX_PATCHES = 20;
 
 /** Finds the Applications, ApplicationSets and HelmReleases that install the repository's own charts, with the values of each. */
@@ -38,13 +35,11 @@ export function findInstalledReleases(
         ? parseDocuments(file, text)
         : [];
     });
-  const budget = { values: MAX_GENERATED_VALUES };
+  const expand = createApplicationSetExpander(files.paths);
   const helmReleases = objects.filter((tree) => tree.get("kind").text === "HelmRelease");
   return [
     ...objects
-      .flatMap((tree) =>
-        tree.get("kind").text === "ApplicationSet" ? generateApplications(tree.get("spec"), budget) : tree,
-      )
+      .flatMap((tree) => (tree.get("kind").text === "ApplicationSet" ? expand(tree) : tree))
       .flatMap((application) =>
         [application.get("spec", "source"), ...application.get("spec", "sources").items].flatMap(
           (source) => readApplication(application, source, byFolder, files) ?? [],
@@ -146,39 +141,6 @@ const readFolder = memoize((files: RepositoryFiles) => {
     }),
   );
 }, new WeakMap());
-
-/** Lists the sets of parameters that a list generator, or a matrix of two, produces. Other generators need a server. */
-function listParameters(generator: YamlConfigNode): (readonly YamlConfigNode[])[] {
-  const list = (node: YamlConfigNode) =>
-    node
-      .get("list", "elements")
-      .items.slice(0, MAX_GENERATED_APPLICATIONS)
-      .map(({ entries }) => entries);
-  const [rows, columns] = generator.get("matrix", "generators").items.map(list);
-  if (!rows || !columns) return list(generator);
-  return rows.length * columns.length > MAX_GENERATED_APPLICATIONS
-    ? []
-    : rows.flatMap((row) => columns.map((column) => [...row, ...column]));
-}
-
-const generateApplications = (spec: YamlConfigNode, budget: { values: number }): YamlConfigNode[] =>
-  spec
-    .get("generators")
-    .items.flatMap(listParameters)
-    .slice(0, MAX_GENERATED_APPLICATIONS)
-    .flatMap((parameters) => {
-      if (budget.values <= 0) return [];
-      budget.values -= measureYamlTree(spec.get("template"), MAX_APPLICATION_VALUES);
-      const values = new Map(parameters.map(({ key, text }) => [key, text?.slice(0, 200)]));
-      const fillIn = (node: YamlConfigNode): YamlConfigNode =>
-        node.text === undefined
-          ? mapYamlChildren(node, fillIn)
-          : createYamlScalar(
-              node,
-              node.text.replace(/\{\{ ?\.?([\w-]{1,100}) ?\}\}/g, (whole, key) => values.get(key) ?? whole),
-            );
-      return fillIn(spec.get("template"));
-    });
 
 function readApplication(
   application: YamlConfigNode,

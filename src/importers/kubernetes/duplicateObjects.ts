@@ -178,7 +178,7 @@ function noteAlternatives(leftOut: readonly { other: Definition; kept: Definitio
     const source = isOneFile ? getFile(kept) : `${getFolder(getFile(kept))}/`;
     notes.omit(
       other.tree.at,
-      `Another version of ${formatDistinctNames(group.map((pair) => pair.other.name))}. The one in ${source} is used. To check this version instead, leave that out.`,
+      `Another version of ${formatDistinctNames(group.map((pair) => pair.other.name))}. The one in ${source} is used. To check this version instead, list the other under \`ignore\` in hasim.yaml, or pass only these files.`,
     );
   }
 }

@@ -21,6 +21,13 @@ const STEPS_PER_CHARACTER = 20;
 /** How many nodes aliases may add to a document, beyond one for each character of its file. */
 const MAX_ALIASED_NODES = 10_000;
 
+/** Ends the problem of a kustomization that `kustomize build` rejects. */
+export const BUILD_FAILURE = "which does not exist, so Kustomize cannot build this folder";
+
+/** Matches the path of a YAML file or a folder. */
+const MANIFEST_PATH = /^(?:[\w.-]{1,60}\/){0,12}(?:[\w.-]{1,60}\.ya?ml|[\w-]{1,60}\/?)$/;
+const REMOTE = /^(git::|git@|\w{2,10}:\/\/|(github|gitlab)\.com[/:]|bitbucket\.org\/)/;
+
 /** A parsed file, or why it cannot be parsed. */
 type ParsedFile = { readonly source: ImportedTextFile; readonly documents: YamlConfigNode[] } | UnparsableFileError;
 
@@ -103,8 +110,12 @@ export class BuildContext {
   findFile(reference: YamlConfigNode, folder = getFolder(reference.at.file)): string | undefined {
     const path = joinPath(folder, reference.text ?? "");
     if (this.files.has(path)) return path;
+    const text = reference.text ?? "";
+    // Secrets and the inputs of generators are often created by hand or by a pipeline.
+    if (MANIFEST_PATH.test(text) && !REMOTE.test(text) && !/secret/i.test(text) && this.files.isMissing?.(path))
+      this.notes.problems.push({ ...reference.at, path: "", message: `lists ${text}, ${BUILD_FAILURE}` });
     // Keys and certificates are rightly kept out of git, and change no result.
-    if (!/\.(?:pem|crt|key)$/.test(path)) this.notes.omit(reference.at, describeMissingReference(reference.text ?? ""));
+    else if (!/\.(?:pem|crt|key)$/.test(path)) this.notes.omit(reference.at, describeMissingReference(text));
     return undefined;
   }
 
@@ -151,10 +162,10 @@ const MAX_QUOTED_PATH_LENGTH = 120;
 /** Says why a reference is not followed. Of an address, the user, the password and the query are left out. */
 function describeMissingReference(reference: string): string {
   const word = reference.trim().split(/\s/)[0]!;
-  const isRemote = /^(git::|git@|\w{2,10}:\/\/|(github|gitlab)\.com[/:]|bitbucket\.org\/)/.test(word);
+  const isRemote = REMOTE.test(word);
   const address = word.split(/[?#]/)[0]!.replace(/^(git::)?(\w+:\/\/)?(.*@)?/, "");
   const name = (isRemote ? address : word).slice(0, MAX_QUOTED_PATH_LENGTH);
   return isRemote
     ? `The remote resource ${name}, because hasim fetches nothing.`
-    : `${name}, which is missing, ignored by git or outside this folder (if it is outside, check a folder that holds both).`;
+    : `${name}, which is missing, ignored by git or outside this folder (if it is outside, run hasim on a parent folder that includes it).`;
 }

@@ -9,7 +9,8 @@ import { buildKustomization, type EnvironmentBranch } from "./build.js";
 import type { BuildContext } from "./buildContext.js";
 import { type FolderIndex, looksLikeManifest } from "./folderIndex.js";
 import { splitAssignment } from "./generators.js";
-import { findValueFiles, listGitOpsSources, mayHaveGitOpsSources } from "./gitOpsSources.js";
+import { findValueFiles, listAllGitOpsSources, listGitOpsSources, mayHaveGitOpsSources } from "./gitOpsSources.js";
+import { getKind } from "./objectSet.js";
 
 /** A kustomization's folder, or a file of GitOps objects, that nothing else includes. */
 export interface BuildRoot {
@@ -63,13 +64,11 @@ export function findBuildRoots(context: BuildContext, index: FolderIndex): Kusto
         ),
   );
   const manifests = paths.filter((path) => /\.ya?ml$/.test(path) && !isExample(getFolder(path)));
-  // An ApplicationSet is not expanded, so beside one, any folder may be deployed.
-  const targets = manifests.some((path) => /^kind: *["']?ApplicationSet\b/m.test(context.readText(path) ?? ""))
+  const objects = manifests.filter(hasSources).flatMap((path) => context.readDocuments(path));
+  // Beside an ApplicationSet that cannot be expanded, any folder may be deployed.
+  const targets = objects.some((tree) => getKind(tree) === "ApplicationSet" && !index.expandApplicationSet(tree)[0])
     ? []
-    : manifests
-        .filter(hasSources)
-        .flatMap((path) => context.readDocuments(path))
-        .flatMap((tree) => listGitOpsSources(tree, index).map(({ folder }) => folder));
+    : objects.flatMap((tree) => listAllGitOpsSources(tree, index).map(({ folder }) => folder));
   const survey = (path: string, renames: boolean): BuildRoot => {
     const files = new Set<string>();
     const branches: EnvironmentBranch[] = [];

@@ -1,4 +1,5 @@
 import { getOrCompute } from "../../kernel/memoize.js";
+import { createApplicationSetExpander } from "../helm/applicationSets.js";
 import { getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
 
@@ -10,7 +11,11 @@ export class FolderIndex {
   readonly kustomizations = new Map<string, string>();
   private readonly folders = new Map<string, { readonly files: string[]; readonly subfolders: Set<string> }>();
 
+  /** Lists the Applications that an ApplicationSet generates. */
+  readonly expandApplicationSet: ReturnType<typeof createApplicationSetExpander>;
+
   constructor(private readonly files: RepositoryFiles) {
+    this.expandApplicationSet = createApplicationSetExpander(files.paths);
     for (const path of files.paths) {
       const isKustomization = KUSTOMIZATION_NAMES.includes(getFileName(path));
       if (!isKustomization && !/\.ya?ml$/.test(path)) continue;

@@ -8,10 +8,12 @@ import {
   setYamlPath,
   withYamlEntries,
 } from "../../input/configFiles/yamlTreeEdits.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { listFoldersAbove } from "../helm/charts.js";
 import { readInlineValues } from "../helm/inlineValues.js";
 import { mergeValues } from "../helm/unmodeledRelease.js";
-import { isInFolder, joinPath } from "../repository/paths.js";
+import { inferEnvironment } from "../repository/environments.js";
+import { countSharedParts, isInFolder, joinPath } from "../repository/paths.js";
 import type { BuildContext } from "./buildContext.js";
 import type { FolderIndex } from "./folderIndex.js";
 import { splitAssignment } from "./generators.js";
@@ -32,13 +34,29 @@ export interface GitOpsSource {
 
 export const mayHaveGitOpsSources = (text: string): boolean =>
   /^apiVersion: *["']?(kustomize\.toolkit\.fluxcd|argoproj)\.io\//m.test(text) &&
-  /^kind: *["']?(Kustomization|Application)\b/m.test(text);
+  /^kind: *["']?(Kustomization|Application(Set)?)\b/m.test(text);
 
 export const isFluxKustomization = (tree: YamlConfigNode): boolean =>
   getKind(tree) === "Kustomization" && getApiGroup(tree) === "kustomize.toolkit.fluxcd.io";
 
-/** Lists the folders of this repository that an object deploys. */
+/**
+ * Lists the folders of this repository that an object deploys together. An ApplicationSet for several environments has
+ * none, so that each of its overlays is built on its own.
+ */
 export function listGitOpsSources(tree: YamlConfigNode, index: FolderIndex): GitOpsSource[] {
+  const sources = listAllGitOpsSources(tree, index);
+  if (getKind(tree) !== "ApplicationSet") return sources;
+  const environments = sources.map(({ folder }) =>
+    inferEnvironment(folder.split("/").slice(countSharedParts(folder, tree.at.file))),
+  );
+  // One folder that is deployed to several clusters is read once.
+  return unique(environments).length > 1
+    ? []
+    : [...groupBy(sources, ({ folder }) => folder).values()].map(([one]) => one);
+}
+
+/** Lists the folders of this repository that an object deploys, in any environment. */
+export function listAllGitOpsSources(tree: YamlConfigNode, index: FolderIndex): GitOpsSource[] {
   const spec = tree.get("spec");
   if (isFluxKustomization(tree)) {
     // An ArtifactGenerator usually names an artifact after the folder that it packs.
@@ -47,7 +65,13 @@ export function listGitOpsSources(tree: YamlConfigNode, index: FolderIndex): Git
     const overlay = withYamlEntries(spec, [spec.get("targetNamespace").withKey("namespace")]);
     return folder ? [{ folder, isRecursive: true, overlay, defaultNamespace: spec.get("targetNamespace") }] : [];
   }
-  if (getKind(tree) !== "Application" || getApiGroup(tree) !== "argoproj.io") return [];
+  if (getApiGroup(tree) !== "argoproj.io") return [];
+  if (getKind(tree) === "ApplicationSet")
+    return index.expandApplicationSet(tree).flatMap((application) => listArgoSources(application.get("spec"), index));
+  return getKind(tree) === "Application" ? listArgoSources(spec, index) : [];
+}
+
+function listArgoSources(spec: YamlConfigNode, index: FolderIndex): GitOpsSource[] {
   return [spec.get("source"), ...spec.get("sources").items].flatMap((source) => {
     const folder = source.get("helm").exists ? undefined : findFolder(source.get("path"), index);
     const images = source.get("kustomize", "images");

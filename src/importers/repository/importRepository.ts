@@ -30,6 +30,7 @@ import {
 } from "./leftovers.js";
 import { getFileName, getFolder } from "./paths.js";
 import type { ProjectFormat } from "./project.js";
+import { listUnknownApplications } from "./unknownApplications.js";
 import type { Repository, SkippedFile } from "./walkTree.js";
 
 /** The system in a repository, and an account of the repository's files. */
@@ -138,7 +139,7 @@ export function importRepository(
       if (replaced.has(item)) return "another installation of the same services; select it with --env";
       return findOwner(item)
         ? `belongs to the environment ${findOwner(item)}`
-        : `${environment?.name} has its own version of it`;
+        : `replaced by its variant for the environment ${environment?.name}`;
     };
     // A root module is not skipped if it was read with other variables.
     const rootModules = new Set([...selected].flatMap(({ format, origin }) => (format === "Terraform" ? origin : [])));
@@ -186,16 +187,23 @@ export function importRepository(
     };
   };
   const first = attempt(isComposeSecondary ? withoutCompose : candidates);
-  // Even the Compose file for production is only another way to run what the cloud's container service runs.
+  // Even the Compose file for production is only another way to run what the cloud code runs, in containers or in
+  // modules that are not in the repository.
   const others = withoutCompose.filter(({ format }) => format !== composeImporter.name);
-  if (others.length < withoutCompose.length && !("message" in first) && first.services.some(runsCloudContainers))
-    return attempt(others);
+  if (others.length < withoutCompose.length && !("message" in first)) {
+    if (first.services.some(runsCloudContainers)) return attempt(others);
+    const cloud = first.repository.developmentCompose && attempt(others);
+    if (cloud && hasUnknownApplication(cloud)) return cloud;
+  }
   const isComposeNeeded =
     "message" in first
       ? options.environment !== undefined
       : !hasCharts && first.services.every(({ auxiliaryRole }) => auxiliaryRole);
   if (!isComposeSecondary) return first;
-  if (isComposeNeeded) return attempt(candidates);
+  if (isComposeNeeded) {
+    const both = attempt(candidates);
+    return !("message" in both) && both.repository.developmentCompose && hasUnknownApplication(first) ? first : both;
+  }
   if ("message" in first || hasManifests || hasCharts || !findSoleMachine(first.services)) return first;
   // One bare virtual machine runs the Compose project, unless that has a stand-in for a managed database.
   const both = attempt(candidates);
@@ -216,7 +224,11 @@ function generalizeReasons(files: readonly SkippedFile[]): SkippedFile[] {
 }
 
 export const SECONDARY_COMPOSE_REASON =
-  "a Compose file beside the real deployment, used at most to find dependencies; pass the file to check it";
+  "another way to run the system (Compose), and not in the estimates; pass the file to check it";
+
+/** Whether users reach a service that the files only refer to. */
+const hasUnknownApplication = (system: ImportedSystem | EnvironmentError): boolean =>
+  !("message" in system) && listUnknownApplications(system).length > 0;
 
 const isFromTerraform = ({ at, pool }: ImportedService): boolean =>
   pool?.replaces !== undefined || /\.(tf|tofu|hcl|tfvars)(\.json)?$/.test(at.file);

@@ -57,9 +57,9 @@ export function chooseInstallations(
   const countRequested = ({ name, choices }: Candidate): number =>
     requested.filter((wanted) => wanted === name || choices.some((choice) => choice.name === wanted)).length;
   // An overlay for development usually runs on a laptop, and a cloud project of that name does not.
-  const rankEnvironment = ({ members, hasOwnNetwork }: Candidate): number =>
-    Number(members.some(({ environment }) => environment)) +
-    Number(hasOwnNetwork && members.some(({ environment = "" }) => isForDevelopers(environment)));
+  const rankEnvironment = (candidate: Candidate): number =>
+    Number(hasEnvironment(candidate)) +
+    Number(candidate.hasOwnNetwork && candidate.members.some(({ environment = "" }) => isForDevelopers(environment)));
   const byPreference = (a: Candidate, b: Candidate): number =>
     countRequested(b) - countRequested(a) ||
     Number(RETIRED.test(a.name)) - Number(RETIRED.test(b.name)) ||
@@ -82,10 +82,15 @@ export function chooseInstallations(
     const isLoose = ({ members: [first, second], services }: Candidate): boolean =>
       !second && services.length === 1 && first!.format === "Kubernetes" && paths.get(first!)!.length === depth + 1;
     const rivals = children.filter((child) => child.services.length > 0 && !isLoose(child));
+    // If `ec2` and `ecs` hold the same services, so does `lambda`, even though it names them differently.
+    const platforms = rivals.filter((one) => one.isExposed && PLATFORM.test(one.name));
+    const isPerPlatform = platforms.some((a) => platforms.some((b) => a !== b && areAlternatives(a, b)));
+    const excludes = (a: Candidate, b: Candidate): boolean =>
+      (isPerPlatform && platforms.includes(a) && platforms.includes(b)) || areAlternatives(a, b);
     const kept: Candidate[] = [];
     const choices: InstallationChoice[] = [];
     for (const rival of [...rivals, combine(name, children.filter(isLoose))].sort(byPreference)) {
-      const winner = kept.slice(0, MAX_COMPARED_SIBLINGS).find((other) => areAlternatives(other, rival));
+      const winner = kept.slice(0, MAX_COMPARED_SIBLINGS).find((other) => excludes(other, rival));
       if (!winner) kept.push(rival);
       else {
         const skipped = [...rival.members, ...rival.choices.flatMap((choice) => choice.skipped)];
@@ -169,6 +174,33 @@ const areOtherPlatforms = (cloud: Footprint, manifests: Footprint): boolean =>
 const isOnMachines = (cloud: Footprint, manifests: Footprint): boolean =>
   cloud.hasOwnNetwork && cloud.isExposed && manifests.isExposed && hasOnlyManifests(manifests);
 
+const hasEnvironment = ({ members }: Candidate): boolean => members.some(({ environment }) => environment);
+
+const listApplicationImages = ({ services }: Footprint): string[] =>
+  unique(services.flatMap(({ isApplication, images = [] }) => (isApplication && images[0]) || []));
+
+/**
+ * Whether a kustomization or folder without an environment runs the application of one with an environment again,
+ * judging by their images. An environment's overlay already includes all that it needs of its own application.
+ */
+function isSameApplication(named: Candidate, other: Candidate): boolean {
+  const isOverlay = named.members.some(({ environment, format }) => environment && format === "Kustomize");
+  if (!isOverlay || hasEnvironment(other) || isGitOps(other)) return false;
+  const [own, others] = [listApplicationImages(named), listApplicationImages(other)];
+  const shared = own.filter((image) => others.includes(image) && !WEB_SERVER_IMAGE.test(image));
+  return shared.length > 0 && 2 * shared.length >= others.length;
+}
+
+/** Images that unrelated applications share. */
+const WEB_SERVER_IMAGE =
+  /(?:^|\/)(?:nginx[\w-]*|httpd|caddy|envoy|haproxy|node|python|php|busybox|alpine|ubuntu|oauth2-proxy)$/;
+
+/** Folders named after what runs the application. */
+const PLATFORM = /^(?:ec2|vms?|ecs|fargate|lambda|serverless|beanstalk|app-?runner|cloud-?run|app-?service)$/i;
+
+/** Folders named after the tool that deploys them. */
+const TOOL = /^(?:terraform|tofu|cfn|cloudformation|sam)$/i;
+
 /** Whether two candidates define mostly the same services, and are not parts of one installation. */
 function areAlternatives(a: Candidate, b: Candidate): boolean {
   const names = [a.name, b.name].sort();
@@ -178,6 +210,7 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
     (a.isProduction && b.isProduction && names[1]!.startsWith(`${names[0]}-`));
   if (areRegions || names.some((name) => SHARED_PART.test(name))) return false;
   if (isInCloud && names.every((name) => CLOUD.test(name))) return true;
+  if (a.isExposed && b.isExposed && names.every((name) => TOOL.test(name))) return true;
   if (isClusterFor(a, b) || isClusterFor(b, a)) return false;
   if (areOtherPlatforms(a, b) || areOtherPlatforms(b, a)) return true;
   const byKey = groupBy(a.services, ({ key }) => key);
@@ -194,6 +227,7 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
   );
   const count = unique(shared.map(({ key }) => key)).length;
   if (count > 1 && (isOnMachines(a, b) || isOnMachines(b, a))) return true;
+  if (isSameApplication(a, b) || isSameApplication(b, a)) return true;
   const smaller = Math.min(countServices(a), countServices(b));
   if (2 * count < smaller || count === 0) return false;
   if (isInCloud) return count > 1 || smaller === 1;

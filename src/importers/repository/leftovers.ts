@@ -26,16 +26,21 @@ export const countOwnServices = ({ services, unmodeled }: ImportedSystem): numbe
 /** The most environments that are read to find one to suggest. */
 const MAX_SUGGESTION_PROBES = 12;
 
-/** Suggests the first candidate that has a service of the application, or none. An overlay may hold only an add-on. */
+/**
+ * Suggests the candidate with the most services of the application, preferably one that is not for development.
+ * An overlay may hold only an add-on.
+ */
 export function suggestEnvironmentWithServices(
   { message, suggestion, candidates }: EnvironmentError,
   read: (environment: string) => ImportedSystem,
 ): EnvironmentError {
-  const hasServices = (name: string): boolean => countOwnServices({ ...read(name), unmodeled: [] }) > 0;
-  return {
-    message,
-    suggestion: candidates ? candidates.slice(0, MAX_SUGGESTION_PROBES).find(hasServices) : suggestion,
-  };
+  if (!candidates) return { message, suggestion };
+  const [best] = candidates
+    .slice(0, MAX_SUGGESTION_PROBES)
+    .map((name) => ({ name, count: countOwnServices({ ...read(name), unmodeled: [] }) }))
+    .filter(({ count }) => count > 0)
+    .sort((a, b) => Number(isForDevelopers(a.name)) - Number(isForDevelopers(b.name)) || b.count - a.count);
+  return { message, suggestion: best?.name };
 }
 
 /** Counts the templates of a chart that define a workload. */

@@ -6,6 +6,8 @@ export interface RepositoryFiles {
   /** All paths, sorted. Ignored files and links that leave the folder are not among them. */
   readonly paths: readonly string[];
   has(path: string): boolean;
+  /** Whether nothing exists at a path, although it is inside the folder and no ignore rule explains that. */
+  isMissing?(path: string): boolean;
   /**
    * Returns the decoded text with LF line endings and its templates intact, or undefined if there is no such file.
    * @throws UnparsableFileError if it cannot be read or is too large.

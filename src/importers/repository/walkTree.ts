@@ -90,6 +90,7 @@ function isIgnored(scopes: readonly IgnoreScope[], path: string): boolean {
 export function openRepository(trees: readonly FileTree[], patterns: readonly string[] = []): Repository {
   const found = new Map<string, () => Uint8Array>();
   const skipped: SkippedFile[] = [];
+  const missingTests: ((path: string) => boolean)[] = [];
   let bytes = 0;
   let expectedBytes = 0;
   for (const tree of trees) {
@@ -98,6 +99,8 @@ export function openRepository(trees: readonly FileTree[], patterns: readonly st
         throw new RepositoryLimitError(tree.root, `more than ${toMebibytes(MAX_REPOSITORY_BYTES)} of config files`);
     };
     const walk = walkTree(tree, parseIgnoreRules(patterns.join("\n")));
+    const prefix = joinPath(tree.root, "x").slice(0, -1);
+    missingTests.push((path) => path.startsWith(prefix) && walk.isMissing(path.slice(prefix.length)));
     for (const item of walk.skipped) skipped.push({ ...item, file: joinPath(tree.root, item.file) });
     for (const [path, { target, entry }] of walk.files) {
       const file = joinPath(tree.root, path);
@@ -121,7 +124,13 @@ export function openRepository(trees: readonly FileTree[], patterns: readonly st
     const content = readBytes(path);
     return content && normalizeLineEnds(decodeLeniently(content));
   });
-  const files = { paths: [...found.keys()].sort(), has: (path: string) => found.has(path), read, readBytes };
+  const files: RepositoryFiles = {
+    paths: [...found.keys()].sort(),
+    has: (path) => found.has(path),
+    isMissing: (path) => missingTests.some((test) => test(path)),
+    read,
+    readBytes,
+  };
   return { roots: trees.map(({ root }) => joinPath(root, ".")), files, skipped };
 }
 
@@ -133,6 +142,10 @@ export const IGNORED_VALUES_REASON =
 function walkTree(tree: FileTree, extraRules: Ignore) {
   const files = new Map<string, { readonly target: string; readonly entry: TreeEntry }>();
   const [links, skipped]: [string[], SkippedFile[]] = [[], []];
+  const visited = new Map<
+    string,
+    { readonly entries: readonly TreeEntry[]; readonly scopes: readonly IgnoreScope[] }
+  >();
   let count = 0;
   const visit = (folder: string, outer: readonly IgnoreScope[], depth: number): void => {
     const entries = tree.list(folder).toSorted((a, b) => (a.name < b.name ? -1 : 1));
@@ -147,6 +160,7 @@ function walkTree(tree: FileTree, extraRules: Ignore) {
         rules: parseIgnoreRules(decodeLeniently(tree.readBytes(joinPath(folder, own.name)))),
         toRelative: (path) => (folder === "." ? path : path.slice(folder.length + 1)),
       });
+    visited.set(folder, { entries, scopes });
     for (const entry of entries) {
       if (TOOL_FOLDER.test(entry.name)) continue;
       const file = folder === "." ? entry.name : `${folder}/${entry.name}`;
@@ -182,7 +196,15 @@ function walkTree(tree: FileTree, extraRules: Ignore) {
     else if (isConfigFileName(link) || !getFileName(link).includes("."))
       skipped.push({ file: link, reason: "a link to a folder, or to a file that is outside or ignored" });
   }
-  return { files, skipped };
+  const isMissing = (path: string): boolean => {
+    if (/^(?:\.\.?(?:\/|$)|\/|$)/.test(path)) return false;
+    let outermost = path;
+    while (!visited.has(getFolder(outermost))) outermost = getFolder(outermost);
+    const { entries, scopes } = visited.get(getFolder(outermost))!;
+    const isExplained = (one: string): boolean => isIgnored(scopes, one) || extraRules.ignores(one);
+    return !entries.some(({ name }) => name === getFileName(outermost)) && ![path, `${path}/`].some(isExplained);
+  };
+  return { files, skipped, isMissing };
 }
 
 const CONFIG_EXTENSION =

@@ -87,7 +87,7 @@ function describeEffectOnService(
   if (effect.of !== "downtime" || !own || !effect.mended) return describeFindingEffect(effect);
   const avoided = (effect.now.mean ?? 0) - (effect.mended.mean ?? 0);
   if (effect.now.low > own.high && formatDowntime(effect.now) !== formatDowntime(own) && avoided >= 1)
-    return `in that case, avoids ${formatSeconds(avoided)} of downtime/year that the estimates do not include`;
+    return `avoids ${formatSeconds(avoided)} of downtime/year from this risk, which the estimates above leave out`;
   const isNamed = `${describeConfigReviewRule(rule).title} ${text}`.includes(service.split(" ").at(-1)!);
   return `${describeFindingEffect(effect)}${services.length > 1 && !isNamed ? ` for ${service}` : ""}`;
 }

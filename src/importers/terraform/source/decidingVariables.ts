@@ -68,8 +68,10 @@ export class DecidingVariables {
   noteTurnedOff(notes: ImportDiagnostics | undefined): void {
     const sorted = this.turnedOff.toSorted((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
     const groups = [...groupBy(sorted, ({ cause }) => cause)].map(
-      ([cause, same]) => `${formatDistinctNames(same.map(({ name }) => name))} (by ${cause || "a fixed count"})`,
+      ([cause, same]) =>
+        `${formatDistinctNames(same.map(({ name }) => name))} (turned off by ${cause || "a fixed count"})`,
     );
-    if (sorted[0]) notes?.omit(sorted[0].at, `What is turned off: ${groups.join("; ")}.`);
+    if (sorted[0])
+      notes?.omit(sorted[0].at, `Resources that are not created with these settings: ${groups.join("; ")}.`);
   }
 }

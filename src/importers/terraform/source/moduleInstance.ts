@@ -218,7 +218,7 @@ export class ModuleInstance implements EvaluatedInstance {
     if (folder === undefined && isLocalSource(source))
       root.loader.notes?.omit(
         call.at,
-        `The resources of module.${call.labels[0]}, because its source is not among the files that were read. Check a folder that holds both.`,
+        `The resources of module.${call.labels[0]}, because its source is not among the files that were read. To include them, run hasim on a parent folder that includes that source.`,
       );
     if (folder === undefined) return translated ?? createOpaqueModule(call, source, instance);
     const depth = this.inputs.depth + 1;
