@@ -8,7 +8,7 @@ import { HOSTING_ENVIRONMENT_NAMES, type HostingEnvironmentName } from "../scena
 import { reviewImportedSystem } from "../study/configReview/reviewSystem.js";
 import { convertSystemToScenario } from "../study/configReview/systemToScenario.js";
 import { createArgumentError, unwrapOrThrowScenarioError, validateFileTextsArgument } from "./argumentValidation.js";
-import { explainEmptyRepository, importFileTrees } from "./importFileTrees.js";
+import { explainEmptyRepository, importFileTrees, isEmptyRepository } from "./importFileTrees.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 
 /** The text of each file, by file name: `{ "patroni.yml": text }`. */
@@ -68,7 +68,7 @@ export async function reviewRepository(
     environment: options?.env === undefined ? undefined : { name: String(options.env), by: "the env option" },
     formatEnvironmentOption: (name) => `{ env: ${JSON.stringify(name)} }`,
   });
-  const isEmpty = "services" in imported && imported.services.length === 0;
+  const isEmpty = "services" in imported && isEmptyRepository(imported);
   const system = unwrapOrThrowScenarioError(isEmpty ? { problems: explainEmptyRepository(imported) } : imported);
   return reviewImportedSystem(system, loadPresetCatalog());
 }

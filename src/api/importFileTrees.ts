@@ -10,6 +10,7 @@ import {
   readRepositorySettings,
   type SettingsTolerance,
 } from "../importers/repository/repositorySettings.js";
+import { listUnknownApplications } from "../importers/repository/unknownApplications.js";
 import {
   type FileTree,
   IGNORED_VALUES_REASON,
@@ -63,6 +64,10 @@ export async function importFileTrees(
 
 /** The maximum number of files that an error lists. */
 const MAX_LISTED_FILES = 5;
+
+/** Whether a repository has nothing to review. One whose application is defined elsewhere still has a diagram. */
+export const isEmptyRepository = (system: ImportedRepository): boolean =>
+  system.services.length === 0 && listUnknownApplications(system).length === 0;
 
 /** Explains why a repository has no service, and says what it holds instead. */
 export function explainEmptyRepository({ repository, files, omissions }: ImportedRepository): Problem[] {

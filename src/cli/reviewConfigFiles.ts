@@ -1,8 +1,7 @@
-import { explainEmptyRepository } from "../api/importFileTrees.js";
+import { explainEmptyRepository, isEmptyRepository } from "../api/importFileTrees.js";
 import { createInputError, InputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import type { ImportedSystem } from "../importers/importSystem.js";
-import { listUnknownApplications } from "../importers/repository/unknownApplications.js";
 import { parseDuration } from "../input/units/duration.js";
 import type { ConfigReview, RevisionComparison } from "../results/configImportAndReviewSchemas.js";
 import { compareRevisions } from "../study/configReview/compareRevisions.js";
@@ -39,8 +38,7 @@ export async function reviewConfigFiles(
     if (folder === undefined) return review(await readSystemFromConfigFiles(paths, flags));
     const commit = flags.base === undefined ? undefined : resolveBaseCommit(folder, String(flags.base));
     const system = await readRepository(paths, flags, undefined, commit ? "names" : "none");
-    // A system whose application is defined elsewhere still has a diagram.
-    const isEmpty = system.services.length === 0 && listUnknownApplications(system).length === 0;
+    const isEmpty = isEmptyRepository(system);
     if (isEmpty && !commit && system.files.length === 0 && system.repository.scenarios.length > 0)
       return system.repository;
     const before = commit === undefined ? undefined : await readBaseRevision(paths, flags, commit, system);

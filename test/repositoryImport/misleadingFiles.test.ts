@@ -27,6 +27,16 @@ describe("a Compose file that may be for development", () => {
     expect(text).not.toContain("Environment prod");
   });
 
+  it("is named by run", async () => {
+    const { stdout, stderr } = await runIn(
+      writeRepository({ "compose.yaml": compose("command: npm run dev") }),
+      "run .",
+    );
+    expect((stdout + stderr).replace(/\s+/g, " ")).toContain(
+      "These figures are for compose.yaml, which may be for dev",
+    );
+  });
+
   it.each([
     ["compose.yaml", "command: npm run start:dev", "it runs a development server"],
     ["compose.yaml", "environment: [NODE_ENV=local]", "it sets a development mode"],

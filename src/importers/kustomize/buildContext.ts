@@ -8,7 +8,8 @@ import {
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { measureYamlTree, relocateYamlTree } from "../../input/configFiles/yamlTreeEdits.js";
 import { getOrCompute } from "../../kernel/memoize.js";
-import { getFolder, joinPath } from "../repository/paths.js";
+import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
+import { getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 
@@ -111,11 +112,12 @@ export class BuildContext {
     const path = joinPath(folder, reference.text ?? "");
     if (this.files.has(path)) return path;
     const text = reference.text ?? "";
-    // Secrets and the inputs of generators are often created by hand or by a pipeline.
-    if (MANIFEST_PATH.test(text) && !REMOTE.test(text) && !/secret/i.test(text) && this.files.isMissing?.(path))
+    // Secrets and the inputs of generators are often created by hand or by a pipeline, and users do not need tools.
+    const isNeeded = !/secret/i.test(text) && !classifyAuxiliaryRole({ name: getFileName(folder) });
+    if (isNeeded && MANIFEST_PATH.test(text) && !REMOTE.test(text) && this.files.isMissing?.(path))
       this.notes.problems.push({ ...reference.at, path: "", message: `lists ${text}, ${BUILD_FAILURE}` });
     // Keys and certificates are rightly kept out of git, and change no result.
-    else if (!/\.(?:pem|crt|key)$/.test(path)) this.notes.omit(reference.at, describeMissingReference(text));
+    if (!/\.(?:pem|crt|key)$/.test(path)) this.notes.omit(reference.at, describeMissingReference(text));
     return undefined;
   }
 

@@ -8,7 +8,13 @@ import { code, headline, list, paragraph, table } from "../format/document.js";
 import { renderDocument, type TerminalStyle } from "../format/renderDocument.js";
 import { countFindings, markCodeSpans } from "./findingText.js";
 import { buildRepositoryFileSections } from "./repositoryFilesText.js";
-import { buildImportLimitSections, describeImportedSystem, listAssumptions, nameConfigFiles } from "./reviewText.js";
+import {
+  buildImportLimitSections,
+  describeDevelopmentCompose,
+  describeImportedSystem,
+  listAssumptions,
+  nameConfigFiles,
+} from "./reviewText.js";
 import { describeConfigReviewRule } from "./ruleDescriptions.js";
 
 /** Names the first error among the findings, so that nobody trusts the results for a broken config. */
@@ -45,6 +51,7 @@ export function formatConfigImportHeader(
     imported.leftOut.length > 0 && "what is not modeled",
   );
   const notes = flattenAndDropFalsy(
+    describeDevelopmentCompose(imported),
     environment && `Environment: ${environment.name}, because ${environment.why}.`,
     overrides.length > 0 && `Overridden with --set: ${overrides.join(", ")}.`,
     describeFirstError(findings),

@@ -52,6 +52,12 @@ export const describeImportedSystem = ({ files, services }: ConfigImportSummary)
     ? services[0]!.understood
     : `${services.length} services (${unique(files.flatMap(({ file, format }) => (isSettingsFile(file) ? [] : format))).join(", ")})`;
 
+/** Warns that the figures may describe a developer's machine. */
+export function describeDevelopmentCompose({ repository }: ConfigImportSummary): string | undefined {
+  const { file, reason } = repository?.developmentCompose ?? {};
+  return file && `These figures are for ${file}, which may be for development rather than production: ${reason}.`;
+}
+
 export const listAssumptions = ({ services }: ConfigImportSummary): string[] =>
   unique(services.flatMap(({ assumed }) => assumed));
 
@@ -160,14 +166,8 @@ export function buildConfigReviewSections(
   const found = describeFindingCount(review);
   const checked = paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 });
   const isShort = repository !== undefined && !isDetailed;
-  const { file, reason } = repository?.developmentCompose ?? {};
-  const caveat = file
-    ? [
-        paragraph(
-          warning(`These figures are for ${file}, which may be for development rather than production: ${reason}.`),
-        ),
-      ]
-    : [];
+  const development = describeDevelopmentCompose(review);
+  const caveat = development ? [paragraph(warning(development))] : [];
   const opening = endToEnd
     ? [
         repository

@@ -9,6 +9,11 @@ export interface ConfigRuleDescription {
 }
 
 const RULES: Readonly<Record<string, readonly [title: string, description: string, fix: string, missing?: string]>> = {
+  "cannot-be-built": [
+    "The kustomization cannot be built",
+    "It lists a file or folder that does not exist, so `kustomize build` fails and it cannot be deployed.",
+    "Correct the path.",
+  ],
   "cannot-be-read": [
     "The file is invalid",
     "The file is invalid or of an unknown format, so it was not analyzed.",
