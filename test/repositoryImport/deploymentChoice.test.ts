@@ -51,6 +51,16 @@ describe("folders of cloud code", () => {
     expect(await listRead({ ...files, "ec2/main.tf": root("orders", "users") })).toEqual(["ecs/main.tf"]);
   });
 
+  it("for different platforms together are an alternative to manifests with the services of any of them", async () => {
+    const files = {
+      "aws/ec2/main.tf": root("orders", "users"),
+      "aws/ecs/main.tf": root("orders", "users"),
+      "aws/lambda/main.tf": lambda,
+      "k8s/all.yaml": ["web", "orders-db", "users-db"].map((name) => workload(name, 1)).join("---\n"),
+    };
+    expect(await listRead(files)).toEqual(["aws/lambda/main.tf"]);
+  });
+
   it("for different tools are alternatives if both serve users", async () => {
     const template =
       "Resources:\n  Site:\n    Type: AWS::ElasticLoadBalancingV2::LoadBalancer\n    Properties: {Scheme: internet-facing}\n";

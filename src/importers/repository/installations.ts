@@ -98,7 +98,9 @@ export function chooseInstallations(
       }
     }
     const whole = combine(name, [...kept, ...children.filter(({ services }) => services.length === 0)]);
-    return { ...whole, choices: [...choices, ...whole.choices] };
+    // The folder is a rival of others by the names that any of its platforms gives the services.
+    const services = [...whole.services, ...(isPerPlatform ? platforms.flatMap((one) => one.services) : [])];
+    return { ...whole, services, choices: [...choices, ...whole.choices] };
   }
   return visit(deployables, 0, DEFAULT_ENVIRONMENT).choices;
 }
