@@ -115,7 +115,9 @@ function noteUnmodeledItems(
   others: readonly HaproxyServerPool[],
   notes: ImportDiagnostics,
 ): void {
-  const { proxy, unusedBackups, check } = pool;
+  const { proxy, unusedBackups, errorPages, check } = pool;
+  for (const { name, options } of errorPages)
+    notes.omit(options.at, `Backup server ${name} (an error page and no standby, judging by its name or address).`);
   if (unusedBackups[0])
     notes.omit(
       unusedBackups[0].options.at,

@@ -19,7 +19,7 @@ import { addSingleServerFinding, buildBalancerService, MAX_BACKENDS } from "../s
 import { haproxyBackendsToService } from "./backendsToService.js";
 import { type HaproxyRoute, listHaproxyRoutes } from "./fallbacks.js";
 import { parseHaproxyProxies } from "./parseProxies.js";
-import { type HaproxyServerPool, isSameServerPool, parseHaproxyServerPool } from "./serverPool.js";
+import { ERROR_PAGE, type HaproxyServerPool, isSameServerPool, parseHaproxyServerPool } from "./serverPool.js";
 
 export const haproxyImporter: ConfigFileImporter = {
   name: "HAProxy",
@@ -85,9 +85,6 @@ function listDependencies(
     return { name: proxy.text, at: proxy.at, origin: "backend", ...(fallbacks.length > 0 && { fallbacks }) };
   });
 }
-
-/** The name of a backend that only tells users that the service is down. */
-const ERROR_PAGE = /sorry|maint|error|outage|unavailable|50\d/i;
 
 const isComputed = ({ text }: ConfigFileDirective): boolean => /[%$]/.test(text);
 

@@ -1,3 +1,4 @@
+import { isLoopbackOrWildcardHost } from "../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../input/configFiles/directive.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type HaproxyHealthCheck, parseHaproxyHealthCheck } from "./healthCheck.js";
@@ -9,6 +10,8 @@ export interface HaproxyServerPool {
   /** At least one server. Backups are included only if they are standbys of a single active server. */
   readonly servers: readonly HaproxyServer[];
   readonly unusedBackups: readonly HaproxyServer[];
+  /** Backups that only tell users that the service is down. They are in neither list. */
+  readonly errorPages: readonly HaproxyServer[];
   /** The slowest health check. */
   readonly check: HaproxyHealthCheck | undefined;
   /** The importer name of the software that the servers appear to run. */
@@ -43,7 +46,10 @@ export function parseHaproxyServerPool(
   proxies: readonly ConfigFileDirective[],
   notes: ImportDiagnostics,
 ): HaproxyServerPool | undefined {
-  const all = parseHaproxyServers(proxy, notes);
+  const listed = parseHaproxyServers(proxy, notes);
+  const active = listed.filter(({ isBackup }) => !isBackup);
+  const errorPages = listed.filter((server) => server.isBackup && servesErrorPage(server, active, proxy));
+  const all = listed.filter((server) => !errorPages.includes(server));
   if (all.length === 0) return undefined;
   const [check] = all
     .filter(({ isChecked }) => isChecked)
@@ -54,10 +60,27 @@ export function parseHaproxyServerPool(
   const software = isPatroni ? "Patroni" : SOFTWARE_BY_PORT.find(([port]) => port.test(all[0]!.address))?.[1];
   const findsPrimary =
     PRIMARY_CHECK.test(request) || (healthCheckUsesPatroniApi({ software, check }) && !/ \/\w/.test(request));
-  const active = all.filter(({ isBackup }) => !isBackup);
   const isBalanced = active.length > 1 && !findsPrimary;
   const unusedBackups = all.filter(({ isBackup }) => isBackup && isBalanced);
-  return { proxy, servers: isBalanced ? active : all, unusedBackups, check, software, findsPrimary, isBalanced };
+  const servers = isBalanced ? active : all;
+  return { proxy, servers, unusedBackups, errorPages, check, software, findsPrimary, isBalanced };
+}
+
+/** The name of a backend or server that only tells users that the service is down. */
+export const ERROR_PAGE = /sorry|maint|error|outage|unavailable|50\d/i;
+
+/**
+ * Whether a backup server is an error page. Either its name says so and those of the active servers do not, or it
+ * answers HTTP on the balancer's own host and on a port that none of the remote active servers uses.
+ */
+function servesErrorPage(backup: HaproxyServer, active: readonly HaproxyServer[], proxy: ConfigFileDirective): boolean {
+  const isNamed = ({ name }: HaproxyServer): boolean => ERROR_PAGE.test(name.replace(/(?<=[a-z])\d+/gi, ""));
+  const getPort = ({ address }: HaproxyServer) => /:\d+$/.exec(address)?.[0];
+  const isLocalPage =
+    proxy.get("mode")?.text === "http" &&
+    isLoopbackOrWildcardHost(backup.host) &&
+    active.every((server) => !isLoopbackOrWildcardHost(server.host) && getPort(server) !== getPort(backup));
+  return active.length > 0 && (isLocalPage || (isNamed(backup) && !active.some(isNamed)));
 }
 
 /** Resolves `track`: a server that tracks another uses that one's check. */
