@@ -171,15 +171,36 @@ function assumeOwnStores(services: readonly Service[]): AssumedEdge[] {
   const families = new Map(services.map((service) => [service.name, getStoreKind(service)?.family]));
   const called = new Map(services.map((service) => [service.name, new Set(listCalledServices(service))]));
   const owners = groupBy(services.filter(isApplication), ({ name }) => toStem(name));
+  const unknownOwners = groupBy(
+    services.filter((service) => service.stub?.isUnmodeled && !service.auxiliaryRole && !getStoreKind(service)),
+    ({ name }) => toStem(name),
+  );
   return services.filter(isAddressedStore).flatMap((store): AssumedEdge[] => {
     const stem = toStem(store.name).replace(/-(?:postgres(?:ql)?|mysql|maria|mongo|redis|cache)$/, "");
     const isSubstitute = (name: string) =>
       families.get(name) === families.get(store.name) || called.get(name)?.has(store.name);
-    const [owner, other] = owners.get(stem) ?? [];
+    const [owner, other] = owners.get(stem) ?? unknownOwners.get(stem) ?? [];
     return owner && stem !== "" && !other && !listCalledServices(owner).some(isSubstitute)
       ? [[owner, store, `it is named after ${owner.name}`]]
       : [];
   });
+}
+
+/**
+ * Finds the only SQL database, if only monitoring is seen to call it and it is not named after that. Dashboards often
+ * read the application's database, or keep their own tables in it. Another store without any known user must show that
+ * the files leave out the application's addresses.
+ */
+function findMonitoredDatabase(services: readonly Service[]): Service | undefined {
+  const [database, other] = services.filter(
+    (service) => isAddressedStore(service) && /SQL|Oracle/.test(getStoreKind(service)!.name),
+  );
+  if (!database || other || listUnusedStores(services).length === 0) return undefined;
+  const words = listDistinctiveWords(database.name);
+  const callers = services.filter((service) => listCalledServices(service).includes(database.name));
+  const isBystander = ({ name, auxiliaryRole }: Service): boolean =>
+    auxiliaryRole === "monitoring" && !listDistinctiveWords(name).some((word) => words.includes(word));
+  return callers.every(isBystander) && listUsedServices(callers).has(database.name) ? database : undefined;
 }
 
 /** If no application is seen to use any store, the last ones on the request path use the only store of each family. */
@@ -197,11 +218,12 @@ function assumeSoleStores(services: readonly Service[]): AssumedEdge[] {
   );
   const backends = last.filter(({ name }) => !FRONT_END.test(toWords(name)));
   const callers = backends.length > 0 ? backends : last;
+  const monitored = findMonitoredDatabase(services);
   if (callers.length > MAX_ASSUMED_CALLERS) {
     // Whichever of them uses a store, their only entry point needs it.
     const front = entries.length === 1 && applications.find(({ name }) => name === entries[0]);
     return front
-      ? listUnusedStores(services).map((store) => [
+      ? [...listUnusedStores(services), ...(monitored ? [monitored] : [])].map((store) => [
           front,
           store,
           `no file shows which service behind ${front.name} uses it`,
@@ -214,5 +236,6 @@ function assumeSoleStores(services: readonly Service[]): AssumedEdge[] {
       const isAlone = addressed.every((other) => other === store || getStoreKind(other)!.family !== family);
       const reason = `it is the only ${family}${isAlone ? ", and no file shows who uses it" : " without a known user"}`;
       return callers.map((caller): AssumedEdge => [caller, store, reason]);
-    });
+    })
+    .concat(monitored ? callers.map((caller) => [caller, monitored, "it is the only SQL database"]) : []);
 }
