@@ -19,7 +19,7 @@ describe("haproxy.cfg", () => {
     const three = `${file}server db3 192.0.2.13:5432 check port 8008\n`;
     const files = [three, readExampleFile("keepalived-a.conf"), readExampleFile("keepalived-b.conf"), patroni];
     for (const { services, scenario, codes } of [importChecked(...files), importChecked(...files.toReversed())]) {
-      expect(services.map(({ name }) => name).sort()).toEqual(["keepalived", "orders"]);
+      expect(services.map(({ name }) => name).sort()).toEqual(["etcd", "keepalived", "orders"]);
       expect(scenario).toMatch(/dependsOn:\s+- orders/);
       expect(codes).not.toContain("single-balancer");
       // Three unanswered checks of 2 s and two pauses, after up to 2 s until the first check.
@@ -62,6 +62,21 @@ describe("haproxy.cfg", () => {
   });
 
   it.each([
+    ["http", "sorry 192.0.2.9:80", 1],
+    ["tcp", "maintenance1 192.0.2.9:80", 1],
+    ["http", "b 127.0.0.1:8080", 1],
+    ["http", "b 127.0.0.1:80", 2],
+    ["tcp", "b 127.0.0.1:8080", 2],
+    ["http", "web503 192.0.2.9:8080", 2],
+  ])("in %s mode, one server and the backup %s are %i nodes", (mode, backup, nodes) => {
+    const { services, leftOut } = importChecked(
+      `backend web\nmode ${mode}\nserver a 192.0.2.1:80 check\nserver ${backup} check backup\n`,
+    );
+    expect(services[1].values.nodes).toBe(nodes);
+    expect(leftOut.some(({ text }) => text.includes("an error page"))).toBe(nodes === 1);
+  });
+
+  it.each([
     ["no-health-check", web("", "")],
     ["no-health-check", web("option redispatch\ntimeout connect 1s", "")],
     ["no-role-check", web().replaceAll(":80", ":5432")],
@@ -95,7 +110,7 @@ describe("haproxy.cfg", () => {
   });
 
   for (const [name, nodes, inter, codes] of [
-    ["old-timeout-names", [2, 2], 2, []],
+    ["old-timeout-names", [2, 1], 2, ["single-server"]],
     ["openshift-api-and-ingress", [3, 4], 1, []],
     ["rabbitmq-three-nodes", [3], 5, []],
     ["production-web-four-servers", [4], 2, []],

@@ -7,6 +7,7 @@ import { createImportedTextFile } from "../../src/input/configFiles/configFileTe
 import { MINUTE, YEAR } from "../../src/input/units/timeConstants.js";
 import { createImportedServiceEvaluator } from "../../src/study/configReview/cachedServiceEvaluator.js";
 import { createStackEstimator } from "../../src/study/stack/estimateStack.js";
+import { runHasim } from "../cli/runCli.js";
 import { parseStackQuery } from "../study/stack/parseStack.js";
 import { importChecked } from "./importHelpers.js";
 
@@ -190,6 +191,24 @@ describe("the estimate for one workload", () => {
       true,
       false,
     ]);
+  });
+});
+
+describe("a frozen container", () => {
+  // The kubelet starts a probe every 10 s or, if it is later, when the previous one ends (pkg/kubelet/prober/worker.go).
+  // The first starts after 5 s on average.
+  // Recovery adds the grace period of 30 s and a start of 5 to 30 s.
+  it.each([
+    [{ failureThreshold: 5 }, 5 + 4 * 10 + 1],
+    [{ timeoutSeconds: 30 }, 5 + 3 * 30],
+    [{ timeoutSeconds: 30, failureThreshold: 5 }, 5 + 5 * 30],
+  ])("with the liveness probe %j is detected after %i s", async (livenessProbe, seconds) => {
+    const files = { "web.json": list(deployment("web", 1, { livenessProbe })) };
+    const { stdout } = await runHasim(["drill", "web.json", "--fault", "freeze", "--json"], files);
+    const { timeToDetect, timeToRecover } = JSON.parse(stdout);
+    // The standard errors of 1,000 trials are 0.09 s and 0.25 s.
+    expect(Math.abs(timeToDetect.mean.mean - seconds)).toBeLessThan(0.4);
+    expect(Math.abs(timeToRecover.mean.mean - (seconds + 30 + 17.5))).toBeLessThan(1);
   });
 });
 

@@ -78,7 +78,7 @@ describe("Patroni's files", () => {
     ["etcd3-duplicate-keys.yml", 3, "etcd", []],
     ["etcd-walg-odd-parameters.yml", 2, "etcd", []],
     ["watchdog-required.yml", 3, "etcd", []],
-    ["format-of-2015.yml", 2, "etcd", []],
+    ["format-of-2015.yml", 2, "etcd", ["single-voter"]],
   ]) {
     testWithRealSample(`patroni/${name}`, (source) => {
       const found = importChecked(source);
@@ -86,4 +86,48 @@ describe("Patroni's files", () => {
       expect(found.codes).toEqual(codes);
     });
   }
+});
+
+describe("Patroni's DCS", () => {
+  const onStore = (section: string) => file.replace(/etcd3:\n.*/, section);
+  const THREE = "{hosts: [a:2379, b:2379, c:2379]}";
+
+  it.each([
+    [`etcd3: ${THREE}`, "etcd", 3, []],
+    [`zookeeper: ${THREE}`, "ZooKeeper", 3, []],
+    ["etcd: {host: 127.0.0.1:4001}", "etcd", 1, ["etcd"]],
+  ])("counts in a review as the members that `%s` lists", (section, name, nodes, singlePoints) => {
+    const imported = importChecked(onStore(section));
+    const { services, endToEnd } = imported.reviewed();
+    expect(services[1]).toMatchObject({ name, values: { nodes } });
+    expect(services[1]!.assumed.join()).toContain(`${name} has ${nodes} member`);
+    expect(endToEnd).toMatchObject({ unmodeled: [], singlePoints });
+    expect(endToEnd!.downtimePerYear).toBeGreaterThan(services[0]!.downtimePerYear!.mean!);
+    // The scenario of the file stays a single cluster, and says what it leaves out.
+    expect(imported.scenario).not.toContain("stack:");
+    expect(imported.scenario).toContain(`Outages of ${name}`);
+  });
+
+  it("is replaced by its own file", () => {
+    const etcd = "name: a\ninitial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380\nelection-timeout: 5000\n";
+    const { services } = importChecked(onStore(`etcd3: ${THREE}`), etcd);
+    expect(services).toHaveLength(2);
+    expect(services[1]).toMatchObject({ assumed: [], values: { "platform.settings.election": "5s" } });
+  });
+
+  it("is unknown behind a local Consul agent", () => {
+    const { endToEnd } = importChecked(onStore("consul: {host: 127.0.0.1:8500}")).reviewed();
+    expect(endToEnd!.unmodeled).toMatchObject([{ name: "Consul" }]);
+  });
+
+  it("is a majority of the Patroni nodes with the built-in Raft", () => {
+    const onRaft = (partners: string) => importChecked(onStore(`raft: {self_addr: a:1, partner_addrs: [${partners}]}`));
+    const [two, three] = [onRaft("b:1"), onRaft("b:1, c:1")];
+    expect(three.services).toMatchObject([{ values: { nodes: 3, "quorum.policy": "majority" } }]);
+    expect(JSON.stringify(three.leftOut)).not.toContain("Raft");
+    expect(two.codes).toContain("even-voters");
+    // Two members are both needed, so every failure lasts until its repair and not only until the failover.
+    const [pair, trio] = [two, three].map(({ reviewed }) => reviewed().services[0]!.downtimePerYear!.mean!);
+    expect(pair).toBeGreaterThan(5 * trio!);
+  });
 });

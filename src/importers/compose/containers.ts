@@ -118,13 +118,11 @@ function countReplicas(
 ): ImportedValueWithOrigin<number> {
   if (service.get("deploy", "mode").text === "global") return ASSUMED_SWARM_NODE_COUNT;
   const stated = firstExistingConfigNode(service.get("deploy", "replicas"), service.get("scale"));
-  if (isInRepository && !/^\d{1,4}$/.test(stated.text ?? "1")) {
-    const reason = isTemplatePlaceholder(stated.text!)
-      ? "no file sets the variable for its replicas"
-      : "its replica count is not a number";
-    return { ...createAssumedValue(1, `${name} has 1 replica, because ${reason}`), at: stated.at };
+  if (isInRepository && isTemplatePlaceholder(stated.text ?? "")) {
+    const origin = `${name} has 1 replica, because no file sets the variable for its replicas`;
+    return { ...createAssumedValue(1, origin), at: stated.at };
   }
-  return notes.parseCount(stated) ?? { value: 1, origin: "default for replicas" };
+  return notes.parseReplicas(stated) ?? { value: 1, origin: "default for replicas" };
 }
 
 function listVariables(

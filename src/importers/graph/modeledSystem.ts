@@ -22,6 +22,10 @@ export function listNeededUnmodeledServices(graph: ServiceGraph): ImportedServic
   return graph.unmodeled.filter(({ name }) => needed.has(name));
 }
 
+/** Finds a service that users need but that cannot run. No end-to-end estimate would then be true. */
+export const findNeededServiceThatIsDown = (graph: ServiceGraph): ImportedService | undefined =>
+  listNeededUnmodeledServices(graph).find(({ whyDown }) => whyDown);
+
 /** Returns the modeled services behind a service: itself or, if it is unmodeled, those that it needs. */
 export function createModeledServiceResolver({ services, unmodeled }: ServiceGraph): (name: string) => string[] {
   const known = new Set(services.map(({ name }) => name));

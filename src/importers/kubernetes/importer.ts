@@ -28,7 +28,7 @@ import {
 import { expandAppTemplates } from "./operators/appTemplate.js";
 import { expandKnownCharts } from "./operators/knownCharts.js";
 import { looksLikeService } from "./operators/unknownResources.js";
-import { createPodPlacer } from "./placement.js";
+import { createPodPlacer, type PodPlacement } from "./placement.js";
 import { resolveReleaseValues } from "./releaseValues.js";
 import { listRequiredNodeLabelValues } from "./schedulingRules.js";
 import { addDataStoreFindings, applyDataStore } from "./stateful/applyDataStore.js";
@@ -94,6 +94,8 @@ function parseServices(
   const all = flattenAndDropFalsy<ImportedService>(
     { ...first, findings: flattenAndDropFalsy<ConfigFinding>(checkKubernetesNodesReady(nodes), first.findings) },
     others,
+    // A system needs one service that is modeled.
+    services[0] && services.every(({ whyDown }) => whyDown) && buildWorkerNodesService(nodes),
     buildControlPlaneService(nodes),
     unmodeled,
     releases,
@@ -140,8 +142,24 @@ function buildServices(
     )
       return createUnmodeledService(service.name, service.at, `${service.name}, whose replica count is a placeholder`);
     const findings = listKubernetesWorkloadFindings({ ...workload, ...placement, service });
-    return { ...service, findings: addDataStoreFindings(findings, workload) };
+    return {
+      ...service,
+      whyDown: explainDown(workload, placement),
+      findings: addDataStoreFindings(findings, workload),
+    };
   });
+}
+
+/** Says why a workload cannot serve, if too few of its pods can be scheduled. */
+function explainDown(
+  { name, replicas, software, store }: ResolvedWorkload,
+  { podCapacity }: PodPlacement,
+): string | undefined {
+  if (podCapacity === 0) return `${name} is down, because none of its pods can be scheduled`;
+  // The model of a data store has all its members.
+  return (store || software.needsQuorum) && podCapacity < replicas.value
+    ? `${name} is incomplete, because only ${podCapacity} of its ${replicas.value} pods can be scheduled`
+    : undefined;
 }
 
 /** Leaves out the HelmReleases whose workloads are among the files. Helm labels those with the name of the release. */

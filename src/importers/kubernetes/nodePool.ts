@@ -20,7 +20,7 @@ import { getNodeMonitorGracePeriod, listNodeZones, ZONE_LABEL_KEYS } from "./nod
 import type { PodPlacement } from "./placement.js";
 import { listRequiredNodeLabelValues } from "./schedulingRules.js";
 import type { KubernetesWorkload } from "./workloads.js";
-import { DEFAULT_TOLERATION } from "./workloadToService.js";
+import { countSchedulablePods, DEFAULT_TOLERATION } from "./workloadToService.js";
 
 const MIN_ASSUMED_NODES = 3;
 /** Pods that restart one by one leave gaps, so an assumed pool has one more node for this many that are full. */
@@ -48,7 +48,9 @@ export function placeOnNodePool(
   background: readonly KubernetesWorkload[],
   nodes: ClusterNodes,
 ): ImportedService[] {
-  const pooled = candidates.filter(({ workload }) => workload.replicas.value <= MAX_POOLED_COUNT);
+  const pooled = candidates.filter(
+    ({ workload, placement }) => workload.replicas.value <= MAX_POOLED_COUNT && placement.podCapacity > 0,
+  );
   if (!pooled[0]) return candidates.map(({ service }) => service);
   const capacity = computeFreeCapacity(nodes, background);
   const place = (candidate: PoolCandidate, hosts: number): ImportedService => {
@@ -166,7 +168,8 @@ function buildRequestFields(
 /** Builds the fields that make a service a workload of the pool. Pods that may use only some zones keep their own model. */
 function buildReplicaFields(candidate: PoolCandidate, nodes: ClusterNodes, hosts: number): ImportedScenarioFields {
   const { workload, placement } = candidate;
-  const { replicas, volume, pod } = workload;
+  const { volume, pod } = workload;
+  const replicas = countSchedulablePods(workload, placement);
   const allowed = nodes.listed[0]
     ? listNodeZones(placement.eligible)
     : listRequiredNodeLabelValues(pod, ZONE_LABEL_KEYS);
@@ -194,7 +197,8 @@ function countPodsOnFullestNode(
   hosts: number,
 ): ImportedValueWithOrigin<number> {
   const usable = service.fields.nodes?.value === 1 ? 1 : placement.eligible.length || hosts;
-  const [even, drifted] = [usable, Math.max(1, usable - 1)].map((nodes) => Math.ceil(workload.replicas.value / nodes));
+  const pods = countSchedulablePods(workload, placement).value;
+  const [even, drifted] = [usable, Math.max(1, usable - 1)].map((nodes) => Math.ceil(pods / nodes));
   return count && placement.rules.length === 0 && drifted! > even!
     ? { value: drifted!, origin: "no rule spreads the pods, so they stay together after a node has been drained" }
     : { value: even!, origin: "there are more pods than nodes" };

@@ -85,16 +85,21 @@ function buildPodFields(workload: KubernetesWorkload, placement: PodPlacement): 
   };
 }
 
-function countRunningPods(
-  { replicas, volume }: KubernetesWorkload,
+function countRunningPods(workload: KubernetesWorkload, placement: PodPlacement): ImportedValueWithOrigin<number> {
+  const { replicas, volume } = workload;
+  return volume?.isShared && replicas.value > 1
+    ? { value: 1, origin: "all pods must run on the node that mounts their volume", at: volume.at }
+    : countSchedulablePods(workload, placement);
+}
+
+/** Counts the pods that the nodes have room for. A workload without room for any is down, and gets no estimate. */
+export const countSchedulablePods = (
+  { replicas }: KubernetesWorkload,
   { podCapacity }: PodPlacement,
-): ImportedValueWithOrigin<number> {
-  if (volume?.isShared && replicas.value > 1)
-    return { value: 1, origin: "all pods must run on the node that mounts their volume", at: volume.at };
-  return podCapacity > 0 && podCapacity < replicas.value
+): ImportedValueWithOrigin<number> =>
+  podCapacity > 0 && podCapacity < replicas.value
     ? { ...replicas, value: podCapacity, origin: "pods that can be scheduled" }
     : replicas;
-}
 
 export const DEFAULT_TOLERATION = createImportedDuration(
   "tolerationSeconds of node.kubernetes.io/unreachable",

@@ -126,9 +126,9 @@ function parseScale(
   all: readonly KubernetesManifest[],
   notes: ImportDiagnostics,
 ): Pick<KubernetesWorkload, "replicas" | "maxReplicas"> {
-  const stated = notes.parseCount(manifest.spec.get("replicas"));
+  const stated = notes.parseReplicas(manifest.spec.get("replicas"));
   const scale = (min: YamlConfigNode, max: YamlConfigNode, at: SourceLocation) => {
-    const count = notes.parseCount(min);
+    const count = notes.parseReplicas(min);
     // What scales to zero still needs one pod while it has users.
     return {
       replicas: count?.value ? count : { value: 1, origin: min.key, at },

@@ -5,8 +5,15 @@ import {
   type SourceLocation,
 } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
-import { createAssumedValue, type ImportedService, type ImportedValueWithOrigin } from "../shared/importedService.js";
+import {
+  buildPlatformScenarioFields,
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+} from "../shared/importedService.js";
 import { checkVoterCount } from "../shared/quorumService.js";
 
 /** The distributed configuration store (DCS) that holds Patroni's leader key, as the file names it. */
@@ -53,37 +60,49 @@ export function parsePatroniDcs(file: YamlConfigNode, notes: ImportDiagnostics):
   };
 }
 
+/** Reports a DCS with a single member or an even number of them. */
+export function checkPatroniDcsMembers(dcs: PatroniDcs): ConfigFinding[] {
+  const { name, at, hosts, isBuiltIn } = dcs;
+  const caveat = isLocalAddress(dcs)
+    ? " This does not apply if the local address is one member of several."
+    : " This assumes that the file lists every member.";
+  return checkVoterCount(hosts.length, at, isBuiltIn ? "Patroni's built-in Raft" : name, "member").map((finding) => ({
+    ...finding,
+    ...(isLocalAddress(dcs) && { severity: "note" }),
+    text: `${finding.text} Without its DCS, Patroni demotes the primary and writes stop.${isBuiltIn ? "" : caveat}`,
+  }));
+}
+
+const isLocalAddress = ({ hosts }: PatroniDcs): boolean => hosts.length === 1 && isLoopbackOrWildcardHost(hosts[0]!);
+
 /**
- * Builds the DCS as a service that the database depends on. A single local address is an agent, or one member of
- * several. A single remote one is modeled as a server, because its outages are most of the database's.
+ * Builds an external DCS as a service that the database depends on, with one member per address. The only address says
+ * nothing about the members if it is a placeholder, or the local agent of Consul.
  */
-export function buildPatroniDcsService({ name, at, hosts, isBuiltIn }: PatroniDcs): ImportedService | undefined {
-  if (hosts.length === 0) return undefined;
-  const label = isBuiltIn ? "Patroni's built-in Raft" : name;
-  const isUnknown = hosts.length === 1 && (isLoopbackOrWildcardHost(hosts[0]!) || isTemplatePlaceholder(hosts[0]!));
-  const isSingleServer = hosts.length === 1 && !isUnknown && !isBuiltIn;
-  const findings = isUnknown ? [] : checkVoterCount(hosts.length, at, label, "member");
-  const origin = `addresses of ${name}`;
+export function buildPatroniDcsService(dcs: PatroniDcs): ImportedService | undefined {
+  const { name, at, hosts, store, isBuiltIn } = dcs;
+  if (hosts.length === 0 || isBuiltIn) return undefined;
+  const isLocal = isLocalAddress(dcs);
+  const isUnknown = (hosts.length === 1 && isTemplatePlaceholder(hosts[0]!)) || (isLocal && store.value === "consul");
+  const nodes = { value: hosts.length, origin: `addresses of ${name}`, at };
+  const assumption = `${name} has ${formatCountWithNoun(hosts.length, "member")}, one per address in Patroni's config, and default settings (pass its config file to use yours)`;
+  const memberSetting = store.value === "etcd" ? "members" : "servers";
   return {
     name,
     at,
-    summary: label,
+    summary: name,
     design: "majorityDecides",
     fields: {
-      nodes:
-        hosts.length > 1
-          ? { value: hosts.length, origin, at }
-          : createAssumedValue(1, `${name} has one member, because the file lists one address`),
+      nodes: hosts.length > 1 ? nodes : createAssumedValue(1, assumption),
+      ...(hosts.length > 2 && buildPlatformScenarioFields(store.value, { [memberSetting]: nodes })),
     },
+    assumptions: hosts.length > 1 ? [assumption] : [],
     hosts,
     stub: {
       formats: [name],
-      ...(!isSingleServer && { isUnmodeled: true }),
+      ...(isUnknown ? { isUnmodeled: true } : { isSecondary: hosts.length > 1 || isLocal }),
       omission: `Patroni's tolerance of DCS outages shorter than retry_timeout. Every outage of ${name} counts in full.`,
     },
-    findings: findings.map((finding) => ({
-      ...finding,
-      text: `${finding.text} Without its DCS, Patroni demotes the primary and writes stop.${isBuiltIn ? "" : " This assumes that the file lists every member."}`,
-    })),
+    findings: isUnknown ? [] : checkPatroniDcsMembers(dcs),
   };
 }

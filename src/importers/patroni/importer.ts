@@ -22,7 +22,7 @@ import {
   noFailoverFinding,
 } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import { buildPatroniDcsService, type PatroniDcs, parsePatroniDcs } from "./dcsConfig.js";
+import { buildPatroniDcsService, checkPatroniDcsMembers, type PatroniDcs, parsePatroniDcs } from "./dcsConfig.js";
 
 const OWN_SETTING = /(^[ \t]*|["{,] ?)(loop_wait|maximum_lag_on_failover|use_pg_rewind)"?[ \t]*:/m;
 
@@ -82,6 +82,7 @@ function buildServices(
   const ttl = time("ttl", 30);
   const dcs = parsePatroniDcs(file, notes);
   const store = dcs && buildPatroniDcsService(dcs);
+  const raft = dcs?.isBuiltIn && dcs.hosts.length > 0 ? dcs : undefined;
   const hosts = inferHosts(peers, dcs);
   const nodes = inferNodeCount(hosts, peers, dcs);
   const mode = dynamic.get("synchronous_mode");
@@ -101,6 +102,10 @@ function buildServices(
         origin: `synchronous_mode is ${isSync ? "on" : "off"}`,
         at: mode.exists ? mode.at : undefined,
       },
+      "quorum.policy":
+        raft && nodes.value > 1
+          ? { value: "majority", origin: "the built-in Raft needs a majority of the Patroni nodes", at: raft.at }
+          : undefined,
       coverage: pause?.value ? { ...pause, value: "0%" } : undefined,
       ...buildPlatformScenarioFields("patroni", {
         store: dcs?.store ?? createAssumedValue("etcd", "etcd as the DCS, because the file names none"),
@@ -125,6 +130,7 @@ function buildServices(
         ),
       isSync && nodes.value === 2 && checkStrictSync(dynamic.get("synchronous_mode_strict"), notes),
       checkMisplacedSettings(file),
+      raft && checkPatroniDcsMembers(raft),
       checkWatchdog(firstExistingConfigNode(file.get("watchdog", "mode"), dynamic.get("watchdog", "mode"))),
     ),
   };

@@ -50,6 +50,13 @@ export class ImportDiagnostics {
     return this.reject(entry, min >= 0 ? `a whole number of ${min} or more` : "a whole number");
   }
 
+  /** Parses a replica count. An invalid one is recorded as a problem, and leaves its service without an estimate. */
+  parseReplicas(entry: LocatedConfigEntry): ImportedValueWithOrigin<number> | undefined {
+    if (entry.text === undefined) return undefined;
+    const invalid = { value: 1, origin: entry.key, at: entry.at, isInvalid: true } as const;
+    return this.parseCount(entry) ?? (isTemplatePlaceholder(entry.text) ? undefined : invalid);
+  }
+
   /** Parses a duration written as a bare number in the given unit. */
   parseTime(
     entry: LocatedConfigEntry | undefined,

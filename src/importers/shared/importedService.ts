@@ -16,6 +16,8 @@ export interface ImportedValueWithOrigin<T = unknown> {
   readonly formatTime?: (seconds: number) => string;
   /** Set if the file cannot determine the value. The result says so, and a value from another file takes precedence. */
   readonly isAssumed?: true;
+  /** Set if it only stands in for an invalid replica count. Its service then gets no estimate. */
+  readonly isInvalid?: true;
   /** For a field of a `standalone` form: computes the value, because importers have no preset catalog. */
   readonly readPresets?: (catalog: PresetCatalog) => unknown;
 }
@@ -155,6 +157,8 @@ export interface ImportedService {
   /** Set for plain virtual machines, of which the files do not say what they run. */
   readonly isVirtualMachine?: boolean | undefined;
   readonly stub?: ServiceStub | undefined;
+  /** Set if it cannot run as the files describe it, and so gets no estimate. A sentence without a final period. */
+  readonly whyDown?: string | undefined;
   /** The path of the field to shorten if failover takes longer than the RTO. */
   readonly timeoutPath?: string | undefined;
   /** Whether other replicas keep serving, so that for users a failover ends once the failure is detected. */
@@ -179,6 +183,8 @@ interface ServiceStub {
   readonly findings?: readonly ConfigFinding[] | undefined;
   /** Set if too little is known to build a scenario. The stub then exists only for its findings. */
   readonly isUnmodeled?: true;
+  /** Set if it does not by itself turn the file of one cluster into a stack. See `secondaryServices.ts`. */
+  readonly isSecondary?: boolean;
 }
 
 /** A weakness in a configuration that an expert would spot at once. */

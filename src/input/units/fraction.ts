@@ -91,6 +91,13 @@ export function formatAvailability(availability: number): string {
   }
 }
 
+/** The highest availability that a model is trusted to predict. Beyond it, what the model leaves out decides. */
+export const MAX_CREDIBLE_AVAILABILITY = 0.999999;
+
+/** Formats an availability that a model predicts. Beyond six nines it is only a bound: ">99.9999%". */
+export const formatPredictedAvailability = (availability: number): string =>
+  availability > MAX_CREDIBLE_AVAILABILITY ? ">99.9999%" : formatAvailability(availability);
+
 function formatPercentWithDecimals(fraction: number, decimals: number): string {
   return `${trimTrailingZeros((fraction * 100).toFixed(Math.min(Math.max(decimals, 0), MAX_DECIMALS)))}%`;
 }

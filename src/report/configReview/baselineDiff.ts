@@ -14,11 +14,14 @@ type Service = ConfigReview["services"][number];
  */
 export function diffConfigReviews(before: ConfigReview, now: ConfigReview): string[] {
   const findService = ({ services }: ConfigReview, { name }: Service) => services.find((one) => one.name === name);
+  const wasUnmodeled = ({ name }: Service): boolean =>
+    before.leftOut.some(({ text }) => text.toLowerCase().startsWith(`outages of ${name.toLowerCase()},`));
   return [
     ...diffFindings(before.findings, now.findings),
     ...now.services.flatMap((service) => {
       const old = findService(before, service);
-      return old ? diffService(old, service) : [`New service ${service.name}: ${service.understood}`];
+      if (old) return diffService(old, service);
+      return `${wasUnmodeled(service) ? "Now modeling" : "New service"} ${service.name}: ${service.understood}`;
     }),
     ...before.services.filter((old) => !findService(now, old)).map(({ name }) => `Removed service ${name}`),
   ];

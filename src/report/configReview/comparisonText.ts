@@ -26,6 +26,7 @@ import {
 import type { TerminalStyle } from "../format/renderDocument.js";
 import { describeTarget, formatMonthlyCost, nameEntryPoints } from "./endToEndText.js";
 import { countFindings, formatSeconds, markCodeSpans } from "./findingText.js";
+import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
 import { describeConfigReviewRule } from "./ruleDescriptions.js";
 
 /** Smaller changes are not reported: half a second and half a unit of currency per month. */
@@ -133,6 +134,10 @@ export function buildComparisonSections(
           strong("Not included:"),
           ` ${formatDistinctNames([...unknown])}, which users need but hasim cannot model.`,
         ]),
+      [downtimePerYear.before, downtimePerYear.after].some(isBelowModelLimit) &&
+        paragraph(
+          `A figure above 99.9999% is no forecast. Real downtime then comes from what is not modeled: ${describeUnmodeledCauses(review)}.`,
+        ),
       repaired.length > 0 &&
         paragraph(`The figures for ${base} leave out ${formatDistinctNames(repaired)}, which cannot be read there.`),
       downtimePerYear.after === null && paragraph(`The downtime is unknown: ${review.endToEnd!.whyNotEstimated}.`),

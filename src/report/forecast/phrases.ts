@@ -1,7 +1,7 @@
 // Phrases about a production forecast, shared by terminal output, reports and the web page.
 
 import { formatRoughDuration } from "../../input/units/duration.js";
-import { formatAvailability } from "../../input/units/fraction.js";
+import { formatPredictedAvailability } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type { Estimate, RunResult } from "../../results/runResult.js";
@@ -46,7 +46,7 @@ export const describeModeledFailures = (result: ForecastableResult): string =>
 
 /** Formats the availability implied by an annual downtime: 7h gives "99.92%". */
 export const formatDowntimeAsAvailability = (downtimePerYear: number): string =>
-  formatAvailability(1 - downtimePerYear / YEAR);
+  formatPredictedAvailability(1 - downtimePerYear / YEAR);
 
 /** Formats the 90% range of one service's yearly downtime: "43m to 71h". */
 export const formatForecastRange = ({ perService: { downtimePerYear } }: ProductionDowntimeForecast): string =>

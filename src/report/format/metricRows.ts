@@ -12,7 +12,7 @@ import {
 } from "../../input/format/estimates.js";
 import { formatNumber, formatYearlyRate } from "../../input/format/numbers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
-import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
+import { formatPercent, formatPredictedAvailability } from "../../input/units/fraction.js";
 import { complementEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { OPTIONAL_METRIC_DEFINITIONS } from "../../metrics/designSpecificMetrics.js";
 import type { MetricDisplayFormat, MetricDisplaySpec, MetricTableRow } from "../../metrics/metricDefinition.js";
@@ -48,7 +48,7 @@ const formatShare = (share: number): string => formatPercent(share, 2);
 
 /** The formatter for each metric unit, without the confidence interval. */
 export const POINT_FORMATTERS: typeof UNIT_FORMATTERS = {
-  upTime: (unavailability) => formatPointEstimate(complementEstimate(unavailability), formatAvailability),
+  upTime: (unavailability) => formatPointEstimate(complementEstimate(unavailability), formatPredictedAvailability),
   nines: formatWith((nines) => (Number.isFinite(nines) ? formatNumber(nines, 2) : "no downtime")),
   share: formatWith(formatShare),
   chance: formatWith((chance) => (chance > 0.999999 ? ">99.9999%" : formatShare(chance))),

@@ -1,6 +1,7 @@
 import { applyDaemonSettingLimits } from "../../importers/daemonSettingLimits.js";
 import { listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
+import { restoreSecondaryServices } from "../../importers/secondaryServices.js";
 import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/shared/importedService.js";
 import {
   getServiceNodeCount,
@@ -25,12 +26,15 @@ import { summarizeImportedSystem } from "./systemToScenario.js";
  * Reviews an imported system: its findings, each with its effect, the metrics of each service, and the end-to-end ones.
  * @param rto the recovery time objective in seconds, if there is one.
  */
-export const reviewImportedSystem = (
+export function reviewImportedSystem(
   system: ImportedSystem,
   catalog: PresetCatalog,
   rto?: number,
   progress?: ProgressCallback,
-): ConfigReview => createSystemReviewer(system, catalog, rto).review(system, progress);
+): ConfigReview {
+  const whole = restoreSecondaryServices(system);
+  return createSystemReviewer(whole, catalog, rto).review(whole, progress);
+}
 
 /** Reviews versions of one system. What they have in common is evaluated once, and so gets the same figures in each. */
 export interface SystemReviewer {

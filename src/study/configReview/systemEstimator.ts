@@ -1,4 +1,8 @@
-import { bypassUnmodeledServices, type ServiceGraph } from "../../importers/graph/modeledSystem.js";
+import {
+  bypassUnmodeledServices,
+  findNeededServiceThatIsDown,
+  type ServiceGraph,
+} from "../../importers/graph/modeledSystem.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
 import { buildStackDocument } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
@@ -62,6 +66,8 @@ export function createSystemEstimator(catalog: PresetCatalog): SystemEstimator {
     }
   });
   return (system) => {
+    const down = findNeededServiceThatIsDown(system);
+    if (down) return { failure: down.whyDown! };
     const { services, entryPoints } = bypassUnmodeledServices(system);
     if (services.length === 0) return { failure: "no service could be modeled" };
     const document = buildStackDocument(services, { entryPoints }, system.scenarioFields);
