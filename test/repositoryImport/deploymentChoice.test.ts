@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { checkAsJson, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { checkAsJson, commitAll, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 type Files = Record<string, string>;
 
@@ -176,6 +176,18 @@ module "web" {
   });
 });
 
+describe("the pull request comment", () => {
+  it.each([
+    ["changes nothing", ""],
+    ["adds a service", "  db:\n    image: postgres\n"],
+  ])("names a Compose file for development if the request %s", async (_, added) => {
+    const compose = 'services:\n  web:\n    image: shop/web\n    ports: ["80:80"]\n    command: npm run dev\n';
+    const folder = commitAll(writeRepository({ "compose.yaml": compose }));
+    const { stdout } = await runIn(writeRepository({ "compose.yaml": compose + added }, folder), "check . --base main");
+    expect(stdout.replace(/\s+/g, " ")).toContain("compose.yaml, which may be for development");
+  });
+});
+
 describe("a kustomization that lists a missing file", () => {
   const listing = (path: string): Files => ({
     "k8s/kustomization.yaml": `resources:\n  - web.yaml\n  - ${path}\n`,
@@ -184,7 +196,9 @@ describe("a kustomization that lists a missing file", () => {
   });
 
   it.each(["db.yaml", "../base", "db/all.yml"])("cannot be built if that is %s", async (path) => {
-    expect((await review(listing(path))).repository.unreadable).toEqual([
+    const { repository, findings } = await review(listing(path));
+    expect(findings.slice(0, 2)).toMatchObject([{ code: "cannot-be-built", line: 3 }, { code: "single-replica" }]);
+    expect(repository.unreadable).toEqual([
       { file: "k8s/kustomization.yaml", line: 3, reason: expect.stringContaining(`${path}, which does not exist`) },
     ]);
   });

@@ -27,6 +27,7 @@ import type { TerminalStyle } from "../format/renderDocument.js";
 import { describeTarget, formatMonthlyCost, nameEntryPoints } from "./endToEndText.js";
 import { countFindings, formatSeconds, markCodeSpans } from "./findingText.js";
 import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
+import { describeDevelopmentCompose } from "./reviewText.js";
 import { describeConfigReviewRule } from "./ruleDescriptions.js";
 
 /** Smaller changes are not reported: half a second and half a unit of currency per month. */
@@ -91,6 +92,7 @@ export function buildComparisonSections(
   const unread = [...unreadable, ...unsupported].map(({ file }) => file);
   // The change may be in one of these files.
   const notRead = unread.length > 0 && `Not read: ${formatDistinctNames(unread)}.`;
+  const development = describeDevelopmentCompose(review);
   const unchanged = `hasim: no change in downtime, cost or findings${where} compared with ${base}.`;
   if (
     !downtime &&
@@ -98,7 +100,7 @@ export function buildComparisonSections(
     !isNewlyKnown &&
     newFindings.length + resolvedFindings.length + targets.length + newlyUnknown.length === 0
   )
-    return [[paragraph(flattenAndDropFalsy(unchanged, notRead).join(" "))]];
+    return [[paragraph(flattenAndDropFalsy(unchanged, development, notRead).join(" "))]];
   const summary = flattenAndDropFalsy(
     (downtime ? `${downtime} of downtime` : describeUnchangedDowntime(downtimePerYear)) +
       (newlyUnknown.length > 0 ? ` (not counting ${formatDistinctNames(newlyUnknown)})` : ""),
@@ -118,7 +120,7 @@ export function buildComparisonSections(
     notRead,
   );
   return [
-    [headline(`hasim: ${summary.join(", ")}`)],
+    [headline(`hasim: ${summary.join(", ")}`), ...(development ? [paragraph(development)] : [])],
     [buildTotalsTable(comparison, currency)],
     flattenAndDropFalsy(
       list(

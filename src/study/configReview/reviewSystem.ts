@@ -1,6 +1,7 @@
 import { applyDaemonSettingLimits } from "../../importers/daemonSettingLimits.js";
 import { listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
+import { BUILD_FAILURE } from "../../importers/kustomize/buildContext.js";
 import { restoreSecondaryServices } from "../../importers/secondaryServices.js";
 import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/shared/importedService.js";
 import {
@@ -71,7 +72,10 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
       summary.repository || system.slo || system.services.length > 1 || listNeededUnmodeledServices(system).length > 0;
     const endToEnd = isWhole ? reviewEndToEnd(withSloAsTarget(system), estimateSystem) : undefined;
     const unreadable = (summary.repository?.unreadable ?? []).map(reportUnreadableFile);
-    const ranked = rankFindings([...findings, ...unreadable], endToEnd, summary.repository !== undefined);
+    // What cannot be built cannot be deployed, which matters more than how it would fail.
+    const ranked = rankFindings([...findings, ...unreadable], endToEnd, summary.repository !== undefined).sort(
+      (a, b) => Number(b.code === CANNOT_BE_BUILT) - Number(a.code === CANNOT_BE_BUILT),
+    );
     return {
       ...summary,
       services: system.services.map((service, i) => ({
@@ -96,15 +100,25 @@ const withSloAsTarget = ({ slo, ...system }: ImportedSystem): ImportedSystem =>
       }
     : system;
 
+const CANNOT_BE_BUILT = "cannot-be-built";
+
 const reportUnreadableFile = ({ file, line, reason }: RepositoryReview["unreadable"][number]): ConfigReviewFinding => ({
-  code: "cannot-be-read",
   severity: "warning",
   service: "",
   file,
   line,
-  text: `${reason}. The estimates do not include what it describes.`,
-  change: "Correct it or, if it is not deployed, list the file under `ignore` in hasim.yaml.",
   effect: null,
+  ...(reason.endsWith(BUILD_FAILURE)
+    ? {
+        code: CANNOT_BE_BUILT,
+        text: `${reason}. The estimates cover the rest of it.`,
+        change: "Correct the path or, if a pipeline generates the file, list it in `.gitignore`.",
+      }
+    : {
+        code: "cannot-be-read",
+        text: `${reason}. The estimates do not include what it describes.`,
+        change: "Correct it or, if it is not deployed, list the file under `ignore` in hasim.yaml.",
+      }),
 });
 
 function computeEffect(
