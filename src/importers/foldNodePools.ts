@@ -27,9 +27,8 @@ function fold(
   const backends = front.filter((name) => !/(?:^|-)(?:front-?end|front|fe|ui)(?:-|$)/.test(name));
   const heirs = backends.length > 0 ? backends : front;
   const others = services.filter((service) => service !== nodes);
-  const edges = (nodes.dependsOn ?? []).map((edge) =>
-    edge.origin.startsWith("assumed") ? { ...edge, origin: ASSUMED_FOR_CLUSTER } : edge,
-  );
+  // A rule or a role that is given to the nodes does not show which of their pods makes use of it.
+  const edges = (nodes.dependsOn ?? []).map((edge) => ({ ...edge, origin: ASSUMED_FOR_CLUSTER }));
   return others.map((service) => {
     const redirected = service.dependsOn?.flatMap((edge) =>
       edge.name !== nodes.name

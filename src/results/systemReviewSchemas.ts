@@ -61,9 +61,13 @@ export const endToEndReviewSchema = z
           .describe("Whether the service calls it, is reached by users through it, or is a container on it."),
         fallbacks: stringListSchema.describe("Services that take over while that one is down."),
         hard: z.boolean().describe("False if the caller keeps serving without it."),
+        isAssumed: z.boolean().describe("Whether no file shows it, and it is inferred from the layout."),
         ...evidence,
       }),
     ),
+    backgroundWork: z
+      .array(z.object({ name: stringSchema, ...location, uses: stringListSchema }))
+      .describe("The workers, such as queue consumers, that no request needs. Their downtime is not included."),
     otherUses: z
       .array(z.object({ from: stringSchema, ...evidence }))
       .describe("What else the settings and permissions of needed services name. Its downtime is not included."),
@@ -77,7 +81,14 @@ export const endToEndReviewSchema = z
     sharedCauses: z
       .array(z.object({ name: stringSchema, kind: failureDomainResultSchema.shape.kind, downtimePerYear: downtime }))
       .describe("The end-to-end downtime that each region, zone, site and pool of hosts causes."),
-    pools: z.array(z.object({ name: stringSchema, understood: stringSchema, ...location })),
+    pools: z.array(
+      z.object({
+        name: stringSchema,
+        understood: stringSchema,
+        assumedHosts: numberSchema.describe("The number of hosts if the files do not give it, or else 0."),
+        ...location,
+      }),
+    ),
     clustersWithoutWorkloads: stringListSchema.describe(
       "The needed Kubernetes clusters of which no workload was read. Only their nodes count toward the downtime.",
     ),

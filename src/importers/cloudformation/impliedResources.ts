@@ -66,8 +66,18 @@ function listEventResources(functionId: string, event: YamlConfigNode, refer: Re
       },
     ];
   const source_arn = [properties.get("Topic"), properties.get("Bucket")].find(({ exists }) => exists);
-  return source_arn ? [{ id, type: "aws_lambda_permission", at, attributes: { function_name, source_arn } }] : [];
+  const principal = EVENT_PRINCIPALS.find(([type]) => type.test(event.get("Type").text ?? ""))?.[1];
+  const attributes = { function_name, source_arn, principal };
+  return principal ? [{ id, type: "aws_lambda_permission", at, attributes }] : [];
 }
+
+/** The service that invokes a function, by the type of its SAM event. */
+const EVENT_PRINCIPALS: readonly (readonly [type: RegExp, principal: string])[] = [
+  [/^SNS$/, "sns.amazonaws.com"],
+  [/^S3$/, "s3.amazonaws.com"],
+  [/^(?:Schedule|EventBridgeRule|CloudWatchEvent)$/, "events.amazonaws.com"],
+  [/^ScheduleV2$/, "scheduler.amazonaws.com"],
+];
 
 /** Lists the resources that a resource implies, given its evaluated properties. */
 export function listImpliedResources(

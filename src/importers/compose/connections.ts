@@ -2,7 +2,7 @@ import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { findAddressesInCommand, findAddressesInEnvironment } from "../graph/addresses.js";
-import { listTargets } from "../graph/serviceTraits.js";
+import { hasWorkerName, listTargets } from "../graph/serviceTraits.js";
 import { findStoreKind, findStoreKindByPort } from "../graph/storeKinds.js";
 import { anyWord, toWords } from "../graph/words.js";
 import { isFeatureDisabled } from "../shared/disabledFeatures.js";
@@ -137,6 +137,20 @@ export function connectComposeGroups(
         return getName(callee) === getName(group) ? [] : [{ ...call, host: getName(callee).toLowerCase() }];
       });
 
+  const isCallable = (group: ComposeReplicaGroup): boolean => {
+    const { get, software } = group.members[0];
+    return (
+      Boolean(software.product || findStoreKind(software.name)) ||
+      SERVER_NAME.test(toWords(getName(group))) ||
+      get("ports").exists ||
+      get("expose").exists
+    );
+  };
+
+  /** Starting after a worker or a scheduler is no sign that requests need it. */
+  const isOnlyStartOrder = ({ origin }: ImportedDependency, target: ComposeReplicaGroup): boolean =>
+    origin === "depends_on" && hasWorkerName(getName(target)) && !isCallable(target);
+
   /** A container that waits for a job, such as a migration, needs what that job needs. */
   const listEdges = (group: ComposeReplicaGroup): ImportedDependency[] => {
     const declared = groupBy(group.members.flatMap(listDeclaredDependencies), ({ name }) => name);
@@ -148,7 +162,10 @@ export function connectComposeGroups(
     return flattenAndDropFalsy<ImportedDependency>(
       [...edges.values()].flatMap((edge) => {
         const needed = byHost.get(edge.name.toLowerCase());
-        return needed && getName(needed) !== getName(group) && getProxy(needed) !== group
+        return needed &&
+          getName(needed) !== getName(group) &&
+          getProxy(needed) !== group &&
+          !isOnlyStartOrder(edge, needed)
           ? [{ ...edge, name: getName(needed) }]
           : [];
       }),
@@ -173,15 +190,8 @@ export function connectComposeGroups(
   const connect = (group: ComposeReplicaGroup): Connections => {
     const balanced = listBalancedEdges(group);
     const covered = new Set(balanced.flatMap(listTargets).map((name) => name.toLowerCase()));
-    const { get, software } = group.members[0];
-    const isCallable =
-      software.product ||
-      findStoreKind(software.name) ||
-      SERVER_NAME.test(toWords(getName(group))) ||
-      get("ports").exists ||
-      get("expose").exists;
     return {
-      network: isCallable ? `Compose project ${containers[0]!.at.file}` : undefined,
+      network: isCallable(group) ? `Compose project ${containers[0]!.at.file}` : undefined,
       dependsOn: [...listEdges(group).filter(({ name }) => !covered.has(name.toLowerCase())), ...balanced],
       calls: listCalls(group).filter(({ host = "" }) => !covered.has(host)),
       ...findExposure(group),

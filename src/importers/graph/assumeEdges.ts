@@ -33,8 +33,10 @@ export function assumeHiddenEdges(services: readonly Service[]): Service[] {
   ].reduce(
     (current, assume) => {
       const added = new Map<Service, ImportedDependency[]>();
-      for (const [caller, { name, at }, reason] of assume(current))
-        getOrCompute(added, caller, () => []).push({ name, at, origin: `assumed: ${reason}` });
+      for (const [caller, { name, at }, reason] of assume(current)) {
+        const edges = getOrCompute(added, caller, () => []);
+        if (!edges.some((edge) => edge.name === name)) edges.push({ name, at, origin: `assumed: ${reason}` });
+      }
       return current.map((service) =>
         added.has(service)
           ? { ...service, dependsOn: [...(service.dependsOn ?? []), ...added.get(service)!] }
@@ -55,6 +57,7 @@ const listNeeds = ({ dependsOn = [] }: Service): string[] =>
   dependsOn.filter(({ isSoft }) => !isSoft).map(({ name }) => name);
 
 const FRONT_END = anyWord("front-?end front ui client (?:api-?)?gateway(?:server)?");
+const GATEWAY = anyWord("gateway(?:server)? apigateway");
 const WEB_SERVER = anyWord("web(?:app)? www nginx");
 /** What a gateway calls to find the services behind it, or to let users in. */
 const PLUMBING = anyWord("registry eureka(?:server)? discovery naming config(?:server)? consul nacos keycloak");
@@ -74,7 +77,9 @@ function assumeBackends(services: readonly Service[]): AssumedEdge[] {
     (service) =>
       service.isBackground === false && !service.exposedBy && !called.has(service.name) && !isWorker(service),
   );
-  return exposed.flatMap((front) => {
+  // Beside a gateway, a user interface does not call the back ends itself.
+  const gateways = exposed.filter(({ name }) => GATEWAY.test(toWords(name)));
+  return (gateways[0] ? gateways : exposed).flatMap((front) => {
     // A `web` beside one or two other Services is usually the application itself.
     const isFrontEnd =
       FRONT_END.test(toWords(front.name)) || (WEB_SERVER.test(toWords(front.name)) && backends.length > 2);
@@ -117,17 +122,22 @@ function assumeShardMembers(services: readonly Service[]): AssumedEdge[] {
 }
 
 /**
- * That no file shows a caller does not make a service unneeded. The entry points need the stores and servers of their
- * namespace or Compose project that nothing else is seen to call.
+ * That no file shows a caller does not make a service unneeded. The entry points need the stores of their namespace or
+ * Compose project that nothing is seen to use. They need such servers too, unless the files list what they call.
  */
 function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
   const entries = new Set(findEntryPoints(services).map(({ name }) => name));
   const called = listUsedServices(services);
+  const applications = new Map(services.filter(isApplication).map((service) => [service.name, service]));
+  const listCallees = (service: Service): Service[] =>
+    listNeeds(service).flatMap((name) => applications.get(name) ?? []);
   return [...groupBy(services, ({ network }) => network)].flatMap(([network, neighbors]) => {
     const fronts = neighbors.filter((service) => entries.has(service.name) && isApplication(service));
     if (!network || fronts.length > MAX_ASSUMED_CALLERS) return [];
     const backends = fronts.filter(({ name }) => !FRONT_END.test(toWords(name)));
-    const where = network.startsWith("Compose") ? "Compose project" : "namespace";
+    const gateways = fronts.filter(({ name }) => GATEWAY.test(toWords(name)));
+    const isCompose = network.startsWith("Compose");
+    const where = isCompose ? "Compose project" : "namespace";
     const isServer = (service: Service): boolean =>
       isApplication(service) && !isWorker(service) && !listCalledServices(service).some((name) => entries.has(name));
     // If the files name the broker that is used, a second one of that kind is more likely a leftover.
@@ -142,9 +152,15 @@ function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
           getStoreKind(service) || (entries.size <= MAX_ENTRY_POINTS_OF_ONE_APPLICATION && isServer(service)),
       )
       .flatMap((target) =>
-        (backends[0] ? backends : fronts).map(
-          (front): AssumedEdge => [front, target, `it runs in the same ${where}, and no file shows who uses it`],
-        ),
+        ([backends, gateways].find(({ length }) => length > 0) ?? fronts).flatMap((front): AssumedEdge[] => {
+          const reason = `it runs in the same ${where}, and no file shows who uses it`;
+          const [next, another] = listCallees(front);
+          if (!next || (!another && !BACK_END.test(toWords(next.name)))) return [[front, target, reason]];
+          if (!getStoreKind(target)) return another || isCompose ? [] : [[front, target, reason]];
+          return another || listCallees(next)[0]
+            ? [[front, target, `${front.name} or a service behind it uses it; no file shows which`]]
+            : [[next, target, reason]];
+        }),
       );
   });
 }

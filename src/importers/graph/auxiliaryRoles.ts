@@ -34,7 +34,8 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
     anyWord(`pgadmin4? phpmyadmin adminer pgweb cloudbeaver mongo-express redis-?commander redis-?insight kafdrop akhq
       kafka-(?:ui|manager) cruise-control kowl redpanda(?:data)?-console control-center opensearch-dashboards cerebro flower$ portainer
       kubernetes-dashboard dashboard-metrics-scraper headlamp swagger-ui (?:docker|swarm)-visualizer dockersamples-visualizer
-      temporal(?:io)?-(?:ui|admin-tools) netshoot dnsutils spring-boot-admin`),
+      temporal(?:io)?-(?:ui|admin-tools) netshoot dnsutils spring-boot-admin kube-ops-view kubeview structurizr redoc
+      pghero dbgate bull-?board schema-registry-ui`),
   ],
   // Spring Cloud's clients keep what they have fetched, and need these only to start.
   [
@@ -88,7 +89,7 @@ function imageToWords(image: string): string {
 
 /** Owners whose name says what their images are for. Any other owner may be a team that is named like a tool. */
 const VENDORS =
-  /^(?:grafana|prometheus|jaegertracing|otel|fluxcd|redpandadata|temporalio|dockersamples|portainer|metallb)$/;
+  /^(?:grafana|prometheus|jaegertracing|otel|fluxcd|redpandadata|temporalio|dockersamples|portainer|structurizr|metallb)$/;
 
 /**
  * Says what a workload or container is if it does not serve the application's users: "monitoring", "an admin tool".

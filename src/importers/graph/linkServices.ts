@@ -6,10 +6,12 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedDependency, ImportedService } from "../shared/importedService.js";
 import { assumeHiddenEdges } from "./assumeEdges.js";
 import { classifyFolderRole, isSideFeature } from "./auxiliaryRoles.js";
+import { markBackgroundWorkers } from "./backgroundWorkers.js";
 import { borrowComposeEdges } from "./borrowEdges.js";
 import { breakCycles } from "./breakCycles.js";
 import { inferBeforeClusterEdges } from "./clusterEdges.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./entryPoints.js";
+import { addRoleOfInternalTools } from "./internalTools.js";
 import { resolveCalls } from "./resolveCalls.js";
 import {
   getStoreKind,
@@ -21,6 +23,7 @@ import {
 import { dropFindingsOfCopies } from "./shards.js";
 import { dropUnlikelySharedEdges } from "./sharedSettings.js";
 import { areCompatibleKinds } from "./storeKinds.js";
+import { anyWord, toWords } from "./words.js";
 
 type Service = ServiceWithConfigFormat;
 
@@ -54,7 +57,7 @@ export function linkServices(
   const kept = found.filter(({ name }) => !orphans.has(name));
   const entryPoints = [given, kept].find(({ length }) => length > 0) ?? found;
   return {
-    services: dropFindingsOfCopies(services, toNames(entryPoints)),
+    services: markBackgroundWorkers(dropFindingsOfCopies(services, toNames(entryPoints)), toNames(entryPoints)),
     entryPoints,
     unknownNames: corrected?.unknownNames ?? [],
   };
@@ -62,10 +65,22 @@ export function linkServices(
 
 function inferEdges(merged: readonly Service[], composed: readonly ImportedService[]): Service[] {
   const stated = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
-  const resolved = borrowComposeEdges(addRoleOfSideFeatures(stated), composed);
+  const resolved = addRoleOfInternalTools(borrowComposeEdges(addRoleOfSideFeatures(stated.map(dropLinks)), composed));
   const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
   const tidied = resolved.map((service) => ({ ...service, dependsOn: tidyEdges(service, auxiliary) }));
   return assumeHiddenEdges(dropUncalledUnknowns(tidied, []));
+}
+
+const BACK_END = anyWord("back-?end api(?!-gateway)");
+const WEBSITE = /(?:^|-)(?:front-?end|ui|web-?app)(?:-(?:service|svc|deployment))?$/;
+
+/** A back end has the URL of a user interface in order to write links to it, as in mail. */
+function dropLinks(service: Service): Service {
+  const isLink = ({ name, origin }: ImportedDependency): boolean =>
+    WEBSITE.test(toWords(name)) && /^\S*ur[il]\b/i.test(origin);
+  return isApplication(service) && BACK_END.test(toWords(service.name))
+    ? { ...service, dependsOn: service.dependsOn?.filter((edge) => !isLink(edge)) }
+    : service;
 }
 
 /** An address that is not in the files means the store of that kind to which its service was linked in another way. */

@@ -68,13 +68,15 @@ const WORKER = anyWord(
   "workers? consumers? cron(?:job)? scheduler celery sidekiq beat jobs? migrat(?:or|ions?) housekeep(?:er|ing)",
 );
 
+export const hasWorkerName = (name: string): boolean => WORKER.test(toWords(name));
+
 /** Whether a service works in the background, and answers no requests. */
 export const isWorker = ({
   name,
   isBackground,
   exposedBy,
 }: Pick<ImportedService, "name" | "isBackground" | "exposedBy">): boolean =>
-  !exposedBy && (isBackground || WORKER.test(toWords(name)));
+  !exposedBy && (isBackground || hasWorkerName(name));
 
 export const compareNames = (a: { readonly name: string }, b: { readonly name: string }): number =>
   Number(a.name > b.name) - Number(a.name < b.name);

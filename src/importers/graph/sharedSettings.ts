@@ -46,12 +46,12 @@ const listKeysOfOthers = (edges: readonly ImportedEdge[], selected: ReadonlySet<
     .filter((same) => new Set(same.map(locate)).size > 1)
     .flat();
 
-const USER_INTERFACE = anyWord("front-?end ui");
+const USER_INTERFACE = anyWord("front-?end ui nginx$");
 
 /**
  * The importers that users reach, or else those that the file does not name, are the front: they call the services that
  * it names. The others use the stores. A store's key that names one importer, such as ORDERS_DB_URL, is that one's.
- * A user interface leaves the stores to a back end that imports the file too, even if users reach both.
+ * A user interface or web server leaves the stores to a back end that imports the file too, even if users reach both.
  */
 function listUnlikelyEdges(
   edges: readonly ImportedEdge[],

@@ -10,7 +10,7 @@ import { type CloudComponent, MACHINE_GROUP_READERS, readComponents, type Terraf
 import { translateWorkloads } from "./kubernetes/translateWorkloads.js";
 import { findProductByPrefix, findProductByType } from "./links/cloudProducts.js";
 import { connectComponents } from "./links/connectComponents.js";
-import { noteJobs } from "./links/jobs.js";
+import { noteJobs, noteTriggeredFunctions } from "./links/jobs.js";
 import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND } from "./parseResources.js";
 import { findServiceType, guessStoreType } from "./serviceTypes.js";
 
@@ -57,10 +57,11 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   const translated = translateWorkloads(parsed.map(({ inventory }) => inventory));
   // Plans and states keep the services that saved baselines have.
   const roots = parsed.map((root, i) => (root.isSource ? { ...root, inventory: translated[i]! } : root));
-  const { kept, leftOut, graph } = connectComponents(roots, readComponents(roots, notes));
+  const { kept, leftOut, triggered, graph } = connectComponents(roots, readComponents(roots, notes));
   const byRoot = groupBy(kept, ({ root }) => root);
   for (const [i, root] of roots.entries()) noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, notes);
   noteUnmodeledItems(kept, leftOut, notes);
+  noteTriggeredFunctions(triggered, notes);
   noteJobs(graph, notes);
   noteEnabledApis(roots, kept, notes);
   if (!kept.some(({ service }) => service.kubernetesNodes)) noteExternalCluster(roots, notes);

@@ -166,10 +166,23 @@ function drawTree(body: readonly TreeRow[], width: number): string[] {
 }
 
 /** Lists the services that the downtime leaves out, grouped by the reason. */
-function describeUncounted({ services }: EndToEndReview, optional: ReadonlySet<string>): string {
+function describeUncounted(
+  { services, dependencies, backgroundWork }: EndToEndReview,
+  optional: ReadonlySet<string>,
+): string {
+  const workers = new Set(backgroundWork.map(({ name }) => name));
+  const usedByWorkers = new Set(backgroundWork.flatMap(({ uses }) => uses));
+  const called = new Set(dependencies.map(({ to }) => to));
+  const explain = (name: string): string => {
+    if (optional.has(name)) return "optional";
+    if (usedByWorkers.has(name)) return "used by background work";
+    return called.has(name)
+      ? "used only by services that are not counted"
+      : "hasim found no path from an entry point to it";
+  };
   const byReason = groupBy(
-    services.filter(({ isNeeded }) => !isNeeded),
-    ({ name, role }) => role ?? (optional.has(name) ? "optional" : "hasim found no path from an entry point to it"),
+    services.filter(({ name, isNeeded }) => !isNeeded && !workers.has(name)),
+    ({ name, role }) => role ?? explain(name),
   );
   return [...byReason]
     .map(([reason, group]) => {
@@ -178,6 +191,30 @@ function describeUncounted({ services }: EndToEndReview, optional: ReadonlySet<s
       return `${group.length > 12 ? formatDistinctNames(names) : names.join(", ")} (${why})`;
     })
     .join("; ");
+}
+
+/** Without `--details`, background work has at most this many lines. */
+const MAX_BACKGROUND_LINES = 8;
+
+/** Lists the workers, with one line for those that use the same services. */
+function buildBackgroundSection({ backgroundWork }: EndToEndReview, isDetailed: boolean): Section {
+  if (backgroundWork.length === 0) return [];
+  const folder = findCommonFolder(backgroundWork.map(({ file }) => file));
+  const formatNames = (names: readonly string[]): string =>
+    isDetailed ? names.join(", ") : formatDistinctNames(names);
+  const groups = [...groupBy(backgroundWork, ({ uses }) => uses.toSorted().join()).values()];
+  const shown = isDetailed ? groups : groups.slice(0, MAX_BACKGROUND_LINES);
+  const hidden = groups.slice(shown.length).flat().length;
+  const lines = shown.map((group) => {
+    const [first, other] = group;
+    const where = other ? "" : ` (${formatSourceLocation(first).slice(folder.length)})`;
+    const uses = first.uses.length > 0 ? formatNames(first.uses) : "nothing that the files show";
+    return `${formatNames(group.map(({ name }) => name))}${where} ${other ? "use" : "uses"} ${uses}`;
+  });
+  return titledSection(
+    "Background work, which does not count toward the downtime",
+    list(hidden > 0 ? [...lines, `and ${hidden} more (--details lists them)`] : lines),
+  );
 }
 
 /** Without `--details`, more lines of other uses than this become one, and a line names at most this many. */
@@ -239,6 +276,7 @@ export function buildDependencySections(
     services.some(({ values }) => /^azure-/.test(String(values.managed))) &&
       "Azure's multi-tenant services are estimated from their SLAs, which gives more downtime than the outage records used for AWS and Google Cloud.",
     "The total counts an outage once, even if it hits several services.",
+    optional.size > 0 && "Optional means that requests are taken to succeed without it.",
     rows.length < size && "--details shows the line of every dependency.",
     "To add or remove a dependency, write a hasim.yaml (see docs/reference/hasim-yaml.md).",
   );
@@ -253,6 +291,7 @@ export function buildDependencySections(
       uncounted !== "" && paragraph(`Not counted: ${uncounted}.`, { indent: 2 }),
       rows.length > 0 && paragraph(muted(legend.join(" ")), { indent: 2 }),
     ),
+    buildBackgroundSection(endToEnd, isDetailed),
     buildOtherUsesSection(endToEnd, isDetailed),
   ];
 }

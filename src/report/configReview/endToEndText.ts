@@ -2,7 +2,7 @@ import { STORE_WITHOUT_APPLICATION } from "../../importers/graph/entryPoints.js"
 import { DEFAULT_ENVIRONMENT } from "../../importers/repository/environments.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
-import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
@@ -42,7 +42,7 @@ export function describeEndToEnd(endToEnd: EndToEndReview): string {
   if (entryPoints.length === 1 || each.length === 0)
     return `Expected downtime of ${nameEntryPoints(endToEnd)}: ${formatSeconds(downtimePerYear)}/year${missing}.`;
   const [min, max] = [Math.min(...each), Math.max(...each)].map(formatSeconds);
-  return `Expected downtime of ${entryPoints.length} ${hasOnlyStores(endToEnd) ? "data stores" : "entry points"}: ${min === max ? min : `${min} to ${max}`}/year each${missing}.`;
+  return `Expected downtime of ${each.length < entryPoints.length ? `${each.length} of ` : ""}${entryPoints.length} ${hasOnlyStores(endToEnd) ? "data stores" : "entry points"}: ${min === max ? min : `${min} to ${max}`}/year${each.length > 1 ? " each" : ""}${missing}.`;
 }
 
 export function describeTarget({ objective, service, target, result, required }: ReviewedTarget): string {
@@ -105,7 +105,7 @@ function describeAvailability({ downtimePerYear, unmodeled, entryPoints }: EndTo
   if (downtimePerYear < SIX_NINES) return unmodeled.length > 0 ? undefined : "above 99.9999%";
   const scope =
     entryPoints.length > 1
-      ? ` for ${entryPoints.length === 2 ? "both" : `all ${entryPoints.length}`} together (at least one is down for ${formatSeconds(downtimePerYear)}/year)`
+      ? ` for ${entryPoints.length === 2 ? "both" : `all ${entryPoints.length}`} together (${formatSeconds(downtimePerYear)}/year in which any of them is down)`
       : "";
   return `${unmodeled.length > 0 ? "at most " : ""}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`;
 }
@@ -117,6 +117,7 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
   const { environment } = review.repository ?? {};
   const row = (label: string, value: Inline | false | null | undefined): Inline[][] => (value ? [[label, value]] : []);
   const unread = listUnreadFiles(review);
+  const assumedHosts = sumBy(pools, (pool) => pool.assumedHosts);
   return [
     table([
       ...row("Availability", describeAvailability(endToEnd)),
@@ -141,7 +142,7 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
       ...row(
         "Cost",
         costPerYear !== null &&
-          `about ${formatMonthlyCost(costPerYear, currency)} at default prices${downtimeCostPerYear ? `, plus ${formatMonthlyCost(downtimeCostPerYear, currency)} for downtime` : ""}`,
+          `about ${formatMonthlyCost(costPerYear, currency)} at default prices${assumedHosts > 0 ? `, including ${formatCountWithNoun(assumedHosts, "assumed node")} and ${assumedHosts > 1 ? "their" : "its"} upkeep` : ""}${downtimeCostPerYear ? `, plus ${formatMonthlyCost(downtimeCostPerYear, currency)} for downtime` : ""}`,
       ),
       ...row("Runs on", pools.map(({ understood }) => understood).join("; ")),
       ...row(

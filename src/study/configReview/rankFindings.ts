@@ -37,9 +37,21 @@ function countEntryPointsPerService({ entryPoints, dependencies }: EndToEndRevie
   return counts;
 }
 
+/** Lists the entry points, and what they need without any assumed dependency. */
+function listKnownNeeds({ entryPoints, dependencies }: EndToEndReview): Set<string> {
+  const edges = groupBy(
+    dependencies.filter(({ hard, isAssumed }) => hard && !isAssumed),
+    ({ from }) => from,
+  );
+  const known = new Set(entryPoints.map(({ name }) => name));
+  for (const current of known)
+    for (const { to, fallbacks } of edges.get(current) ?? []) for (const name of [to, ...fallbacks]) known.add(name);
+  return known;
+}
+
 /**
  * Sorts findings by severity and, within a system of several services, by the downtime that their fix would save,
- * summed over the entry points.
+ * summed over the entry points. Those about a service that is only assumed to be needed come later.
  * Findings about a service that does not serve users, such as monitoring, become notes.
  * @param isRepository whether the warnings about any service that users do not need become notes too.
  */
@@ -60,8 +72,9 @@ export function rankFindings(
   const callers = groupBy(endToEnd.dependencies, ({ to }) => to);
   const order = new Map([...callers].sort(([, a], [, b]) => b.length - a.length).map(([name], i) => [name, i]));
   const getOrder = ({ service }: ConfigReviewFinding): number => order.get(service) ?? -1;
-  const isAssumed = ({ service }: ConfigReviewFinding): boolean =>
-    callers.get(service)?.every(({ evidence }) => evidence.startsWith("assumed")) ?? false;
+  const known = listKnownNeeds(endToEnd);
+  const getDoubt = ({ service }: ConfigReviewFinding): number =>
+    !services.has(service) || known.has(service) ? 0 : services.get(service)!.isNeeded ? 1 : 2;
   const reach = countEntryPointsPerService(endToEnd);
   const getSaving = ({ service, effect }: ConfigReviewFinding): number => {
     if (services.get(service)?.isNeeded === false) return 0;
@@ -72,14 +85,16 @@ export function rankFindings(
   const ranked = groupAlikeFindings(graded)
     .map((group) => ({
       group: group.toSorted(
-        (a, b) =>
-          Number(isAssumed(a)) - Number(isAssumed(b)) ||
-          Math.round(getSaving(b) - getSaving(a)) ||
-          getOrder(a) - getOrder(b),
+        (a, b) => getDoubt(a) - getDoubt(b) || Math.round(getSaving(b) - getSaving(a)) || getOrder(a) - getOrder(b),
       ),
       saving: sumBy(group, getSaving),
     }))
-    .sort((a, b) => getRank(a.group[0]!) - getRank(b.group[0]!) || b.saving - a.saving)
+    .sort(
+      (a, b) =>
+        getRank(a.group[0]!) - getRank(b.group[0]!) ||
+        getDoubt(a.group[0]!) - getDoubt(b.group[0]!) ||
+        b.saving - a.saving,
+    )
     .map(({ group }) => group);
   const repeats = new Set(
     [...groupBy(ranked, ([first]) => first!.code).values()].flatMap((same) => same.slice(MAX_LEADING_GROUPS_PER_RULE)),

@@ -1,3 +1,4 @@
+import { listRequiredServices } from "../../importers/graph/backgroundWorkers.js";
 import { RUNS_ON_CLUSTER } from "../../importers/graph/clusterEdges.js";
 import {
   createModeledServiceResolver,
@@ -48,10 +49,14 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
         kind,
         fallbacks,
         hard: !isSoft,
+        isAssumed: origin.startsWith("assumed"),
         ...at,
         evidence: origin,
       })),
     ),
+    backgroundWork: system.services
+      .filter(({ isBackground }) => isBackground)
+      .map((service) => ({ name: service.name, ...service.at, uses: listRequiredServices(service) })),
     otherUses: [
       ...system.services.filter(({ name }) => needed.has(name)),
       ...listNeededUnmodeledServices(system),
@@ -69,6 +74,7 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
     pools: listImportedPools(system.services).map(({ name, summary, at, fields }) => ({
       name,
       understood: fields.hosts?.isAssumed ? `${summary} (assumed)` : summary,
+      assumedHosts: fields.hosts?.isAssumed ? Number(fields.hosts.value) : 0,
       ...at,
     })),
     clustersWithoutWorkloads: system.services

@@ -53,7 +53,7 @@ export function addNeighborEdges(
         edges.add(from!, {
           to,
           at: to.service.at,
-          origin: "assumed: nothing else calls it",
+          origin: "assumed: it accepts requests in the same cluster, and no file shows its caller",
         });
   }
 }

@@ -19,6 +19,7 @@ import {
   isLinkedStore,
 } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
+import { findTriggeredFunctions, type TriggeredFunction } from "./jobs.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
 import { addMissingTargets } from "./missingTargets.js";
 import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
@@ -44,6 +45,8 @@ import { ServiceGraph } from "./serviceGraph.js";
 export interface ConnectedComponents {
   readonly kept: readonly CloudComponent[];
   readonly leftOut: readonly CloudComponent[];
+  /** The functions that only events or schedules run. They are neither kept nor among those that are left out. */
+  readonly triggered: readonly TriggeredFunction[];
   readonly graph: ServiceGraph;
 }
 
@@ -146,7 +149,7 @@ export function connectComponents(
     // Otherwise the stores behind applications in remote modules would be the entry points.
     const targets = edges.listFrom(component);
     const isFirst =
-      (isOnlyUnmodeled && callsOthers(component.kind) && targets.length > 0) ||
+      (isOnlyUnmodeled && callsOthers(component.kind) && targets.length > 0 && !isWorker(component.service)) ||
       (component.resources[0]?.type === "module" &&
         !exposures.has(component) &&
         !isWorker(component.service) &&
@@ -179,11 +182,14 @@ export function connectComponents(
           ),
       },
     }));
+  const triggered = findTriggeredFunctions([...leftOut], graph);
+  const listUses = (from: CloudComponent): string[] => edges.listFrom(from).map(({ to }) => to.service.name);
   // Nobody expects a lock table or a bucket for logs to count.
   return {
     kept,
     graph,
-    leftOut: [...leftOut].filter((component) => isServing(component) || component.kind === "function"),
+    triggered: [...triggered].map((one) => ({ name: one.service.name, at: one.service.at, uses: listUses(one) })),
+    leftOut: [...leftOut].filter((one) => !triggered.has(one) && (isServing(one) || one.kind === "function")),
   };
 }
 

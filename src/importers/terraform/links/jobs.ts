@@ -1,14 +1,55 @@
+import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { unique } from "../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../graph/addresses.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
 import { formatDistinctNames } from "../../shared/replicaZonesAndFindings.js";
 import { getResourceName } from "../attributes.js";
+import type { CloudComponent } from "../components.js";
 import { isLinkedStore } from "./dependencies.js";
 import { CONNECTORS } from "./linkRules.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
 const JOB = /^(?:(?:google_cloud_run_v2|azurerm_container_app|aws_glue)_job|aws_batch_job_definition)$/;
 const TRIGGER = /^aws_(?:cloudwatch_event_target|events_rule|scheduler_schedule)$/;
+
+const SUBSCRIPTION = /^aws_(?:lambda_event_source_mapping|s3_bucket_notification|sns_topic_subscription)$/;
+const EVENT_PRINCIPAL = /^(?:events|scheduler|s3|sns|logs)\./;
+
+/** Finds the functions among these components that a queue, a stream, an event or a schedule runs. */
+export function findTriggeredFunctions(
+  components: readonly CloudComponent[],
+  graph: ServiceGraph,
+): Set<CloudComponent> {
+  const targets = new Set(
+    graph.links.resources
+      .filter(
+        ({ type, values }) =>
+          TRIGGER.test(type) ||
+          SUBSCRIPTION.test(type) ||
+          values.get("event_trigger").items.length > 0 ||
+          (type === "aws_lambda_permission" && EVENT_PRINCIPAL.test(values.get("principal").text ?? "")),
+      )
+      .flatMap((trigger) => [trigger, ...graph.links.listLinks(trigger).map(({ to }) => to)])
+      .map((resource) => graph.findOwner(resource)),
+  );
+  return new Set(components.filter((component) => component.kind === "function" && targets.has(component)));
+}
+
+/** A function that no request reaches, with the names of the services that it uses. */
+export interface TriggeredFunction {
+  readonly name: string;
+  readonly at: SourceLocation;
+  readonly uses: readonly string[];
+}
+
+/** Names the functions that work in the background, and what they use. */
+export function noteTriggeredFunctions(functions: readonly TriggeredFunction[], notes: ImportDiagnostics): void {
+  if (!functions[0]) return;
+  const names = formatDistinctNames(functions.map(({ name }) => name));
+  const uses = formatDistinctNames(functions.flatMap(({ uses }) => uses));
+  const used = uses && `, which ${functions[1] ? "use" : "uses"} ${uses}`;
+  notes.omit(functions[0].at, `Background work on events or a schedule: ${names}${used}.`);
+}
 
 /** Names the jobs, which serve no requests, and the stores that they use. */
 export function noteJobs(graph: ServiceGraph, notes: ImportDiagnostics): void {
