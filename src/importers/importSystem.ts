@@ -15,6 +15,7 @@ import { parseScenario } from "../scenario/parseScenario.js";
 import { foldDockerHost } from "./compose/foldHost.js";
 import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
 import { foldNodePools } from "./foldNodePools.js";
+import { listBackgroundWorkers } from "./graph/backgroundWorkers.js";
 import type { ImportedEntryPoint } from "./graph/entryPoints.js";
 import { linkServices } from "./graph/linkServices.js";
 import type { ServiceWithConfigFormat } from "./graph/serviceTraits.js";
@@ -28,7 +29,7 @@ import { setAsideSecondaryServices } from "./secondaryServices.js";
 import type { UnknownServiceName } from "./settings/applySettings.js";
 import type { RepositorySettings } from "./settings/parseSettings.js";
 import { validateSettingsInStack } from "./settings/validateSettings.js";
-import { ImportDiagnostics, type UnmodeledConfigItem } from "./shared/configValueReader.js";
+import { type BackgroundWork, ImportDiagnostics, type UnmodeledConfigItem } from "./shared/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "./shared/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "./shared/importerInterface.js";
 import { withoutBeforeAfterSpec } from "./shared/listHelpers.js";
@@ -52,6 +53,8 @@ export interface ImportedSystem {
   readonly cloudEvidence: string | undefined;
   /** The services that users reach. The end-to-end figures cover these and what they need. */
   readonly entryPoints: readonly ImportedEntryPoint[];
+  /** The workers and event-driven functions that no request needs. */
+  readonly backgroundWork: readonly BackgroundWork[];
   /** The top-level scenario keys that the repository's hasim.yaml sets, such as `objectives` and `downtimeCost`. */
   readonly scenarioFields: readonly CommentedYamlField[];
   /** The names in hasim.yaml that no service has. */
@@ -167,6 +170,7 @@ function importFiles(
     omissions: dedupe(notes.omissions),
     cloudEvidence: detectCloudHosting(sources, merged),
     entryPoints,
+    backgroundWork: [...listBackgroundWorkers(merged, entryPoints), ...dedupe(notes.backgroundWork)],
     scenarioFields: settings?.scenarioFields ?? [],
     unknownNames,
   };

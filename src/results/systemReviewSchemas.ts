@@ -67,7 +67,7 @@ export const endToEndReviewSchema = z
     ),
     backgroundWork: z
       .array(z.object({ name: stringSchema, ...location, uses: stringListSchema }))
-      .describe("The workers, such as queue consumers, that no request needs. Their downtime is not included."),
+      .describe("The workers and event-driven functions that no request needs. Their downtime is not included."),
     otherUses: z
       .array(z.object({ from: stringSchema, ...evidence }))
       .describe("What else the settings and permissions of needed services name. Its downtime is not included."),

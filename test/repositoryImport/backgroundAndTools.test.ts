@@ -36,7 +36,7 @@ describe("background work", () => {
   ${name}:
     Type: AWS::Serverless::Function
     Properties: {Environment: {Variables: {TABLE: {Ref: Table}}}, Events: {${event}}}`;
-    const { leftOut } = await reviewRepository({
+    const { backgroundWork } = await review({
       "template.yaml": `Transform: AWS::Serverless-2016-10-31
 Resources:
   Table: {Type: AWS::DynamoDB::Table}${[
@@ -45,12 +45,7 @@ Resources:
     writeFunction("Helper", ""),
   ].join("")}`,
     });
-    expect(leftOut.map(({ text }) => text)).toEqual(
-      expect.arrayContaining([
-        "Background work on events or a schedule: Purge, which uses Table.",
-        "Helper, because hasim found no path from an entry point to it.",
-      ]),
-    );
+    expect(backgroundWork).toMatchObject([{ name: "Purge", uses: ["Table"] }]);
   });
 
   it("is not needed by a container that only starts after it", async () => {

@@ -1,5 +1,5 @@
-import type { ImportedService } from "../shared/importedService.js";
-import { listNeededServices } from "./entryPoints.js";
+import type { BackgroundWork } from "../shared/configValueReader.js";
+import { type ImportedEntryPoint, listNeededServices } from "./entryPoints.js";
 import {
   hasWorkerName,
   isApplication,
@@ -9,21 +9,20 @@ import {
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
 
-/** Lists the services that one cannot do its work without, other than its host. */
-export const listRequiredServices = ({ dependsOn = [] }: ImportedService): string[] =>
-  dependsOn.filter(({ kind, isSoft }) => !kind && !isSoft).flatMap(listTargets);
-
-/** Settles `isBackground`: it is set for the workers that no request needs, such as queue consumers and schedulers. */
-export function markBackgroundWorkers(
+/** Lists the workers that no request needs, such as queue consumers and schedulers. */
+export function listBackgroundWorkers(
   services: readonly ServiceWithConfigFormat[],
-  entryPoints: readonly string[],
-): ServiceWithConfigFormat[] {
-  const needed = listNeededServices(services, entryPoints);
-  // Unless it uses something, a machine named `worker` may be a node, and a pod without a Service may be anything.
-  const hasWork = (service: ServiceWithConfigFormat): boolean =>
-    listRequiredServices(service).length > 0 || (runsContainers(service.format) && hasWorkerName(service.name));
-  return services.map((service) => ({
-    ...service,
-    isBackground: !needed.has(service.name) && isApplication(service) && isWorker(service) && hasWork(service),
-  }));
+  entryPoints: readonly ImportedEntryPoint[],
+): BackgroundWork[] {
+  const needed = listNeededServices(
+    services,
+    entryPoints.map(({ name }) => name),
+  );
+  return services
+    .filter((service) => !needed.has(service.name) && isApplication(service) && isWorker(service))
+    .flatMap(({ name, at, format, dependsOn = [] }) => {
+      const uses = dependsOn.filter(({ kind, isSoft }) => !kind && !isSoft).flatMap(listTargets);
+      // Unless it uses something, a machine named `worker` may be a node, and a pod without a Service may be anything.
+      return uses.length > 0 || (runsContainers(format) && hasWorkerName(name)) ? { name, at, uses } : [];
+    });
 }

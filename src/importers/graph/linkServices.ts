@@ -6,7 +6,6 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedDependency, ImportedService } from "../shared/importedService.js";
 import { assumeHiddenEdges } from "./assumeEdges.js";
 import { classifyFolderRole, isSideFeature } from "./auxiliaryRoles.js";
-import { markBackgroundWorkers } from "./backgroundWorkers.js";
 import { borrowComposeEdges } from "./borrowEdges.js";
 import { breakCycles } from "./breakCycles.js";
 import { inferBeforeClusterEdges } from "./clusterEdges.js";
@@ -57,7 +56,7 @@ export function linkServices(
   const kept = found.filter(({ name }) => !orphans.has(name));
   const entryPoints = [given, kept].find(({ length }) => length > 0) ?? found;
   return {
-    services: markBackgroundWorkers(dropFindingsOfCopies(services, toNames(entryPoints)), toNames(entryPoints)),
+    services: dropFindingsOfCopies(services, toNames(entryPoints)),
     entryPoints,
     unknownNames: corrected?.unknownNames ?? [],
   };

@@ -13,6 +13,13 @@ export interface UnmodeledConfigItem {
   readonly text: string;
 }
 
+/** A worker or function that answers no requests, with the names of the services that it uses. */
+export interface BackgroundWork {
+  readonly name: string;
+  readonly at: SourceLocation;
+  readonly uses: readonly string[];
+}
+
 /** A small number with a unit, a short word, or a URL of which only the scheme and the host are left. */
 const HARMLESS_WORD =
   /^(?:[+-]?\d{0,5}(?:[.,]\d{1,3})?(?:[a-zA-Z%]|ms|sec|min)?|[A-Za-z][a-z]{1,4}|\w{2,10}:\/\/\*+@[\w.-]{1,20})$/;
@@ -23,14 +30,17 @@ const SECONDS = { ms: 0.001, s: 1 } as const;
 export class ImportDiagnostics {
   readonly problems: Problem[] = [];
   readonly omissions: UnmodeledConfigItem[] = [];
+  /** The background work that does not become a service, such as a function that runs on a schedule. */
+  readonly backgroundWork: BackgroundWork[] = [];
 
   omit(at: SourceLocation, text: string): void {
     this.omissions.push({ at, text });
   }
 
-  addAll({ problems, omissions }: ImportDiagnostics): void {
+  addAll({ problems, omissions, backgroundWork }: ImportDiagnostics): void {
     for (const problem of problems) this.problems.push(problem);
     for (const omission of omissions) this.omissions.push(omission);
+    for (const work of backgroundWork) this.backgroundWork.push(work);
   }
 
   /** Records an invalid value. It may be a misplaced secret, so only its first word is quoted, and only if harmless. */

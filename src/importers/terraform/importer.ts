@@ -10,7 +10,7 @@ import { type CloudComponent, MACHINE_GROUP_READERS, readComponents, type Terraf
 import { translateWorkloads } from "./kubernetes/translateWorkloads.js";
 import { findProductByPrefix, findProductByType } from "./links/cloudProducts.js";
 import { connectComponents } from "./links/connectComponents.js";
-import { noteJobs, noteTriggeredFunctions } from "./links/jobs.js";
+import { noteJobs } from "./links/jobs.js";
 import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND } from "./parseResources.js";
 import { findServiceType, guessStoreType } from "./serviceTypes.js";
 
@@ -61,7 +61,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   const byRoot = groupBy(kept, ({ root }) => root);
   for (const [i, root] of roots.entries()) noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, notes);
   noteUnmodeledItems(kept, leftOut, notes);
-  noteTriggeredFunctions(triggered, notes);
+  for (const work of triggered) notes.backgroundWork.push(work);
   noteJobs(graph, notes);
   noteEnabledApis(roots, kept, notes);
   if (!kept.some(({ service }) => service.kubernetesNodes)) noteExternalCluster(roots, notes);

@@ -196,7 +196,7 @@ function describeUncounted(
 /** Without `--details`, background work has at most this many lines. */
 const MAX_BACKGROUND_LINES = 8;
 
-/** Lists the workers, with one line for those that use the same services. */
+/** Lists the workers and event-driven functions, with one line for those that use the same services. */
 function buildBackgroundSection({ backgroundWork }: EndToEndReview, isDetailed: boolean): Section {
   if (backgroundWork.length === 0) return [];
   const folder = findCommonFolder(backgroundWork.map(({ file }) => file));

@@ -1,4 +1,3 @@
-import { listRequiredServices } from "../../importers/graph/backgroundWorkers.js";
 import { RUNS_ON_CLUSTER } from "../../importers/graph/clusterEdges.js";
 import {
   createModeledServiceResolver,
@@ -54,9 +53,7 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
         evidence: origin,
       })),
     ),
-    backgroundWork: system.services
-      .filter(({ isBackground }) => isBackground)
-      .map((service) => ({ name: service.name, ...service.at, uses: listRequiredServices(service) })),
+    backgroundWork: system.backgroundWork.map(({ name, at, uses }) => ({ name, ...at, uses })),
     otherUses: [
       ...system.services.filter(({ name }) => needed.has(name)),
       ...listNeededUnmodeledServices(system),

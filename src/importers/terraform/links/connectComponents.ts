@@ -3,6 +3,7 @@ import { findAddressesInVariable } from "../../graph/addresses.js";
 import { RUNS_ON_CLUSTER } from "../../graph/clusterEdges.js";
 import { getServiceLabel, isInternalHost } from "../../graph/hostNames.js";
 import { isWorker } from "../../graph/serviceTraits.js";
+import type { BackgroundWork } from "../../shared/configValueReader.js";
 import type { CalledAddress, ImportEvidence, ImportedDependency } from "../../shared/importedService.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
@@ -19,7 +20,7 @@ import {
   isLinkedStore,
 } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
-import { findTriggeredFunctions, type TriggeredFunction } from "./jobs.js";
+import { findTriggeredFunctions } from "./jobs.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
 import { addMissingTargets } from "./missingTargets.js";
 import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
@@ -46,7 +47,7 @@ export interface ConnectedComponents {
   readonly kept: readonly CloudComponent[];
   readonly leftOut: readonly CloudComponent[];
   /** The functions that only events or schedules run. They are neither kept nor among those that are left out. */
-  readonly triggered: readonly TriggeredFunction[];
+  readonly triggered: readonly BackgroundWork[];
   readonly graph: ServiceGraph;
 }
 

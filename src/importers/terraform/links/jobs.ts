@@ -1,4 +1,3 @@
-import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { unique } from "../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../graph/addresses.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
@@ -33,22 +32,6 @@ export function findTriggeredFunctions(
       .map((resource) => graph.findOwner(resource)),
   );
   return new Set(components.filter((component) => component.kind === "function" && targets.has(component)));
-}
-
-/** A function that no request reaches, with the names of the services that it uses. */
-export interface TriggeredFunction {
-  readonly name: string;
-  readonly at: SourceLocation;
-  readonly uses: readonly string[];
-}
-
-/** Names the functions that work in the background, and what they use. */
-export function noteTriggeredFunctions(functions: readonly TriggeredFunction[], notes: ImportDiagnostics): void {
-  if (!functions[0]) return;
-  const names = formatDistinctNames(functions.map(({ name }) => name));
-  const uses = formatDistinctNames(functions.flatMap(({ uses }) => uses));
-  const used = uses && `, which ${functions[1] ? "use" : "uses"} ${uses}`;
-  notes.omit(functions[0].at, `Background work on events or a schedule: ${names}${used}.`);
 }
 
 /** Names the jobs, which serve no requests, and the stores that they use. */
