@@ -1,6 +1,7 @@
 import type { BackgroundWork } from "../shared/configValueReader.js";
 import { type ImportedEntryPoint, listNeededServices } from "./entryPoints.js";
 import {
+  getStoreKind,
   hasWorkerName,
   isApplication,
   isWorker,
@@ -18,11 +19,15 @@ export function listBackgroundWorkers(
     services,
     entryPoints.map(({ name }) => name),
   );
+  const stores = new Set(services.filter(getStoreKind).map(({ name }) => name));
   return services
     .filter((service) => !needed.has(service.name) && isApplication(service) && isWorker(service))
     .flatMap(({ name, at, format, dependsOn = [] }) => {
       const uses = dependsOn.filter(({ kind, isSoft }) => !kind && !isSoft).flatMap(listTargets);
-      // Unless it uses something, a machine named `worker` may be a node, and a pod without a Service may be anything.
-      return uses.length > 0 || (runsContainers(format) && hasWorkerName(name)) ? { name, at, uses } : [];
+      // A machine named `worker` may be a node, and a pod without a Service may be a tunnel or a controller.
+      const hasWork = hasWorkerName(name)
+        ? uses.length > 0 || runsContainers(format)
+        : uses.some((used) => stores.has(used));
+      return hasWork ? { name, at, uses } : [];
     });
 }
