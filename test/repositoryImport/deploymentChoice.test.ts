@@ -171,8 +171,27 @@ module "web" {
   ])("%s is not replaced by a Compose file for development", async (_, files, name, file) => {
     const { endToEnd, repository } = await review(files);
     expect(endToEnd.entryPoints).toMatchObject([{ name, file: "infra/main.tf" }]);
+    expect(endToEnd.downtimePerYear).toBeNull();
     expect(repository.environment.name).toBe("prod");
+    const text = (await runIn(writeRepository(files), "check .")).stdout.replace(/\s+/g, " ");
+    expect(text).toMatch(/^End-to-end downtime is unknown: hasim cannot model /);
+    expect(text).toContain(`Compose files ${file} (not in the estimates`);
     expect(repository.skipped).toContainEqual({ file, reason: expect.stringContaining("another way to run") });
+  });
+});
+
+describe("the headline", () => {
+  it("gives no figure for a side service if most entry points are unknown", async () => {
+    const paths = ["shop", "api", "status"].map((name) => `{path: /${name}, backend: {service: {name: ${name}}}}`);
+    const ingress = `apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: main}\nspec: {rules: [{http: {paths: [${paths}]}}]}\n`;
+    const { stdout } = await runIn(
+      writeRepository({ "all.yaml": `${workload("status", 1)}---\n${ingress}` }),
+      "check .",
+    );
+    expect(stdout.replace(/\s+/g, " ")).toMatch(
+      /^End-to-end downtime is unknown, .* 2 of the 3 entry points: api, shop\./,
+    );
+    expect(stdout).not.toContain("Availability");
   });
 });
 

@@ -1,5 +1,7 @@
 import { STORE_WITHOUT_APPLICATION } from "../../importers/graph/entryPoints.js";
+import { BUILD_FAILURE } from "../../importers/kustomize/buildContext.js";
 import { DEFAULT_ENVIRONMENT } from "../../importers/repository/environments.js";
+import { SECONDARY_COMPOSE_REASON } from "../../importers/repository/importRepository.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
@@ -26,6 +28,13 @@ export function nameEntryPoints({ entryPoints }: EndToEndReview): string {
   return names.length > 3 ? `any of ${names.length} entry points` : joinWithAnd(names, "or");
 }
 
+const listUnknownEntryPoints = ({ entryPoints, unmodeled }: EndToEndReview): string[] =>
+  entryPoints.flatMap(({ name }) => (unmodeled.some((other) => other.name === name) ? name : []));
+
+/** Whether most of several entry points are unknown, so that a figure for the others would pass for the system's. */
+const isMostlyUnknown = (endToEnd: EndToEndReview): boolean =>
+  endToEnd.entryPoints.length > 1 && 2 * listUnknownEntryPoints(endToEnd).length > endToEnd.entryPoints.length;
+
 /** States the end-to-end downtime in one sentence, with the needed services that it leaves out. */
 export function describeEndToEnd(endToEnd: EndToEndReview): string {
   const { downtimePerYear, whyNotEstimated, unmodeled, entryPoints } = endToEnd;
@@ -35,9 +44,11 @@ export function describeEndToEnd(endToEnd: EndToEndReview): string {
     endToEnd.clustersWithoutWorkloads.length > 0 && "its Kubernetes workloads",
   );
   const missing = omitted.length > 0 ? `, not counting ${omitted.join(" or ")}` : "";
-  const [only, other] = entryPoints;
-  if (only && !other && unmodeled.some(({ name }) => name === only.name))
-    return `Expected downtime of what ${only.name} depends on: ${formatSeconds(downtimePerYear)}/year${missing}.`;
+  const unknown = listUnknownEntryPoints(endToEnd);
+  if (unknown.length > 0 && entryPoints.length === 1)
+    return `The downtime of ${unknown[0]} is unknown. Expected downtime of what it depends on: ${formatSeconds(downtimePerYear)}/year${missing}.`;
+  if (isMostlyUnknown(endToEnd))
+    return `End-to-end downtime is unknown, because hasim cannot model ${unknown.length} of the ${entryPoints.length} entry points: ${formatDistinctNames(unknown)}.`;
   const each = entryPoints.flatMap((entry) => entry.downtimePerYear ?? []);
   if (entryPoints.length === 1 || each.length === 0)
     return `Expected downtime of ${nameEntryPoints(endToEnd)}: ${formatSeconds(downtimePerYear)}/year${missing}.`;
@@ -116,11 +127,18 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
   const { downtimePerYear, costPerYear, downtimeCostPerYear, currency, unmodeled, pools } = endToEnd;
   const { environment } = review.repository ?? {};
   const row = (label: string, value: Inline | false | null | undefined): Inline[][] => (value ? [[label, value]] : []);
-  const unread = listUnreadFiles(review);
+  const isBroken = ({ reason }: { reason: string }): boolean => reason.endsWith(BUILD_FAILURE);
+  const broken = listUnreadFiles(review).filter(isBroken);
+  const unread = listUnreadFiles(review).filter((item) => !isBroken(item));
+  const composeFiles = review.repository?.skipped.filter(({ reason }) => reason === SECONDARY_COMPOSE_REASON) ?? [];
   const assumedHosts = sumBy(pools, (pool) => pool.assumedHosts);
   return [
     table([
-      ...row("Availability", describeAvailability(endToEnd)),
+      ...row(
+        "Cannot be built",
+        broken.length > 0 && warning(`${formatDistinctNames(broken.map(({ file }) => file))} (see the first finding)`),
+      ),
+      ...row("Availability", !isMostlyUnknown(endToEnd) && describeAvailability(endToEnd)),
       ...row("Downtime includes", describeSharedCauses(endToEnd)),
       ...row("Downtime excludes", downtimePerYear !== null && EXCLUDED_CAUSES),
       ...endToEnd.targets.flatMap((target) => row("Target", [verdictMark(target.isMet), ` ${describeTarget(target)}`])),
@@ -148,7 +166,12 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
       ...row(
         "Environment",
         environment &&
-          `${environment.name === DEFAULT_ENVIRONMENT ? "only the files that belong to no environment" : environment.name}, because ${environment.why}${environment.others.length > 0 ? ` (others, for --env: ${formatDistinctNames(environment.others)})` : ""}`,
+          `${environment.name === DEFAULT_ENVIRONMENT ? "default (the files that are common to all environments)" : environment.name}, because ${environment.why}${environment.others.length > 0 ? ` (others, for --env: ${formatDistinctNames(environment.others)})` : ""}`,
+      ),
+      ...row(
+        "Compose files",
+        composeFiles.length > 0 &&
+          `${formatDistinctNames(composeFiles.map(({ file }) => file))} (not in the estimates; to check one instead, pass that file)`,
       ),
     ]),
   ];

@@ -6,13 +6,19 @@ import {
 } from "../../importers/graph/modeledSystem.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
 import { listImportedPools } from "../../importers/pooledServices.js";
+import type { ImportedRepository } from "../../importers/repository/importRepository.js";
+import { isStore, listUnknownApplications } from "../../importers/repository/unknownApplications.js";
 import type { ImportedService } from "../../importers/shared/importedService.js";
+import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import type { SystemEstimator } from "./systemEstimator.js";
 
 /** Describes a system as its users see it: what they need, and the downtime and cost of that. */
-export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEstimator): EndToEndReview {
+export function reviewEndToEnd(
+  system: ImportedSystem | ImportedRepository,
+  estimateSystem: SystemEstimator,
+): EndToEndReview {
   const result = estimateSystem(system);
   const estimate = "failure" in result ? undefined : result;
   const needed = listServicesThatUsersNeed(system);
@@ -22,11 +28,19 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
       dependsOn.flatMap(({ name, origin }) => (origin === RUNS_ON_CLUSTER ? name : [])),
     ),
   );
-  const downtime = estimate?.downtime ?? null;
+  const unknown = "repository" in system ? listUnknownApplications(system) : [];
+  const invalid = "repository" in system ? system.repository.unreadable : [];
+  // An application that is down or invalid is not defined elsewhere, and the estimator gives the reason.
+  const isBroken = unknown.some(({ whyDown, at }) => whyDown || invalid.some(({ file }) => file === at.file));
+  // A figure for the load balancer alone would be read as that of the application behind it.
+  const isOnlyFront =
+    unknown.length > 0 && !isBroken && !system.services.some((one) => needed.has(one.name) && isStore(one));
+  const downtime = isOnlyFront ? null : (estimate?.downtime ?? null);
   return {
     downtimePerYear: downtime,
-    whyNotEstimated:
-      "failure" in result
+    whyNotEstimated: isOnlyFront
+      ? `hasim cannot model ${formatDistinctNames(unknown.map(({ summary }) => summary))}`
+      : "failure" in result
         ? result.failure
         : downtime === null
           ? "no entry point needs a service that is modeled"
@@ -37,7 +51,7 @@ export function reviewEndToEnd(system: ImportedSystem, estimateSystem: SystemEst
     targets: downtime === null ? [] : estimate!.checkTargets(),
     entryPoints: system.entryPoints.map(({ name, at, origin }) => {
       const [modeled, other] = resolve(name);
-      const isKnown = estimate && modeled !== undefined && other === undefined;
+      const isKnown = estimate && !isOnlyFront && modeled !== undefined && other === undefined;
       const own = system.entryPoints.length === 1 ? downtime : isKnown ? estimate.getDowntime(modeled) : null;
       return { name, ...at, evidence: origin, downtimePerYear: own };
     }),
