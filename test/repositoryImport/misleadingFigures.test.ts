@@ -82,6 +82,9 @@ describe("an availability above six nines", () => {
     expect(comment).toMatch(/Availability \| 99\.99\d+% \| \\?>99\.9999% /);
     expect(comment).toMatch(/not modeled: bad releases, .*pods that share a node, .*load balancer.* region/);
     for (const command of ["check .", "run ."]) expect((await runIn(folder, command)).stdout).not.toMatch(/99\.9999\d/);
+    const text = (await runIn(folder, "check . --format markdown")).stdout;
+    expect(text).toMatch(/^### Expected downtime of web: .*1s\/year from the modeled failures alone/);
+    expect(text).toMatch(/Downtime excludes \| bad releases, .*pods that share a node, .*load balancer.* region/);
     const { downtimePerYear } = (await checkAsJson(folder)).review.endToEnd;
     expect(downtimePerYear).toBeGreaterThan(0);
     expect(downtimePerYear).toBeLessThan(1);
@@ -114,3 +117,16 @@ describe("a database that no application is seen to use", () => {
     expect(edges.sort()).toEqual(["billing -> billing-db", "web -> billing"]);
   });
 });
+
+it.each(["minio/minio", "rustfs/rustfs", "chrislusf/seaweedfs"])(
+  "takes %s for the object storage that an application calls",
+  async (image) => {
+    const compose = `services:
+  web: {image: shop/web, ports: ["80:80"], environment: ["S3_HOST=\${S3_HOST}"]}
+  files: {image: ${image}}
+`;
+    const { endToEnd } = (await checkAsJson(writeRepository({ "compose.yaml": compose }))).review;
+    expect(endToEnd.dependencies).toContainEqual(expect.objectContaining({ from: "web", to: "files" }));
+    expect(endToEnd.unmodeled).toEqual([]);
+  },
+);

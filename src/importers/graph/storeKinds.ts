@@ -47,7 +47,7 @@ const STORE_KINDS: readonly StoreKind[] = [
   define("Elasticsearch", "search index", "elastic-?search opensearch es-hosts?", 9200),
   define("SQS", "cloud API", "sqs"),
   define("DynamoDB", "cloud API", "dynamo-?db"),
-  define("object storage", "cloud API", "s3 minio (?:blob|cloud|azure|object)-storage"),
+  define("object storage", "cloud API", "s3 minio rustfs seaweedfs (?:blob|cloud|azure|object)-storage"),
   define("cloud service", "cloud API", "sns efs pubsub service-bus firestore bigtable spanner cosmos-db"),
   define("cache", "cache", "cache elasticache memorystore"),
   define("message broker", "message broker", "broker brokers queue mq"),

@@ -6,14 +6,19 @@ import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindi
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
-import { YEAR } from "../../input/units/timeConstants.js";
+import {
+  formatAvailability,
+  formatPercent,
+  formatPredictedAvailability,
+  MAX_CREDIBLE_AVAILABILITY,
+} from "../../input/units/fraction.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
 import { type Inline, type Section, table, verdictMark, warning } from "../format/document.js";
 import { formatSeconds } from "./findingText.js";
+import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
 
 export const formatMonthlyCost = (perYear: number, currency: string): string =>
   `${formatRoughMoney(perYear / 12, currency)}/month`;
@@ -43,7 +48,8 @@ export function describeEndToEnd(endToEnd: EndToEndReview): string {
     unmodeled.length > 0 && formatDistinctNames(unmodeled.map(({ name }) => name)),
     endToEnd.clustersWithoutWorkloads.length > 0 && "its Kubernetes workloads",
   );
-  const missing = omitted.length > 0 ? `, not counting ${omitted.join(" or ")}` : "";
+  const scope = isBelowModelLimit(downtimePerYear) ? " from the modeled failures alone" : "";
+  const missing = omitted.length > 0 ? `, not counting ${omitted.join(" or ")}` : scope;
   const unknown = listUnknownEntryPoints(endToEnd);
   if (unknown.length > 0 && entryPoints.length === 1)
     return `The downtime of ${unknown[0]} is unknown. Expected downtime of what it depends on: ${formatSeconds(downtimePerYear)}/year${missing}.`;
@@ -58,8 +64,10 @@ export function describeEndToEnd(endToEnd: EndToEndReview): string {
 
 export function describeTarget({ objective, service, target, result, required }: ReviewedTarget): string {
   const subject = service === null ? "" : ` of ${service}`;
+  // A bound would not show whether a target beyond it is met.
+  const formatResult = target > MAX_CREDIBLE_AVAILABILITY ? formatAvailability : formatPredictedAvailability;
   return objective === "availability"
-    ? `availability${subject} is ${formatDowntimeAsAvailability((1 - result) * YEAR)}; the target is ${formatAvailability(target)}`
+    ? `availability${subject} is ${formatResult(result)}; the target is ${formatAvailability(target)}`
     : `the ${objective.toUpperCase()}${subject} of ${formatDuration(target)} is met in ${formatPercent(result)} of cases; the target is ${formatPercent(required)}`;
 }
 
@@ -105,15 +113,24 @@ function describeSharedCauses({ sharedCauses, downtimePerYear }: EndToEndReview)
     .join(", ");
 }
 
-const EXCLUDED_CAUSES = "bad releases, config changes and network outages, which usually cause more (see hasim run)";
+const describeExcludedCauses = (review: ConfigReview): string =>
+  isBelowModelLimit(review.endToEnd!.downtimePerYear)
+    ? `${describeUnmodeledCauses(review)}, which will cause nearly all of it (see hasim run)`
+    : "bad releases, config changes and network outages, which usually cause more (see hasim run)";
 
-/** An estimate below this many seconds a year is shown as a bound, because its nines would claim too much. */
-const SIX_NINES = 1e-6 * YEAR;
+/** Says how to get the needed services modeled. */
+function adviseOnUnmodeled({ endToEnd, findings, repository }: ConfigReview): string {
+  const { unmodeled } = endToEnd!;
+  if (unmodeled.every(({ name }) => findings.some(({ service, code }) => service === name && code === "unschedulable")))
+    return "see the error below";
+  return repository ? `describe ${unmodeled.length > 1 ? "them" : "it"} in hasim.yaml` : "pass the config files too";
+}
 
 /** Formats the availability, or returns undefined if the services that are not modeled make it meaningless. */
 function describeAvailability({ downtimePerYear, unmodeled, entryPoints }: EndToEndReview): string | undefined {
   if (downtimePerYear === null) return undefined;
-  if (downtimePerYear < SIX_NINES) return unmodeled.length > 0 ? undefined : "above 99.9999%";
+  if (isBelowModelLimit(downtimePerYear))
+    return unmodeled.length > 0 ? undefined : "above 99.9999% in the model, which is no forecast";
   const scope =
     entryPoints.length > 1
       ? ` for ${entryPoints.length === 2 ? "both" : `all ${entryPoints.length}`} together (${formatSeconds(downtimePerYear)}/year in which any of them is down)`
@@ -140,14 +157,12 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
       ),
       ...row("Availability", !isMostlyUnknown(endToEnd) && describeAvailability(endToEnd)),
       ...row("Downtime includes", describeSharedCauses(endToEnd)),
-      ...row("Downtime excludes", downtimePerYear !== null && EXCLUDED_CAUSES),
+      ...row("Downtime excludes", downtimePerYear !== null && describeExcludedCauses(review)),
       ...endToEnd.targets.flatMap((target) => row("Target", [verdictMark(target.isMet), ` ${describeTarget(target)}`])),
       ...row(
         "Not modeled",
         unmodeled.length > 0 &&
-          warning(
-            `${formatDistinctNames(unmodeled.map(({ name }) => name))} (needed; ${review.repository ? `describe ${unmodeled.length > 1 ? "them" : "it"} in hasim.yaml` : "pass the config files too"})`,
-          ),
+          warning(`${formatDistinctNames(unmodeled.map(({ name }) => name))} (needed; ${adviseOnUnmodeled(review)})`),
       ),
       ...row(
         "Not read",

@@ -15,7 +15,7 @@ export function describeUnmodeledCauses({ findings, endToEnd }: ConfigReview): s
       "bad releases",
       "config changes",
       findings.some(({ code, service }) => code === "not-spread" && needed.has(service)) && "pods that share a node",
-      "the DNS, network and load balancer in front",
+      "the network and load balancer in front",
       "the loss of the whole site or region",
     ),
   );
