@@ -1,5 +1,12 @@
-import type { ImportedSystem } from "./importSystem.js";
+import type { UnmodeledConfigItem } from "./shared/configValueReader.js";
 import type { ImportedService } from "./shared/importedService.js";
+
+/** The parts of an imported system that say what is modeled. */
+interface ModeledParts {
+  readonly services: readonly ImportedService[];
+  readonly unmodeled: readonly ImportedService[];
+  readonly omissions: readonly UnmodeledConfigItem[];
+}
 
 const describeSetAside = ({ name }: ImportedService): string =>
   `Outages of ${name}, which \`hasim check\` estimates. To include them here, pass its config file too.`;
@@ -8,7 +15,7 @@ const describeSetAside = ({ name }: ImportedService): string =>
  * Keeps a cluster's file a single cluster, although it lists the members of a secondary service. Programs read the
  * results of such a file by the keys of a cluster.
  */
-export function setAsideSecondaryServices(system: ImportedSystem): ImportedSystem {
+export function setAsideSecondaryServices<System extends ModeledParts>(system: System): System {
   const secondary = system.services.filter(({ stub }) => stub?.isSecondary);
   const services = system.services.filter(({ stub }) => !stub?.isSecondary);
   if (services.length !== 1) return system;
@@ -20,7 +27,7 @@ export function setAsideSecondaryServices(system: ImportedSystem): ImportedSyste
 }
 
 /** Reverses `setAsideSecondaryServices`, for a review, whose result has the same keys for any number of services. */
-export function restoreSecondaryServices(system: ImportedSystem): ImportedSystem {
+export function restoreSecondaryServices<System extends ModeledParts>(system: System): System {
   const secondary = system.unmodeled.filter(({ stub }) => stub?.isSecondary && !stub.isUnmodeled);
   if (secondary.length === 0) return system;
   const omissions = system.omissions.map((item) => {
