@@ -25,7 +25,7 @@ export interface WorkerJobReply {
  */
 export interface ParallelTaskExecutor {
   /**
-   * Returns how many tasks can currently run at once.
+   * Returns how many tasks its workers can currently take at once.
    * @param remainingWorkMs the work known to be left.
    */
   capacity(remainingWorkMs: number): number;

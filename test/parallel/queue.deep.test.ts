@@ -193,7 +193,8 @@ describe.each([
     // Without the client, the worker would drop the job. Suspended, the client stays connected and uses no CPU.
     void client.end("SIGSTOP");
     onTestFinished(() => void client.end("SIGKILL"));
-    const id = (await queue.getActive())[0]!.id!;
+    const active = (await queue.getActive())[0]!;
+    const id = active.id!;
     expect([worker.times(queue.name), await queue.getWorkersCount()]).toEqual([1, 1]);
     await sleep(BULLMQ_OPTIONS.lockDuration + 3 * BULLMQ_OPTIONS.stalledInterval);
     expect([await queue.getJobState(id), (await queue.getJob(id))?.stalledCounter]).toEqual(["active", 0]);
@@ -203,7 +204,8 @@ describe.each([
     await vi.waitFor(async () => expect(await queue.getJobState(id)).toBe("completed"), LONG_WAIT);
     const { stalledCounter, data, returnvalue } = (await queue.getJob(id))!;
     // A return value would stay in the event stream after the job is removed.
-    expect([stalledCounter, data, returnvalue ?? null]).toEqual([1, { result: expect.any(String) }, null]);
+    expect([stalledCounter, Object.keys(data), returnvalue ?? null]).toEqual([1, ["results"], null]);
+    expect(data.results.length).toBe(active.data.tasks.length);
   });
 
   it("rejects a wrong password, an old server and an installation without the packages", async () => {

@@ -7,10 +7,10 @@ import { getBuildId, type SerializedTask } from "../serializedTask.js";
 import { JobQueueError, type JobQueueServerAddress } from "./queueUrl.js";
 
 /**
- * The data of a BullMQ job: a task, which the worker replaces with the encoded result in base64. A return value would
- * be copied into the event stream, which every client reads and which outlives the job.
+ * The data of a BullMQ job: tasks with the same input, which the worker replaces with their encoded results in base64.
+ * A return value would be copied into the event stream, which every client reads and which outlives the job.
  */
-export type QueueJobData = (Pick<SerializedTask, "key" | "part"> & { about: string }) | { result: string };
+export type QueueJobData = { about: string; tasks: Pick<SerializedTask, "key" | "part">[] } | { results: string[] };
 
 /** How long the server may take to respond. */
 export const SERVER_TIMEOUT_MS = 5000;

@@ -50,29 +50,26 @@ export class JobQueueWorker {
   }
 
   private async process(job: Job<QueueJobData>): Promise<void> {
-    if ("result" in job.data) return;
-    const { key, about, part } = job.data;
+    if ("results" in job.data) return;
+    const about = { hash: sha256Hex(job.data.about), bytes: Buffer.from(job.data.about) };
     const client = getJobOwner(job.id!);
     if (!this.clients.has(client)) this.onEvent({ kind: "asked" });
     const served = this.clients.get(client) ?? { blocks: 0 };
     this.clients.set(client, served);
     const thread = [...this.threads].find(({ job }) => !job) ?? this.startThread();
-    thread.port.postMessage({
-      id: 0,
-      key,
-      name: job.name,
-      about: { hash: sha256Hex(about), bytes: Buffer.from(about) },
-      part,
-      status: createSharedAtomicInt32(),
-      replyCounter: createSharedAtomicInt32(),
-    } satisfies ClaimableWorkerJob);
-    const reply = await new Promise<WorkerJobReply | undefined>((finish) => (thread.job = { client, finish }));
-    thread.job = undefined;
-    if (!this.clients.has(client)) return;
-    if (!reply?.done) throw new Error(reply ? "the task threw an error" : "the worker thread crashed");
-    await job.updateData({ result: reply.done.result as string });
-    this.done++;
-    served.blocks++;
+    const results: string[] = [];
+    for (const { key, part } of job.data.tasks) {
+      const cells = { status: createSharedAtomicInt32(), replyCounter: createSharedAtomicInt32() };
+      thread.port.postMessage({ id: 0, key, name: job.name, about, part, ...cells } satisfies ClaimableWorkerJob);
+      const reply = await new Promise<WorkerJobReply | undefined>((finish) => (thread.job = { client, finish }));
+      thread.job = undefined;
+      if (!this.clients.has(client)) return;
+      if (!reply?.done) throw new Error(reply ? "the task threw an error" : "the worker thread crashed");
+      results.push(reply.done.result as string);
+    }
+    await job.updateData({ results });
+    this.done += results.length;
+    served.blocks += results.length;
   }
 
   private startThread(): Thread {

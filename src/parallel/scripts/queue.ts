@@ -18,10 +18,12 @@ const { address, capacity, port } = workerData as {
 
 /** Jobs on the queue per worker thread: one is active while the other waits. */
 const JOBS_PER_THREAD = 2;
+/** A job takes several requests, and about 20 ms on a PostgreSQL server, so up to this many blocks share one. */
+const MAX_TASKS_PER_JOB = 4;
 
-/** The jobs on the queue, by BullMQ's id. */
-const added = new Map<string, ClaimableWorkerJob>();
-/** The jobs not yet added, oldest first. */
+/** The tasks of each job on the queue, by BullMQ's id. */
+const added = new Map<string, ClaimableWorkerJob[]>();
+/** The tasks not yet added, oldest first. */
 let pending: ClaimableWorkerJob[] = [];
 let workerThreads = 0;
 
@@ -30,7 +32,7 @@ const emit = (event: JobQueueUserNotice): void => port.postMessage(event);
 const connection: JobQueueConnection = new JobQueueConnection(address, 0, {
   createConsumer: ({ QueueEvents }, name, options) =>
     new QueueEvents(name, options)
-      .on("active", ({ jobId }) => claim(added.get(jobId)))
+      .on("active", ({ jobId }) => added.get(jobId)?.forEach(claim))
       .on("stalled", ({ jobId }) => release(added.get(jobId)))
       .on("completed", ({ jobId }) => collect(jobId))
       .on("failed", ({ jobId }) => collect(jobId)),
@@ -45,39 +47,60 @@ const connection: JobQueueConnection = new JobQueueConnection(address, 0, {
 });
 
 function addJobs(): void {
-  const batch: { name: string; data: QueueJobData; opts: { jobId: string } }[] = [];
-  while (pending.length > 0 && added.size < JOBS_PER_THREAD * Atomics.load(capacity, 0)) {
-    const job = pending.shift()!;
-    // Without workers, a job only shows that there is work, and the calling thread must not leave it for last.
-    if (Atomics.compareExchange(job.status, 0, OPEN, workerThreads > 0 ? QUEUED : OPEN) !== OPEN) continue;
-    const jobId = `${connection.id}-${job.id}`;
-    const data = { key: job.key, about: Buffer.from(job.about.bytes).toString(), part: job.part };
-    added.set(jobId, job);
-    batch.push({ name: job.name, data, opts: { jobId } });
+  const jobs: { name: string; data: QueueJobData; opts: { jobId: string } }[] = [];
+  // Jobs are added even without workers, so that an autoscaler can start the first, but not without a connection.
+  const maxJobs = Atomics.load(capacity, 0) > 0 ? JOBS_PER_THREAD * Math.max(1, workerThreads) : 0;
+  while (pending.length > 0 && added.size < maxJobs) {
+    const tasks = takeTasks();
+    if (!tasks[0]) continue;
+    const { id, name, about } = tasks[0];
+    const jobId = `${connection.id}-${id}`;
+    const data = { about: Buffer.from(about.bytes).toString(), tasks: tasks.map(({ key, part }) => ({ key, part })) };
+    added.set(jobId, tasks);
+    jobs.push({ name, data, opts: { jobId } });
   }
-  if (batch.length > 0) void connection.query((queue) => queue.addBulk(batch));
+  if (jobs.length > 0) void connection.query((queue) => queue.addBulk(jobs));
 }
 
-const claim = (job?: ClaimableWorkerJob) => job && (tryClaimJob(job, QUEUED) || tryClaimJob(job));
-
-/** Lets the calling thread, which is woken, run a job unless a worker starts or finishes it first. */
-function release(job?: ClaimableWorkerJob): void {
-  if (!job) return;
-  for (const status of [QUEUED, TAKEN]) Atomics.compareExchange(job.status, 0, status, OPEN);
-  Atomics.add(job.replyCounter, 0, 1);
-  Atomics.notify(job.replyCounter, 0);
+/**
+ * Takes the tasks for one job by guided self-scheduling (Polychronopoulos and Kuck, 1987): at most one thread's share of
+ * those that are pending, so that jobs get smaller toward the end of a run and no thread is left without work.
+ */
+function takeTasks(): ClaimableWorkerJob[] {
+  pending = pending.filter(({ status }) => Atomics.load(status, 0) === OPEN);
+  const share = Math.min(MAX_TASKS_PER_JOB, Math.ceil(pending.length / (workerThreads + 1)));
+  const other = pending.findIndex(
+    ({ name, about }) => name !== pending[0]!.name || about.hash !== pending[0]!.about.hash,
+  );
+  // Without workers, a job only shows that there is work, and the calling thread must not leave it for last.
+  return pending
+    .splice(0, other < 0 ? share : Math.min(share, other))
+    .filter(({ status }) => Atomics.compareExchange(status, 0, OPEN, workerThreads > 0 ? QUEUED : OPEN) === OPEN);
 }
 
-/** Replies with a job's result if that is still needed, and removes the job unless it is active. */
+const claim = (task: ClaimableWorkerJob): boolean => tryClaimJob(task, QUEUED) || tryClaimJob(task);
+const isNeeded = ({ status }: ClaimableWorkerJob): boolean => Atomics.load(status, 0) !== OVER;
+
+/** Lets the calling thread, which is woken, run tasks unless a worker starts or finishes them first. */
+function release(tasks: readonly ClaimableWorkerJob[] = []): void {
+  for (const { status, replyCounter } of tasks) {
+    for (const from of [QUEUED, TAKEN]) Atomics.compareExchange(status, 0, from, OPEN);
+    Atomics.add(replyCounter, 0, 1);
+    Atomics.notify(replyCounter, 0);
+  }
+}
+
+/** Replies with a job's results if they are still needed, and removes the job unless it is active. */
 async function collect(jobId: string): Promise<void> {
   if (getJobOwner(jobId) !== connection.id) return;
-  const job = added.get(jobId);
+  const tasks = added.get(jobId);
   added.delete(jobId);
-  if (job && Atomics.load(job.status, 0) !== OVER) {
+  if (tasks?.some(isNeeded)) {
     const fetching = connection.query((queue) => queue.getJob(jobId));
     addJobs();
-    const result = String((await fetching)?.data.result);
-    sendWorkerJobReply(port, job, decodeTaskResult(job.key, Buffer.from(result, "base64")));
+    const results = (await fetching)?.data.results;
+    for (const [i, task] of tasks.entries())
+      sendWorkerJobReply(port, task, decodeTaskResult(task.key, Buffer.from(String(results?.[i]), "base64")));
   }
   addJobs();
   await connection.query((queue) => queue.remove(jobId));
@@ -97,15 +120,14 @@ async function poll(queue: Queue): Promise<void> {
   await queue.getBackend().moveStalledJobsToWait();
   // Events can be missed: the stream is trimmed, and PostgreSQL may commit them out of order.
   for (const jobId of await queue.getRanges(["completed", "failed"], 0, -1)) void collect(jobId);
-  // Jobs are added even without workers, so that an autoscaler can start the first.
-  Atomics.store(capacity, 0, Math.max(1, count));
-  for (const [jobId, { status }] of added) if (Atomics.load(status, 0) === OVER) void collect(jobId);
+  Atomics.store(capacity, 0, Math.max(1, MAX_TASKS_PER_JOB * count));
+  for (const [jobId, tasks] of added) if (!tasks.some(isNeeded)) void collect(jobId);
   pending = pending.filter(({ status }) => Atomics.load(status, 0) === OPEN);
   addJobs();
 }
 
-port.on("message", (job: ClaimableWorkerJob) => {
-  pending.push(job);
+port.on("message", (task: ClaimableWorkerJob) => {
+  pending.push(task);
   addJobs();
 });
 parentPort!.once("message", () => connection.close().then(() => process.exit()));
