@@ -3,7 +3,12 @@ import { render } from "preact";
 import type { FirstScreen } from "./engine/firstScreen.js";
 import { decodeShareLink, type ShareLinkState } from "./shareLink.js";
 import { currentPlayback } from "./state/playbackState.js";
-import { DEFAULT_PLAYBACK_SCENARIO, restorePageState, showFirstScreen } from "./state/scenarioAndFaultActions.js";
+import {
+  DEFAULT_PLAYBACK_SCENARIO,
+  quickCallEngineWorker,
+  restorePageState,
+  showFirstScreen,
+} from "./state/scenarioAndFaultActions.js";
 import { FailoverExplorerPage } from "./view/failoverExplorerPage.js";
 
 /** The build inserts this value. */
@@ -14,10 +19,17 @@ const initialState = givenState ?? { setting: DEFAULT_PLAYBACK_SCENARIO };
 const openFromUrl = () =>
   restorePageState(async () => (location.hash ? decodeShareLink(location.hash) : initialState), initialState.setting);
 
-if (givenState || location.hash) openFromUrl();
-else showFirstScreen(FIRST_SCREEN);
+const renderPage = () => render(<FailoverExplorerPage />, document.getElementById("page")!);
+
+if (givenState || location.hash) {
+  // A worker cannot start while this thread lays out the page, and there is nothing to show without it.
+  quickCallEngineWorker.call("ping").then(renderPage, renderPage);
+  openFromUrl();
+} else {
+  showFirstScreen(FIRST_SCREEN);
+  renderPage();
+}
 addEventListener("hashchange", openFromUrl);
 effect(() => {
   document.title = currentPlayback.value?.title ? `${currentPlayback.value.title} · hasim` : "hasim";
 });
-render(<FailoverExplorerPage />, document.getElementById("page")!);

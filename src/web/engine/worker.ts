@@ -17,6 +17,8 @@ const computeQuickMetrics = (text: string) =>
 const computeRefinedMetrics = (text: string) => computeDisplayedMetrics(text, timeLimit(700));
 
 const CALLS = {
+  /** Returns once the worker has started and answered all earlier calls. */
+  ping: (): void => {},
   simulateExperimentPlayback,
   applyControlToScenarioText: applyDesignControlToScenario,
   computeQuickMetrics,
