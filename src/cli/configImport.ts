@@ -1,7 +1,7 @@
 import { explainEmptyRepository } from "../api/importFileTrees.js";
 import { createInputError, InputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import { findNeededServiceThatIsDown, listNeededUnmodeledServices } from "../importers/graph/modeledSystem.js";
+import { listNeededUnmodeledServices } from "../importers/graph/modeledSystem.js";
 import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
 import { countWorkloadsInYamlText } from "../importers/kubernetes/manifests.js";
 import { toStandaloneService } from "../importers/pooledServices.js";
@@ -14,7 +14,6 @@ import {
   patchImportedService,
   summarizeImportedService,
 } from "../importers/toScenario.js";
-import { formatSourceLocation } from "../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
@@ -113,12 +112,6 @@ export async function importAsScenario(
   // A plan covers the whole of a repository, but only one service of named files.
   const isWhole = appliesToStack && (scope === "stack" || (scope === "needs" && listFolders(files).length > 0));
   const read = await (isWhole ? readSystemForStack : readSystemFromConfigFiles)(files, flags);
-  const down = findNeededServiceThatIsDown(read);
-  if (down)
-    throw createInputError(
-      formatSourceLocation(down.at),
-      `${down.whyDown}; run hasim check on these files for details`,
-    );
   const isStack = isWhole && (scope === "stack" || read.services.length > 1 || !read.services[0]!.design);
   // `--nodes` needs to know that a scaling group has further zones, which its cluster form does not say.
   const toCluster = (service: ImportedService): ImportedService =>
@@ -150,6 +143,7 @@ export async function importAsScenario(
         others,
         overrides,
         isPlan: scope === "needs",
+        down: services.flatMap(({ whyDown }) => whyDown ?? []),
         unmodeled: listNeededUnmodeledServices(system).map(({ name }) => name),
       },
       style,

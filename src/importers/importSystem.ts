@@ -30,9 +30,8 @@ import type { UnknownServiceName } from "./settings/applySettings.js";
 import type { RepositorySettings } from "./settings/parseSettings.js";
 import { validateSettingsInStack } from "./settings/validateSettings.js";
 import { type BackgroundWork, ImportDiagnostics, type UnmodeledConfigItem } from "./shared/configValueReader.js";
-import { type ConfigFinding, createUnmodeledService, type ImportedService } from "./shared/importedService.js";
+import { createUnmodeledService, type ImportedService } from "./shared/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "./shared/importerInterface.js";
-import { withoutBeforeAfterSpec } from "./shared/listHelpers.js";
 import { extractSlosFromFiles } from "./slo/extractSlosFromFiles.js";
 import type { ImportedSlo } from "./slo/selectStrictestSlo.js";
 import { runsInCloud } from "./stackSites.js";
@@ -151,8 +150,8 @@ function importFiles(
   // A service of a named file with errors is incomplete, so more errors about it would only mislead.
   const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, catalog, notes) : [];
   const unmodeled = merged.filter(({ stub }) => stub?.isUnmodeled);
-  for (const { at, summary, whyDown } of unmodeled)
-    notes.omit(at, whyDown ? `${whyDown}.` : `Outages of ${summary}, which hasim cannot estimate from these files.`);
+  for (const { at, summary } of unmodeled)
+    notes.omit(at, `Outages of ${summary}, which hasim cannot estimate from these files.`);
   for (const { at, stub, format } of imported)
     if (stub?.omission && !unmodeled.some((item) => item.format === format)) notes.omit(at, stub.omission);
   const formatNames = new Map([...byFormat].flatMap(([format, all]) => all.map((source) => [source, format?.name])));
@@ -252,27 +251,23 @@ function replaceInvalidServices(
   const valid = new Set<string>();
   return services.map((service) => {
     if (service.stub?.isUnmodeled && !service.design) return service;
-    if (service.whyDown) return toUnmodeled(service, service.findings ?? []);
     if (listImportedServiceFields(service).some(([, { isInvalid }]) => isInvalid))
-      return toUnmodeled({ ...service, summary: `${service.name}, whose replica count is invalid` }, []);
+      return toUnmodeled({ ...service, summary: `${service.name}, whose replica count is invalid` });
     const values = JSON.stringify(serviceToScenarioValues(service));
     const problems = valid.has(values) ? [] : validateService(service, catalog);
     notes.problems.push(...problems);
     if (problems.length === 0) valid.add(values);
-    return problems.length === 0 ? service : toUnmodeled(service, []);
+    return problems.length === 0 ? service : toUnmodeled(service);
   });
 }
 
 /** Drops the model of a service, but keeps its place in the dependency graph. */
-const toUnmodeled = (
-  service: ServiceWithConfigFormat,
-  findings: readonly ConfigFinding[],
-): ServiceWithConfigFormat => ({
+const toUnmodeled = (service: ServiceWithConfigFormat): ServiceWithConfigFormat => ({
   ...service,
   ...createUnmodeledService(service.name, service.at, service.summary),
   design: undefined,
   pool: undefined,
-  findings: findings.map(withoutBeforeAfterSpec),
+  findings: [],
 });
 
 /** Validates a service as a scenario, and reports each error at the source line of the value. */

@@ -25,11 +25,12 @@ describe("pods that cannot be scheduled", () => {
     const { endToEnd, services, findings } = (await checkAsJson(folder)).review;
     const why = `${name} is down, because none of its pods can be scheduled`;
     expect(endToEnd).toMatchObject({ downtimePerYear: null, whyNotEstimated: why });
-    expect(services).not.toContainEqual(expect.objectContaining({ name }));
+    expect(services).toContainEqual(expect.objectContaining({ name, downtimePerYear: null }));
     expect(findings[0]).toMatchObject({ code: "unschedulable", service: name });
     for (const paths of [".", `nodes.json ${Object.keys(files).join(" ")}`]) {
       expect((await runIn(folder, `check ${paths}`)).code).toBe(1);
-      expect(await runIn(folder, `run ${paths}`)).toMatchObject({ code: 2, stderr: expect.stringContaining(why) });
+      const { code, stdout } = await runIn(folder, `run ${paths}`);
+      expect([code, stdout.replace(/\s+/g, " ")]).toEqual([0, expect.stringContaining(`once this is fixed: ${why}`)]);
     }
   });
 

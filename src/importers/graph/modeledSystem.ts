@@ -24,7 +24,7 @@ export function listNeededUnmodeledServices(graph: ServiceGraph): ImportedServic
 
 /** Finds a service that users need but that cannot run. No end-to-end estimate would then be true. */
 export const findNeededServiceThatIsDown = (graph: ServiceGraph): ImportedService | undefined =>
-  listNeededUnmodeledServices(graph).find(({ whyDown }) => whyDown);
+  graph.services.find(({ name, whyDown }) => whyDown && listServicesThatUsersNeed(graph).has(name));
 
 /** Returns the modeled services behind a service: itself or, if it is unmodeled, those that it needs. */
 export function createModeledServiceResolver({ services, unmodeled }: ServiceGraph): (name: string) => string[] {

@@ -94,8 +94,6 @@ function parseServices(
   const all = flattenAndDropFalsy<ImportedService>(
     { ...first, findings: flattenAndDropFalsy<ConfigFinding>(checkKubernetesNodesReady(nodes), first.findings) },
     others,
-    // A system needs one service that is modeled.
-    services[0] && services.every(({ whyDown }) => whyDown) && buildWorkerNodesService(nodes),
     buildControlPlaneService(nodes),
     unmodeled,
     releases,

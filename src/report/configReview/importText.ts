@@ -38,7 +38,8 @@ export function formatConfigImportHeader(
     overrides,
     isPlan,
     unmodeled,
-  }: Readonly<Record<"others" | "overrides" | "unmodeled", readonly string[]>> & { readonly isPlan?: boolean },
+    down,
+  }: Readonly<Record<"others" | "overrides" | "unmodeled" | "down", readonly string[]>> & { readonly isPlan?: boolean },
   style: TerminalStyle,
 ): string {
   const assumptions = listAssumptions(imported);
@@ -55,6 +56,7 @@ export function formatConfigImportHeader(
     environment && `Environment: ${environment.name}, because ${environment.why}.`,
     overrides.length > 0 && `Overridden with --set: ${overrides.join(", ")}.`,
     describeFirstError(findings),
+    down.length > 0 && `The figures hold only once this is fixed: ${down.join("; ")}.`,
     unmodeled.length > 0 && `Needed, but not modeled: ${formatDistinctNames(unmodeled)}.`,
     unread.length > 0 && `Not read: ${formatDistinctNames(unread.map(({ file }) => file))}.`,
     others.length > 0 &&

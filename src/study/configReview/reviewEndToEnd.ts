@@ -30,8 +30,8 @@ export function reviewEndToEnd(
   );
   const unknown = "repository" in system ? listUnknownApplications(system) : [];
   const invalid = "repository" in system ? system.repository.unreadable : [];
-  // An application that is down or invalid is not defined elsewhere, and the estimator gives the reason.
-  const isBroken = unknown.some(({ whyDown, at }) => whyDown || invalid.some(({ file }) => file === at.file));
+  // An application that is invalid is not defined elsewhere, and the estimator gives the reason.
+  const isBroken = unknown.some(({ at }) => invalid.some(({ file }) => file === at.file));
   // A figure for the load balancer alone would be read as that of the application behind it.
   const isOnlyFront =
     unknown.length > 0 && !isBroken && !system.services.some((one) => needed.has(one.name) && isStore(one));

@@ -58,7 +58,7 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
   };
   const quantifyFindings = (service: ImportedService): ConfigReviewFinding[] =>
     listFindings(service).map(({ code, severity, at, text, change, effect }) => {
-      const computed = effect ? computeEffect(service, effect, evaluator) : null;
+      const computed = effect && !service.whyDown ? computeEffect(service, effect, evaluator) : null;
       return { code, severity, service: service.name, ...at, text, change, effect: computed };
     });
   function review(system: ImportedSystem, progress: ProgressCallback = () => {}): ConfigReview {
@@ -80,8 +80,11 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
       ...summary,
       services: system.services.map((service, i) => ({
         ...summary.services[i]!,
-        downtimePerYear: evaluateMetric(service, { metric: "downtime" }, evaluator),
-        failover: getServiceNodeCount(service) < 2 ? null : evaluateMetric(service, { metric: "failover" }, evaluator),
+        downtimePerYear: service.whyDown ? null : evaluateMetric(service, { metric: "downtime" }, evaluator),
+        failover:
+          service.whyDown || getServiceNodeCount(service) < 2
+            ? null
+            : evaluateMetric(service, { metric: "failover" }, evaluator),
       })),
       // A comparison of revisions needs a finding for each service of a repository.
       findings: summary.repository ? ranked : mergeAlikeFindings(ranked),
