@@ -47,7 +47,6 @@ const connection: JobQueueConnection = new JobQueueConnection(address, 0, {
 });
 
 function addJobs(): void {
-  const jobs: { name: string; data: QueueJobData; opts: { jobId: string } }[] = [];
   // Jobs are added even without workers, so that an autoscaler can start the first, but not without a connection.
   const maxJobs = Atomics.load(capacity, 0) > 0 ? JOBS_PER_THREAD * Math.max(1, workerThreads) : 0;
   while (pending.length > 0 && added.size < maxJobs) {
@@ -57,9 +56,9 @@ function addJobs(): void {
     const jobId = `${connection.id}-${id}`;
     const data = { about: Buffer.from(about.bytes).toString(), tasks: tasks.map(({ key, part }) => ({ key, part })) };
     added.set(jobId, tasks);
-    jobs.push({ name, data, opts: { jobId } });
+    // On PostgreSQL, `addBulk` creates temporary tables, which costs more than a request per job.
+    void connection.query((queue) => queue.add(name, data satisfies QueueJobData, { jobId }));
   }
-  if (jobs.length > 0) void connection.query((queue) => queue.addBulk(jobs));
 }
 
 /**
