@@ -195,7 +195,9 @@ describe("the text of check", () => {
           network_configuration { subnets = [aws_subnet.a.id, aws_subnet.b.id] }
         }`,
     });
-    expect(text).toMatch(/Effect +avoids 2\dm of downtime\/year from this risk, which the estimates above leave out/);
+    expect(text.replace(/\s+/g, " ")).toMatch(
+      /Effect avoids 2\dm of downtime\/year for \S+ alone; this risk comes on top of the estimates above/,
+    );
   });
 });
 

@@ -102,6 +102,10 @@ export function parseComposeDeployment(
   };
 }
 
+/** Whether a service is defined here, and not only changed. */
+export const canStart = (service: YamlConfigNode): boolean =>
+  firstExistingConfigNode(service.get("image"), service.get("build")).exists;
+
 /** A custom image of a service named `kafka1` or `redis` runs that product. */
 function classifySoftware(service: YamlConfigNode): ContainerImageTraits {
   const [byImage, byName] = [service.get("image").text, service.key.replace(/[-_]?\d{1,4}$/, "")].map((text) =>
@@ -125,7 +129,8 @@ function countReplicas(
   return notes.parseReplicas(stated) ?? { value: 1, origin: "default for replicas" };
 }
 
-function listVariables(
+/** Lists the variables of a service from `env_file` and `environment`. */
+export function listVariables(
   service: YamlConfigNode,
   { envFiles, variables }: ComposeApplication,
 ): Map<string, LocatedConfigEntry> {
@@ -154,10 +159,25 @@ const listActiveProfiles = ({ variables }: ComposeApplication): string[] =>
   (variables.get("COMPOSE_PROFILES")?.text || "prod,production").split(",").map((profile) => profile.trim());
 
 const JOB_NAME =
-  /(^|[-_])(init|setup|migrat(e|or|ions?)|seed(er)?|prestart|flyway|liquibase|create-?(buckets?|topics?))($|[-_])/;
+  /(^|[-_])(init|setup|migrat(e|or|ions?)|seed(er)?|prestart|flyway|liquibase|create-?(buckets?|topics?)|chown|(fix|volumes?)[-_]?perm(ission)?s?)($|[-_])/;
 
 /** The name of a Dockerfile or of a lone script that runs once. */
 const JOB_PROGRAM = /^[\w./-]{0,200}\b(?:upgrade|migrate|migrations?|generate|seed)\b[\w-]{0,40}\.(?:sh|dockerfile)$/i;
+
+/** A command that prepares a volume, a bucket or a schema, and then exits. */
+const JOB_COMMAND = /^(?:\S{0,20}sh -\w+ ["']?)?(?:chown|chmod|mkdir|mc) |(?:[ :]migrate|alembic upgrade)(?: |["']?$)/;
+
+/** Whether the last thing that a container's command does is such a preparation. */
+function endsWithJobCommand({ get }: ComposeContainer): boolean {
+  const text = [get("entrypoint"), get("command")].flatMap((node) =>
+    [node, ...node.items].flatMap((word) => word.text ?? []),
+  );
+  const steps = text
+    .join(" ")
+    .split(/[&;\n]/)
+    .map((step) => step.trim());
+  return JOB_COMMAND.test(steps.findLast((step) => !/^(?:["']?$|(?:echo|exit|else|fi|done)\b)/.test(step)) ?? "");
+}
 
 function sortByLifetime(
   containers: readonly ComposeContainer[],
@@ -185,6 +205,8 @@ function sortByLifetime(
     // What a container runs can show a job too, unless it answers on a port.
     const programs = get("ports").exists ? [] : [get("build", "dockerfile").text, get("command").text];
     const isJob = JOB_NAME.test(name) || programs.some((text = "") => JOB_PROGRAM.test(text));
+    if (!keepsRunning && !get("ports").exists && !get("expose").exists && !isJob && endsWithJobCommand(container))
+      return "one-off job, judging by the command";
     return isJob && !keepsRunning ? "one-off job, judging by the name" : undefined;
   };
   const skipped = containers.filter(findSkipReason);

@@ -6,7 +6,9 @@ import { findSideFolder, inferEnvironment, isForDevelopers } from "../repository
 import { getFileName, getFolder, listOuterFolders } from "../repository/paths.js";
 import type { Project } from "../repository/project.js";
 import { classifyContainerImage } from "../shared/classifyContainerImage.js";
+import { canStart } from "./containers.js";
 import type { ComposeApplication } from "./loadApplication.js";
+import { includeNeededAddOns } from "./neededAddOns.js";
 
 /** In the order in which Compose looks for them. */
 export const BASE_NAMES = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
@@ -19,9 +21,6 @@ const PRODUCTION_NAME = /(^|[-_.])(prod|production|prd)[-_.]/;
 type ProjectPlan = Omit<Project, "render"> & { readonly merged: readonly string[] };
 type Applications = ReadonlyMap<string, ComposeApplication | undefined>;
 type ServiceLister = (path: string) => readonly YamlConfigNode[];
-
-const canStart = (service: YamlConfigNode): boolean =>
-  firstExistingConfigNode(service.get("image"), service.get("build")).exists;
 
 const runsApplication = (services: readonly YamlConfigNode[]): boolean =>
   services.some((one) => canStart(one) && !classifyContainerImage(one.get("image").text).product);
@@ -38,7 +37,7 @@ function countShared(services: readonly YamlConfigNode[], others: readonly YamlC
 export function planComposeProjects(paths: readonly string[], applications: Applications): ProjectPlan[] {
   const listServices: ServiceLister = (path) => applications.get(path)?.services ?? [];
   const byFolder = new Map(
-    [...groupBy(paths, getFolder)].map(([folder, files]) => [folder, planFolder(files, listServices)]),
+    [...groupBy(paths, getFolder)].map(([folder, files]) => [folder, planFolder(files, applications, listServices)]),
   );
   const mainFolders = new Set(
     [...byFolder].flatMap(([folder, [base]]) =>
@@ -86,7 +85,7 @@ function findAlternatives(paths: readonly string[], listServices: ServiceLister)
   return alternatives;
 }
 
-function planFolder(paths: readonly string[], listServices: ServiceLister): ProjectPlan[] {
+function planFolder(paths: readonly string[], applications: Applications, listServices: ServiceLister): ProjectPlan[] {
   const findNamed = (isMatch: (name: string) => boolean) => paths.find((path) => isMatch(getFileName(path)));
   const base =
     BASE_NAMES.map((wanted) => findNamed((name) => name === wanted)).find(Boolean) ??
@@ -96,26 +95,41 @@ function planFolder(paths: readonly string[], listServices: ServiceLister): Proj
   const others = paths.filter((path) => path !== base && path !== override && !BASE_NAMES.includes(getFileName(path)));
   const production = others.filter((path) => PRODUCTION_NAME.test(getFileName(path)));
   const deployment = production[0] ? undefined : findNamed((name) => DEPLOYMENT_NAME.test(name));
+  const own = listServices(base);
+  /** Whether a file has new services, and either none of the base's or a copy of them all. */
+  const addsServices = (path: string): boolean => {
+    const started = listServices(path).filter(canStart);
+    const shared = countShared(started, own);
+    return started.length > shared && (shared === 0 || (shared === own.length && started.length <= 2 * shared));
+  };
+  const isOption = (path: string): boolean =>
+    !DEPLOYMENT_NAME.test(getFileName(path)) && !inferEnvironment([], getFileName(path));
+  const isAddOn = (path: string): boolean => isOption(path) && runsApplication(own) && addsServices(path);
+  // A file that has no name of its own, or only changes the services of add-ons, is no environment.
+  const isFragment = (path: string): boolean =>
+    isOption(path) &&
+    (!inferEnvironment([], "", getFileName(path)) ||
+      (listServices(path).some((service) => !canStart(service)) &&
+        !listServices(path).some(canStart) &&
+        countShared(listServices(path), own) === 0));
   const planVariant = (files: readonly string[], environment: string | undefined): ProjectPlan => ({
     path: base,
     variant: files[0],
     environment,
-    isAddOn:
-      !environment &&
-      !inferEnvironment([], getFileName(files[0]!)) &&
-      runsApplication(listServices(base)) &&
-      files.flatMap(listServices).some(canStart) &&
-      countShared(files.flatMap(listServices).filter(canStart), listServices(base)) === 0,
-    merged: standsAlone(files.flatMap(listServices), listServices(base)) ? files : [base, ...files],
+    isAddOn: isAddOn(files[0]!),
+    merged: standsAlone(files.flatMap(listServices), own) ? files : [base, ...files],
   });
   const parts = areParts(production, listServices) ? production : [];
   const nameEnvironment = (variant: string) =>
     DEPLOYMENT_NAME.test(getFileName(variant)) ? (variant === deployment ? "prod" : "stack") : undefined;
+  const addOns = others.filter((path) => isAddOn(path) && countShared(listServices(path).filter(canStart), own) === 0);
   return [
     { path: base, merged: override ? [base, override] : [base] },
     ...(parts[0] ? [planVariant(parts, "prod")] : []),
-    ...others.filter((path) => !parts.includes(path)).map((path) => planVariant([path], nameEnvironment(path))),
-  ];
+    ...others
+      .filter((path) => !parts.includes(path) && !isFragment(path))
+      .map((path) => planVariant([path], nameEnvironment(path))),
+  ].map((plan) => ({ ...plan, merged: includeNeededAddOns(plan.merged, addOns, applications) }));
 }
 
 /** Whether several files each start services of their own, as `compose.prod.app.yml` and `compose.prod.db.yml` do. */

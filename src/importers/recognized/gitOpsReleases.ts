@@ -4,7 +4,6 @@ import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
 import type { KubernetesManifest } from "../kubernetes/manifests.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { createUnmodeledService, type ImportedService } from "../shared/importedService.js";
-import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
 
 /** The suffixes that widespread charts give their Services. */
 const SERVICE_SUFFIXES = [
@@ -39,7 +38,7 @@ export function gitOpsReleasesToServices(
   if (services[0])
     notes.omit(
       services[0].at,
-      `The Helm charts that are installed from elsewhere (${formatDistinctNames(services.map(({ name }) => name))}). To cover one, pass the output of \`helm template RELEASE CHART -f VALUES\` as a file.`,
+      "The contents of Helm charts from other repositories. To cover one, pass the output of `helm template RELEASE CHART -f VALUES` as a file.",
     );
   return services;
 }

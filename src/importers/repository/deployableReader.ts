@@ -7,7 +7,7 @@ import { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
 import { EMPTY_FOOTPRINT, type Footprint, measureCloudProject, measureManifests } from "./footprints.js";
 import { chooseInstallations, type InstallationChoice } from "./installations.js";
-import type { RepositoryFiles } from "./project.js";
+import type { Repository } from "./walkTree.js";
 
 /** Reads selections of a repository's projects and files. Each is rendered at most once. */
 interface DeployableReader {
@@ -15,6 +15,8 @@ interface DeployableReader {
   read(deployables: readonly RepositoryDeployable[], composeProject?: RepositoryDeployable): PartialImport;
   /** @param requested the names of the installations to prefer. */
   choose(deployables: readonly RepositoryDeployable[], requested: readonly string[]): readonly InstallationChoice[];
+  /** Lists what a cloud project or manifests deploy. */
+  measure(deployable: RepositoryDeployable): Footprint;
 }
 
 /** With more Terraform root modules and CloudFormation templates than this, they are not compared. */
@@ -26,7 +28,7 @@ export const isCloudProject = ({ format }: RepositoryDeployable): boolean => /Te
 
 /** @param otherFiles files to import along with each selection. */
 export function createDeployableReader(
-  files: RepositoryFiles,
+  { files, roots }: Repository,
   catalog: PresetCatalog,
   otherFiles: readonly ImportedTextFile[] = [],
   settings?: RepositorySettings,
@@ -76,6 +78,7 @@ export function createDeployableReader(
         : measureManifests(render(item).sources),
   );
   return {
+    measure,
     read: (deployables, composeProject) => importAll(deployables, otherFiles, settings, composeProject),
     choose(deployables, requested) {
       const [manifests, cloud] = [deployables.filter(rendersManifests), deployables.filter(isCloudProject)];
@@ -85,6 +88,7 @@ export function createDeployableReader(
         deployables,
         (item) => (compared.has(item) ? measure(item) : EMPTY_FOOTPRINT),
         requested,
+        roots.length === 1 ? roots[0]! : ".",
       );
     },
   };

@@ -12,8 +12,10 @@ export interface DevelopmentCompose {
   readonly reason: string;
 }
 
+export const MOCK_IMAGE = /\bimage: *\S{0,200}(?:mockserver|wiremock|localstack|azurite|fake-gcs|emulator)/;
+
 const SIGNS: readonly (readonly [reason: string, pattern: RegExp])[] = [
-  ["it runs a mock server", /\bimage: *\S{0,200}(?:mockserver|wiremock|localstack|azurite)/],
+  ["it runs a mock server", MOCK_IMAGE],
   ["it runs a development server", /\b(?:(?:npm run|yarn|pnpm) (?:start:)?dev|nodemon|manage\.py runserver)\b/],
   ["it sets a development mode", /\b(?:NODE|RAILS|APP|FLASK)_ENV(?:: *|=)["']?(?:dev|development|local)\b/],
   ["it mounts the source code", /- ["']?\.(?:\/|\/src\/?)?:\/(?:app|code|src|usr\/src)\b/],

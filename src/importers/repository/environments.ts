@@ -120,6 +120,7 @@ export interface Deployable {
   readonly file?: string;
   readonly environment: string | undefined;
   readonly isGitOps?: boolean | undefined;
+  readonly isAddOn?: boolean | undefined;
 }
 
 /** The environment that a repository is read for. */
@@ -149,10 +150,11 @@ export function selectEnvironment(
   const names = unique(deployables.flatMap(({ environment }) => environment ?? [])).sort();
   const isReplaced = (other: string, name: string): boolean =>
     other !== name && !filterByEnvironment(deployables, name).some(({ environment }) => environment === other);
+  const isAddOn = (name: string): boolean => deployables.every((item) => item.environment !== name || item.isAddOn);
   const select = (name: string, why: string): SelectedEnvironment => ({
     name,
     why,
-    others: names.filter((other) => !isPartOf(other, name) || isReplaced(other, name)),
+    others: names.filter((other) => !isAddOn(other) && (!isPartOf(other, name) || isReplaced(other, name))),
   });
   const live = requested ? undefined : findGitOpsEnvironment(deployables);
   if (live) return select(live, "Argo CD or Flux deploys it");
@@ -249,9 +251,12 @@ export function filterByEnvironment<T extends Deployable>(deployables: readonly 
   const applicable = deployables.filter(({ environment }) => !environment || isPartOf(environment, name ?? ""));
   const rank = ({ environment }: T): number => environment?.split("-").length ?? 0;
   const groups = groupBy(applicable, ({ format, origin }) => `${format} ${origin}`);
-  return applicable.filter((item) =>
-    groups.get(`${item.format} ${item.origin}`)!.every((other) => rank(other) <= rank(item)),
-  );
+  return applicable.filter((item) => {
+    const variants = groups.get(`${item.format} ${item.origin}`)!;
+    const best = variants.filter((one) => variants.every((other) => rank(other) <= rank(one)));
+    // Each variant of a Compose project holds all its services, so a second one would repeat them.
+    return item.format === "Compose" ? item === best[0] : best.includes(item);
+  });
 }
 
 /**

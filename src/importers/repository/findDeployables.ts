@@ -28,7 +28,7 @@ import { findRenderedTemplates } from "./renderedTemplates.js";
 import { isConfigFileName, type Repository, type SkippedFile } from "./walkTree.js";
 
 /** A project, or a file that is read on its own. */
-export interface RepositoryDeployable extends Deployable, Pick<Project, "render" | "isAddOn"> {
+export interface RepositoryDeployable extends Deployable, Pick<Project, "render"> {
   /** What stands for it in a list of files. */
   readonly file: string;
   /** The name of the folder of examples, tests or docs that it is in, if any. */
@@ -198,6 +198,13 @@ function recognizeFormat(source: ImportedTextFile): string | undefined {
   const importer = detectImporter(source);
   // Packer templates and the files that Terragrunt includes only look like Terraform.
   if (importer === terraformImporter && source.file.endsWith(".hcl")) return undefined;
+  // A message or an API response may have an `apiVersion` and a `kind` too, but a Kubernetes object also has metadata.
+  if (
+    importer === kubernetesImporter &&
+    source.file.endsWith(".json") &&
+    !/"metadata"|ubeletVersion"/.test(source.text)
+  )
+    return undefined;
   if (importer) return importer === outageHistoryFileDetector ? undefined : importer.name;
   return mentionsSloFormat(source.text) ? "SLO" : undefined;
 }

@@ -30,6 +30,7 @@ import {
 } from "./leftovers.js";
 import { getFileName, getFolder } from "./paths.js";
 import type { ProjectFormat } from "./project.js";
+import { findLocalManifests, findRepeatedManifests } from "./undeployedManifests.js";
 import { listUnknownApplications } from "./unknownApplications.js";
 import type { Repository, SkippedFile } from "./walkTree.js";
 
@@ -71,7 +72,7 @@ export function importRepository(
   options: RepositoryImportOptions,
 ): ImportedRepository | EnvironmentError {
   const contents = findDeployables(repository, options.formats);
-  const reader = createDeployableReader(repository.files, catalog, options.otherFiles, options.settings);
+  const reader = createDeployableReader(repository, catalog, options.otherFiles, options.settings);
   // Beside examples, Netlify or Vercel most likely publishes the project's documentation.
   const isOnlyExamples = [...contents.deployables, ...contents.unsupported].every(
     ({ file, sideFolder }) => sideFolder || /^(?:netlify\.toml|vercel\.json)$/.test(getFileName(file)),
@@ -113,11 +114,22 @@ export function importRepository(
     const applicable = filterByEnvironment(deployables, environment?.name).filter(
       (item) => item.environment || !findOwner(item),
     );
-    const choices = reader.choose(applicable, requested);
+    const unrequested = applicable.filter(
+      (item) => !request || item.format !== "Kubernetes" || !listInstallationNames(item).includes(requested.at(-1)!),
+    );
+    const local = findLocalManifests(
+      isForDevelopers(environment?.name ?? "") ? [] : unrequested,
+      repository.files,
+      reader.measure,
+    );
+    const deployed = applicable.filter((item) => !local.has(item));
+    const choices = reader.choose(deployed, requested);
     if (request && !requested.every((name) => applicable.some((item) => listInstallationNames(item).includes(name))))
       return addInstallations(named as EnvironmentError, choices);
     const replaced = new Set(choices.flatMap(({ skipped }) => skipped));
-    const selected = new Set(applicable.filter((item) => !replaced.has(item)));
+    const preferred = deployed.filter((item) => !replaced.has(item));
+    const undeployed = new Map([...local, ...findRepeatedManifests(preferred, repository.files, reader.measure)]);
+    const selected = new Set(preferred.filter((item) => !undeployed.has(item)));
     const { system, problems } = reader.read([...selected], composeProject);
     // Shared files that create nothing in the cloud, such as a state bucket's, only support the one environment that does.
     const [name, rival] = unique(
@@ -131,12 +143,20 @@ export function importRepository(
     const better = environment && !chosen && !options.environment && replaceLeftovers(environment, system, readOther);
     if (better) return attempt(deployables, better);
     const read = new Set(system.files.map(({ file }) => file));
+    // An overlay is known by its folder, and may be reached both directly and through an Argo CD Application.
+    const overlays = new Set([...read].filter((file) => /kustomization\.ya?ml$/.test(file)).map(getFolder));
+    const isRead = ({ file }: RepositoryDeployable): boolean => read.has(file) || overlays.has(file);
     const considered = new Set(deployables);
     const explain = (item: RepositoryDeployable): string => {
       if (!isDeployed(item)) return `in a folder named ${item.sideFolder}; pass that folder to check it`;
-      if (item.isAddOn) return "adds optional services; select it with --env";
+      if (item.isAddOn && item.environment)
+        return `adds optional services; to include them, pass --env ${item.environment}`;
       if (!considered.has(item)) return SECONDARY_COMPOSE_REASON;
-      if (replaced.has(item)) return "another installation of the same services; select it with --env";
+      if (undeployed.has(item)) return undeployed.get(item)!;
+      const choice = choices.find(({ skipped }) => skipped.includes(item));
+      if (choice) return `another installation of the same services; select it with --env ${choice.other}`;
+      if (findOwner(item) === environment?.name)
+        return "another variant of a project that is read; pass it to check it";
       return findOwner(item)
         ? `belongs to the environment ${findOwner(item)}`
         : `replaced by its variant for the environment ${environment?.name}`;
@@ -144,7 +164,7 @@ export function importRepository(
     // A root module is not skipped if it was read with other variables.
     const rootModules = new Set([...selected].flatMap(({ format, origin }) => (format === "Terraform" ? origin : [])));
     const skipped = contents.deployables
-      .filter((item) => !selected.has(item) && !read.has(item.file))
+      .filter((item) => !selected.has(item) && !isRead(item))
       .filter(({ format, file }) => format !== "Terraform" || !rootModules.has(file))
       .map((item) => ({ file: item.file, reason: explain(item) }));
     // Skaffold only deploys the manifests and charts that are read anyway.
@@ -177,7 +197,11 @@ export function importRepository(
       ...(hasUnreadChart && (!hasApplication || isBesideChart) && { services: [], entryPoints: [], omissions: [] }),
       repository: {
         roots: repository.roots,
-        environment: describeInstallations(isUnnamed ? undefined : environment, choices, request),
+        environment: describeInstallations(
+          isUnnamed ? undefined : environment,
+          choices.filter(({ skipped }) => request || !skipped.every(isRead)),
+          request,
+        ),
         developmentCompose,
         skipped: [...skipped, ...toolFiles, ...contents.unused, ...repository.skipped],
         unsupported: generalizeReasons(unread.filter(({ file }) => !isForTool.has(file))),

@@ -46,13 +46,16 @@ export const listInstallationNames = (item: RepositoryDeployable): string[] => s
 /**
  * Chooses among the installations that stand side by side, in each folder from the innermost to the top one.
  * @param requested the names of the installations to prefer.
+ * @param root the folder that was passed. Its own name selects nothing.
  * @returns the choices, the outermost first.
  */
 export function chooseInstallations(
   deployables: readonly RepositoryDeployable[],
   getFootprint: (deployable: RepositoryDeployable) => Footprint,
   requested: readonly string[],
+  root: string,
 ): readonly InstallationChoice[] {
+  const rootDepth = root === "." ? 0 : root.split("/").length;
   const paths = new Map(deployables.map((item) => [item, splitPath(item)]));
   const countRequested = ({ name, choices }: Candidate): number =>
     requested.filter((wanted) => wanted === name || choices.some((choice) => choice.name === wanted)).length;
@@ -76,7 +79,7 @@ export function chooseInstallations(
     const children = [...groupBy(items, (item) => paths.get(item)![depth])].flatMap(([part, inside]) =>
       part === undefined
         ? inside.map((item) => ({ ...getFootprint(item), name, members: [item], choices: [] }))
-        : visit(inside, depth + 1, toName(part)),
+        : visit(inside, depth + 1, depth < rootDepth ? name : toName(part)),
     );
     // Manifests with one workload each are an installation only together.
     const isLoose = ({ members: [first, second], services }: Candidate): boolean =>
@@ -125,10 +128,10 @@ export function describeInstallations(
 ): SelectedEnvironment | undefined {
   const [first] = choices;
   if (!first) return environment;
+  const named = environment?.name === DEFAULT_ENVIRONMENT ? undefined : environment;
+  const { name, why } = request ? { name: request.name, why: `${request.by} selects it` } : (named ?? first);
   const others = unique([...choices.map(({ other }) => other), ...(environment?.others ?? [])]);
-  if (request) return { name: request.name, why: `${request.by} selects it`, others };
-  if (environment && environment.name !== DEFAULT_ENVIRONMENT) return { ...environment, others };
-  return { name: first.name, why: first.why, others };
+  return { name, why, others: others.filter((other) => other !== name) };
 }
 
 /** Adds the installations to the error about a name that `--env` cannot select. */
@@ -194,7 +197,7 @@ function isSameApplication(named: Candidate, other: Candidate): boolean {
 }
 
 /** Images that unrelated applications share. */
-const WEB_SERVER_IMAGE =
+export const WEB_SERVER_IMAGE =
   /(?:^|\/)(?:nginx[\w-]*|httpd|caddy|envoy|haproxy|node|python|php|busybox|alpine|ubuntu|oauth2-proxy)$/;
 
 /** Folders named after what runs the application. */

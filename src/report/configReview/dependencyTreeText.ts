@@ -62,7 +62,9 @@ function buildTrees(endToEnd: EndToEndReview): { roots: TreeNode[]; size: number
     if (node.first) return node;
     seen.set(key, node);
     const needed = isOptional ? [] : [name, ...(edge?.fallbacks ?? [])].flatMap((from) => edges.get(from) ?? []);
-    node.children.push(...needed.map((child) => visit(child.to, child)));
+    // A service and its fallbacks often need the same things.
+    const distinct = groupBy(needed, ({ to, hard, fallbacks }) => JSON.stringify([to, hard, fallbacks]));
+    node.children.push(...[...distinct.values()].map(([child]) => visit(child.to, child)));
     return node;
   };
   const roots = fronts.map((entry) => visit(entry.name, entry));
@@ -213,6 +215,9 @@ function buildBackgroundSection({ backgroundWork }: EndToEndReview, isDetailed: 
   });
   return titledSection(
     "Background work, which does not count toward the downtime",
+    ...(folder && shown.some((group) => group.length === 1)
+      ? [paragraph(`Files are in ${folder}`, { indent: 2 })]
+      : []),
     list(hidden > 0 ? [...lines, `and ${hidden} more (--details lists them)`] : lines),
   );
 }
@@ -276,9 +281,10 @@ export function buildDependencySections(
     services.some(({ values }) => /^azure-/.test(String(values.managed))) &&
       "Azure's multi-tenant services are estimated from their SLAs, which gives more downtime than the outage records used for AWS and Google Cloud.",
     "The total counts an outage once, even if it hits several services.",
-    optional.size > 0 && "Optional means that requests are taken to succeed without it.",
+    optional.size > 0 &&
+      "Optional means that hasim assumes that requests succeed without it, judging by the kind of service and how it is used.",
     rows.length < size && "--details shows the line of every dependency.",
-    "To add or remove a dependency, write a hasim.yaml (see docs/reference/hasim-yaml.md).",
+    "To add or remove a dependency, write a hasim.yaml (see hasim help check).",
   );
   return [
     rows.length === 0

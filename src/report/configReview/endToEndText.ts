@@ -175,7 +175,7 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
       ...row(
         "Cost",
         costPerYear !== null &&
-          `about ${formatMonthlyCost(costPerYear, currency)} at default prices${assumedHosts > 0 ? `, including ${formatCountWithNoun(assumedHosts, "assumed node")} and ${assumedHosts > 1 ? "their" : "its"} upkeep` : ""}${downtimeCostPerYear ? `, plus ${formatMonthlyCost(downtimeCostPerYear, currency)} for downtime` : ""}`,
+          `about ${formatMonthlyCost(costPerYear, currency)} at default prices${assumedHosts > 0 ? `, including ${formatCountWithNoun(assumedHosts, "assumed node")} and ${assumedHosts > 1 ? "their" : "its"} upkeep (pods add nothing while they fit)` : ""}${downtimeCostPerYear ? `, plus ${formatMonthlyCost(downtimeCostPerYear, currency)} for downtime` : ""}`,
       ),
       ...row("Runs on", pools.map(({ understood }) => understood).join("; ")),
       ...row(

@@ -28,7 +28,7 @@ import type { TerminalStyle } from "../format/renderDocument.js";
 import { describeConfigReviewRule } from "./ruleDescriptions.js";
 
 type Severity = ConfigReviewFinding["severity"];
-type Services = ConfigReview["services"];
+type System = Pick<ConfigReview, "services" | "endToEnd">;
 type Effect = NonNullable<ConfigReviewFinding["effect"]>;
 
 /** Turns the parts of a message that are in backticks into code. A terminal keeps the backticks, as it may lack color. */
@@ -79,23 +79,28 @@ export function describeFindingEffect({ of, now, mended }: Effect): string {
  * another figure holds only under the finding's condition, and is given as a difference.
  */
 function describeEffectOnService(
-  { service, text, code: rule }: ConfigReviewFinding,
+  { service }: ConfigReviewFinding,
   effect: Effect,
-  services: Services,
+  { services, endToEnd }: System,
 ): string {
   const own = services.find(({ name }) => name === service)?.downtimePerYear;
-  if (effect.of !== "downtime" || !own || !effect.mended) return describeFindingEffect(effect);
+  const scope = (endToEnd || services.length > 1) && effect.of === "downtime" ? ` for ${service} alone` : "";
+  if (effect.of !== "downtime" || !own || !effect.mended) return describeFindingEffect(effect) + scope;
   const avoided = (effect.now.mean ?? 0) - (effect.mended.mean ?? 0);
   if (effect.now.low > own.high && formatDowntime(effect.now) !== formatDowntime(own) && avoided >= 1)
-    return `avoids ${formatSeconds(avoided)} of downtime/year from this risk, which the estimates above leave out`;
-  const isNamed = `${describeConfigReviewRule(rule).title} ${text}`.includes(service.split(" ").at(-1)!);
-  return `${describeFindingEffect(effect)}${services.length > 1 && !isNamed ? ` for ${service}` : ""}`;
+    return `avoids ${formatSeconds(avoided)} of downtime/year${scope}; this risk comes on top of the estimates above`;
+  return describeFindingEffect(effect) + scope;
 }
 
-/** Writes a title that names the services, so that two findings of one rule differ. */
-function nameServicesInTitle(missing: string, names: readonly string[]): string {
+/**
+ * Writes a title. Among several services, it names them if the rule's wording allows that or the title would repeat.
+ * @param isRepeated whether another finding of the same rule is shown.
+ */
+function formatTitle(rule: string, names: readonly string[], isRepeated: boolean): string {
+  const { title, missing } = describeConfigReviewRule(rule);
   const subject = names.length > 2 ? `${names[0]} and ${names.length - 1} others` : joinWithAnd(names);
-  return `${subject} ${names.length > 1 ? "have" : "has"} no ${missing}`;
+  if (subject && missing) return `${subject} ${names.length > 1 ? "have" : "has"} no ${missing}`;
+  return subject && isRepeated ? `${title}: ${subject}` : title;
 }
 
 /** Whether the downtime is under a second with and without the fix, so that its figures would say nothing. */
@@ -106,17 +111,18 @@ const isNegligible = ({ of: metric, now: before, mended: after }: Effect): boole
  * Builds a finding: its title, its location, what happens, the fix, and the effect of the fix. Other services with the
  * same finding follow in a line each.
  * @param maxOthers how many of those to list.
+ * @param isRepeated whether another finding of the same rule is shown.
  */
 export function buildFindingSection(
   [finding, ...others]: readonly [ConfigReviewFinding, ...ConfigReviewFinding[]],
   style: TerminalStyle,
   maxOthers: number,
-  services: Services = [],
+  system: System = { services: [] },
+  isRepeated = false,
 ): Section {
   const { severity, text, code: rule, effect, change } = finding;
-  const { title: general, missing } = describeConfigReviewRule(rule);
   const names = [finding, ...others].map(({ service }) => service);
-  const title = missing && services.length > 1 ? nameServicesInTitle(missing, names) : general;
+  const title = formatTitle(rule, system.services.length > 1 ? names : [], isRepeated);
   const location = formatSourceLocation(finding);
   const description = paragraph(markCodeSpans(text, style), { indent: 2 });
   const rows = flattenAndDropFalsy<{ label: string; value: Span[] }>(
@@ -124,7 +130,7 @@ export function buildFindingSection(
     effect &&
       !isNegligible(effect) && {
         label: "Effect",
-        value: [{ text: describeEffectOnService(finding, effect, services) }],
+        value: [{ text: describeEffectOnService(finding, effect, system) }],
       },
     others.slice(0, maxOthers).map((other, i) => ({
       label: i === 0 || style.markdown ? "Also" : "",

@@ -138,12 +138,19 @@ function buildFindingSections(
     isShort ? findings.filter(({ service, severity }) => severity !== "note" || !uncounted.has(service)) : findings,
   );
   const shown = isShort ? groups.filter(([{ severity }], i) => i < MAX_FINDING_GROUPS || severity === "error") : groups;
+  const byRule = groupBy(shown, ([first]) => first.code);
   const listed = new Set(shown.flat());
   const hidden = findings.filter((finding) => !listed.has(finding));
   const about = formatDistinctNames(hidden.map(({ service, file }) => service || file));
   return [
     ...shown.map((group) =>
-      buildFindingSection(group, style, isShort ? MAX_ALIKE_FINDINGS : findings.length, services),
+      buildFindingSection(
+        group,
+        style,
+        isShort ? MAX_ALIKE_FINDINGS : findings.length,
+        { services, endToEnd },
+        byRule.get(group[0].code)!.length > 1,
+      ),
     ),
     hidden.length > 0
       ? [paragraph([`Not shown: ${countFindings(hidden)} about ${about}. To see them: `, code("--details")])]

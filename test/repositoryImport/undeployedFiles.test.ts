@@ -1,0 +1,162 @@
+import { describe, expect, it } from "vitest";
+import { loadHclParser } from "../../src/api/hclParser.js";
+import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
+import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
+import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
+import { runHasim } from "../cli/runCli.js";
+import {
+  createDeployment,
+  createRepositoryFiles,
+  type TestFiles,
+  writeTemporaryFolder,
+} from "../importers/kustomizeHelpers.js";
+
+const formats = listProjectFormats({ hclParser: await loadHclParser() });
+
+function read(files: TestFiles, name?: string, root = ".") {
+  const system = importRepository(
+    { roots: [root], files: createRepositoryFiles(files), skipped: [] },
+    loadPresetCatalog(),
+    { formats, environment: name === undefined ? undefined : { name, by: "--env" } },
+  ) as ImportedRepository;
+  return {
+    ...system,
+    ...system.repository,
+    names: system.services.map((service) => service.name).sort(),
+    reasons: Object.fromEntries(system.repository.skipped.map(({ file, reason }) => [file, reason])),
+  };
+}
+
+const createWorkload = (name: string, container: object) =>
+  createDeployment(name, 1, { containers: [{ name, image: name, ...container }] });
+
+const KUSTOMIZED = { "k8s/kustomization.yaml": { resources: ["api.yaml"] }, "k8s/api.yaml": createDeployment("api") };
+
+describe("manifests for local development", () => {
+  const cloudRun = 'provider "google" {}\nresource "google_cloud_run_v2_service" "shop" {\n location = "us-east1"\n}\n';
+  const web = { "web/app.yaml": createDeployment("web") };
+  const manifests = { rawYaml: ["web/*"] };
+  const writeSkaffold = (config: object) => ({ apiVersion: "skaffold/v4beta1", kind: "Config", ...config });
+  const pod = {
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: { name: "web" },
+    spec: { containers: [{ name: "web", image: "web", imagePullPolicy: "Never" }] },
+  };
+
+  it.each<[string, TestFiles]>([
+    ["a bare Pod", { "web/app.yaml": pod }],
+    ["emulator", { "web/app.yaml": createWorkload("web", { env: [{ name: "PUBSUB_EMULATOR_HOST", value: "q:1" }] }) }],
+    ["Skaffold", { ...web, "skaffold.yaml": writeSkaffold({ profiles: [{ name: "local", manifests }] }) }],
+    ["Tilt", { ...web, Tiltfile: "k8s_yaml(['web/app.yaml'])\n" }],
+  ])("are skipped only beside a production deployment: %s", (sign, files) => {
+    const result = read({ ...files, "infra/main.tf": cloudRun });
+    expect(result.names).toEqual(["google_cloud_run_v2_service.shop"]);
+    expect(result.reasons["web/app.yaml"]).toContain(sign);
+    expect(read({ ...files, ...KUSTOMIZED }).names).toEqual(["api"]);
+    expect(read(files).names).toEqual(["web"]);
+  });
+
+  it("do not include those that another profile deploys too, or that the cloud's cluster may run", () => {
+    const skaffold = writeSkaffold({ profiles: ["local", "prod"].map((name) => ({ name, manifests })) });
+    expect(read({ ...web, ...KUSTOMIZED, "skaffold.yaml": skaffold }).names).toEqual(["api", "web"]);
+    const cluster = `${cloudRun}resource "google_container_cluster" "main" {\n initial_node_count = 3\n}\n`;
+    expect(read({ ...web, Tiltfile: "k8s_yaml('web/app.yaml')", "infra/main.tf": cluster }).names).toContain("web");
+  });
+});
+
+describe("a manifest that no kustomization lists", () => {
+  it.each([
+    ["shop-api", ["api"]],
+    ["admin-api", ["admin-api", "api"]],
+  ])("is an alternative only if %s is the listed service", (name, names) => {
+    const files = {
+      ...KUSTOMIZED,
+      "k8s/api.yaml": createWorkload("api", { image: "ghcr.io/acme/shop-api:1" }),
+      "api/deployment.yaml": createWorkload(name, { image: "shop-api" }),
+    };
+    expect(read(files).names).toEqual(names);
+  });
+
+  it("is no manifest if it is a JSON message without metadata", () => {
+    const message = '{\n "apiVersion": "v1",\n "kind": "Refresh",\n "data": {}\n}\n';
+    expect(read({ ...KUSTOMIZED, "a.json": message }).files.map(({ file }) => file)).not.toContain("a.json");
+  });
+});
+
+describe("the advice on --env", () => {
+  it("does not offer the name of the folder, and gives a name that works", () => {
+    const files = {
+      "shop/kustomization.yaml": { resources: ["a.yaml", "b.yaml"] },
+      "shop/a.yaml": createDeployment("web"),
+      "shop/b.yaml": createDeployment("api"),
+      ...Object.fromEntries(["web", "api", "search"].map((name) => [`shop/full/${name}.yaml`, createDeployment(name)])),
+    };
+    const { environment, reasons } = read(files, undefined, "shop");
+    expect(environment).toMatchObject({ name: "full", others: ["default"] });
+    expect(reasons.shop).toMatch(/--env default$/);
+    expect(read(files, "default", "shop").names).toEqual(["api", "web"]);
+  });
+});
+
+describe("Compose files beside the main one", () => {
+  const web = { image: "shop", ports: ["80:80"], environment: { DB_HOST: "db" } };
+  const files = {
+    "compose.yml": { services: { web } },
+    "compose.database.yml": { services: { db: { image: "postgres" } } },
+    "compose.metrics.yml": { services: { grafana: { image: "grafana/grafana" } } },
+  };
+
+  it("are included if it needs their services, and are otherwise add-ons, not environments", () => {
+    const result = read(files);
+    expect(result.names).toEqual(["Docker host", "db", "web"]);
+    expect(result.environment).toBeUndefined();
+    expect(result.reasons).toEqual({ "compose.metrics.yml": expect.stringContaining("--env metrics") });
+    expect(read(files, "metrics")).toMatchObject({
+      names: ["Docker host", "db", "grafana", "web"],
+      environment: { others: [] },
+    });
+  });
+
+  it("are not included if production points elsewhere", () => {
+    const production = { services: { web: { environment: { DB_HOST: "db.example.com" } } } };
+    expect(read({ ...files, "compose.prod.yml": production }).names).toEqual(["Docker host", "web"]);
+  });
+
+  it.each([["docker.yml"], ["compose.example.yml"], ["compose.prod.yml", "docker-compose.production.yml"]])(
+    "never repeat a service: %s",
+    (...names) => {
+      const variants = Object.fromEntries(names.map((name) => [name, { services: { web: { restart: "always" } } }]));
+      expect(read({ ...files, ...variants }).names).toEqual(["Docker host", "db", "web"]);
+    },
+  );
+
+  it.each([
+    ["db-fix-permissions", undefined, false],
+    ["prepare", "sh -c 'chown -R 1000 /data && echo done'", false],
+    ["schema", "python manage.py migrate --noinput", false],
+    ["api", "sh -c 'python manage.py migrate && gunicorn app'", true],
+    ["api", "server --migrate", true],
+    ["permissions", undefined, true],
+  ])("have %s, which runs %s, as a service: %s", (name, command, isService) => {
+    const services = { web: { ...web, depends_on: [name] }, [name]: { image: "shop", command } };
+    expect(read({ "compose.yml": { services } }).names.includes(name)).toBe(isService);
+  });
+});
+
+it("tells findings of one rule apart, says what an effect is for, and locates background work", async () => {
+  const compose = `services:
+  web: {image: shop, ports: ["80:80"], depends_on: [api]}
+  api: {image: api, deploy: {restart_policy: {condition: none}}}
+  worker: {image: shop, restart: always, depends_on: [api]}
+`;
+  const { stdout } = await runHasim(["check", "."], {}, writeTemporaryFolder({ "deploy/compose.yml": compose }));
+  const text = stdout.replace(/\s+/g, " ");
+  for (const name of ["web", "api"]) {
+    expect(text).toMatch(new RegExp(`WARNING [\\w ]+: ${name} no-restart`));
+    expect(text).toMatch(new RegExp(`Effect downtime/year [^→]+→ [\\w ]+ for ${name} alone`));
+  }
+  expect(text).toContain("Files are in deploy/ - worker (compose.yml:4)");
+  expect(text).toContain("see hasim help check");
+  expect((await runHasim(["help", "check"])).stdout).toContain("doesNotDependOn");
+});
