@@ -122,7 +122,7 @@ describe("Terraform's plans and states", () => {
     ],
     [
       "Cloud SQL in 2 zones, 2 nodes",
-      [],
+      ["no-backups"],
       { google_sql_database_instance: { settings: [{ availability_type: "REGIONAL" }] } },
     ],
     [

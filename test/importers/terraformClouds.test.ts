@@ -141,7 +141,7 @@ describe("Google Cloud systems", () => {
       google_sql_database_instance.b { name = "users" }
       google_storage_bucket.files { name = "x" }
       google_cloud_run_v2_service.api { template { containers { env { name = "DB"; value = "/cloudsql/shop:europe-west1:users";}; env { name = "UPLOADS"; value = google_storage_bucket.files.name;};};} }`);
-    expect(edges).toEqual(["api -> b: DB", "api -> files: UPLOADS"]);
+    expect(edges).toEqual(["api -> b: DB", "api ~> files: UPLOADS"]);
   });
 });
 

@@ -231,7 +231,7 @@ describe("dependencies between cloud resources", () => {
     const record = (name: string, type: string) =>
       `aws_lb.${name} { }\naws_route53_record.to_${name} { name = "shop"; set_identifier = "${name}"; failover_routing_policy { type = "${type}";}; alias { name = aws_lb.${name}.dns_name;} }\n`;
     expect(read(record("a", "SECONDARY") + record("b", "PRIMARY"))).toMatchObject({
-      edges: ["to_b -> b|a: DNS records of one name"],
+      edges: ["to_b -> b|a: DNS records of one name; aws_lb.a is the standby"],
       exposed: ["to_b"],
     });
   });

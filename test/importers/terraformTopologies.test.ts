@@ -170,7 +170,7 @@ it.each([
   ["aws_opensearch_domain.a { cluster_config { instance_count = 3;} }", []],
   [
     'google_filestore_instance.a { tier = "BASIC_HDD" }\ngoogle_cloud_run_service.b { nfs = google_filestore_instance.a.id }',
-    ["one-zone"],
+    ["zonal-storage"],
   ],
 ])("checks the redundancy of %s, which has no figure", (text, codes) => {
   expect(read(text).codes).toEqual(codes);

@@ -41,6 +41,7 @@ function listEventResources(functionId: string, event: YamlConfigNode, refer: Re
   const [function_name, label] = [refer(functionId), `event ${event.key}`];
   if (route) {
     const { type, api, uri } = route.integration;
+    const request = `${properties.get("Method").text?.toUpperCase() ?? "ANY"} ${properties.get("Path").text}`;
     const named = properties.get(route.property);
     // SAM also accepts a bare logical ID.
     const target =
@@ -50,7 +51,7 @@ function listEventResources(functionId: string, event: YamlConfigNode, refer: Re
       type,
       at,
       attributes: { [api]: target, [uri]: function_name },
-      otherNames: { [uri]: label },
+      otherNames: { [uri]: /^[A-Z]{3,7} \/[\w{}+./-]{0,80}$/.test(request) ? request : label },
     };
     return named.exists ? [integration] : [{ ...route.api, at, attributes: {} }, integration];
   }

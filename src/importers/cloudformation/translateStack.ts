@@ -143,7 +143,7 @@ function toTerraformType(type: string): string {
 
 /** Gives nested blocks Terraform's spelling. The names of environment variables and tags are the user's, and stay. */
 function normalizeValues(node: YamlConfigNode): YamlConfigNode {
-  const position = { key: toSnakeCase(node.key), at: node.at };
+  const position = { key: node.key.startsWith("/") ? node.key : toSnakeCase(node.key), at: node.at };
   if (position.key === "variables") return node.withKey(position.key);
   if (position.key === "user_data_init") return createYamlList(position, listScalars(node));
   if (position.key === "tags") {

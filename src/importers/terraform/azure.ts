@@ -209,13 +209,15 @@ export function readWebApp(resource: TerraformResource, inventory: TerraformInve
     findReferencedResources(inventory, resource, /^azurerm_(app_)?service_plan$/, key).filter(({ isData }) => !isData),
   );
   const minimums = plan ? listAutoscaleMinimums(plan, inventory) : [];
+  const isPremium = /^[PI]/.test(plan?.values.get("sku_name").text ?? "");
+  const onPlan = `\`zone_balancing_enabled = true\` on its plan${isPremium ? "" : ", which must be a Premium one"}.`;
   const base = {
     label: "App Service",
     role: "containers",
     managed: { zonal: "azure-app-service" },
     assumed: ["App Service itself is down as often as its SLA allows, which more instances do not change"],
     isReplaced: true,
-    fix: `Set ${formatScaleFix(minimums, "worker_count")} and \`zone_balancing_enabled = true\` on its plan, which must be a Premium one.`,
+    fix: `Set ${formatScaleFix(minimums, "worker_count")} and ${onPlan}`,
   } as const;
   if (!plan)
     return { ...base, nodes: createAssumedValue(2, "2 instances, because its plan is not in the files"), zones: [] };
@@ -226,7 +228,7 @@ export function readWebApp(resource: TerraformResource, inventory: TerraformInve
   return {
     ...base,
     ...readZoneRedundancy(plan.values.get("zone_balancing_enabled")),
-    spreadFix: "Set `zone_balancing_enabled = true` on its plan, which must be a Premium one.",
+    spreadFix: `Set ${onPlan}`,
     nodes:
       readCount(2, ...minimums, workers, getAttribute(plan.values, "sku", "capacity")) ??
       createProviderDefault(workers, 1),

@@ -25,6 +25,7 @@ import { readRemoteModule } from "./remoteServices.js";
 import type { ServiceKind } from "./serviceKind.js";
 import { findServiceType, guessStoreType, type ServiceType } from "./serviceTypes.js";
 import { checkStoreRedundancy } from "./storeRedundancy.js";
+import { TABLE_REPLICA } from "./tableReplicas.js";
 
 /** A root module, a plan, a state or a CloudFormation template. */
 export interface TerraformRoot {
@@ -125,7 +126,8 @@ function listDrafts(root: TerraformRoot, notes: ImportDiagnostics): Draft[] {
   });
   // The tables of one count or for_each are one database, and numbered machines are one application.
   const byBlock = groupBy(typed, ({ resource: { address, type: resourceType }, type }) => {
-    if (type.managed) return type.kind === "database" ? address.replace(/\[[^\]]*\]/g, "") : address;
+    if (type.managed)
+      return type.kind === "database" && resourceType !== TABLE_REPLICA ? address.replace(/\[[^\]]*\]/g, "") : address;
     return type.kind === "application" && !/^(?:module|kubernetes_workload)$/.test(resourceType)
       ? findTierAddress(address)
       : address;
@@ -233,6 +235,9 @@ function listShortNames(resource: TerraformResource): string[] {
   const { type, values } = resource;
   if (isWorkload(resource)) return listKnownNames(values.get("labels", "hosts"));
   if (type === "azurerm_container_app") return listKnownNames(values.get("name"));
+  // A remote module that is given a Cloud Map namespace registers its service there.
+  if (type === "module" && values.entries.some(({ key }) => /^service_(?:discovery|connect)_namespace/.test(key)))
+    return listKnownNames(firstExistingConfigNode(values.get("service_name"), values.get("name")));
   const services = ["service", "services"].flatMap(
     (key) => getAttribute(values, "service_connect_configuration", key).items,
   );

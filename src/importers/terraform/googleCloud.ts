@@ -143,8 +143,7 @@ function readCloudSql(resource: TerraformResource, inventory: TerraformInventory
     fix: `Set ${formatSettings(resource, { availability_type: "REGIONAL" })}.`,
     failover: SYNC_REPLICATION_FIELDS,
     findings: flattenAndDropFalsy<ConfigFinding>(
-      !isRegional &&
-        !isReadReplica &&
+      !isReadReplica &&
         (backups.text ?? "false") === "false" &&
         noBackupsFinding(
           resource,

@@ -6,13 +6,15 @@ import type { ConfigFileImporter } from "../shared/importerInterface.js";
 import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { formatLocalName, getResourceName, isAttributeTrue, translateName } from "./attributes.js";
 import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
-import { type CloudComponent, MACHINE_GROUP_READERS, readComponents, type TerraformRoot } from "./components.js";
+import { type CloudComponent, readComponents, type TerraformRoot } from "./components.js";
 import { translateWorkloads } from "./kubernetes/translateWorkloads.js";
 import { findProductByPrefix, findProductByType } from "./links/cloudProducts.js";
 import { connectComponents } from "./links/connectComponents.js";
 import { noteJobs } from "./links/jobs.js";
+import type { ServiceGraph } from "./links/serviceGraph.js";
 import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND } from "./parseResources.js";
-import { findServiceType, guessStoreType } from "./serviceTypes.js";
+import { addTableReplicas } from "./tableReplicas.js";
+import { noteUnplacedResources } from "./unplacedResources.js";
 
 /** Terraform files that do not state what will exist, each with the command that produces one that does. */
 const UNSUPPORTED_FORMS = [
@@ -56,11 +58,14 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   const parsed = sources.map(parseRoot);
   const translated = translateWorkloads(parsed.map(({ inventory }) => inventory));
   // Plans and states keep the services that saved baselines have.
-  const roots = parsed.map((root, i) => (root.isSource ? { ...root, inventory: translated[i]! } : root));
-  const { kept, leftOut, triggered, graph } = connectComponents(roots, readComponents(roots, notes));
+  const roots = parsed.map((root, i) =>
+    root.isSource ? { ...root, inventory: addTableReplicas(translated[i]!) } : root,
+  );
+  const { kept, leftOut, auxiliary, triggered, graph } = connectComponents(roots, readComponents(roots, notes));
   const byRoot = groupBy(kept, ({ root }) => root);
-  for (const [i, root] of roots.entries()) noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, notes);
-  noteUnmodeledItems(kept, leftOut, notes);
+  for (const [i, root] of roots.entries())
+    noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, graph, notes);
+  noteUnmodeledItems(kept, leftOut, auxiliary, notes);
   for (const work of triggered) notes.backgroundWork.push(work);
   noteJobs(graph, notes);
   noteEnabledApis(roots, kept, notes);
@@ -110,13 +115,6 @@ function withGatewayFindings(
 
 const SCALING_SCHEDULE_TYPE = /^aws_(?:appautoscaling_scheduled_action|autoscaling_schedule)$/;
 
-/** Matches resource types that serve traffic, unlike networks, rules and roles. */
-const SERVING_TYPE =
-  /_(lb|(nat|application)_gateway|accelerator|cluster|instance(_v\d)?|server|virtual_machine|domain|broker|cache|function|app|api|release|deployment|state_machine|user_pool|database|queue|key_vault|(search|signalr|web)_service|cognitive_account|db_proxy|linked_server|replication_configuration|(?<=azurerm_)firewall|workers?_script)$/;
-/** Types that match, but are parts of a service that is read. */
-const PART_TYPE =
-  /^(aws_(ecs|docdb)_cluster|aws_api_?gateway(v2)?_deployment|aws_codedeploy_app|azurerm_(ms)?sql_server|azurerm_api_management_api|\w+_(custom|pool)_domain|\w*(sql|server|flexible|spanner|mongo|catalog|athena|redis_enterprise)_database|azurerm_\w+_queue)$/;
-
 /**
  * Says what a root holds that is not modeled. Source code without any service is normal, as for a network or IAM.
  * @throws UnparsableFileError for such a plan or state, unless other files have services.
@@ -126,10 +124,10 @@ function noteRootLimits(
   { inventory, isSource }: TerraformRoot,
   own: readonly CloudComponent[],
   all: readonly CloudComponent[],
+  graph: ServiceGraph,
   notes: ImportDiagnostics,
 ): void {
   const managed = inventory.resources.filter(({ isData }) => !isData);
-  const listTypes = (resources: typeof managed) => resources.map((resource) => translateName(resource, resource.type));
   if (!isSource && managed.length > 0 && managed.every(({ values }) => !values.exists)) {
     if (own.length === 0)
       throw new UnparsableFileError(source, "lists resource names but no attribute values", TERRAFORM_SHOW_COMMAND);
@@ -139,32 +137,19 @@ function noteRootLimits(
     );
   }
   if (all.every(({ service }) => service.stub)) {
-    const contents = formatDistinctNames(listTypes(managed)) || "no resources";
+    const contents = formatDistinctNames(managed.map((one) => translateName(one, one.type))) || "no resources";
     const message = `has no supported instance, container, function, node pool or database on AWS, Azure or Google Cloud (it contains ${contents})`;
     if (!isSource) throw new UnparsableFileError(source, message);
     if (own.length === 0)
-      notes.omit(managed[0]?.at ?? { file: source.file, line: 1 }, `This configuration ${message}.`);
-    return;
+      return notes.omit(managed[0]?.at ?? { file: source.file, line: 1 }, `This configuration ${message}.`);
   }
-  const others = managed.filter(
-    (resource) =>
-      SERVING_TYPE.test(resource.type) &&
-      !PART_TYPE.test(resource.type) &&
-      !MACHINE_GROUP_READERS.has(resource.type) &&
-      !findServiceType(resource, inventory) &&
-      !guessStoreType(resource),
-  );
   const [schedule] = managed.filter(({ type }) => SCALING_SCHEDULE_TYPE.test(type));
   if (schedule)
     notes.omit(
       schedule.at,
       "Scheduled scaling. Time for which it leaves no instance running is not counted as downtime.",
     );
-  const firstOfType = [...groupBy(others, ({ type }) => type).values()].map(([first]) => first);
-  for (const inFile of groupBy(firstOfType, ({ at }) => at.file).values()) {
-    const kinds = listTypes(inFile).join(", ").replace("helm_release", "the cluster's add-ons ($&)");
-    notes.omit(inFile[0].at, `Outages and cost of ${kinds}.`);
-  }
+  noteUnplacedResources(managed, graph, notes);
   const proxied = managed.filter(
     ({ type, values }) => type.startsWith("cloudflare_") && isAttributeTrue(values.get("proxied")),
   );
@@ -213,6 +198,7 @@ function noteExternalCluster(roots: readonly TerraformRoot[], notes: ImportDiagn
 function noteUnmodeledItems(
   kept: readonly CloudComponent[],
   leftOut: readonly CloudComponent[],
+  auxiliary: readonly ImportedService[],
   notes: ImportDiagnostics,
 ): void {
   const listNames = (components: readonly CloudComponent[]): string =>
@@ -223,6 +209,10 @@ function noteUnmodeledItems(
       unused[0].service.at,
       `${listNames(unused)}, because hasim found no path from an entry point to ${unused[1] ? "them" : "it"}.`,
     );
+  const byRole = [...groupBy(auxiliary, ({ auxiliaryRole }) => auxiliaryRole)].map(
+    ([role, same]) => `${formatDistinctNames(same.map(({ name }) => name))} (${role})`,
+  );
+  if (auxiliary[0] && kept[0]) notes.omit(auxiliary[0].at, `What requests do not need: ${byRole.join("; ")}.`);
   const spot = kept.filter(({ isSpot }) => isSpot);
   if (spot[0]) notes.omit(spot[0].service.at, `Interruptions of spot or preemptible instances (${listNames(spot)}).`);
 }

@@ -40,6 +40,11 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   "aws_api_gateway_rest_api aws_apigatewayv2_api": managed("front", "aws-api-gateway"),
   aws_lambda_function: managed("function", "aws-lambda"),
   aws_dynamodb_table: managed("database", "aws-dynamodb", { engine: "dynamodb" }),
+  aws_dynamodb_table_replica: managed("database", "aws-dynamodb", {
+    label: "DynamoDB replica",
+    engine: "dynamodb",
+    isOptional: true,
+  }),
   aws_sqs_queue: managed("queue", "aws-sqs"),
   aws_kinesis_stream: managed("queue", "aws-kinesis", { isOptional: true }),
   aws_sns_topic: managed("topic", "aws-sns"),

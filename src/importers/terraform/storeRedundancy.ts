@@ -22,9 +22,9 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
       const fix = { account_replication_type: text.replace(/L?RS$/, "ZRS") };
       return /^(?:LRS|(?:RA)?GRS)$/.test(text)
         ? report(
-            "one-zone",
+            "zonal-storage",
             at,
-            `uses ${text}, ${oneZone} The estimate for it is based on Azure's SLA, and does not include zone outages.`,
+            `uses ${text}, ${oneZone} That comes on top of its estimate, which is based on Azure's SLA.`,
             fix,
           )
         : [];
@@ -32,7 +32,7 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
     case "google_filestore_instance": {
       const { text = "", at } = values.get("tier");
       return /^(?:BASIC_(?:HDD|SSD)|STANDARD|PREMIUM|ZONAL|HIGH_SCALE_SSD)$/.test(text)
-        ? report("one-zone", at, `is in the tier ${text}, ${oneZone}`, { tier: "REGIONAL" })
+        ? report("zonal-storage", at, `is in the tier ${text}, ${oneZone}`, { tier: "REGIONAL" })
         : [];
     }
     case "aws_mq_broker": {

@@ -82,6 +82,11 @@ const RULES: Readonly<Record<string, readonly [title: string, description: strin
     "All nodes are in one zone and fail with it.",
     "Spread them over several zones.",
   ],
+  "zonal-storage": [
+    "Storage is in one zone",
+    "A storage account or file share is in one zone and fails with it.",
+    "Choose zone-redundant storage.",
+  ],
   "rule-selects-nothing": [
     "A placement rule matches no pods",
     "A placement rule matches none of the pods.",

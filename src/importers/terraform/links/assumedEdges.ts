@@ -65,8 +65,12 @@ export function addAssumedEdges(
   };
   const front = findOnly((other) => other.kind === "front" && edges.listFrom(other).length === 0);
   const isUncalled = (other: CloudComponent): boolean => edges.listCallers(other).length === 0;
+  // Among several fronts, a public application is no more likely than the others to be the target.
+  const hasOtherFronts = serving.filter((other) => other.kind === "front" && isExposed(other)).length > 2;
   const unrouted = front
-    ? listApplications(front).filter((other) => isUncalled(other) && !isWorker(other.service))
+    ? listApplications(front).filter(
+        (other) => isUncalled(other) && !isWorker(other.service) && !(hasOtherFronts && isExposed(other)),
+      )
     : [];
   // A CDN often names its origin by a host name whose record is kept elsewhere.
   const origins = front ? front.resources[0]!.values.get("origin").items : [];
@@ -85,6 +89,8 @@ export function addAssumedEdges(
   ];
   for (const to of stores) {
     if (!to || edges.listCallers(to).some((from) => from.kind === "application" && serving.includes(from))) continue;
+    // Few services use a cache, so one that some are seen to use is theirs.
+    if (to.kind === "cache" && edges.listCallers(to).some((from) => serving.includes(from))) continue;
     const applications = listApplications(to);
     if (edges.listCallers(to).length > 0 && applications[0]?.kind === "function") continue;
     const lastTier = applications.filter((other) => !edges.listFrom(other).some((edge) => callsOthers(edge.to.kind)));

@@ -22,6 +22,7 @@ const PRODUCTS: Readonly<Record<string, readonly [prefixes: string, types: strin
   Cognito: ["cognito-idp cognito-identity", "cognito"],
   "Step Functions": ["states", "aws_sfn"],
   EventBridge: ["events", "event_bus"],
+  Athena: ["athena", "athena"],
   Bedrock: ["bedrock", "bedrock"],
   KMS: ["kms cloudkms", "_kms_"],
   "Secrets Manager": ["secretsmanager", "secretsmanager"],

@@ -4,7 +4,12 @@ import { RUNS_ON_CLUSTER } from "../../graph/clusterEdges.js";
 import { getServiceLabel, isInternalHost } from "../../graph/hostNames.js";
 import { isWorker } from "../../graph/serviceTraits.js";
 import type { BackgroundWork } from "../../shared/configValueReader.js";
-import type { CalledAddress, ImportEvidence, ImportedDependency } from "../../shared/importedService.js";
+import type {
+  CalledAddress,
+  ImportEvidence,
+  ImportedDependency,
+  ImportedService,
+} from "../../shared/importedService.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import { callsOthers } from "../serviceTypes.js";
@@ -15,9 +20,12 @@ import {
   addAdmittedEdges,
   addPermittedEdges,
   addReferencedEdges,
+  type ComponentEdge,
   Dependencies,
   findContainerHosts,
   isLinkedStore,
+  isObjectStorage,
+  isSecondaryStorage,
 } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
 import { findTriggeredFunctions } from "./jobs.js";
@@ -34,11 +42,13 @@ import {
   findAuxiliaryRole,
   findExposure,
   findNonProductionCopies,
+  findPrivateServices,
   findPublicBuckets,
   listensOnHost,
   ONE_OFF,
   readsTableStream,
 } from "./roles.js";
+import { addSecretStoreEdges } from "./secretStores.js";
 import { readIngressRules } from "./securityGroups.js";
 import { ServiceGraph } from "./serviceGraph.js";
 
@@ -46,6 +56,8 @@ import { ServiceGraph } from "./serviceGraph.js";
 export interface ConnectedComponents {
   readonly kept: readonly CloudComponent[];
   readonly leftOut: readonly CloudComponent[];
+  /** The buckets, queues and the like that are left out because of their role. */
+  readonly auxiliary: readonly ImportedService[];
   /** The functions that only events or schedules run. They are neither kept nor among those that are left out. */
   readonly triggered: readonly BackgroundWork[];
   readonly graph: ServiceGraph;
@@ -87,20 +99,33 @@ export function connectComponents(
       (isAccessHost && !hasWork && component.kind === "application" ? ACCESS_HOST : undefined)
     );
   });
+  // A store that a service is configured with is in its diagram, whatever it is named.
+  const sideStores = new Set(
+    own
+      .filter((from) => !roles.has(from))
+      .flatMap((from) => edges.listFrom(from))
+      .flatMap(({ to, isVariable }) =>
+        isVariable && roles.has(to) && !callsOthers(to.kind) && !to.service.design && !to.service.standalone ? to : [],
+      ),
+  );
+  for (const store of sideStores) roles.delete(store);
   for (const component of listNeededOnlyBy(idle, components, edges)) roles.set(component, STANDBY);
   const isServing = (component: CloudComponent): boolean => !roles.has(component);
+  addSecretStoreEdges(own.filter(isServing), graph, edges);
   addAdmittedEdges(rules, isServing, edges);
   addPermittedEdges(own.filter(isServing), graph, edges);
 
   const exposures = new Map<CloudComponent, ImportEvidence>(
     dns.map((component) => [component, { at: component.service.at, origin: "a public DNS name" }]),
   );
+  const privateServices = findPrivateServices(graph);
   for (const component of own) {
     const targets = edges.listFrom(component);
     if (component.kind === "front" && targets.length > 0 && targets.every(({ to }) => !isServing(to)))
       roles.set(component, roles.get(targets[0]!.to)!);
     const isUnused = component.kind === "front" && component.isOptional && targets.length === 0;
-    const exposure = isServing(component) && !isUnused && findExposure(component, graph, rules.get(component));
+    const mayBePublic = isServing(component) && !isUnused && !privateServices.has(component);
+    const exposure = mayBePublic && findExposure(component, graph, rules.get(component));
     if (exposure) exposures.set(component, exposure);
   }
   markBackgroundFunctions(components, [...exposures.keys()], edges, roles);
@@ -166,7 +191,21 @@ export function connectComponents(
       ...component,
       service: {
         ...component.service,
-        dependsOn: listDependencies(component, edges, leftOut, locate),
+        dependsOn: listDependencies(
+          edges
+            .listFrom(component)
+            .filter(({ to }) => !leftOut.has(to))
+            .map((edge) =>
+              sideStores.has(edge.to) || isSecondaryStorage(component, edge, edges) ? { ...edge, isSoft: true } : edge,
+            ),
+          locate,
+        ),
+        assumptions: [
+          ...(component.service.assumptions ?? []),
+          ...(edges.listFrom(component).some((edge) => !edge.isSoft && isSecondaryStorage(component, edge, edges))
+            ? [OPTIONAL_STORAGE]
+            : []),
+        ],
         calls: added.includes(component) ? [] : listCalls(component, graph, edges),
         otherUses: added.includes(component) ? [] : listOtherUses(component, graph, edges),
         exposedBy: locateEntry(component),
@@ -185,15 +224,18 @@ export function connectComponents(
     }));
   const triggered = findTriggeredFunctions([...leftOut], graph);
   const listUses = (from: CloudComponent): string[] => edges.listFrom(from).map(({ to }) => to.service.name);
-  // Nobody expects a lock table or a bucket for logs to count.
   return {
     kept,
     graph,
+    auxiliary: [...leftOut]
+      .filter((one) => !isServing(one) && one.kind !== "function" && !one.resources[0]!.isData)
+      .map((one) => ({ ...one.service, auxiliaryRole: roles.get(one) })),
     triggered: [...triggered].map((one) => ({ name: one.service.name, at: one.service.at, uses: listUses(one) })),
     leftOut: [...leftOut].filter((one) => !triggered.has(one) && (isServing(one) || one.kind === "function")),
   };
 }
 
+const OPTIONAL_STORAGE = "object storage is optional for a service that also has a database or cache";
 const STANDBY = "a standby that gets no traffic";
 
 /** Lists these components together with those that no others need. */
@@ -288,16 +330,8 @@ function markBackgroundFunctions(
     if (component.kind === "function" && !reached.has(component)) roles.set(component, "a background function");
 }
 
-function listDependencies(
-  from: CloudComponent,
-  edges: Dependencies,
-  leftOut: ReadonlySet<CloudComponent>,
-  locate: EvidenceLocator,
-): ImportedDependency[] {
-  const kept = edges
-    .listFrom(from)
-    .filter(({ to }) => !leftOut.has(to))
-    .map((edge) => locate(edge, edge.to));
+function listDependencies(edges: readonly ComponentEdge[], locate: EvidenceLocator): ImportedDependency[] {
+  const kept = edges.map((edge) => locate(edge, edge.to));
   return [...groupBy(kept, (edge) => edge.pool ?? edge).values()].map(([{ to, at, origin, isSoft }, ...others]) => ({
     name: to.service.name,
     at,
@@ -315,7 +349,7 @@ function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Depend
   if (!callsOthers(component.kind)) return [];
   const targets = edges.listFrom(component).map(({ to }) => to);
   const linked = new Set(
-    edges.listFrom(component).flatMap(({ to }) => (to.kind === "application" && to.service.aliases) || []),
+    [component, ...targets].flatMap((to) => (to.kind === "application" && to.service.aliases) || []),
   );
   return graph
     .listMembersWith(component, LAUNCH_SETTINGS)
@@ -334,5 +368,6 @@ function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Depend
       return findAddressesInVariable({ key, text, at }).filter(
         ({ host = "" }) => !(isInternalHost(host) && linked.has(getServiceLabel(host))),
       );
-    });
+    })
+    .filter(({ store }) => store !== "object storage" || !targets.some(isObjectStorage));
 }

@@ -10,6 +10,7 @@ import type { TerraformResource } from "../parseResources.js";
 import { callsOthers, isPublicResource } from "../serviceTypes.js";
 import { BACKEND_POOLS, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
 import type { ResourceLink } from "./resourceLinks.js";
+import { describeRoute } from "./routeLabels.js";
 import type { IngressRule } from "./securityGroups.js";
 import type { Route, ServiceGraph } from "./serviceGraph.js";
 
@@ -17,6 +18,8 @@ import type { Route, ServiceGraph } from "./serviceGraph.js";
 export interface ComponentEdge extends ImportEvidence {
   readonly to: CloudComponent;
   readonly isSoft?: boolean;
+  /** Set if a variable of the caller leads to the target. */
+  readonly isVariable?: boolean;
   /** Edges with the same pool lead to interchangeable services. */
   readonly pool?: unknown;
 }
@@ -111,9 +114,9 @@ function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
   const isDataSource = to.kind === "database" && API_TYPE.test(links[0]!.from.type);
   if (!isDataSource && !callsOthers(to.kind) && to.kind !== "storage" && to.kind !== "queue") return undefined;
   const pool = links.findLast(({ from }) => isBackendPool(from))?.from;
-  const { at, key } = pool ? links.at(-1)! : links[0]!;
-  const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : key;
-  return { to, at, origin, pool, isSoft: hasNoWeight(links[0]!) };
+  const link = pool ? links.at(-1)! : links[0]!;
+  const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : describeRoute(link);
+  return { to, at: link.at, origin, pool, isSoft: hasNoWeight(links[0]!) };
 }
 
 /** Whether a listener forwards none of its requests along a link, as to the idle half of a blue-green deployment. */
@@ -137,8 +140,27 @@ function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
   // In a chart's values, `host` says little without its section.
   const keys = path.slice(1).filter((part) => /^[A-Za-z][\w-]{0,40}$/.test(part));
   const origin = isWorkload(from) && !isVariable && keys[0] ? keys.slice(-2).join(".") : key;
-  return { to, at, origin, isSoft: to.kind === "topic" || isReadAtBoot };
+  return {
+    to,
+    at,
+    origin,
+    isSoft: to.kind === "topic" || isReadAtBoot,
+    isVariable: links.some((link) => link.isVariable),
+  };
 }
+
+export const isObjectStorage = ({ service }: CloudComponent): boolean =>
+  /^(?:aws-s3|azure-blob-storage|gcp-cloud-storage)$/.test(String(service.fields.managed?.value));
+
+/**
+ * Whether an edge leads to object storage that a variable names beside a database or cache. Such a bucket mostly holds
+ * uploads or exports, which few requests touch.
+ */
+export const isSecondaryStorage = (from: CloudComponent, edge: ComponentEdge, edges: Dependencies): boolean =>
+  from.kind !== "front" &&
+  edge.isVariable === true &&
+  isObjectStorage(edge.to) &&
+  edges.listFrom(from).some(({ to, isSoft }) => !isSoft && (to.kind === "database" || to.kind === "cache"));
 
 /**
  * Adds the edges that security groups allow. Where several services share the group that is admitted, and references

@@ -6,8 +6,10 @@ import { callsOthers } from "../serviceTypes.js";
 import type { Dependencies } from "./dependencies.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
-const isSecondary = ({ values }: TerraformResource): number =>
-  Number(getAttribute(values, "failover_routing_policy", "type").text === "SECONDARY");
+const CUSTOM_DOMAIN = /^aws_api_?gateway\w*_domain_name$/;
+
+const isStandby = (record: TerraformResource): boolean =>
+  getAttribute(record.values, "failover_routing_policy", "type").text === "SECONDARY" || hasNoWeight(record);
 
 const hasNoWeight = ({ values }: TerraformResource): boolean =>
   [getAttribute(values, "weighted_routing_policy", "weight"), values.get("weight")].some(({ text }) => text === "0");
@@ -33,8 +35,10 @@ export function addDnsRouting(graph: ServiceGraph, edges: Dependencies): DnsRout
   const isEmpty = (to: CloudComponent): boolean => to.kind === "front" && edges.listFrom(to).length === 0;
   const choices = [...groupBy(records, ({ values }) => values.get("name").text).values()].map((sameName) => {
     const all = sameName
-      .toSorted((a, b) => isSecondary(a) - isSecondary(b))
-      .flatMap((record) => graph.findRoutes([record], []).map(({ to, links }) => ({ record, to, at: links[0]!.at })))
+      .toSorted((a, b) => Number(isStandby(a)) - Number(isStandby(b)))
+      .flatMap((record) =>
+        graph.findRoutes([record], [CUSTOM_DOMAIN]).map(({ to, links }) => ({ record, to, at: links[0]!.at })),
+      )
       .filter(({ to }) => callsOthers(to.kind) || to.kind === "storage");
     // Route 53 uses a record of weight 0 only once health checks have failed for all others.
     const mayUseAll = sameName.every((record) => hasNoWeight(record) || isHealthChecked(record));
@@ -61,8 +65,9 @@ export function addDnsRouting(graph: ServiceGraph, edges: Dependencies): DnsRout
       isOptional: false,
       isSpot: false,
     };
-    for (const route of routes)
-      edges.add(pool, { to: route.to, at: route.at, origin: "DNS records of one name", pool });
+    const standby = routes.find((route) => route.to !== to && isStandby(route.record))?.to.service.name;
+    const origin = `DNS records of one name${standby ? `; ${standby} is the standby` : ""}`;
+    for (const route of routes) edges.add(pool, { to: route.to, at: route.at, origin, pool });
     return pool;
   });
   return { dns, idle };

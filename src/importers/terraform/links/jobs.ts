@@ -4,11 +4,13 @@ import type { ImportDiagnostics } from "../../shared/configValueReader.js";
 import { formatDistinctNames } from "../../shared/replicaZonesAndFindings.js";
 import { getResourceName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
+import type { TerraformResource } from "../parseResources.js";
 import { isLinkedStore } from "./dependencies.js";
 import { CONNECTORS } from "./linkRules.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
 const JOB = /^(?:(?:google_cloud_run_v2|azurerm_container_app|aws_glue)_job|aws_batch_job_definition)$/;
+const WORKER_POOL = "google_cloud_run_v2_worker_pool";
 const TRIGGER = /^aws_(?:cloudwatch_event_target|events_rule|scheduler_schedule)$/;
 
 const SUBSCRIPTION = /^aws_(?:lambda_event_source_mapping|s3_bucket_notification|sns_topic_subscription)$/;
@@ -34,8 +36,15 @@ export function findTriggeredFunctions(
   return new Set(components.filter((component) => component.kind === "function" && targets.has(component)));
 }
 
-/** Names the jobs, which serve no requests, and the stores that they use. */
+/** Whether `noteJobs` names a resource. */
+export const isBackgroundResource = ({ type }: TerraformResource): boolean => JOB.test(type) || type === WORKER_POOL;
+
+/** Names the jobs and worker pools, which serve no requests, and the stores that they use. */
 export function noteJobs(graph: ServiceGraph, notes: ImportDiagnostics): void {
+  for (const pool of graph.links.resources.filter(({ type, isData }) => type === WORKER_POOL && !isData)) {
+    const uses = graph.findRoutes([pool], [CONNECTORS]).map(({ to }) => to.service.name);
+    notes.backgroundWork.push({ name: pool.address.replace(/\bmodule\.|google_\w+\./g, ""), at: pool.at, uses });
+  }
   const jobs = unique(
     graph.links.resources.flatMap((resource) =>
       TRIGGER.test(resource.type)

@@ -61,6 +61,7 @@ export const REVERSED: readonly ReferencePattern[] = [
   ),
   reference("aws_ecs_service", "service_registries", "aws_service_discovery_service"),
   reference("aws_lambda_permission", "source_arn", "aws_api_?gateway\\w+"),
+  reference("aws_api_?gateway\\w+_mapping", "domain_name", "aws_api_?gateway\\w*_domain_name"),
   reference("aws_db_proxy_(?:target|default_target_group)", "db_proxy_name", "aws_db_proxy"),
   reference("\\w+_secret_version", "secret_id secret", "aws_secretsmanager_secret google_secret_manager_secret"),
   reference("aws_iam_(?:role_)?policy(?:_attachment)?", "roles?", "aws_iam_role"),
@@ -104,6 +105,7 @@ export const CONNECTORS = anyType(`aws_a?lb_target_group(?:_attachment)? aws_(?:
   aws_lambda_permission aws_route53_record aws_service_discovery_service aws_cloudfront_vpc_origin aws_db_proxy\\w*
   aws_secretsmanager_secret(?:_version)? aws_ssm_parameter template_file (?:template_)?cloudinit_config
   azurerm_key_vault_secret azurerm_(?:ms)?sql_server azurerm_network_interface(?:_\\w+_pool_association)?
+  aws_api_?gateway\\w*_domain_name azurerm_private_dns_(?:a|cname)_record
   azurerm_public_ip azurerm_private_endpoint azurerm_cdn_frontdoor_origin azurerm_traffic_manager_\\w*endpoint
   azurerm_lb_backend_address_pool_address hcloud_load_balancer_target google_compute_(?:address|forwarding_rule)
   google_compute_(?:region_)?(?:backend_(?:service|bucket)|network_endpoint_group) google_compute_(?:instance_group|target_pool)

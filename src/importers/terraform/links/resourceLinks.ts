@@ -49,6 +49,7 @@ const NAMED_TYPES: ReadonlyMap<string, RegExp> = new Map(
       /\.azurewebsites\.net/,
     aws_ssm_parameter: /param|ssm|^\S+ \//i,
     aws_secretsmanager_secret: /secret/i,
+    azurerm_key_vault_secret: /@Microsoft\.KeyVault/,
     aws_route53_record: /host|url|uri|endpoint|addr|^domain_name /i,
     aws_service_discovery_service: /host|url|uri|endpoint|addr|:\/\//i,
   }).flatMap(([types, context]) => types.split(" ").map((type) => [type, context])),
@@ -188,7 +189,11 @@ export class ResourceLinks {
     // Pipelines pass an output of one root to the variable of the same name in the next. One word may be a coincidence.
     const [, unset] = /⟦\|var\.(\w{1,80}) has no default⟧/.exec(setting.text) ?? [];
     const passed = unset?.includes("_") ? this.findOutputTargets(setting, `outputs.${unset}`, from) : [];
-    return [...marked, ...passed, ...this.findMentioned(setting, from)];
+    // A record in a private link zone has the name of the resource that it resolves to.
+    const isRecord = from.type === "azurerm_private_dns_a_record" && setting.key === "zone_name";
+    const namesakes = isRecord ? (this.byName.get(from.values.get("name").text ?? "") ?? []) : [];
+    const resolved = namesakes.filter(({ type }) => NAMED_TYPES.get(type)?.test(setting.text));
+    return [...marked, ...passed, ...resolved, ...this.findMentioned(setting, from)];
   }
 
   /** Follows an output of remote state to the other root, if only one has an output of that name. */
@@ -232,6 +237,7 @@ export class ResourceLinks {
       text,
       ...words,
       ...labels,
+      /secrets\/([\w-]+)/.exec(text)?.[1] ?? text,
       // The name of a bucket may have dots in it.
       text.split(/\.s3[.-]/)[0]!,
       ...words.filter((word) => word.split(":")[2] !== undefined).map(inArn),

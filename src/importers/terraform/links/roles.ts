@@ -65,7 +65,9 @@ export function findAuxiliaryRole({ resources, kind, service }: CloudComponent):
   if (routes[0] && routes.every((rule) => rule.get("redirect_configuration_name").text)) return "a redirect";
   if (values.get("default_url_redirect").items[0] && !values.get("path_matcher").items[0]) return "a redirect";
   // Names in the cloud often begin with the project's, so only their last word counts.
-  const lastWord = toWords(values.get("tags", "Name").text ?? values.get("bucket").text ?? "")
+  const lastWord = toWords(
+    (values.get("tags", "Name").text ?? values.get("bucket").text ?? "").replace(/⟦[^⟦⟧]*⟧/g, ""),
+  )
     .replace(/(?:-(?:server|instance|host|ec2|vm|\d+)){1,3}$/, "")
     .split("-")
     .at(-1);
@@ -131,6 +133,18 @@ export function findPublicBuckets(graph: ServiceGraph): Map<CloudComponent, Impo
     }),
   );
 }
+
+/** Finds the Azure services that have a private endpoint, and do not say that they are public as well. */
+export const findPrivateServices = (graph: ServiceGraph): Set<CloudComponent> =>
+  new Set(
+    graph.links.resources
+      .filter(({ type }) => type === "azurerm_private_endpoint")
+      .flatMap((endpoint) => graph.findRoutes([endpoint], []).map(({ to }) => to))
+      .filter(
+        ({ kind, resources }) =>
+          kind !== "front" && !isAttributeTrue(resources[0]!.values.get("public_network_access_enabled")),
+      ),
+  );
 
 /** Parts that publish their service. */
 const PUBLISHING_PARTS = /^aws_(?:lambda_function_url|s3_bucket_website_configuration)$/;

@@ -1,6 +1,7 @@
 import { getOrCompute } from "../../../kernel/memoize.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
+import { TABLE_REPLICA } from "../tableReplicas.js";
 import { PART_OF, REVERSED, type ReferencePattern } from "./linkRules.js";
 import type { ResourceLink, ResourceLinks } from "./resourceLinks.js";
 
@@ -22,6 +23,8 @@ export class ServiceGraph {
   private readonly members = new Map<CloudComponent, TerraformResource[]>();
   private readonly reversed = new Map<TerraformResource, ResourceLink[]>();
   private readonly forward = new Map<TerraformResource, readonly ResourceLink[]>();
+  /** For a global table and each of its replicas: all of them. */
+  private readonly copies = new Map<TerraformResource, TerraformResource[]>();
 
   constructor(
     components: readonly CloudComponent[],
@@ -30,6 +33,12 @@ export class ServiceGraph {
     const parts = new Map<TerraformResource, TerraformResource[]>();
     const rules = [...PART_OF, ...REVERSED];
     for (const resource of links.resources) {
+      for (const { to, path } of resource.type === TABLE_REPLICA ? links.listLinks(resource) : []) {
+        if (path[0] !== "global_table_arn") continue;
+        const copies = getOrCompute(this.copies, to, () => [to]);
+        copies.push(resource);
+        this.copies.set(resource, copies);
+      }
       if (!rules.some(({ from }) => from.test(resource.type))) continue;
       for (const link of links.listLinks(resource)) {
         if (matches(PART_OF, link)) getOrCompute(parts, link.to, () => []).push(resource);
@@ -81,7 +90,9 @@ export class ServiceGraph {
     const own = this.owners.get(start[0]!);
     for (const [resource, chain] of chains)
       for (const link of chain.length < MAX_ROUTE_LENGTH ? this.listOutgoing(resource) : []) {
-        const to = this.owners.get(link.to);
+        // A global table has one name, which in each region means the replica there.
+        const local = this.copies.get(link.to)?.find((copy) => this.owners.get(copy)?.region === own?.region);
+        const to = this.owners.get(local ?? link.to);
         if (to && to !== own && !routes.has(to)) routes.set(to, { to, links: [...chain, link] });
         if (!to && !chains.has(link.to) && through.some((type) => type.test(link.to.type)))
           chains.set(link.to, [...chain, link]);

@@ -58,7 +58,9 @@ export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] 
     const isSecretName = outer.isSecretName || SECRET_KEY.test(key);
     // A variable is either an entry of a map, or an item of a list with a name and a value.
     if (outer.isVariable) return { key: outer.key, isVariable: true, isSecretName };
-    const isInVariables = VARIABLES_KEY.test(outer.key);
+    // Modules give such lists names of their own.
+    const isInVariables =
+      VARIABLES_KEY.test(outer.key) || (/^value(?:_?from)?$/i.test(key) && /^[A-Z][A-Z\d_]+$/.test(String(name)));
     const hasName = typeof name === "string" && key.toLowerCase() !== "name";
     const own = isInVariables && hasName ? name : key;
     const isVariable = isInVariables && !VARIABLES_KEY.test(key) && (hasName || name === undefined);

@@ -48,7 +48,11 @@ export function renderTemplate(template: Value, variables: Value, scope: Scope):
   const expression = parseText(template, scope, () => scope.parser.parseTemplate(template.at!, toKnownText(template)));
   if (!expression) return deriveUnknown([variables], "a template has a syntax error");
   const map = toMap(variables);
-  return evaluate(expression, { ...scope, lookup: (name) => map.get(name) });
+  const rendered = evaluate(expression, { ...scope, lookup: (name) => map.get(name) });
+  // Once a loop or a long value has moved the lines, they are not those of the template, so the call is cited.
+  const countLines = ({ data }: Value): number => (typeof data === "string" ? data.split("\n").length : 0);
+  const hasMoved = typeof rendered.data === "string" && countLines(rendered) !== countLines(template);
+  return hasMoved && variables.at ? { ...rendered, at: variables.at } : rendered;
 }
 
 function convertJson(json: unknown, depth: number): Value {
