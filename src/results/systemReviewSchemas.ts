@@ -92,6 +92,9 @@ export const endToEndReviewSchema = z
     clustersWithoutWorkloads: stringListSchema.describe(
       "The needed Kubernetes clusters of which no workload was read. Only their nodes count toward the downtime.",
     ),
+    lacksDatabase: z
+      .boolean()
+      .describe("Whether the files show containers that users need, but no database. One elsewhere is not included."),
     singlePoints: stringListSchema.describe(
       "The needed services that one failure takes down. Incomplete if unmodeled is not empty, or a file was not read.",
     ),

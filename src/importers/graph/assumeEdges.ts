@@ -7,12 +7,14 @@ import {
   getManagedName,
   getStoreKind,
   isApplication,
+  isGateway,
   isWorker,
   listCalledServices,
   runsContainers,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
 import { findShardFronts } from "./shards.js";
+import { areCompatibleKinds } from "./storeKinds.js";
 import { anyWord, listDistinctiveWords, toWords } from "./words.js";
 
 type Service = ServiceWithConfigFormat;
@@ -29,6 +31,7 @@ export function assumeHiddenEdges(services: readonly Service[]): Service[] {
     assumeShardMembers,
     assumeOwnStores,
     assumeSoleStores,
+    assumeStoresOfHiddenAddresses,
     assumeNeighbors,
   ].reduce(
     (current, assume) => {
@@ -57,7 +60,6 @@ const listNeeds = ({ dependsOn = [] }: Service): string[] =>
   dependsOn.filter(({ isSoft }) => !isSoft).map(({ name }) => name);
 
 const FRONT_END = anyWord("front-?end front ui client (?:api-?)?gateway(?:server)?");
-const GATEWAY = anyWord("gateway(?:server)? apigateway");
 const WEB_SERVER = anyWord("web(?:app)? www nginx");
 /** What a gateway calls to find the services behind it, or to let users in. */
 const PLUMBING = anyWord("registry eureka(?:server)? discovery naming config(?:server)? consul nacos keycloak");
@@ -67,22 +69,30 @@ const BACK_END = anyWord("back-?end api server");
 function assumeBackends(services: readonly Service[]): AssumedEdge[] {
   const applications = services.filter((service) => service.format === "Kubernetes" && isApplication(service));
   const names = new Set(applications.map(({ name }) => name));
-  const exposed = applications.filter(({ exposedBy }) => exposedBy);
+  const called = new Set(applications.flatMap(listCalledServices));
+  const published = applications.filter(({ exposedBy }) => exposedBy);
+  // If the files expose nothing, users come through the gateway, or through a user interface beside it.
+  const hasGateway = applications.some(({ name }) => isGateway(name) && !called.has(name));
+  const exposed =
+    published[0] || !hasGateway
+      ? published
+      : applications.filter(({ name }) => !called.has(name) && (isGateway(name) || FRONT_END.test(toWords(name))));
   const isSilent = (service: Service): boolean =>
     !BACK_END.test(toWords(service.name).replace(/api-?gateway|gateway-server/, "")) &&
     listNeeds(service).every((name) => !names.has(name) || PLUMBING.test(toWords(name)));
   if (exposed.length > MAX_ASSUMED_CALLERS || !exposed.every(isSilent)) return [];
-  const called = new Set(applications.flatMap(listCalledServices));
   const backends = applications.filter(
     (service) =>
-      service.isBackground === false && !service.exposedBy && !called.has(service.name) && !isWorker(service),
+      service.isBackground === false && !exposed.includes(service) && !called.has(service.name) && !isWorker(service),
   );
   // Beside a gateway, a user interface does not call the back ends itself.
-  const gateways = exposed.filter(({ name }) => GATEWAY.test(toWords(name)));
+  const gateways = exposed.filter(({ name }) => isGateway(name));
   return (gateways[0] ? gateways : exposed).flatMap((front) => {
     // A `web` beside one or two other Services is usually the application itself.
     const isFrontEnd =
-      FRONT_END.test(toWords(front.name)) || (WEB_SERVER.test(toWords(front.name)) && backends.length > 2);
+      FRONT_END.test(toWords(front.name)) ||
+      isGateway(front.name) ||
+      (WEB_SERVER.test(toWords(front.name)) && backends.length > 2);
     const isOwnBackEnd = ({ name }: Service): boolean =>
       listNeeds(front).length === 0 && /^(?:back-?end|api)$/.test(listDistinctiveWords(name).at(-1) ?? "");
     return backends
@@ -135,7 +145,7 @@ function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
     const fronts = neighbors.filter((service) => entries.has(service.name) && isApplication(service));
     if (!network || fronts.length > MAX_ASSUMED_CALLERS) return [];
     const backends = fronts.filter(({ name }) => !FRONT_END.test(toWords(name)));
-    const gateways = fronts.filter(({ name }) => GATEWAY.test(toWords(name)));
+    const gateways = fronts.filter(({ name }) => isGateway(name));
     const isCompose = network.startsWith("Compose");
     const where = isCompose ? "Compose project" : "namespace";
     const isServer = (service: Service): boolean =>
@@ -163,6 +173,23 @@ function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
         }),
       );
   });
+}
+
+/** An address that the files do not hold means the only store of its kind in the namespace that has no known user. */
+function assumeStoresOfHiddenAddresses(services: readonly Service[]): AssumedEdge[] {
+  const unused = groupBy(listUnusedStores(services), ({ network }) => network);
+  const hidden = new Map(
+    services.flatMap((one) => (one.format === "" && one.name === one.engine ? [[one.name, getStoreKind(one)!]] : [])),
+  );
+  return services.filter(isApplication).flatMap((caller) =>
+    listNeeds(caller).flatMap((name): AssumedEdge[] => {
+      const kind = hidden.get(name);
+      const [store, other] = ((kind && caller.network && unused.get(caller.network)) || []).filter((one) =>
+        areCompatibleKinds(kind!, getStoreKind(one)!),
+      );
+      return store && !other ? [[caller, store, `it is the only ${name} without a known user`]] : [];
+    }),
+  );
 }
 
 /** Lists what is called by something other than admin tools, exporters and backups. */

@@ -5,6 +5,7 @@ import {
   hasWorkerName,
   isApplication,
   isWorker,
+  listCalledServices,
   listTargets,
   runsContainers,
   type ServiceWithConfigFormat,
@@ -20,8 +21,18 @@ export function listBackgroundWorkers(
     entryPoints.map(({ name }) => name),
   );
   const stores = new Set(services.filter(getStoreKind).map(({ name }) => name));
+  const brokers = new Set(
+    services.filter((service) => getStoreKind(service)?.family === "message broker").map(({ name }) => name),
+  );
+  // A consumer may have a Service for its health checks or its administration.
+  const isConsumer = (service: ServiceWithConfigFormat): boolean =>
+    runsContainers(service.format) &&
+    !service.exposedBy &&
+    listCalledServices(service).some((name) => brokers.has(name));
   return services
-    .filter((service) => !needed.has(service.name) && isApplication(service) && isWorker(service))
+    .filter(
+      (service) => !needed.has(service.name) && isApplication(service) && (isWorker(service) || isConsumer(service)),
+    )
     .flatMap(({ name, at, format, dependsOn = [] }) => {
       const uses = dependsOn.filter(({ kind, isSoft }) => !kind && !isSoft).flatMap(listTargets);
       // A machine named `worker` may be a node, and a pod without a Service may be a tunnel or a controller.

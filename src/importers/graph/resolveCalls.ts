@@ -237,7 +237,9 @@ function resolveCallsOfService(
     }
     // A store's other addresses are its own or its peers'.
     const isOwnBusiness = ownKind && (kind?.family !== "coordinator" || ownKind.family === "coordinator");
-    const isCovered = !host && kind && [...reached].some((other) => areCompatibleKinds(kind, other));
+    const isSameStore = (other: StoreKind): boolean =>
+      other === kind || (areCompatibleKinds(kind!, other) && !SPECIAL_PURPOSE_STORE.test(kind!.name + other.name));
+    const isCovered = !host && kind && [...reached].some(isSameStore);
     if (setting && !isOwnBusiness && !isCovered) unlinked.set(setting, { at, origin: setting });
     const isTool = !kind && host !== undefined && classifyAuxiliaryRole({ name: getServiceLabel(host) });
     if (isSoft || isTool || caller.auxiliaryRole || isOwnBusiness || isCovered || (host && isUncertain)) continue;

@@ -64,6 +64,12 @@ export const isApplication = (service: ServiceWithConfigFormat): boolean =>
   !getStoreKind(service) &&
   !isInfrastructure(service);
 
+const GATEWAY = anyWord("gateway(?:server)? apigateway ^(?:kong|apisix|krakend|tyk|envoy)(?:-proxy|-deployment)?$");
+
+/** Whether a name is that of an API gateway. A gateway to payments or SMS is a client of a provider, and routes nothing. */
+export const isGateway = (name: string): boolean =>
+  GATEWAY.test(toWords(name)) && !/(?:payments?|sms|mail|push)-gateway/.test(toWords(name));
+
 const WORKER = anyWord(
   "workers? consumers? cron(?:job)? scheduler celery sidekiq beat jobs? migrat(?:or|ions?) housekeep(?:er|ing)",
 );

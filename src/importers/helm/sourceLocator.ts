@@ -87,9 +87,11 @@ export class SourceLocator {
       const templateLine = aligned[line - 1] ?? 1;
       const written = template?.lines[templateLine - 1] ?? "";
       const path = /\.Values\.([\w.]+)/.exec(written)?.[1];
-      const paths = path ? [path] : text.startsWith("  replicas:") && written !== text ? USUAL_REPLICA_KEYS : [];
-      const setting = paths.map((one) => findValue(scope.values, one)).find((node) => node?.text === value);
-      if (setting) this.settingKeys.set(setting.at, setting.key);
+      const isCount = text.startsWith("  replicas:") && written !== text;
+      const paths = [...(path ? [path] : []), ...(isCount ? listReplicaKeys(template?.lines ?? [], templateLine) : [])];
+      const key = paths.find((one) => findValue(scope.values, one)?.text === value);
+      const setting = key === undefined ? undefined : findValue(scope.values, key);
+      if (setting) this.settingKeys.set(setting.at, key!);
       return setting?.at ?? (file ? { file, line: templateLine } : scope.at);
     };
   }
@@ -115,8 +117,23 @@ export class SourceLocator {
   }
 }
 
-/** Where to look for a replica count if the template does not show it. */
-const USUAL_REPLICA_KEYS = ["replicaCount", "replicas"];
+/** How many lines around `replicas:` are searched for the value that sets it. */
+const REPLICA_SEARCH_LINES = 40;
+
+/**
+ * Lists the values that may set a replica count if its line does not read one directly, the likeliest first: one that is
+ * passed to a helper nearby, one below the value of an enclosing `with` or of a variable, and the usual ones.
+ */
+function listReplicaKeys(lines: readonly string[], line: number): string[] {
+  const listPaths = (part: readonly string[]): string[] =>
+    part.flatMap((text) => [...text.matchAll(/\.Values\.([\w.]+)/g)].map(([, path]) => path!));
+  const before = listPaths(lines.slice(Math.max(0, line - REPLICA_SEARCH_LINES), line)).reverse();
+  const leaf = /\.(replica\w*)/i.exec(lines[line - 1] ?? "")?.[1];
+  const nearby = leaf
+    ? before.map((path) => `${path}.${leaf}`)
+    : [...listPaths(lines.slice(line, line + REPLICA_SEARCH_LINES)), ...before];
+  return [...nearby.filter((path) => /(?:^|\.)replica(?:s|_?count)$/i.test(path)), "replicaCount", "replicas"];
+}
 
 const findValue = (values: readonly YamlConfigNode[], path: string): YamlConfigNode | undefined =>
   values.map((node) => node.get(...path.split(".", 50))).find(({ exists }) => exists);

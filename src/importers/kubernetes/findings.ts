@@ -26,8 +26,10 @@ export const listKubernetesWorkloadFindings = (workload: PlacedWorkload): Config
   flattenAndDropFalsy<ConfigFinding>(
     checkSchedulable(workload) || checkHeadroom(workload),
     checkBudgetBlocksDrain(workload),
-    checkPersistence(workload),
-    checkSingleHost(workload) || checkSinglePod(workload) || checkSpreadSelector(workload) || checkSpread(workload),
+    checkPersistence(workload) || checkLocalState(workload),
+    moveStateFirst(workload, checkSingleHost(workload) || checkSinglePod(workload)) ||
+      checkSpreadSelector(workload) ||
+      checkSpread(workload),
     checkZones(workload),
     checkStuckOnLostNode(workload),
     checkProbes(workload),
@@ -150,6 +152,45 @@ function checkPersistence(workload: PlacedWorkload): MaybeFinding {
       change: "Use a PersistentVolumeClaim whose storage class provides network or replicated disks.",
     }
   );
+}
+
+function checkLocalState({ name, manifest, pod, software, localState, replicas }: PlacedWorkload): MaybeFinding {
+  if (!localState || software.product) return false;
+  const base = { code: "data-not-kept", severity: "warning", at: localState.at } as const;
+  // Several pods with an emptyDir each do not rely on its files.
+  if (localState.kind === "emptyDir")
+    return (
+      replicas.value === 1 && {
+        ...base,
+        text: `${name} has its data folder on an emptyDir, so the files in it are lost when the pod is replaced.`,
+        change: "Mount a PersistentVolumeClaim, unless it can rebuild these files.",
+      }
+    );
+  return (
+    !manifest.spec.get("volumeClaimTemplates").exists &&
+    listDataVolumes(pod).length === 0 && {
+      ...base,
+      text: `${name} uses SQLite and has no persistent volume, so its database and files are lost when the pod is replaced.`,
+      change: "Mount a PersistentVolumeClaim, or use a database server.",
+    }
+  );
+}
+
+/** Puts before the advice to run more pods what must come first, so that they do not each have their own data. */
+function moveStateFirst({ localState, software, service }: PlacedWorkload, finding: MaybeFinding): MaybeFinding {
+  if (!finding || !localState || software.product) return finding;
+  const isStateless = service.fields.state?.value === "stateless";
+  const files = "its files to object storage or a `ReadWriteMany` volume";
+  if (localState.kind === "emptyDir" && !isStateless) return finding;
+  const state =
+    localState.kind === "SQLite"
+      ? `its SQLite database to a database server${isStateless ? `, and ${files}` : ""}`
+      : files;
+  const next = finding.change.replace(
+    /^(?:(If)|.)/,
+    (start, condition) => (condition ? ", " : " ") + start.toLowerCase(),
+  );
+  return { ...finding, change: `More pods would each have their own data. First move ${state}. Then${next}` };
 }
 
 const SPREAD = `Add \`topologySpreadConstraints\` with \`maxSkew: 1\`, \`topologyKey: ${HOSTNAME_LABEL_KEY}\`, \`whenUnsatisfiable: DoNotSchedule\` and a \`labelSelector\` for these pods.`;

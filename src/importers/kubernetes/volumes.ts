@@ -1,5 +1,6 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { SCRATCH_FOLDER } from "./localState.js";
 import { type KubernetesManifest, listSameNamespaceManifests } from "./manifests.js";
 
 /** A volume that only one node can mount at a time. */
@@ -30,7 +31,7 @@ export function listDataVolumes(pod: YamlConfigNode): YamlConfigNode[] {
     const path = volume.get("hostPath", "path").text?.slice(0, 200);
     return path === undefined
       ? !EPHEMERAL_VOLUMES.some((key) => volume.get(key).exists)
-      : !SYSTEM_PATH.test(path) && !readOnly.has(volume.get("name").text ?? "");
+      : !SYSTEM_PATH.test(path) && !SCRATCH_FOLDER.test(path) && !readOnly.has(volume.get("name").text ?? "");
   });
 }
 
@@ -39,6 +40,7 @@ export function findVolume(
   manifest: KubernetesManifest,
   pod: YamlConfigNode,
   all: readonly KubernetesManifest[],
+  replicas: number,
 ): Volume | undefined {
   const list = (kind: string) => listSameNamespaceManifests(manifest, all, kind);
   const claimed = (
@@ -57,13 +59,12 @@ export function findVolume(
       ?.tree.get("provisioner").text;
     return [{ at, isShared, isLocal: LOCAL_STORAGE.test(`${className} ${provisioner}`) }];
   };
-  const isSingle = (manifest.spec.get("replicas").text ?? "1") === "1";
   const named = listDataVolumes(pod).flatMap((volume): Volume[] => {
     const [name, hostPath] = [volume.get("persistentVolumeClaim", "claimName"), volume.get("hostPath")];
     const claim = list("PersistentVolumeClaim").find((manifest) => manifest.name === name.text);
     if (claim) return claimed(claim, name.at, true);
     // Several pods that use a claim missing from the files, or a folder of their node, are not tied to one node.
-    if (!isSingle || manifest.kind === "DaemonSet") return [];
+    if (replicas !== 1 || manifest.kind === "DaemonSet") return [];
     if (hostPath.exists) return [{ at: hostPath.at, isShared: false, isLocal: true, hostPath: hostPath.at }];
     const isDisk = name.exists || DISKS.some((key) => volume.get(key).exists);
     return isDisk ? [{ at: volume.at, isShared: false, isLocal: false }] : [];

@@ -4,6 +4,7 @@ import { groupBy, sumBy } from "../../kernel/collections.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedValueWithOrigin } from "../shared/importedService.js";
+import { findLocalState, type LocalState } from "./localState.js";
 import {
   type CpuMemoryAmounts,
   createCpuMemoryAmounts,
@@ -31,6 +32,7 @@ export interface KubernetesWorkload {
   readonly requests: CpuMemoryAmounts;
   readonly budgets: readonly DisruptionBudget[];
   readonly volume: Volume | undefined;
+  readonly localState?: LocalState | undefined;
   /** The node of each pod, if the pods are listed. */
   readonly runsOn: readonly string[];
 }
@@ -97,7 +99,8 @@ export function parseKubernetesWorkloads(
         .flatMap((budget) =>
           parseBudget(budget, scale.replicas.value, countOtherPods(budget, manifest, owners, all, notes), notes),
         ),
-      volume: findVolume(manifest, pod, all),
+      volume: findVolume(manifest, pod, all, scale.replicas.value),
+      localState: findLocalState(manifest, pod, all),
       runsOn: listSameNamespaceManifests(manifest, all, "Pod")
         .filter(
           (one) =>

@@ -24,6 +24,10 @@ interface TreeNode {
   readonly children: TreeNode[];
 }
 
+/** Whether an entry point is probably not for the public, and so is drawn after the others. */
+const isInternal = ({ evidence }: EndToEndReview["entryPoints"][number]): boolean =>
+  /\b(?:internal|private|admin)\b|^NodePort|^no other service/.test(evidence);
+
 /**
  * Arranges the graph as requests travel: a proxy stands in front of the entry points that need it, and the host of all
  * containers stands once, at the end.
@@ -32,13 +36,15 @@ function arrangeForReading({ entryPoints, dependencies }: EndToEndReview) {
   const outgoing = groupBy(dependencies, ({ from }) => from);
   const routes = new Set<Edge>();
   const reversed: Edge[] = [];
-  const fronts = entryPoints.map((entry) => {
-    const route = outgoing.get(entry.name)?.find(({ kind, hard }) => hard && kind === "proxy");
-    if (!route) return entry;
-    routes.add(route);
-    reversed.push({ ...route, from: route.to, to: route.from, fallbacks: [], evidence: entry.evidence });
-    return { ...entry, name: route.to, evidence: "receives users' requests" };
-  });
+  const fronts = entryPoints
+    .toSorted((a, b) => Number(isInternal(a)) - Number(isInternal(b)))
+    .map((entry) => {
+      const route = outgoing.get(entry.name)?.find(({ kind, hard }) => hard && kind === "proxy");
+      if (!route) return entry;
+      routes.add(route);
+      reversed.push({ ...route, from: route.to, to: route.from, fallbacks: [], evidence: entry.evidence });
+      return { ...entry, name: route.to, evidence: "receives users' requests" };
+    });
   const edges = [...reversed, ...dependencies.filter((edge) => !routes.has(edge) && edge.kind !== "host")];
   return {
     fronts: [...groupBy(fronts, ({ name }) => name).values()].map(([first]) => first),

@@ -165,6 +165,11 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
           warning(`${formatDistinctNames(unmodeled.map(({ name }) => name))} (needed; ${adviseOnUnmodeled(review)})`),
       ),
       ...row(
+        "Database",
+        endToEnd.lacksDatabase &&
+          warning("hasim found no database server that the application uses; one that runs elsewhere is not counted"),
+      ),
+      ...row(
         "Not read",
         unread.length > 0 &&
           warning(

@@ -11,7 +11,8 @@ export const groupAlikeFindings = (
   // Two findings about one service differ in more than their place, so each gets its own group.
   return [
     ...groupBy(findings, ({ code, severity, change, service, file }) => {
-      const key = JSON.stringify([code, severity, change]);
+      // A chart has a replica count for each component, such as `api.replicas`.
+      const key = JSON.stringify([code, severity, change.replace(/`[\w.]+\.(?=replica\w*:)/i, "`")]);
       const occurrence = seen.get(key + (service || file)) ?? 0;
       seen.set(key + (service || file), occurrence + 1);
       return service ? key + occurrence : key + file + occurrence;

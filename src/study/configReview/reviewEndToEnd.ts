@@ -1,9 +1,12 @@
 import { RUNS_ON_CLUSTER } from "../../importers/graph/clusterEdges.js";
+import { UNKNOWN_SETTINGS } from "../../importers/graph/kubernetes/connectServices.js";
 import {
   createModeledServiceResolver,
   listNeededUnmodeledServices,
   listServicesThatUsersNeed,
 } from "../../importers/graph/modeledSystem.js";
+import { getStoreKind, listCalledServices } from "../../importers/graph/serviceTraits.js";
+import { findStoreKind } from "../../importers/graph/storeKinds.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
 import { listImportedPools } from "../../importers/pooledServices.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
@@ -91,6 +94,7 @@ export function reviewEndToEnd(
     clustersWithoutWorkloads: system.services
       .filter(({ name, kubernetesNodes }) => kubernetesNodes && needed.has(name) && !withPods.has(name))
       .map(({ name }) => name),
+    lacksDatabase: "repository" in system && lacksDatabase(system, needed),
     singlePoints: listSinglePoints(system),
     unmodeled: listNeededUnmodeledServices(system).map(({ name, summary, at }) => ({
       name,
@@ -98,6 +102,21 @@ export function reviewEndToEnd(
       ...at,
     })),
   };
+}
+
+/** Whether containers use no data store at all, or only caches and brokers while some of their settings are unknown. */
+function lacksDatabase({ services, unmodeled }: ImportedSystem, needed: ReadonlySet<string>): boolean {
+  const used = [...services, ...unmodeled].filter(({ name }) => needed.has(name));
+  const drawn = new Set([...needed, ...used.flatMap(listCalledServices)]);
+  const families = [...services, ...unmodeled]
+    .filter(({ name }) => drawn.has(name))
+    .flatMap(
+      (one) => (getStoreKind({ format: "Kubernetes", ...one }) ?? (one.stub && findStoreKind(one.name)))?.family ?? [],
+    );
+  const isHidden = used.some(({ otherUses = [] }) =>
+    otherUses.some(({ origin }) => origin.startsWith(UNKNOWN_SETTINGS)),
+  );
+  return used.some(({ network }) => network) && (isHidden ? !families.includes("database") : families.length === 0);
 }
 
 /** The findings which say that one failure takes a service down. */

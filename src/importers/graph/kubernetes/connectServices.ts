@@ -11,15 +11,20 @@ import {
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import { classifyAuxiliaryRole, findIngressControllerKind } from "../auxiliaryRoles.js";
 import { formatIngressHost, getServiceLabel } from "../hostNames.js";
+import { isGateway } from "../serviceTraits.js";
 import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../storeKinds.js";
 import { listDistinctiveWords, toWords } from "../words.js";
 import { indexConfigSources } from "./configSources.js";
 import { isFileServer, listFileServerEdges } from "./fileServers.js";
+import { listRouteConfigMaps } from "./gatewayRoutes.js";
 import { NamespacedIndex } from "./namespacedIndex.js";
-import { type ConfigReference, type PodAddress, PodAddressReader } from "./podAddresses.js";
+import { type ConfigReference, hasUnknownVariables, type PodAddress, PodAddressReader } from "./podAddresses.js";
 import { getTargetNamespace, searchReleaseValues } from "./releaseValues.js";
-import { type ExternalRoute, listExternalRoutes } from "./routes.js";
+import { type ExternalRoute, listExternalRoutes, listPublishedHosts } from "./routes.js";
 import { isService, SECONDARY_TRACK, ServiceDirectory } from "./serviceDirectory.js";
+
+/** Begins the entry in `otherUses` for a ConfigMap or Secret whose keys are not in the files. */
+export const UNKNOWN_SETTINGS = "unknown settings in";
 
 type Exposure = ImportEvidence &
   Partial<Pick<ExternalRoute, "controller">> & {
@@ -72,6 +77,10 @@ export function connectKubernetesServices(
   const mounts = new Map(allWorkloads.map((one) => [one.name, listFileServerEdges(one, fileServers, manifests)]));
   const mounted = new Set([...mounts.values()].flat().map(({ name }) => name));
 
+  const publishedHosts = new Set(listPublishedHosts(manifests));
+  // Charts give their Ingress a host such as `shop.local`, and use it in URLs even while the Ingress is off.
+  const isOwnHost = ({ host = "", port, store }: CalledAddress): boolean =>
+    !store && (publishedHosts.has(host) || (!port && /^[\w-]+\.local$/.test(host)));
   const resolve = (
     addresses: readonly PodAddress[],
     references: readonly Pick<ConfigReference, "label" | "at" | "origin">[],
@@ -100,6 +109,7 @@ export function connectKubernetesServices(
         name && (reference?.label.includes(` ${name}`) || call.at.file === workloads.get(name)?.at.file);
       const { at } = (isCallees && reference) || call;
       if (name) edges.push({ name, at, origin, isSoft, importedFrom, ...(fallbacks[0] && { fallbacks }) });
+      else if (isOwnHost(call)) calls.push({ ...call, isUncertain: true });
       else if (!target?.names[0])
         calls.push(target?.service ? throughService(call, target.host, target.service) : call);
     }
@@ -108,10 +118,22 @@ export function connectKubernetesServices(
         edges.push({ name, at, origin });
     return { edges, calls };
   };
+  const leadsToApplication = ({ name, isSoft }: ImportedDependency): boolean =>
+    !isSoft && workloads.has(name) && !inferEngine(workloads.get(name)!);
+  const findRoutes = (workload: ResolvedWorkload): ImportedDependency[] => {
+    const { namespace } = workload.manifest;
+    const addresses = listRouteConfigMaps(workload, manifests).flatMap((name) => reader.readConfigMap(namespace, name));
+    return resolve(addresses, [], namespace).edges.filter(
+      (edge) => edge.name !== workload.name && leadsToApplication(edge),
+    );
+  };
+  const hasRoutes = [...exposures.values()].some(({ controller }) => controller);
   const connect = (service: ImportedService, workload: ResolvedWorkload): ImportedService => {
     const clues = { ...workload.manifest, image: workload.container.get("image").text };
     const controller = findIngressControllerKind(clues);
-    if (controller) return { ...service, aliases: [formatIngressHost(controller), formatIngressHost()] };
+    // Traefik also takes its routes from a file.
+    if (controller && (hasRoutes || findRoutes(workload).length === 0))
+      return { ...service, aliases: [formatIngressHost(controller), formatIngressHost()] };
     const found = unique([workload, ...(workload.store?.members ?? [])]).map((part) => reader.read(part));
     const references = found.flatMap(({ references }) => references);
     const { edges, calls } = resolve(
@@ -119,6 +141,15 @@ export function connectKubernetesServices(
       references,
       workload.manifest.namespace,
     );
+    const isRouted = (): boolean => edges.some((edge) => edge.name !== service.name && leadsToApplication(edge));
+    if (!isRouted() && !inferEngine(workload)) edges.push(...findRoutes(workload));
+    const gaps = references
+      .filter(
+        (one) => !one.isOptional && (hasUnknownVariables(one) || (!one.source && one.origin.startsWith("ConfigMap"))),
+      )
+      .map(({ at, label }) => ({ at, origin: `${UNKNOWN_SETTINGS} ${label}` }));
+    if (!isRouted() && isGateway(service.name) && !inferEngine(workload))
+      gaps.push({ at: service.at, origin: "its routes, which hasim did not find" });
     const exposure = exposures.get(service.name);
     const auxiliaryRole = mounted.has(service.name)
       ? undefined
@@ -132,6 +163,7 @@ export function connectKubernetesServices(
         // A store's route is for its administrators. Applications reach it directly.
         ...(workload.software.hasData ? [] : callIngressController(exposure)),
       ],
+      otherUses: [...(service.otherUses ?? []), ...gaps],
       exposedBy: exposure && { at: exposure.at, origin: exposure.origin },
       auxiliaryRole,
       engine: service.engine ?? (auxiliaryRole ? undefined : inferEngine(workload)),

@@ -1,6 +1,7 @@
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import type { KubernetesWorkload } from "../../kubernetes/workloads.js";
+import { classifyContainerImage } from "../../shared/classifyContainerImage.js";
 import { isFeatureDisabled } from "../../shared/disabledFeatures.js";
 import type { CalledAddress, ImportEvidence } from "../../shared/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
@@ -12,7 +13,7 @@ import {
   MAX_ADDRESS_VALUE_LENGTH,
 } from "../addresses.js";
 import { classifyAuxiliaryRole } from "../auxiliaryRoles.js";
-import { findStoreKind } from "../storeKinds.js";
+import { areCompatibleKinds, findStoreKind } from "../storeKinds.js";
 import type { ConfigEntry, ConfigSource } from "./configSources.js";
 import type { NamespacedIndex } from "./namespacedIndex.js";
 
@@ -44,6 +45,22 @@ interface Variable {
 const VARIABLE_REFERENCE = /\$\((\w{1,100})\)|\$\{([\w.]{1,100})(?::-?([^${}\n]{0,500}))?\}|\$([A-Z_][A-Z\d_]{0,100})/g;
 const MAX_SUBSTITUTED_LENGTH = 500;
 const MESH_SIDECAR = /^(?:istio|linkerd)-(?:proxy|init)$/;
+
+const LOOPBACK = /(?<=^|[/@=,])(?:localhost|127\.0\.0\.1)(?=$|[:/,;?])/g;
+const FORWARDER = /proxy|bouncer|pool|pgcat|tunnel|envoy|router/;
+
+/** Whether a container of a pod is a store of this kind, or may forward connections to one. */
+const mayServeLocally = (pod: YamlConfigNode, store: string): boolean =>
+  pod.get("hostNetwork").text === "true" ||
+  [
+    ...pod.get("containers").items,
+    ...pod.get("initContainers").items.filter((one) => one.get("restartPolicy").text === "Always"),
+  ].some((container, i) => {
+    const image = classifyContainerImage(container.get("image").text).name;
+    const clue = i === 0 ? image : `${image} ${container.get("name").text}`;
+    const kind = findStoreKind(clue);
+    return kind ? areCompatibleKinds(kind, findStoreKind(store)!) : i > 0 && FORWARDER.test(clue);
+  });
 
 /** Substitutes variables, except passwords: their special characters could pass for the end of a URL's user part. */
 function expand(text: string, variables: ReadonlyMap<string, Variable>): string {
@@ -100,7 +117,10 @@ export class PodAddressReader {
         ...[...variables.values()].flatMap((variable) =>
           variable.isFromPod || isFeatureDisabled(variable.name, variables)
             ? []
-            : this.searchVariable(variable, variables),
+            : [
+                ...doubtIfUndefined(this.searchVariable(variable, variables), variable, variables, references),
+                ...this.searchPlaceholder(variable, variables).filter(({ store }) => !mayServeLocally(pod, store!)),
+              ],
         ),
         ...findAddressesInCommand(
           ["command", "args"]
@@ -121,6 +141,22 @@ export class PodAddressReader {
       );
     });
     return { calls: [...inContainers, ...inVolumes], references };
+  }
+
+  /** Finds the addresses in the files of a ConfigMap that no pod needs to mount. */
+  readConfigMap(namespace: string | undefined, name: string): CalledAddress[] {
+    return [...(this.sources.get(namespace, `ConfigMap ${name}`)[0]?.entries.values() ?? [])].flatMap((entry) =>
+      this.search(entry, entry.key, entry.text),
+    );
+  }
+
+  /** Finds the stores that a variable places on localhost. Without a sidecar, the real host is set at deployment. */
+  private searchPlaceholder(variable: Variable, variables: ReadonlyMap<string, Variable>): PodAddress[] {
+    const text = variable.text?.replace(LOOPBACK, "$$host");
+    if (text === variable.text || text!.includes("\n")) return [];
+    return this.searchVariable({ ...variable, text }, variables)
+      .filter(({ host, store, isUncertain }) => !host && store && !isUncertain)
+      .map((call) => ({ ...call, origin: call.origin.replace(/^\S+/, "$& with localhost as a placeholder") }));
   }
 
   private searchVariable(
@@ -175,6 +211,27 @@ export class PodAddressReader {
       : run();
   }
 }
+
+/**
+ * Kubernetes leaves `$(NAME)` as it is if the container has no such variable, so the address leads nowhere. Charts emit
+ * such addresses for features that are off.
+ */
+function doubtIfUndefined(
+  calls: readonly PodAddress[],
+  { name, text = "" }: Variable,
+  variables: ReadonlyMap<string, Variable>,
+  references: readonly ConfigReference[],
+): readonly PodAddress[] {
+  const host = /(?:^|\/\/|@)\$\((\w{1,100})\)(?!.*@)/.exec(text.slice(0, MAX_ADDRESS_VALUE_LENGTH))?.[1];
+  if (!host || variables.has(host) || references.some(hasUnknownVariables)) return calls;
+  return calls.map((call) =>
+    call.host ? call : { ...call, isUncertain: true, setting: `${name} with an undefined host` },
+  );
+}
+
+/** Whether a pod imports variables whose names the files do not show. */
+export const hasUnknownVariables = ({ isImported, source }: ConfigReference): boolean =>
+  isImported && !source?.isComplete;
 
 /** Returns whichever of a ConfigMap and a Secret a mapping refers to under these keys. */
 const listByKind = (tree: YamlConfigNode, configMapKey: string, secretKey: string) =>

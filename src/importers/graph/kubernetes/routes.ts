@@ -69,6 +69,13 @@ const isServingBackend = (backend: YamlConfigNode): boolean =>
   backend.get("weight").text !== "0" &&
   ![backend.get("port", "name").text, backend.get("servicePort").text].includes("use-annotation");
 
+/** Lists the host names under which routes publish the cluster's own services. */
+export const listPublishedHosts = (manifests: readonly KubernetesManifest[]): string[] =>
+  manifests
+    .filter((manifest) => /^(?:Ingress|(?:HTTP|GRPC)?Route)$/.test(manifest.kind))
+    .flatMap(({ spec }) => ["rules.*.host", "hostnames.*", "host"].flatMap((path) => select(spec, path)))
+    .flatMap(({ text }) => text?.toLowerCase() ?? []);
+
 /** Lists the backends of Ingresses, of Gateway API routes, and of Istio's, Traefik's, Contour's, OpenShift's and AWS's routes. */
 export function listExternalRoutes(manifests: readonly KubernetesManifest[]): ExternalRoute[] {
   const gatewayClasses = new Map(

@@ -1,0 +1,47 @@
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { type KubernetesManifest, listSameNamespaceManifests } from "./manifests.js";
+
+/** Data that an application keeps in its own pod, and that a second pod would not see. */
+export interface LocalState {
+  readonly kind: "SQLite" | "emptyDir";
+  readonly at: SourceLocation;
+}
+
+const DATA_FOLDER = /\/(?:data|uploads?|storage|media)\/?$/;
+export const SCRATCH_FOLDER = /(?:\b|_)(?:te?mp|cache|scratch|static|assets)(?:\b|_)/;
+
+/** Finds a SQLite database in the variables of a pod's main container, or else a data folder on an emptyDir. */
+export function findLocalState(
+  manifest: KubernetesManifest,
+  pod: YamlConfigNode,
+  all: readonly KubernetesManifest[],
+): LocalState | undefined {
+  const [main, ...others] = [...pod.get("containers").items, ...pod.get("initContainers").items];
+  const imported = main!.get("envFrom").items.flatMap((item) => {
+    const name = item.get("configMapRef", "name").text;
+    const source = name && listSameNamespaceManifests(manifest, all, "ConfigMap").find((one) => one.name === name);
+    return source ? source.tree.get("data").entries : [];
+  });
+  const own = main!.get("env").items.map((item) => item.get("value").withKey(item.get("name").text ?? ""));
+  const variables = [...new Map([...imported, ...own].map((one) => [one.key, one])).values()];
+  const setting = variables.find(({ key, text = "" }) =>
+    /sqlite/i.test(key) ? !/^(?:|false|no|off|0)$/i.test(text) : /^(?:jdbc:)?sqlite|\.sqlite3?$/i.test(text),
+  );
+  // Charts often leave the path of the SQLite file set when another database is selected.
+  const hasServer = variables.some(
+    ({ key, text = "" }) => /db|database/i.test(key) && /^(?:jdbc:)?(?:postgres|pgsql|mysql|mariadb)/i.test(text),
+  );
+  if (setting && !hasServer && !setting.text?.includes(":memory:")) return { kind: "SQLite", at: setting.at };
+  // What another container mounts too is handed over between them, and is filled again at every start.
+  const listMounts = (container: YamlConfigNode) => container.get("volumeMounts").items;
+  const shared = new Set(others.flatMap(listMounts).map((mount) => mount.get("name").text));
+  const names = listMounts(main!).flatMap((mount) => {
+    const [name, path = ""] = [mount.get("name").text, mount.get("mountPath").text];
+    return DATA_FOLDER.test(path) && !SCRATCH_FOLDER.test(`${name} ${path}`) && !shared.has(name) ? [name] : [];
+  });
+  const volume = pod
+    .get("volumes")
+    .items.find((one) => one.get("emptyDir").exists && names.includes(one.get("name").text));
+  return volume && { kind: "emptyDir", at: volume.get("emptyDir").at };
+}
