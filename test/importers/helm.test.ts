@@ -111,6 +111,22 @@ describe.skipIf(!isInstalled("helm"))("with the real helm", () => {
     expect(container!.get("image").at).toEqual({ file: "shop/templates/deployment.yaml", line: 16 });
   });
 
+  it.each([
+    '{{- include "count" .Values.api.replicacount | nindent 2 }}',
+    "{{- with .Values.api }}\n  replicas: {{ .replicacount }}\n  {{- end }}",
+  ])("finds the value behind the replica count in %j", (count) => {
+    const { find } = render({
+      ...SHOP,
+      "shop/values-prod.yaml": "web: {replicacount: 1}\napi: {replicacount: 1}\n",
+      "shop/templates/_helpers.tpl": '{{- define "count" -}}replicas: {{ . }}{{- end }}',
+      "shop/templates/deployment.yaml": TEMPLATE.replace("replicas: {{ .Values.replicaCount }}", count),
+    });
+    expect(find("Deployment shop-shop").get("spec", "replicas")).toMatchObject({
+      key: "api.replicacount",
+      at: { file: "shop/values-prod.yaml", line: 2 },
+    });
+  });
+
   it("reports where rendering fails without quoting Helm's message", () => {
     const error = catchUnparsable(() =>
       render({

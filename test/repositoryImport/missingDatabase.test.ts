@@ -1,0 +1,28 @@
+import { expect, it } from "vitest";
+import { writeIngress } from "../importers/graphHelpers.js";
+import { runIn, workload, writeRepository } from "./repositoryHelpers.js";
+
+const check = async (text: string): Promise<string> =>
+  (await runIn(writeRepository({ "app.yaml": text }), "check .")).stdout.replace(/\s+/g, " ");
+
+const withCache = workload("web", 2, { REDIS_URL: "redis://cache" });
+
+it.each([
+  ["no store", workload("web", 2), true],
+  ["a database", workload("web", 2, { DB_URL: "postgres://db" }), false],
+  ["a cache", withCache, false],
+  [
+    "a cache and unknown settings",
+    withCache.replace("env:", "envFrom: [{secretRef: {name: a}}]\n          env:"),
+    true,
+  ],
+])("says whether a database is missing from an application with %s", async (_, text, isMissing) => {
+  expect((await check(text)).includes("hasim found no database server")).toBe(isMissing);
+});
+
+it("draws a public entry point before an internal one", async () => {
+  const internal = writeIngress("api").replace("{name: api}", "{name: internal}");
+  expect(await check(`${workload("web", 2)}---\n${workload("api", 2)}${internal}`)).toMatch(
+    /LoadBalancer Service web.*Ingress internal/,
+  );
+});
