@@ -61,6 +61,13 @@ describe("settings that are not in the files", () => {
   });
 });
 
+it("does not take a time series database for the one that a hidden DB_HOST means", () => {
+  const web = writeWeb(`env: [${writeSecretVariable("DB_HOST")}]`);
+  const system = importText(web, writeApp("series", { image: "influxdb" }));
+  const edges = system.services.flatMap(({ dependsOn = [] }) => dependsOn);
+  expect(edges.filter(({ origin }) => origin.includes("DB_HOST")).map(({ name }) => name)).toEqual(["database"]);
+});
+
 describe("a gateway", () => {
   const services = ["kong", "orders", "users", "shop-ui"].map((name) => writeApp(name));
 
@@ -72,6 +79,16 @@ describe("a gateway", () => {
       edges: ["kong -> orders", "kong -> users"],
     });
     expect(listOtherUses(system)).toEqual([]);
+  });
+
+  it("stands in front of back ends that have a NodePort", () => {
+    const system = importText(
+      ...services.map((text) => text.replace("spec: {selector", "spec: {type: NodePort, selector")),
+    );
+    expect(describeGraph(system)).toMatchObject({
+      entries: ["kong", "shop-ui"],
+      edges: ["kong -> orders", "kong -> users"],
+    });
   });
 
   it("names missing routes, and is assumed to call the back ends", () => {

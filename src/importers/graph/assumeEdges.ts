@@ -14,7 +14,7 @@ import {
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
 import { findShardFronts } from "./shards.js";
-import { areCompatibleKinds } from "./storeKinds.js";
+import { mayMeanSameStore } from "./storeKinds.js";
 import { anyWord, listDistinctiveWords, toWords } from "./words.js";
 
 type Service = ServiceWithConfigFormat;
@@ -70,7 +70,10 @@ function assumeBackends(services: readonly Service[]): AssumedEdge[] {
   const applications = services.filter((service) => service.format === "Kubernetes" && isApplication(service));
   const names = new Set(applications.map(({ name }) => name));
   const called = new Set(applications.flatMap(listCalledServices));
-  const published = applications.filter(({ exposedBy }) => exposedBy);
+  const published = applications.filter(
+    ({ name, exposedBy, mayBeInternal }) =>
+      exposedBy && (!mayBeInternal || FRONT_END.test(toWords(name)) || WEB_SERVER.test(toWords(name))),
+  );
   // If the files expose nothing, users come through the gateway, or through a user interface beside it.
   const hasGateway = applications.some(({ name }) => isGateway(name) && !called.has(name));
   const exposed =
@@ -185,7 +188,7 @@ function assumeStoresOfHiddenAddresses(services: readonly Service[]): AssumedEdg
     listNeeds(caller).flatMap((name): AssumedEdge[] => {
       const kind = hidden.get(name);
       const [store, other] = ((kind && caller.network && unused.get(caller.network)) || []).filter((one) =>
-        areCompatibleKinds(kind!, getStoreKind(one)!),
+        mayMeanSameStore(kind!, getStoreKind(one)!),
       );
       return store && !other ? [[caller, store, `it is the only ${name} without a known user`]] : [];
     }),

@@ -21,7 +21,7 @@ import {
 } from "./serviceTraits.js";
 import { dropFindingsOfCopies } from "./shards.js";
 import { dropUnlikelySharedEdges } from "./sharedSettings.js";
-import { areCompatibleKinds } from "./storeKinds.js";
+import { mayMeanSameStore } from "./storeKinds.js";
 import { anyWord, toWords } from "./words.js";
 
 type Service = ServiceWithConfigFormat;
@@ -89,7 +89,7 @@ function mergeUnknownStores(services: readonly Service[]): Service[] {
   const isSameStore = (vague: ImportedDependency, known: ImportedDependency): boolean => {
     const [one, other] = [kinds.get(vague.name), kinds.get(known.name)];
     const isPair = unknown.has(vague.name) && !unknown.has(known.name) && !known.isSoft;
-    return Boolean(isPair && one && other && one.family !== "cloud API" && areCompatibleKinds(one, other));
+    return Boolean(isPair && one && other && one.family !== "cloud API" && mayMeanSameStore(one, other));
   };
   const merged = services.map((service) => {
     const edges = service.dependsOn ?? [];

@@ -18,7 +18,15 @@ import {
   runsContainers,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
-import { areCompatibleKinds, findStoreKind, isProduct, pickStoreKind, type StoreKind } from "./storeKinds.js";
+import {
+  areCompatibleKinds,
+  findStoreKind,
+  isProduct,
+  mayMeanSameStore,
+  pickStoreKind,
+  SPECIAL_PURPOSE_STORE,
+  type StoreKind,
+} from "./storeKinds.js";
 import { listDistinctiveWords } from "./words.js";
 
 type Service = ServiceWithConfigFormat;
@@ -37,9 +45,6 @@ const CLOUD_HOSTS: readonly (readonly [pattern: RegExp, provider: string, kind: 
   [/\.database\.windows\.net$/, "azure", "SQL Server"],
   [/\.redis\.(?:cache\.windows|azure)\.net$/, "azure", "Redis"],
 ];
-
-/** Stores that a variable such as `DB_HOST` is unlikely to mean. */
-const SPECIAL_PURPOSE_STORE = /influx|clickhouse|neo4j/i;
 
 const findCloudHost = (host = "") => CLOUD_HOSTS.find(([pattern]) => pattern.test(host));
 
@@ -237,9 +242,7 @@ function resolveCallsOfService(
     }
     // A store's other addresses are its own or its peers'.
     const isOwnBusiness = ownKind && (kind?.family !== "coordinator" || ownKind.family === "coordinator");
-    const isSameStore = (other: StoreKind): boolean =>
-      other === kind || (areCompatibleKinds(kind!, other) && !SPECIAL_PURPOSE_STORE.test(kind!.name + other.name));
-    const isCovered = !host && kind && [...reached].some(isSameStore);
+    const isCovered = !host && kind && [...reached].some((other) => mayMeanSameStore(kind, other));
     if (setting && !isOwnBusiness && !isCovered) unlinked.set(setting, { at, origin: setting });
     const isTool = !kind && host !== undefined && classifyAuxiliaryRole({ name: getServiceLabel(host) });
     if (isSoft || isTool || caller.auxiliaryRole || isOwnBusiness || isCovered || (host && isUncertain)) continue;

@@ -68,7 +68,7 @@ const GATEWAY = anyWord("gateway(?:server)? apigateway ^(?:kong|apisix|krakend|t
 
 /** Whether a name is that of an API gateway. A gateway to payments or SMS is a client of a provider, and routes nothing. */
 export const isGateway = (name: string): boolean =>
-  GATEWAY.test(toWords(name)) && !/(?:payments?|sms|mail|push)-gateway/.test(toWords(name));
+  GATEWAY.test(toWords(name)) && !/(?:payments?|sms|mail|push|msg)-gateway/.test(toWords(name));
 
 const WORKER = anyWord(
   "workers? consumers? cron(?:job)? scheduler celery sidekiq beat jobs? migrat(?:or|ions?) housekeep(?:er|ing)",

@@ -54,6 +54,9 @@ const STORE_KINDS: readonly StoreKind[] = [
   define("database", "database", "db dbhost database datasource jdbc sql sqlalchemy rds aurora cloudsql"),
 ];
 
+/** Stores that a variable such as `DB_HOST` is unlikely to mean. */
+export const SPECIAL_PURPOSE_STORE = /influx|clickhouse|neo4j/i;
+
 /** Finds the kind of store that a name mentions: a variable, a URL scheme, an engine or a managed service. */
 export function findStoreKind(name = ""): StoreKind | undefined {
   if (name === "") return undefined;
@@ -73,3 +76,7 @@ export const pickStoreKind = (...guesses: readonly (StoreKind | undefined)[]): S
 /** Whether two kinds can describe the same store. */
 export const areCompatibleKinds = (one: StoreKind, other: StoreKind): boolean =>
   one === other || (one.family === other.family && !(isProduct(one) && isProduct(other)));
+
+/** Whether an address that the files do not hold may mean a store of the other kind. `DB_HOST` does not mean Neo4j. */
+export const mayMeanSameStore = (one: StoreKind, other: StoreKind): boolean =>
+  one === other || (areCompatibleKinds(one, other) && !SPECIAL_PURPOSE_STORE.test(one.name + other.name));

@@ -26,6 +26,9 @@ import { isService, SECONDARY_TRACK, ServiceDirectory } from "./serviceDirectory
 /** Begins the entry in `otherUses` for a ConfigMap or Secret whose keys are not in the files. */
 export const UNKNOWN_SETTINGS = "unknown settings in";
 
+/** A mounted ConfigMap that holds neither certificates nor dashboards. */
+const MOUNTED_SETTINGS = /^ConfigMap (?!.*\b(?:ca|certs?|dashboards?)\b)/;
+
 type Exposure = ImportEvidence &
   Partial<Pick<ExternalRoute, "controller">> & {
     /** The Service, and all workloads that it selects. */
@@ -128,6 +131,7 @@ export function connectKubernetesServices(
     );
   };
   const hasRoutes = [...exposures.values()].some(({ controller }) => controller);
+  const hasGateway = [...exposures.keys()].some(isGateway);
   const connect = (service: ImportedService, workload: ResolvedWorkload): ImportedService => {
     const clues = { ...workload.manifest, image: workload.container.get("image").text };
     const controller = findIngressControllerKind(clues);
@@ -145,7 +149,7 @@ export function connectKubernetesServices(
     if (!isRouted() && !inferEngine(workload)) edges.push(...findRoutes(workload));
     const gaps = references
       .filter(
-        (one) => !one.isOptional && (hasUnknownVariables(one) || (!one.source && one.origin.startsWith("ConfigMap"))),
+        (one) => !one.isOptional && (hasUnknownVariables(one) || (!one.source && MOUNTED_SETTINGS.test(one.origin))),
       )
       .map(({ at, label }) => ({ at, origin: `${UNKNOWN_SETTINGS} ${label}` }));
     if (!isRouted() && isGateway(service.name) && !inferEngine(workload))
@@ -165,6 +169,8 @@ export function connectKubernetesServices(
       ],
       otherUses: [...(service.otherUses ?? []), ...gaps],
       exposedBy: exposure && { at: exposure.at, origin: exposure.origin },
+      // Beside a gateway, a back end has a NodePort for debugging.
+      mayBeInternal: (hasGateway && !isGateway(service.name) && exposure?.origin.startsWith("NodePort")) || undefined,
       auxiliaryRole,
       engine: service.engine ?? (auxiliaryRole ? undefined : inferEngine(workload)),
       network: copies.has(service.name) ? undefined : `namespace ${workload.manifest.namespace ?? "default"}`,
