@@ -4,6 +4,7 @@ import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
 import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
 import { runHasim } from "../cli/runCli.js";
+import { writeApp } from "../importers/graphHelpers.js";
 import {
   createDeployment,
   createRepositoryFiles,
@@ -85,6 +86,19 @@ describe("a manifest that no kustomization lists", () => {
 });
 
 describe("the advice on --env", () => {
+  it("selects the skipped file, however deep its installation is", () => {
+    const paths = ["aws/monolith", "aws/split", "gcp/monolith", "gcp/split"].map((folder) => `${folder}/all.yaml`);
+    const files = Object.fromEntries(paths.map((path) => [path, writeApp("web") + writeApp("api")]));
+    const { skipped } = read(files);
+    expect(skipped).toHaveLength(3);
+    for (const { file, reason } of skipped)
+      expect(read(files, reason.split("--env ")[1]).files).toMatchObject([{ file }]);
+  });
+
+  it("takes no environment from the name of the folder that was passed", () => {
+    expect(read({ "my-demo/web-demo.yaml": writeApp("web") }, undefined, "my-demo").environment).toBeUndefined();
+  });
+
   it("does not offer the name of the folder, and gives a name that works", () => {
     const files = {
       "shop/kustomization.yaml": { resources: ["a.yaml", "b.yaml"] },
@@ -116,6 +130,11 @@ describe("Compose files beside the main one", () => {
       names: ["Docker host", "db", "grafana", "web"],
       environment: { others: [] },
     });
+  });
+
+  it("are still offered if a subfolder holds a larger copy of the project", () => {
+    const copy = { services: { web, db: { image: "postgres" } } };
+    expect(read({ ...files, "generated/compose.yml": copy }, "metrics").names).toContain("grafana");
   });
 
   it("are not included if production points elsewhere", () => {

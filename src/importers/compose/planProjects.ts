@@ -3,7 +3,7 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { findSideFolder, inferEnvironment, isForDevelopers } from "../repository/environments.js";
-import { getFileName, getFolder, listOuterFolders } from "../repository/paths.js";
+import { getFileName, getFolder, joinPath, listOuterFolders } from "../repository/paths.js";
 import type { Project } from "../repository/project.js";
 import { classifyContainerImage } from "../shared/classifyContainerImage.js";
 import { canStart } from "./containers.js";
@@ -69,9 +69,7 @@ function findAlternatives(paths: readonly string[], listServices: ServiceLister)
     const keys = listServices(path)
       .filter((service) => service.get("image").exists && runsApplication([service]))
       .flatMap((service) =>
-        service
-          .get("ports")
-          .entries.map(({ key }) => `${getFolder(getFolder(path))} ${service.get("image").text} ${key}`),
+        service.get("ports").entries.map(({ key }) => `${joinPath(path, "../..")} ${service.get("image").text} ${key}`),
       );
     const main = keys.map((key) => owners.get(key)).find(Boolean);
     if (

@@ -50,12 +50,12 @@ export interface RepositoryContents {
 /** Finds the projects of a repository and the files that an importer recognizes. */
 export function findDeployables({ roots, files }: Repository, formats: readonly ProjectFormat[]): RepositoryContents {
   const findAddOnFolder = createAddOnFolderFinder(files);
+  const toRelative = (whole: string): string => {
+    const root = roots.find((folder) => whole === folder || isInFolder(whole, folder)) ?? ".";
+    return root === "." ? whole : whole.slice(root.length + 1);
+  };
   /** Says where a file or folder stands in the repository. */
   const locate = (path: string, variant?: string, format?: string) => {
-    const toRelative = (whole: string): string => {
-      const root = roots.find((folder) => whole === folder || isInFolder(whole, folder)) ?? ".";
-      return root === "." ? whole : whole.slice(root.length + 1);
-    };
     const folders = toRelative(path).split("/");
     const fileName = files.has(path) ? folders.pop() : undefined;
     const isDeployed = (folder: string, i: number): boolean =>
@@ -122,7 +122,10 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
   );
   for (const [file, rendered] of templates) unused.push({ file, reason: `a template, rendered as ${rendered}` });
   const deployed = assignCloudFolders(
-    dropAccidentalEnvironments(deployables.filter(({ file }) => !templates.has(file))),
+    dropAccidentalEnvironments(
+      deployables.filter(({ file }) => !templates.has(file)),
+      toRelative,
+    ),
   );
   return { deployables: deployed, unsupported, unused, unreadable, scenarios };
 }
@@ -148,12 +151,15 @@ function assignCloudFolders(deployables: readonly RepositoryDeployable[]): Repos
  * `sandbox`, `preview` and `demo` also name services. In the name of a manifest, they are an environment only if a
  * folder or project has that environment too, or if the file has a variant.
  */
-function dropAccidentalEnvironments(deployables: readonly RepositoryDeployable[]): RepositoryDeployable[] {
+function dropAccidentalEnvironments(
+  deployables: readonly RepositoryDeployable[],
+  toRelative: (path: string) => string,
+): RepositoryDeployable[] {
   const variants = groupBy(deployables, ({ file }) => stripEnvironmentFromPath(file));
   const isDoubtful = ({ format, file, environment = "" }: RepositoryDeployable): boolean =>
     format === kubernetesImporter.name &&
     /^(?:sandbox|preview|demo)$/.test(environment) &&
-    !getFolder(file).toLowerCase().includes(environment) &&
+    !getFolder(toRelative(file)).toLowerCase().includes(environment) &&
     variants.get(stripEnvironmentFromPath(file))!.length === 1;
   const real = new Set(deployables.filter((item) => !isDoubtful(item)).map(({ environment }) => environment));
   return deployables.map((item) => (real.has(item.environment) ? item : { ...item, environment: undefined }));

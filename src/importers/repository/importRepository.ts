@@ -124,7 +124,12 @@ export function importRepository(
     );
     const deployed = applicable.filter((item) => !local.has(item));
     const choices = reader.choose(deployed, requested);
-    if (request && !requested.every((name) => applicable.some((item) => listInstallationNames(item).includes(name))))
+    if (
+      request &&
+      !requested.every(
+        (name) => name === DEFAULT_ENVIRONMENT || applicable.some((item) => listInstallationNames(item).includes(name)),
+      )
+    )
       return addInstallations(named as EnvironmentError, choices);
     const replaced = new Set(choices.flatMap(({ skipped }) => skipped));
     const preferred = deployed.filter((item) => !replaced.has(item));
@@ -154,7 +159,7 @@ export function importRepository(
       if (!considered.has(item)) return SECONDARY_COMPOSE_REASON;
       if (undeployed.has(item)) return undeployed.get(item)!;
       const choice = choices.find(({ skipped }) => skipped.includes(item));
-      if (choice) return `another installation of the same services; select it with --env ${choice.other}`;
+      if (choice) return `another installation of the same services; select it with --env ${choice.selector}`;
       if (findOwner(item) === environment?.name)
         return "another variant of a project that is read; pass it to check it";
       return findOwner(item)
@@ -203,7 +208,12 @@ export function importRepository(
           request,
         ),
         developmentCompose,
-        skipped: [...skipped, ...toolFiles, ...contents.unused, ...repository.skipped],
+        skipped: [
+          ...skipped,
+          ...toolFiles,
+          ...contents.unused.filter(({ file }) => !read.has(file)),
+          ...repository.skipped,
+        ],
         unsupported: generalizeReasons(unread.filter(({ file }) => !isForTool.has(file))),
         unreadable: [...contents.unreadable, ...problems],
         scenarios: contents.scenarios,

@@ -25,6 +25,8 @@ interface Candidate extends Footprint {
 export interface InstallationChoice {
   readonly name: string;
   readonly other: string;
+  /** The value of `--env` that selects what is skipped: `gcp/monolith`. */
+  readonly selector: string;
   /** Why it is preferred. */
   readonly why: string;
   readonly skipped: readonly RepositoryDeployable[];
@@ -96,17 +98,27 @@ export function chooseInstallations(
       const winner = kept.slice(0, MAX_COMPARED_SIBLINGS).find((other) => excludes(other, rival));
       if (!winner) kept.push(rival);
       else {
-        const skipped = [...rival.members, ...rival.choices.flatMap((choice) => choice.skipped)];
-        choices.push({ name: winner.name, other: rival.name, why: explainChoice(winner, rival), skipped });
+        const choice = { name: winner.name, other: rival.name, why: explainChoice(winner, rival) };
+        choices.push(
+          { ...choice, selector: rival.name, skipped: rival.members },
+          ...qualifyChoices(rival).map((inner) => ({ ...inner, ...choice })),
+        );
       }
     }
-    const whole = combine(name, [...kept, ...children.filter(({ services }) => services.length === 0)]);
+    const winners = kept.map((one) =>
+      choices.some((choice) => choice.name === one.name) ? { ...one, choices: qualifyChoices(one) } : one,
+    );
+    const whole = combine(name, [...winners, ...children.filter(({ services }) => services.length === 0)]);
     // The folder is a rival of others by the names that any of its platforms gives the services.
     const services = [...whole.services, ...(isPerPlatform ? platforms.flatMap((one) => one.services) : [])];
     return { ...whole, services, choices: [...choices, ...whole.choices] };
   }
   return visit(deployables, 0, DEFAULT_ENVIRONMENT).choices;
 }
+
+/** Puts a candidate's name before the selectors of its own choices, because a rival may have the same ones. */
+const qualifyChoices = ({ name, choices }: Candidate): InstallationChoice[] =>
+  choices.map((choice) => ({ ...choice, selector: `${name}/${choice.selector}` }));
 
 const isGitOps = ({ members }: Candidate): boolean => members.some((item) => item.isGitOps);
 

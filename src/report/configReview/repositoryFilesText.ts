@@ -15,7 +15,11 @@ const nameFiles = (items: readonly { readonly file: string }[], isComplete: bool
     : `${formatCountWithNoun(items.length, "file")} in ${formatDistinctNames(items.map(({ file }) => `${getFolder(file)}/`))}`;
 
 /** Adapts a reason about one file to several. */
-const toPlural = (reason: string): string => reason.replace(/^It\b/, "Each").replace(/^belongs\b/, "belong");
+const toPlural = (reason: string): string =>
+  reason
+    .replace(/^It\b/, "Each")
+    .replace(/^(belong|add)s\b/, "$1")
+    .replace(/\bpass (?:it|the file) to check it$/, "pass one to check it");
 
 /**
  * Builds the lists of the files that were read and of those that were not.
