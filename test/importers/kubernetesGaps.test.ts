@@ -46,6 +46,10 @@ describe("settings that are not in the files", () => {
     ]);
   });
 
+  it("may be a connection string whose variable ends in CONN", () => {
+    expect(listEdges(writeWeb(`env: [${writeSecretVariable("SQL_ALCHEMY_CONN")}]`))).toEqual(["web -> database"]);
+  });
+
   it("may name a graph database beside the main one", () => {
     const env = `env: [${["DATABASE_URL", "NEO4J_URL"].map(writeSecretVariable)}]`;
     expect(listEdges(writeWeb(env))).toEqual(["web -> Neo4j", "web -> database"]);

@@ -13,7 +13,7 @@ export const MAX_ADDRESS_VALUE_LENGTH = 4096;
 
 /** Keys whose value is an address. */
 const ADDRESS_KEY =
-  /(?:host|hosts|hostname|-?addr|address|addresses|ur[il]s?|dsn|endpoints?|servers?|brokers?|nodes|seeds|upstream|connect|contact-points|conn(?:ection)?-?str(?:ing)?)(?:-(?:\d+|ro|rw|read|write|primary|replica|internal|list))?$|^connection-?strings-/;
+  /(?:host|hosts|hostname|-?addr|address|addresses|ur[il]s?|dsn|endpoints?|servers?|brokers?|nodes|seeds|upstream|connect|contact-points|(?:alchemy|db|database)-conn|conn(?:ection)?-?str(?:ing)?)(?:-(?:\d+|ro|rw|read|write|primary|replica|internal|list))?$|^connection-?strings-/;
 /** Keys whose value is something else, even if it equals the name of a service. */
 const OTHER_VALUE_KEY =
   /(?:user|username|pass|passwd|password|pwd|secret|token|key|auth|(?<!host|connection)-name|image|tag|version|schema|topic|prefix|label|selector|attributes|description)$/;
