@@ -188,7 +188,9 @@ export function resolveCalls(services: readonly Service[]): Service[] {
     const name = taken.has(wanted) ? `${wanted} (external)` : wanted;
     const what = kind ? `the ${describeKind(kind)}` : "the service";
     const summary =
-      host === undefined || wanted === kind?.name ? `${what} that ${origin} points to` : `${what} named ${wanted}`;
+      host === undefined || wanted.toLowerCase() === kind?.name.toLowerCase()
+        ? `${what} that ${origin} points to`
+        : `${what} named ${wanted}`;
     return getOrCompute(unknown, name, () => ({
       ...createUnmodeledService(name, at, summary),
       engine: kind?.name,

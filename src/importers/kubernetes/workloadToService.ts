@@ -77,7 +77,10 @@ function buildPodFields(workload: KubernetesWorkload, placement: PodPlacement): 
     "pods.count": count,
     "pods.perNode": placement.perNode,
     "pods.need": isNeed
-      ? createAssumedValue(budget.value, "the service needs as many pods as minAvailable specifies")
+      ? createAssumedValue(
+          budget.value,
+          "a service with a PodDisruptionBudget needs as many pods as its minAvailable specifies",
+        )
       : assumeMinHealthyReplicas(count.value, needsQuorum),
     "pods.minAvailable": budget?.value ? budget : undefined,
     "pods.spread":

@@ -100,7 +100,7 @@ function formatTitle(rule: string, names: readonly string[], isRepeated: boolean
   const { title, missing } = describeConfigReviewRule(rule);
   const subject = names.length > 2 ? `${names[0]} and ${names.length - 1} others` : joinWithAnd(names);
   if (subject && missing) return `${subject} ${names.length > 1 ? "have" : "has"} no ${missing}`;
-  return subject && isRepeated ? `${title}: ${subject}` : title;
+  return subject && isRepeated ? `${title}: ${names[0]}` : title;
 }
 
 /** Whether the downtime is under a second with and without the fix, so that its figures would say nothing. */
