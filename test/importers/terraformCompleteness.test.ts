@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { cloudFormationImporter } from "../../src/importers/cloudformation/importer.js";
 import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
 import { terraformImporter } from "../../src/importers/terraform/importer.js";
+import { runIn, writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import { read, render } from "./terraformSystemHelpers.js";
 
 const webApp = (name: string, settings = "", more = "") =>
@@ -37,7 +38,7 @@ describe("every resource is accounted for", () => {
       `${lambda("api", "OUT = aws_s3_bucket.artifacts.id")}aws_s3_bucket.artifacts { }\naws_s3_bucket.logs { }`,
     );
     expect(edges).toEqual(["api ~> artifacts: OUT"]);
-    expect(omissions).toEqual(["What requests do not need: aws_s3_bucket.logs (logs)."]);
+    expect(omissions).toEqual(["Resources that are taken to serve no requests: aws_s3_bucket.logs (logs)."]);
   });
 });
 
@@ -179,4 +180,31 @@ it("takes the Cloud Map name of a remote module's own service for no other servi
     container_environment = [{name = "REPORT_URL", value = "http://web.shop.local:8088"}]
   }`);
   expect(services).toMatchObject([{ aliases: ["web"], calls: [] }]);
+});
+
+it("takes a remote module that listens on a port for an entry point, although it has no edges", () => {
+  const { exposed } = read(`azurerm_servicebus_namespace.bus { }
+    module "hosting" {
+      source = "github.com/acme/hosting"
+      container_port = 8080
+    }`);
+  expect(exposed).toEqual(["hosting"]);
+});
+
+it("draws a branch for each of two regions that need different things", async () => {
+  const region = (name: string, type: string) => `
+resource "aws_dynamodb_table" "${name}" {}
+resource "aws_appsync_graphql_api" "api_${name}" { table = aws_dynamodb_table.${name}.id }
+resource "aws_route53_record" "to_${name}" {
+  name = "shop"
+  set_identifier = "${name}"
+  failover_routing_policy { type = "${type}" }
+  records = [aws_appsync_graphql_api.api_${name}.id]
+}`;
+  const folder = writeRepository({ "main.tf": region("a", "PRIMARY") + region("b", "SECONDARY") });
+  const { stdout } = await runIn(folder, "check .");
+  const rows = [...stdout.matchAll(/^(.*)─ \w+\.(\w+)/gm)].map(
+    ([, indent, name]) => `${(indent!.length - 3) / 3} ${name}`,
+  );
+  expect(rows).toEqual(["0 api_a", "1 api_a", "2 a", "1 api_b", "2 b"]);
 });

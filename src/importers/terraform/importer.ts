@@ -212,7 +212,8 @@ function noteUnmodeledItems(
   const byRole = [...groupBy(auxiliary, ({ auxiliaryRole }) => auxiliaryRole)].map(
     ([role, same]) => `${formatDistinctNames(same.map(({ name }) => name))} (${role})`,
   );
-  if (auxiliary[0] && kept[0]) notes.omit(auxiliary[0].at, `What requests do not need: ${byRole.join("; ")}.`);
+  if (auxiliary[0] && kept[0])
+    notes.omit(auxiliary[0].at, `Resources that are taken to serve no requests: ${byRole.join("; ")}.`);
   const spot = kept.filter(({ isSpot }) => isSpot);
   if (spot[0]) notes.omit(spot[0].service.at, `Interruptions of spot or preemptible instances (${listNames(spot)}).`);
 }

@@ -67,10 +67,15 @@ function buildTrees(endToEnd: EndToEndReview): { roots: TreeNode[]; size: number
     if (edge) node.first?.repeats.push(edge);
     if (node.first) return node;
     seen.set(key, node);
-    const needed = isOptional ? [] : [name, ...(edge?.fallbacks ?? [])].flatMap((from) => edges.get(from) ?? []);
-    // A service and its fallbacks often need the same things.
-    const distinct = groupBy(needed, ({ to, hard, fallbacks }) => JSON.stringify([to, hard, fallbacks]));
-    node.children.push(...[...distinct.values()].map(([child]) => visit(child.to, child)));
+    const alternatives = isOptional ? [] : [name, ...(edge?.fallbacks ?? [])];
+    const needed = alternatives.flatMap((from) => edges.get(from) ?? []);
+    // A service and its fallbacks often need the same things. Otherwise, each has its own branch.
+    const distinct = [...groupBy(needed, ({ to, hard, fallbacks }) => JSON.stringify([to, hard, fallbacks])).values()];
+    node.children.push(
+      ...(distinct.some(({ length }) => length < alternatives.length)
+        ? alternatives.map((one) => visit(one, { ...edge!, fallbacks: [], evidence: "one of these is enough" }))
+        : distinct.map(([child]) => visit(child.to, child))),
+    );
     return node;
   };
   const roots = fronts.map((entry) => visit(entry.name, entry));

@@ -174,8 +174,12 @@ export function connectComponents(
     if (served.has(component) && !exposures.has(component)) return { at, origin: "no other service calls it" };
     // Otherwise the stores behind applications in remote modules would be the entry points.
     const targets = edges.listFrom(component);
+    const hasPort = component.resources[0]!.values.get("container_port").exists;
     const isFirst =
-      (isOnlyUnmodeled && callsOthers(component.kind) && targets.length > 0 && !isWorker(component.service)) ||
+      (isOnlyUnmodeled &&
+        callsOthers(component.kind) &&
+        (targets.length > 0 || hasPort) &&
+        !isWorker(component.service)) ||
       (component.resources[0]?.type === "module" &&
         !exposures.has(component) &&
         !isWorker(component.service) &&

@@ -42,7 +42,7 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
     ["storage", "database"],
     anyWord("tf-?(?:state|locks?) terraform remote-state state-?lock(?:ing)? locks?"),
   ],
-  ["Terraform's state", ["storage"], anyWord("state")],
+  ["state files", ["storage"], anyWord("state")],
   ["logs", ["database"], /(?:^|-)(?:logs|logging)-?$/],
   ["logs", ["storage"], anyWord("logs? logging (?:cloud)?trail audit athena")],
   [
