@@ -179,3 +179,13 @@ it("tells findings of one rule apart, says what an effect is for, and locates ba
   expect(text).toContain("see hasim help check");
   expect((await runHasim(["help", "check"])).stdout).toContain("doesNotDependOn");
 });
+
+it("tells findings without a service apart by their files", async () => {
+  const files = {
+    "web.yaml": writeApp("web") + writeApp("api"),
+    "a/kustomization.yaml": { resources: ["db.yaml"] },
+    "b/kustomization.yaml": { resources: ["db.yaml"] },
+  };
+  const { stdout } = await runHasim(["check", "."], {}, writeTemporaryFolder(files));
+  for (const folder of ["a", "b"]) expect(stdout).toContain(`cannot be built: ${folder}/kustomization.yaml`);
+});

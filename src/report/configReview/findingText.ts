@@ -94,13 +94,14 @@ function describeEffectOnService(
 
 /**
  * Writes a title. Among several services, it names them if the rule's wording allows that or the title would repeat.
+ * A finding without a service is told apart by its file.
  * @param isRepeated whether another finding of the same rule is shown.
  */
-function formatTitle(rule: string, names: readonly string[], isRepeated: boolean): string {
+function formatTitle({ code: rule, file }: ConfigReviewFinding, names: readonly string[], isRepeated: boolean): string {
   const { title, missing } = describeConfigReviewRule(rule);
   const subject = names.length > 2 ? `${names[0]} and ${names.length - 1} others` : joinWithAnd(names);
   if (subject && missing) return `${subject} ${names.length > 1 ? "have" : "has"} no ${missing}`;
-  return subject && isRepeated ? `${title}: ${names[0]}` : title;
+  return isRepeated && names.length > 0 ? `${title}: ${names[0] || file.split("/").slice(-2).join("/")}` : title;
 }
 
 /** Whether the downtime is under a second with and without the fix, so that its figures would say nothing. */
@@ -122,7 +123,7 @@ export function buildFindingSection(
 ): Section {
   const { severity, text, code: rule, effect, change } = finding;
   const names = [finding, ...others].map(({ service }) => service);
-  const title = formatTitle(rule, system.services.length > 1 ? names : [], isRepeated);
+  const title = formatTitle(finding, system.services.length > 1 ? names : [], isRepeated);
   const location = formatSourceLocation(finding);
   const description = paragraph(markCodeSpans(text, style), { indent: 2 });
   const rows = flattenAndDropFalsy<{ label: string; value: Span[] }>(
