@@ -182,7 +182,7 @@ it("tells findings of one rule apart, says what an effect is for, and locates ba
 
 it("tells findings without a service apart by their files", async () => {
   const files = {
-    "web.yaml": writeApp("web") + writeApp("api"),
+    "web.yaml": writeApp("web"),
     "a/kustomization.yaml": { resources: ["db.yaml"] },
     "b/kustomization.yaml": { resources: ["db.yaml"] },
   };

@@ -97,11 +97,16 @@ function describeEffectOnService(
  * A finding without a service is told apart by its file.
  * @param isRepeated whether another finding of the same rule is shown.
  */
-function formatTitle({ code: rule, file }: ConfigReviewFinding, names: readonly string[], isRepeated: boolean): string {
+function formatTitle(
+  { code: rule, service, file }: ConfigReviewFinding,
+  names: readonly string[],
+  isRepeated: boolean,
+): string {
   const { title, missing } = describeConfigReviewRule(rule);
   const subject = names.length > 2 ? `${names[0]} and ${names.length - 1} others` : joinWithAnd(names);
   if (subject && missing) return `${subject} ${names.length > 1 ? "have" : "has"} no ${missing}`;
-  return isRepeated && names.length > 0 ? `${title}: ${names[0] || file.split("/").slice(-2).join("/")}` : title;
+  const label = service ? names[0] : file.split("/").slice(-2).join("/");
+  return isRepeated && label ? `${title}: ${label}` : title;
 }
 
 /** Whether the downtime is under a second with and without the fix, so that its figures would say nothing. */
