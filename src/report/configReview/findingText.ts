@@ -94,18 +94,14 @@ function describeEffectOnService(
 
 /**
  * Writes a title. Among several services, it names them if the rule's wording allows that or the title would repeat.
- * A finding without a service is told apart by its file.
+ * A finding without a service is told apart by its location.
  * @param isRepeated whether another finding of the same rule is shown.
  */
-function formatTitle(
-  { code: rule, service, file }: ConfigReviewFinding,
-  names: readonly string[],
-  isRepeated: boolean,
-): string {
-  const { title, missing } = describeConfigReviewRule(rule);
+function formatTitle(finding: ConfigReviewFinding, names: readonly string[], isRepeated: boolean): string {
+  const { title, missing } = describeConfigReviewRule(finding.code);
   const subject = names.length > 2 ? `${names[0]} and ${names.length - 1} others` : joinWithAnd(names);
   if (subject && missing) return `${subject} ${names.length > 1 ? "have" : "has"} no ${missing}`;
-  const label = service ? names[0] : file.split("/").slice(-2).join("/");
+  const label = finding.service ? names[0] : formatSourceLocation(finding).split("/").slice(-2).join("/");
   return isRepeated && label ? `${title}: ${label}` : title;
 }
 
