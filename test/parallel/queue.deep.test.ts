@@ -193,8 +193,7 @@ describe.each([
     // Without the client, the worker would drop the job. Suspended, the client stays connected and uses no CPU.
     void client.end("SIGSTOP");
     onTestFinished(() => void client.end("SIGKILL"));
-    const active = (await queue.getActive())[0]!;
-    const id = active.id!;
+    const id = (await queue.getActive())[0]!.id!;
     expect([worker.times(queue.name), await queue.getWorkersCount()]).toEqual([1, 1]);
     await sleep(BULLMQ_OPTIONS.lockDuration + 3 * BULLMQ_OPTIONS.stalledInterval);
     expect([await queue.getJobState(id), (await queue.getJob(id))?.stalledCounter]).toEqual(["active", 0]);
@@ -204,8 +203,8 @@ describe.each([
     await vi.waitFor(async () => expect(await queue.getJobState(id)).toBe("completed"), LONG_WAIT);
     const { stalledCounter, data, returnvalue } = (await queue.getJob(id))!;
     // A return value would stay in the event stream after the job is removed.
-    expect([stalledCounter, Object.keys(data), returnvalue ?? null]).toEqual([1, ["results"], null]);
-    expect(data.results.length).toBe(active.data.tasks.length);
+    expect([stalledCounter, returnvalue ?? null]).toEqual([1, null]);
+    expect((await queue.getJobLogs(id)).logs.map((line) => line.split(" ").length)).toEqual([data.tasks.length]);
   });
 
   it("rejects a wrong password, an old server and an installation without the packages", async () => {

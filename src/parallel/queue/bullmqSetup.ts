@@ -7,10 +7,14 @@ import { getBuildId, type SerializedTask } from "../serializedTask.js";
 import { JobQueueError, type JobQueueServerAddress } from "./queueUrl.js";
 
 /**
- * The data of a BullMQ job: tasks with the same input, which the worker replaces with their encoded results in base64.
- * A return value would be copied into the event stream, which every client reads and which outlives the job.
+ * The data of a BullMQ job: tasks with the same input. Their encoded results, in base64 and separated by spaces, are the
+ * last line of the job's log. That is stored as plain text, while data is parsed as JSON, which is slow on PostgreSQL,
+ * and a return value would be copied into the event stream, which every client reads and which outlives the job.
  */
-export type QueueJobData = { about: string; tasks: Pick<SerializedTask, "key" | "part">[] } | { results: string[] };
+export interface QueueJobData {
+  readonly about: string;
+  readonly tasks: readonly Pick<SerializedTask, "key" | "part">[];
+}
 
 /** How long the server may take to respond. */
 export const SERVER_TIMEOUT_MS = 5000;

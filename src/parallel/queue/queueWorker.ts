@@ -50,7 +50,6 @@ export class JobQueueWorker {
   }
 
   private async process(job: Job<QueueJobData>): Promise<void> {
-    if ("results" in job.data) return;
     const about = { hash: sha256Hex(job.data.about), bytes: Buffer.from(job.data.about) };
     const client = getJobOwner(job.id!);
     if (!this.clients.has(client)) this.onEvent({ kind: "asked" });
@@ -67,7 +66,7 @@ export class JobQueueWorker {
       if (!reply?.done) throw new Error(reply ? "the task threw an error" : "the worker thread crashed");
       results.push(reply.done.result as string);
     }
-    await job.updateData({ results });
+    await job.log(results.join(" "));
     this.done += results.length;
     served.blocks += results.length;
   }

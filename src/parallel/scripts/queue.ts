@@ -95,11 +95,11 @@ async function collect(jobId: string): Promise<void> {
   const tasks = added.get(jobId);
   added.delete(jobId);
   if (tasks?.some(isNeeded)) {
-    const fetching = connection.query((queue) => queue.getJob(jobId));
+    const fetching = connection.query((queue) => queue.getJobLogs(jobId, 0, 0, false));
     addJobs();
-    const results = (await fetching)?.data.results;
+    const results = (await fetching)?.logs[0]?.split(" ");
     for (const [i, task] of tasks.entries())
-      sendWorkerJobReply(port, task, decodeTaskResult(task.key, Buffer.from(String(results?.[i]), "base64")));
+      sendWorkerJobReply(port, task, decodeTaskResult(task.key, Buffer.from(results?.[i] ?? "", "base64")));
   }
   addJobs();
   await connection.query((queue) => queue.remove(jobId));
