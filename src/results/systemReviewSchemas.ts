@@ -95,8 +95,11 @@ export const endToEndReviewSchema = z
     lacksDatabase: z
       .boolean()
       .describe("Whether the files show containers that users need, but no database. One elsewhere is not included."),
+    gaps: z
+      .array(z.object({ text: stringSchema, names: stringListSchema.describe("The names that end the text.") }))
+      .describe("Signs that a folder's system has more parts than were found, so that its downtime may be higher."),
     singlePoints: stringListSchema.describe(
-      "The needed services that one failure takes down. Incomplete if unmodeled is not empty, or a file was not read.",
+      "The needed services that one failure takes down. Incomplete if unmodeled or gaps is not empty, or a file was not read.",
     ),
     unmodeled: z
       .array(z.object({ name: stringSchema, understood: stringSchema, ...location }))

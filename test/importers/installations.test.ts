@@ -196,7 +196,7 @@ describe("the text of check", () => {
         }`,
     });
     expect(text.replace(/\s+/g, " ")).toMatch(
-      /Effect avoids 2\dm of downtime\/year for \S+ alone; this risk comes on top of the estimates above/,
+      /Effect avoids 2\dm of downtime\/year for \S+ alone if this risk applies; the estimates above assume that it does not/,
     );
   });
 });

@@ -28,7 +28,9 @@ describe("background work", () => {
     const { stdout } = await runIn(writeRepository(files), "check .");
     expect(stdout).toMatch(/Background work.*\n.* worker \(all\.yaml:\d+\) uses redis\n/);
     expect(stdout).toContain("Not counted: redis (used by background work).");
-    expect(stdout.replace(/\s+/g, " ")).toContain("at default prices, including 3 assumed nodes and their upkeep");
+    expect(stdout.replace(/\s+/g, " ")).toContain(
+      "at default prices, including 3 assumed nodes and the staff time to run them",
+    );
   });
 
   it("includes a function with a trigger, but not one without", async () => {

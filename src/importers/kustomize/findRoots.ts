@@ -2,7 +2,7 @@ import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
-import { findSideFolder, inferEnvironment } from "../repository/environments.js";
+import { findSideFolder, inferEnvironment, isEnvironmentPath } from "../repository/environments.js";
 import { countSharedParts, getFileName, getFolder, isInFolder, joinPath } from "../repository/paths.js";
 import type { SkippedFile } from "../repository/walkTree.js";
 import { buildKustomization, type EnvironmentBranch } from "./build.js";
@@ -103,7 +103,12 @@ export function findBuildRoots(context: BuildContext, index: FolderIndex): Kusto
     ...kustomizations
       .filter(({ file }) => !reached.has(file))
       .map(({ file, isComponent }) => ({ file, reason: isComponent ? REASONS.component : REASONS.unreached })),
-    ...[...unlisted].filter((file) => !reached.has(file)).map((file) => ({ file, reason: REASONS.unlisted })),
+    ...[...unlisted]
+      .filter((file) => !reached.has(file))
+      .map((file) => ({
+        file,
+        reason: /^kind: *["']?Ingress\b/m.test(context.readText(file) ?? "") ? UNLISTED_INGRESS : REASONS.unlisted,
+      })),
   ];
   return {
     roots: tops.filter((root) => !unused.has(root)).sort((a, b) => (a.path < b.path ? -1 : 1)),
@@ -111,6 +116,9 @@ export function findBuildRoots(context: BuildContext, index: FolderIndex): Kusto
     unused: skipped,
   };
 }
+
+export const UNLISTED_INGRESS =
+  "an Ingress that the kustomization beside it does not list; if it is deployed, add it to `resources`";
 
 const REASONS = {
   base: "a Kustomize base that no overlay includes",
@@ -122,10 +130,11 @@ const REASONS = {
 /** Returns the folder named `base` or `bases` that a path is in. */
 const findBaseFolder = (path: string): string | undefined => /^(.*\/)?bases?(?=\/|$)/.exec(path)?.[0];
 
-/** Whether one overlay extends another, as `prod` may extend `staging`. Both are then deployed. */
+/** Whether one overlay extends another, as `prod` may extend `staging`, or `aws` may extend `prod`. Both are then deployed. */
 function areEnvironmentsOfOneApplication(a: string, b: string): boolean {
   const [first, second] = [a, b].map((folder) => inferEnvironment([getFileName(folder)]));
-  return getFolder(a) === getFolder(b) && first !== undefined && second !== undefined && first !== second;
+  const isEnvironment = first !== undefined || (second === "prod" && isEnvironmentPath(a));
+  return getFolder(a) === getFolder(b) && isEnvironment && second !== undefined && first !== second;
 }
 
 interface Kustomization {

@@ -148,18 +148,25 @@ function assignCloudFolders(deployables: readonly RepositoryDeployable[]): Repos
 }
 
 /**
- * `sandbox`, `preview` and `demo` also name services. In the name of a manifest, they are an environment only if a
- * folder or project has that environment too, or if the file has a variant.
+ * Words such as `qa` also name services. In the name of a manifest, they are an environment only if a folder or project
+ * has that environment too, or if the file has a variant or a sibling for another stage. `sandbox`, `preview` and `demo`
+ * name services so often that a sibling is not enough.
  */
 function dropAccidentalEnvironments(
   deployables: readonly RepositoryDeployable[],
   toRelative: (path: string) => string,
 ): RepositoryDeployable[] {
   const variants = groupBy(deployables, ({ file }) => stripEnvironmentFromPath(file));
+  const siblings = groupBy(
+    deployables.filter(({ environment }) => environment),
+    ({ file }) => getFolder(file),
+  );
   const isDoubtful = ({ format, file, environment = "" }: RepositoryDeployable): boolean =>
     format === kubernetesImporter.name &&
-    /^(?:sandbox|preview|demo)$/.test(environment) &&
-    !getFolder(toRelative(file)).toLowerCase().includes(environment) &&
+    environment !== "" &&
+    !inferEnvironment(toRelative(file).split("/").slice(0, -1)) &&
+    (/^(?:sandbox|preview|demo)$/.test(environment) ||
+      siblings.get(getFolder(file))!.every((other) => other.environment === environment)) &&
     variants.get(stripEnvironmentFromPath(file))!.length === 1;
   const real = new Set(deployables.filter((item) => !isDoubtful(item)).map(({ environment }) => environment));
   return deployables.map((item) => (real.has(item.environment) ? item : { ...item, environment: undefined }));

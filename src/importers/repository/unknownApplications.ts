@@ -4,7 +4,7 @@ import type { ImportedService } from "../shared/importedService.js";
 
 export const isStore = (service: ImportedService): boolean =>
   getStoreKind({ format: "Terraform", ...service }) !== undefined;
-const isCarrier = (service: ImportedService): boolean => isInfrastructure({ format: "Terraform", ...service });
+export const isCarrier = (service: ImportedService): boolean => isInfrastructure({ format: "Terraform", ...service });
 
 /**
  * Lists the applications that users reach but that the files only refer to, if no modeled application serves users.

@@ -24,7 +24,7 @@ import {
   verdictMark,
 } from "../format/document.js";
 import type { TerminalStyle } from "../format/renderDocument.js";
-import { describeTarget, formatMonthlyCost, nameEntryPoints } from "./endToEndText.js";
+import { describeGaps, describeTarget, formatMonthlyCost, nameEntryPoints } from "./endToEndText.js";
 import { countFindings, formatSeconds, markCodeSpans } from "./findingText.js";
 import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
 import { describeDevelopmentCompose } from "./reviewText.js";
@@ -140,6 +140,7 @@ export function buildComparisonSections(
         paragraph(
           `A figure above 99.9999% is no forecast. Real downtime then comes from what is not modeled: ${describeUnmodeledCauses(review)}.`,
         ),
+      review.endToEnd!.gaps.length > 0 && paragraph(describeGaps(review.endToEnd!, false)!),
       repaired.length > 0 &&
         paragraph(`The figures for ${base} leave out ${formatDistinctNames(repaired)}, which cannot be read there.`),
       downtimePerYear.after === null && paragraph(`The downtime is unknown: ${review.endToEnd!.whyNotEstimated}.`),

@@ -9,6 +9,7 @@ import { list, muted, paragraph, preformatted, type Section, titledSection } fro
 import { measureLine, wrapInline } from "../format/wrapInline.js";
 import { hasOnlyStores } from "./endToEndText.js";
 import { formatDowntime } from "./findingText.js";
+import { formatNames } from "./nameLists.js";
 
 type Edge = EndToEndReview["dependencies"][number];
 
@@ -182,15 +183,19 @@ function drawTree(body: readonly TreeRow[], width: number): string[] {
 function describeUncounted(
   { services, dependencies, backgroundWork }: EndToEndReview,
   optional: ReadonlySet<string>,
+  isDetailed: boolean,
 ): string {
   const workers = new Set(backgroundWork.map(({ name }) => name));
   const usedByWorkers = new Set(backgroundWork.flatMap(({ uses }) => uses));
-  const called = new Set(dependencies.map(({ to }) => to));
+  const callers = groupBy(dependencies, ({ to }) => to);
   const explain = (name: string): string => {
     if (optional.has(name)) return "optional";
     if (usedByWorkers.has(name)) return "used by background work";
-    return called.has(name)
-      ? "used only by services that are not counted"
+    return callers.has(name)
+      ? `used only by ${formatNames(
+          callers.get(name)!.map(({ from }) => from),
+          isDetailed,
+        )}`
       : "hasim found no path from an entry point to it";
   };
   const byReason = groupBy(
@@ -201,7 +206,7 @@ function describeUncounted(
     .map(([reason, group]) => {
       const names = group.map(({ name }) => name);
       const why = group.length > 1 ? reason.replace(/to it$/, "to them") : reason;
-      return `${group.length > 12 ? formatDistinctNames(names) : names.join(", ")} (${why})`;
+      return `${formatNames(names, isDetailed || group.length <= 12)} (${why})`;
     })
     .join("; ");
 }
@@ -213,16 +218,17 @@ const MAX_BACKGROUND_LINES = 8;
 function buildBackgroundSection({ backgroundWork }: EndToEndReview, isDetailed: boolean): Section {
   if (backgroundWork.length === 0) return [];
   const folder = findCommonFolder(backgroundWork.map(({ file }) => file));
-  const formatNames = (names: readonly string[]): string =>
-    isDetailed ? names.join(", ") : formatDistinctNames(names);
   const groups = [...groupBy(backgroundWork, ({ uses }) => uses.toSorted().join()).values()];
   const shown = isDetailed ? groups : groups.slice(0, MAX_BACKGROUND_LINES);
   const hidden = groups.slice(shown.length).flat().length;
   const lines = shown.map((group) => {
     const [first, other] = group;
     const where = other ? "" : ` (${formatSourceLocation(first).slice(folder.length)})`;
-    const uses = first.uses.length > 0 ? formatNames(first.uses) : "nothing that the files show";
-    return `${formatNames(group.map(({ name }) => name))}${where} ${other ? "use" : "uses"} ${uses}`;
+    const uses = first.uses.length > 0 ? formatNames(first.uses, isDetailed) : "nothing that the files show";
+    return `${formatNames(
+      group.map(({ name }) => name),
+      isDetailed,
+    )}${where} ${other ? "use" : "uses"} ${uses}`;
   });
   return titledSection(
     "Background work, which does not count toward the downtime",
@@ -258,7 +264,10 @@ function buildOtherUsesSection({ otherUses }: EndToEndReview, isDetailed: boolea
         .join(", "),
     );
     const hidden = distinct.length - shown.length;
-    return `${formatDistinctNames(uses.map(({ from }) => from))}: ${byFile.join("; ")}${hidden > 0 ? `; and ${hidden} more (--details lists them)` : ""}`;
+    return `${formatNames(
+      uses.map(({ from }) => from),
+      isDetailed,
+    )}: ${byFile.join("; ")}${hidden > 0 ? `; and ${hidden} more (--details lists them)` : ""}`;
   };
   const alike = groupBy([...groupBy(otherUses, ({ from }) => from).values()], (uses) =>
     uses.map(({ evidence }) => evidence).join(),
@@ -266,7 +275,7 @@ function buildOtherUsesSection({ otherUses }: EndToEndReview, isDetailed: boolea
   const groups = [...alike.values()].map((same) => same.flat());
   const isMerged = !isDetailed && groups.length > MAX_USE_LINES;
   return titledSection(
-    "Also in these services' settings and permissions, but not counted",
+    "Possible dependencies in settings and permissions, which are not counted",
     ...(folder ? [paragraph(`Files are in ${folder}`, { indent: 2 })] : []),
     list(isMerged ? [`Among ${describe(otherUses)}`] : groups.map(describe)),
   );
@@ -285,7 +294,7 @@ export function buildDependencySections(
   const minFolded = isDetailed ? Number.POSITIVE_INFINITY : size > LONG_TREE_ROWS ? 1 : MIN_FOLDED_REPEATS;
   const rows = listTreeRows(roots, services, minFolded);
   const optional = new Set(rows.flatMap(({ name, figure }) => (figure === "optional" ? name : [])));
-  const uncounted = describeUncounted(endToEnd, optional);
+  const uncounted = describeUncounted(endToEnd, optional, isDetailed);
   const hasRegion = endToEnd.sharedCauses.some(({ kind }) => kind === "region");
   const legend = flattenAndDropFalsy<string>(
     `Each figure is for that service alone, without its dependencies${hasRegion ? " or outages of the whole region" : ""}.`,

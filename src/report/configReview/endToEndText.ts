@@ -2,7 +2,6 @@ import { STORE_WITHOUT_APPLICATION } from "../../importers/graph/entryPoints.js"
 import { BUILD_FAILURE } from "../../importers/kustomize/buildContext.js";
 import { DEFAULT_ENVIRONMENT } from "../../importers/repository/environments.js";
 import { SECONDARY_COMPOSE_REASON } from "../../importers/repository/importRepository.js";
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -19,6 +18,7 @@ import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
 import { type Inline, type Section, table, verdictMark, warning } from "../format/document.js";
 import { formatSeconds } from "./findingText.js";
 import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
+import { formatNames } from "./nameLists.js";
 
 export const formatMonthlyCost = (perYear: number, currency: string): string =>
   `${formatRoughMoney(perYear / 12, currency)}/month`;
@@ -41,25 +41,36 @@ const isMostlyUnknown = (endToEnd: EndToEndReview): boolean =>
   endToEnd.entryPoints.length > 1 && 2 * listUnknownEntryPoints(endToEnd).length > endToEnd.entryPoints.length;
 
 /** States the end-to-end downtime in one sentence, with the needed services that it leaves out. */
-export function describeEndToEnd(endToEnd: EndToEndReview): string {
+export function describeEndToEnd(endToEnd: EndToEndReview, isDetailed: boolean): string {
   const { downtimePerYear, whyNotEstimated, unmodeled, entryPoints } = endToEnd;
   if (downtimePerYear === null) return `End-to-end downtime is unknown: ${whyNotEstimated}.`;
   const omitted = flattenAndDropFalsy<string>(
-    unmodeled.length > 0 && formatDistinctNames(unmodeled.map(({ name }) => name)),
+    unmodeled.length > 0 &&
+      formatNames(
+        unmodeled.map(({ name }) => name),
+        isDetailed,
+      ),
     endToEnd.clustersWithoutWorkloads.length > 0 && "its Kubernetes workloads",
   );
-  const scope = isBelowModelLimit(downtimePerYear) ? " from the modeled failures alone" : "";
+  const modeled = isBelowModelLimit(downtimePerYear) ? " from the modeled failures alone" : "";
+  const scope = endToEnd.gaps.length > 0 ? ", counting only what is in the diagram" : modeled;
   const missing = omitted.length > 0 ? `, not counting ${omitted.join(" or ")}` : scope;
   const unknown = listUnknownEntryPoints(endToEnd);
   if (unknown.length > 0 && entryPoints.length === 1)
     return `The downtime of ${unknown[0]} is unknown. Expected downtime of what it depends on: ${formatSeconds(downtimePerYear)}/year${missing}.`;
   if (isMostlyUnknown(endToEnd))
-    return `End-to-end downtime is unknown, because hasim cannot model ${unknown.length} of the ${entryPoints.length} entry points: ${formatDistinctNames(unknown)}.`;
+    return `End-to-end downtime is unknown, because hasim cannot model ${unknown.length} of the ${entryPoints.length} entry points: ${formatNames(unknown, isDetailed)}.`;
   const each = entryPoints.flatMap((entry) => entry.downtimePerYear ?? []);
   if (entryPoints.length === 1 || each.length === 0)
     return `Expected downtime of ${nameEntryPoints(endToEnd)}: ${formatSeconds(downtimePerYear)}/year${missing}.`;
   const [min, max] = [Math.min(...each), Math.max(...each)].map(formatSeconds);
   return `Expected downtime of ${each.length < entryPoints.length ? `${each.length} of ` : ""}${entryPoints.length} ${hasOnlyStores(endToEnd) ? "data stores" : "entry points"}: ${min === max ? min : `${min} to ${max}`}/year${each.length > 1 ? " each" : ""}${missing}.`;
+}
+
+/** Says why the diagram may show only a part of the system, if anything suggests that. */
+export function describeGaps({ gaps }: EndToEndReview, isDetailed: boolean): string | undefined {
+  const reasons = gaps.map(({ text, names }) => `${text} ${formatNames(names, isDetailed)}`.trim());
+  return reasons[0] && `The diagram may be incomplete: ${reasons.join("; ")}.`;
 }
 
 export function describeTarget({ objective, service, target, result, required }: ReviewedTarget): string {
@@ -78,17 +89,18 @@ const listUnreadFiles = ({ repository }: ConfigReview): readonly { file: string;
 ];
 
 /** Lists the single points of failure. It says that there is none only if everything that users need was modeled. */
-function describeSinglePoints(review: ConfigReview): string {
+function describeSinglePoints(review: ConfigReview, isDetailed: boolean): string {
   const { endToEnd, services } = review;
-  const { singlePoints, unmodeled, sharedCauses, clustersWithoutWorkloads } = endToEnd!;
+  const { singlePoints, unmodeled, sharedCauses, clustersWithoutWorkloads, gaps } = endToEnd!;
   const [gap] = flattenAndDropFalsy<string>(
     unmodeled.length > 0 && "a needed service is not modeled",
     clustersWithoutWorkloads.length > 0 && "no Kubernetes workload was read",
     listUnreadFiles(review).length > 0 && "some files were not read",
+    gaps.length > 0 && "the diagram may be incomplete",
   );
   const isComplete = gap === undefined;
   if (singlePoints.length > 0)
-    return `${isComplete ? "" : "at least "}${singlePoints.length}: ${singlePoints.length > 10 ? formatDistinctNames(singlePoints) : singlePoints.join(", ")}`;
+    return `${isComplete ? "" : "at least "}${singlePoints.length}: ${singlePoints.length > 10 ? formatNames(singlePoints, isDetailed) : singlePoints.join(", ")}`;
   const provided = flattenAndDropFalsy<string>(
     sharedCauses.some(({ kind }) => kind === "region") && "the region",
     services.some(({ values }) => values.managed) && "the provider's managed services",
@@ -127,19 +139,24 @@ function adviseOnUnmodeled({ endToEnd, findings, repository }: ConfigReview): st
 }
 
 /** Formats the availability, or returns undefined if the services that are not modeled make it meaningless. */
-function describeAvailability({ downtimePerYear, unmodeled, entryPoints }: EndToEndReview): string | undefined {
+function describeAvailability({ downtimePerYear, unmodeled, entryPoints, gaps }: EndToEndReview): string | undefined {
   if (downtimePerYear === null) return undefined;
+  const isPartial = unmodeled.length > 0 || gaps.length > 0;
   if (isBelowModelLimit(downtimePerYear))
-    return unmodeled.length > 0 ? undefined : "above 99.9999% in the model, which is no forecast";
+    return isPartial ? undefined : "above 99.9999% in the model, which is no forecast";
   const scope =
     entryPoints.length > 1
       ? ` for ${entryPoints.length === 2 ? "both" : `all ${entryPoints.length}`} together (${formatSeconds(downtimePerYear)}/year in which any of them is down)`
       : "";
-  return `${unmodeled.length > 0 ? "at most " : ""}${formatDowntimeAsAvailability(downtimePerYear)}${scope}`;
+  const figure = formatDowntimeAsAvailability(downtimePerYear);
+  // The digits of 99.98999% only say that it misses 99.99%.
+  const [, nines, digit] = /^(99\.9*)([48])99\d*%$/.exec(figure) ?? [];
+  if (nines) return `${isPartial ? "" : "just "}under ${nines}${Number(digit) + 1}%${scope}`;
+  return `${isPartial ? "at most " : ""}${figure}${scope}`;
 }
 
 /** Builds the table of key figures. */
-export function buildEndToEndFacts(review: ConfigReview): Section {
+export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): Section {
   const endToEnd = review.endToEnd!;
   const { downtimePerYear, costPerYear, downtimeCostPerYear, currency, unmodeled, pools } = endToEnd;
   const { environment } = review.repository ?? {};
@@ -153,7 +170,13 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
     table([
       ...row(
         "Cannot be built",
-        broken.length > 0 && warning(`${formatDistinctNames(broken.map(({ file }) => file))} (see the first finding)`),
+        broken.length > 0 &&
+          warning(
+            `${formatNames(
+              broken.map(({ file }) => file),
+              isDetailed,
+            )} (see the first finding)`,
+          ),
       ),
       ...row("Availability", !isMostlyUnknown(endToEnd) && describeAvailability(endToEnd)),
       ...row("Downtime includes", describeSharedCauses(endToEnd)),
@@ -162,7 +185,12 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
       ...row(
         "Not modeled",
         unmodeled.length > 0 &&
-          warning(`${formatDistinctNames(unmodeled.map(({ name }) => name))} (needed; ${adviseOnUnmodeled(review)})`),
+          warning(
+            `${formatNames(
+              unmodeled.map(({ name }) => name),
+              isDetailed,
+            )} (needed; ${adviseOnUnmodeled(review)})`,
+          ),
       ),
       ...row(
         "Database",
@@ -173,25 +201,31 @@ export function buildEndToEndFacts(review: ConfigReview): Section {
         "Not read",
         unread.length > 0 &&
           warning(
-            `${formatDistinctNames(unread.map(({ file }) => file))} (${unread.some(({ reason }) => reason.includes("--render")) ? "add --render to read Helm charts" : "see below"})`,
+            `${formatNames(
+              unread.map(({ file }) => file),
+              isDetailed,
+            )} (${unread.some(({ reason }) => reason.includes("--render")) ? "add --render to read Helm charts" : "see below"})`,
           ),
       ),
-      ...row("Single points of failure", describeSinglePoints(review)),
+      ...row("Single points of failure", describeSinglePoints(review, isDetailed)),
       ...row(
         "Cost",
         costPerYear !== null &&
-          `about ${formatMonthlyCost(costPerYear, currency)} at default prices${assumedHosts > 0 ? `, including ${formatCountWithNoun(assumedHosts, "assumed node")} and ${assumedHosts > 1 ? "their" : "its"} upkeep (pods add nothing while they fit)` : ""}${downtimeCostPerYear ? `, plus ${formatMonthlyCost(downtimeCostPerYear, currency)} for downtime` : ""}`,
+          `about ${formatMonthlyCost(costPerYear, currency)} at default prices${assumedHosts > 0 ? `, including ${formatCountWithNoun(assumedHosts, "assumed node")} and the staff time to run ${assumedHosts > 1 ? "them" : "it"}` : ""}${downtimeCostPerYear ? `, plus ${formatMonthlyCost(downtimeCostPerYear, currency)} for downtime` : ""}`,
       ),
       ...row("Runs on", pools.map(({ understood }) => understood).join("; ")),
       ...row(
         "Environment",
         environment &&
-          `${environment.name === DEFAULT_ENVIRONMENT ? "default (the files that are common to all environments)" : environment.name}, because ${environment.why}${environment.others.length > 0 ? ` (others, for --env: ${formatDistinctNames(environment.others)})` : ""}`,
+          `${environment.name === DEFAULT_ENVIRONMENT ? "default (the files that are common to all environments)" : environment.name}, because ${environment.why}${environment.others.length > 0 ? ` (others, for --env: ${formatNames(environment.others, isDetailed)})` : ""}`,
       ),
       ...row(
         "Compose files",
         composeFiles.length > 0 &&
-          `${formatDistinctNames(composeFiles.map(({ file }) => file))} (not in the estimates; to check one instead, pass that file)`,
+          `${formatNames(
+            composeFiles.map(({ file }) => file),
+            isDetailed,
+          )} (not in the estimates; to check one instead, pass that file)`,
       ),
     ]),
   ];

@@ -62,12 +62,13 @@ const EFFECT_METRICS: Readonly<Record<Effect["of"], readonly [label: string, for
 };
 
 /** Describes a metric before and after a finding's fix: "mean failover time 33s → 27s". */
-export function describeFindingEffect({ of, now, mended }: Effect): string {
+export function describeFindingEffect({ of, now, mended }: Effect, rule?: string): string {
   const [label, format] = EFFECT_METRICS[of];
   if (of === "failover" && !Number.isFinite(now.mean)) {
-    return mended && Number.isFinite(mended.mean)
-      ? `manual failover → automatic failover in ${format(mended)} on average`
-      : "failover still needs an operator";
+    if (!mended || !Number.isFinite(mended.mean)) return "failover still needs an operator";
+    return rule === "stays-on-lost-node"
+      ? `down until someone steps in → back on another node in ${format(mended)} on average, if the fix is automated`
+      : `manual failover → automatic failover in ${format(mended)} on average`;
   }
   if (!mended) return `${label} stays at ${format(now)}`;
   const isInconclusive = now.low <= mended.high && mended.low <= now.high;
@@ -79,16 +80,16 @@ export function describeFindingEffect({ of, now, mended }: Effect): string {
  * another figure holds only under the finding's condition, and is given as a difference.
  */
 function describeEffectOnService(
-  { service }: ConfigReviewFinding,
+  { service, code: rule }: ConfigReviewFinding,
   effect: Effect,
   { services, endToEnd }: System,
 ): string {
   const own = services.find(({ name }) => name === service)?.downtimePerYear;
   const scope = (endToEnd || services.length > 1) && effect.of === "downtime" ? ` for ${service} alone` : "";
-  if (effect.of !== "downtime" || !own || !effect.mended) return describeFindingEffect(effect) + scope;
+  if (effect.of !== "downtime" || !own || !effect.mended) return describeFindingEffect(effect, rule) + scope;
   const avoided = (effect.now.mean ?? 0) - (effect.mended.mean ?? 0);
   if (effect.now.low > own.high && formatDowntime(effect.now) !== formatDowntime(own) && avoided >= 1)
-    return `avoids ${formatSeconds(avoided)} of downtime/year${scope}; this risk comes on top of the estimates above`;
+    return `avoids ${formatSeconds(avoided)} of downtime/year${scope} if this risk applies; the estimates above assume that it does not`;
   return describeFindingEffect(effect) + scope;
 }
 

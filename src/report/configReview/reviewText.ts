@@ -19,7 +19,7 @@ import {
 import type { TerminalStyle } from "../format/renderDocument.js";
 import { buildBaselineDiffSection } from "./baselineDiff.js";
 import { buildDependencySections } from "./dependencyTreeText.js";
-import { buildEndToEndFacts, describeEndToEnd } from "./endToEndText.js";
+import { buildEndToEndFacts, describeEndToEnd, describeGaps } from "./endToEndText.js";
 import {
   buildFindingSection,
   countFindings,
@@ -39,7 +39,11 @@ export const nameConfigFiles = ({ files }: ConfigImportSummary): string =>
 export function describeFindingCount(review: ConfigReview): string {
   const { findings, repository, endToEnd } = review;
   const isIncomplete =
-    repository && (endToEnd?.unmodeled.length || endToEnd?.singlePoints.length || repository.unsupported.length);
+    repository &&
+    (endToEnd?.unmodeled.length ||
+      endToEnd?.singlePoints.length ||
+      endToEnd?.gaps.length ||
+      repository.unsupported.length);
   if (findings.length === 0 && isIncomplete)
     return `No findings in ${nameConfigFiles(review)}, but not everything could be evaluated.`;
   const isGrouped = repository && groupAlikeFindings(findings).length < findings.length;
@@ -173,14 +177,15 @@ export function buildConfigReviewSections(
   const found = describeFindingCount(review);
   const checked = paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 });
   const isShort = repository !== undefined && !isDetailed;
-  const development = describeDevelopmentCompose(review);
-  const caveat = development ? [paragraph(warning(development))] : [];
+  const caveat = [describeDevelopmentCompose(review), endToEnd && describeGaps(endToEnd, isDetailed)].flatMap((text) =>
+    text ? [paragraph(warning(text))] : [],
+  );
   const opening = endToEnd
     ? [
         repository
-          ? [headline(describeEndToEnd(endToEnd)), ...caveat, paragraph(found), checked]
-          : [headline(found), checked, paragraph(describeEndToEnd(endToEnd))],
-        buildEndToEndFacts(review),
+          ? [headline(describeEndToEnd(endToEnd, isDetailed)), ...caveat, paragraph(found), checked]
+          : [headline(found), checked, paragraph(describeEndToEnd(endToEnd, isDetailed))],
+        buildEndToEndFacts(review, isDetailed),
         ...buildDependencySections(endToEnd, review.services, isDetailed),
       ]
     : [[headline(found), checked]];

@@ -40,7 +40,7 @@ export function formatSarif(
       const message = flattenAndDropFalsy(
         text,
         `Fix: ${change}`,
-        effect && `Effect: ${describeFindingEffect(effect)}`,
+        effect && `Effect: ${describeFindingEffect(effect, code)}`,
       ).join("\n");
       return { file, line, ruleId: code, level: severity, text: message, subject: service };
     }),

@@ -55,11 +55,13 @@ function listKnownNeeds({ entryPoints, dependencies }: EndToEndReview): Set<stri
  * summed over the entry points. Those about a service that is only assumed to be needed come later.
  * Findings about a service that does not serve users, such as monitoring, become notes.
  * @param isRepository whether the warnings about any service that users do not need become notes too.
+ * @param databases the services that lead a group of findings if users need them. Entry points come next.
  */
 export function rankFindings(
   findings: readonly ConfigReviewFinding[],
   endToEnd: EndToEndReview | undefined,
   isRepository: boolean,
+  databases: ReadonlySet<string> = new Set(),
 ): ConfigReviewFinding[] {
   const getRank = ({ severity }: ConfigReviewFinding): number => FINDING_SEVERITIES.indexOf(severity);
   if (!endToEnd) return findings.toSorted((a, b) => getRank(a) - getRank(b));
@@ -83,19 +85,22 @@ export function rankFindings(
     // A finding about a needed service comes before those about other services, even if its effect is unknown.
     return Math.max(saved * (reach.get(service) ?? 1), 1e-3);
   };
+  const entries = new Set(endToEnd.entryPoints.map(({ name }) => name));
+  const getWeight = ({ service }: ConfigReviewFinding): number =>
+    !isRepository || !services.get(service)?.isNeeded ? 0 : databases.has(service) ? 2 : Number(entries.has(service));
   const ranked = groupAlikeFindings(graded)
     .map((group) => ({
       group: group.toSorted(
-        (a, b) => getDoubt(a) - getDoubt(b) || Math.round(getSaving(b) - getSaving(a)) || getOrder(a) - getOrder(b),
+        (a, b) =>
+          getWeight(b) - getWeight(a) ||
+          getDoubt(a) - getDoubt(b) ||
+          Math.round(getSaving(b) - getSaving(a)) ||
+          getOrder(a) - getOrder(b),
       ),
       saving: sumBy(group, getSaving),
+      doubt: group.reduce((least, finding) => Math.min(least, getDoubt(finding)), 2),
     }))
-    .sort(
-      (a, b) =>
-        getRank(a.group[0]!) - getRank(b.group[0]!) ||
-        getDoubt(a.group[0]!) - getDoubt(b.group[0]!) ||
-        b.saving - a.saving,
-    )
+    .sort((a, b) => getRank(a.group[0]!) - getRank(b.group[0]!) || a.doubt - b.doubt || b.saving - a.saving)
     .map(({ group }) => group);
   const repeats = new Set(
     [...groupBy(ranked, ([first]) => first!.code).values()].flatMap((same) => same.slice(MAX_LEADING_GROUPS_PER_RULE)),

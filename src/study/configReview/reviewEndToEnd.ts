@@ -15,6 +15,7 @@ import type { ImportedService } from "../../importers/shared/importedService.js"
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+import { listReadingGaps } from "./listReadingGaps.js";
 import type { SystemEstimator } from "./systemEstimator.js";
 
 /** Describes a system as its users see it: what they need, and the downtime and cost of that. */
@@ -95,6 +96,7 @@ export function reviewEndToEnd(
       .filter(({ name, kubernetesNodes }) => kubernetesNodes && needed.has(name) && !withPods.has(name))
       .map(({ name }) => name),
     lacksDatabase: "repository" in system && lacksDatabase(system, needed),
+    gaps: "repository" in system ? listReadingGaps(system, needed, hasNoRedundancy) : [],
     singlePoints: listSinglePoints(system),
     unmodeled: listNeededUnmodeledServices(system).map(({ name, summary, at }) => ({
       name,

@@ -1,5 +1,6 @@
 import { applyDaemonSettingLimits } from "../../importers/daemonSettingLimits.js";
 import { listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
+import { getStoreKind } from "../../importers/graph/serviceTraits.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
 import { BUILD_FAILURE } from "../../importers/kustomize/buildContext.js";
 import { restoreSecondaryServices } from "../../importers/secondaryServices.js";
@@ -72,10 +73,18 @@ export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCat
       summary.repository || system.slo || system.services.length > 1 || listNeededUnmodeledServices(system).length > 0;
     const endToEnd = isWhole ? reviewEndToEnd(withSloAsTarget(system), estimateSystem) : undefined;
     const unreadable = (summary.repository?.unreadable ?? []).map(reportUnreadableFile);
-    // What cannot be built cannot be deployed, which matters more than how it would fail.
-    const ranked = rankFindings([...findings, ...unreadable], endToEnd, summary.repository !== undefined).sort(
-      (a, b) => Number(b.code === CANNOT_BE_BUILT) - Number(a.code === CANNOT_BE_BUILT),
+    const databases = new Set(
+      services.flatMap((one) =>
+        getStoreKind({ format: "Kubernetes", ...one })?.family === "database" ? one.name : [],
+      ),
     );
+    // What cannot be built cannot be deployed, which matters more than how it would fail.
+    const ranked = rankFindings(
+      [...findings, ...unreadable],
+      endToEnd,
+      summary.repository !== undefined,
+      databases,
+    ).sort((a, b) => Number(b.code === CANNOT_BE_BUILT) - Number(a.code === CANNOT_BE_BUILT));
     return {
       ...summary,
       services: system.services.map((service, i) => ({

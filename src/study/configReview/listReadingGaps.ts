@@ -1,0 +1,70 @@
+import { listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
+import { getManagedName, listCalledServices } from "../../importers/graph/serviceTraits.js";
+import { UNLISTED_INGRESS } from "../../importers/kustomize/findRoots.js";
+import type { ImportedRepository } from "../../importers/repository/importRepository.js";
+import { getFolder } from "../../importers/repository/paths.js";
+import { isCarrier, isStore } from "../../importers/repository/unknownApplications.js";
+import type { ImportedService } from "../../importers/shared/importedService.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { unique } from "../../kernel/collections.js";
+import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+
+type Gap = EndToEndReview["gaps"][number];
+
+/** Lists the services that neither an entry point nor background work uses, even optionally. Tools do not count. */
+function listUnreached({ services, unmodeled, entryPoints, backgroundWork }: ImportedRepository): ImportedService[] {
+  const byName = new Map([...services, ...unmodeled].map((service) => [service.name, service]));
+  const reached = new Set([
+    ...entryPoints.map(({ name }) => name),
+    ...backgroundWork.flatMap(({ name, uses }) => [name, ...uses]),
+  ]);
+  for (const service of reached)
+    for (const name of byName.has(service) ? listCalledServices(byName.get(service)!) : []) reached.add(name);
+  return services.filter(({ name, auxiliaryRole }) => !reached.has(name) && !auxiliaryRole);
+}
+
+/**
+ * Lists the signs that the diagram of a repository shows only a part of its system.
+ * @param needed the names of the services that users need.
+ */
+export function listReadingGaps(
+  system: ImportedRepository,
+  needed: ReadonlySet<string>,
+  hasNoRedundancy: (service: ImportedService) => boolean,
+): Gap[] {
+  const { services, entryPoints, omissions, files, repository } = system;
+  const drawn = services.filter(({ name }) => needed.has(name));
+  const describe = (text: string, names: readonly string[]): Gap | false =>
+    names.length > 0 && { text, names: unique(names) };
+  const getNames = (group: readonly ImportedService[]): string[] => group.map(({ name }) => name);
+  const unreached = listUnreached(system);
+  const isMostlyUnreached = 2 * unreached.length > services.filter(({ auxiliaryRole }) => !auxiliaryRole).length;
+  const folders = new Set(files.map(({ file }) => getFolder(file)));
+  const hasIngress = entryPoints.some(({ origin }) => /\bIngress\b/.test(origin));
+  return flattenAndDropFalsy<Gap>(
+    drawn.length > 0 &&
+      listNeededUnmodeledServices(system).length === 0 &&
+      drawn.every((one) => getManagedName(one) !== "" && (isStore(one) || isCarrier(one))) && {
+        text: "it has no service that runs application code",
+        names: [],
+      },
+    describe(
+      "a backend could not be identified behind",
+      getNames(drawn.filter(({ otherUses = [] }) => otherUses.some(({ origin }) => /not identify/.test(origin)))),
+    ),
+    describe(
+      "the files lack the source of",
+      omissions.flatMap(({ text }) => /^The resources of (module\.[\w-]+)/.exec(text)?.[1] ?? []),
+    ),
+    describe(
+      "no kustomization lists the Ingress in",
+      repository.skipped.flatMap(({ file, reason }) =>
+        !hasIngress && reason === UNLISTED_INGRESS && folders.has(getFolder(file)) ? file : [],
+      ),
+    ),
+    describe(
+      "hasim found no path from an entry point to",
+      getNames(unreached.filter((one) => isMostlyUnreached || (isStore(one) && hasNoRedundancy(one)))),
+    ),
+  );
+}
