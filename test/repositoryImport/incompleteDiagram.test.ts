@@ -37,10 +37,18 @@ describe("a diagram that may be incomplete", () => {
     });
   });
 
-  it("names the modules that were not read, and all of them with --details", async () => {
-    const modules = [..."abcdefg"].map((name) => `module "${name}" {\n  source = "./vendor/${name}"\n}\n`);
-    const files = { "main.tf": CDN + modules.join("") };
-    expect(await check(files)).toContain("lack the source of module.a, module.b, module.c, module.d and 3 more.");
+  it("says that modules were not read", async () => {
+    const files = { "main.tf": CDN, "app.tf": 'module "app" {\n  source = "./vendor/app"\n}\n' };
+    expect(await listGaps(files)).toContainEqual({
+      text: "hasim could not read modules that are called in",
+      names: ["app.tf"],
+    });
+  });
+
+  it("names the services without a path if they are most of them, and all of them with --details", async () => {
+    const tables = [..."abcdefg"].map((name) => `resource "aws_dynamodb_table" "${name}" {}\n`);
+    const files = { "main.tf": CDN + tables.join("") };
+    expect(await check(files)).toMatch(/incomplete: .*? no path from an entry point to (\S+ ){4}and 3 more\./);
     expect(await check(files, "--details")).not.toMatch(/and \d+ more/);
   });
 

@@ -53,8 +53,8 @@ export function listReadingGaps(
       getNames(drawn.filter(({ otherUses = [] }) => otherUses.some(({ origin }) => /not identify/.test(origin)))),
     ),
     describe(
-      "the files lack the source of",
-      omissions.flatMap(({ text }) => /^The resources of (module\.[\w-]+)/.exec(text)?.[1] ?? []),
+      "hasim could not read modules that are called in",
+      omissions.flatMap(({ at, text }) => (text.startsWith("The resources of module") ? at.file : [])),
     ),
     describe(
       "no kustomization lists the Ingress in",
