@@ -66,19 +66,17 @@ function listEventResources(functionId: string, event: YamlConfigNode, refer: Re
         otherNames: { event_source_arn: label },
       },
     ];
+  const type = event.get("Type").text ?? "";
+  if (REQUEST_EVENT.test(type))
+    return [{ id, type: "aws_lambda_request_event", at, attributes: { function_name, event: `${type} event` } }];
   const source_arn = [properties.get("Topic"), properties.get("Bucket")].find(({ exists }) => exists);
-  const principal = EVENT_PRINCIPALS.find(([type]) => type.test(event.get("Type").text ?? ""))?.[1];
-  const attributes = { function_name, source_arn, principal };
-  return principal ? [{ id, type: "aws_lambda_permission", at, attributes }] : [];
+  // Any other event, even of an unknown type, makes its function background work, as EventBridge does.
+  const attributes = { function_name, source_arn, principal: "events.amazonaws.com" };
+  return [{ id, type: "aws_lambda_permission", at, attributes }];
 }
 
-/** The service that invokes a function, by the type of its SAM event. */
-const EVENT_PRINCIPALS: readonly (readonly [type: RegExp, principal: string])[] = [
-  [/^SNS$/, "sns.amazonaws.com"],
-  [/^S3$/, "s3.amazonaws.com"],
-  [/^(?:Schedule|EventBridgeRule|CloudWatchEvent)$/, "events.amazonaws.com"],
-  [/^ScheduleV2$/, "scheduler.amazonaws.com"],
-];
+/** Events that users or their devices send, through a service that hasim has no model for. */
+const REQUEST_EVENT = /^(?:IoTRule|AlexaSkill|Cognito)$/;
 
 /** Lists the resources that a resource implies, given its evaluated properties. */
 export function listImpliedResources(

@@ -171,6 +171,19 @@ function readEcsService(
   };
 }
 
+/** Whether an autoscaler starts an ECS service or an Auto Scaling group that no load balancer sends requests to. */
+export function scalesOnDemand(resource: TerraformResource, inventory: TerraformInventory): boolean {
+  const { type, values } = resource;
+  if (["load_balancer", "target_group_arns"].some((key) => values.get(key).items.length > 0)) return false;
+  return type === "aws_ecs_service"
+    ? findReferringResources(inventory, resource, /^aws_appautoscaling_target$/, "resource_id").some(
+        (scaler) => scaler.values.get("max_capacity").text !== "0",
+      )
+    : isAutoScalingGroup(resource) &&
+        values.get("max_size").text !== "0" &&
+        findReferringResources(inventory, resource, /^aws_autoscaling_policy$/, "autoscaling_group_name").length > 0;
+}
+
 /** Whether the other half of a blue/green pair has tasks, or the same service in another region does. */
 function isIdleTwin(service: TerraformResource, inventory: TerraformInventory): boolean {
   const swapped = service.address.replace(/blue|green/g, (color) => (color === "blue" ? "green" : "blue"));

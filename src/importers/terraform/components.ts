@@ -8,7 +8,7 @@ import { getFileName, getFolder } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../shared/importedService.js";
 import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
-import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";
+import { AWS_COMPUTE_TERRAFORM_READERS, scalesOnDemand } from "./awsCompute.js";
 import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
 import { AWS_BALANCER } from "./awsNetwork.js";
 import { AZURE_TERRAFORM_READERS } from "./azure.js";
@@ -154,7 +154,9 @@ function readMachineGroups(
 ): ResourceMachineGroup[] {
   return [MACHINE_GROUP_READERS.get(resource.type)?.(resource, inventory, notes) ?? []].flat().flatMap((group) => {
     const reason = typeof group === "string" ? group : findSkipReason(group, resource);
-    if (reason) notes.omit(resource.at, `${getResourceName(resource)} (${reason}).`);
+    // What scales from zero is listed as background work.
+    if (reason && !scalesOnDemand(resource, inventory))
+      notes.omit(resource.at, `${getResourceName(resource)} (${reason}).`);
     if (reason || typeof group === "string") return [];
     const replaced = ROLE_ORDER[group.role] === 0 && checkDatabaseReplaced(resource, inventory);
     return { ...group, resource, findings: flattenAndDropFalsy<ConfigFinding>(group.findings, replaced) };

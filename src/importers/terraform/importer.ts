@@ -12,6 +12,7 @@ import { findProductByPrefix, findProductByType } from "./links/cloudProducts.js
 import { connectComponents } from "./links/connectComponents.js";
 import { noteJobs } from "./links/jobs.js";
 import type { ServiceGraph } from "./links/serviceGraph.js";
+import { noteShutdowns } from "./links/shutdowns.js";
 import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND } from "./parseResources.js";
 import { addTableReplicas } from "./tableReplicas.js";
 import { noteUnplacedResources } from "./unplacedResources.js";
@@ -62,12 +63,13 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
     root.isSource ? { ...root, inventory: addTableReplicas(translated[i]!) } : root,
   );
   const { kept, leftOut, auxiliary, triggered, graph } = connectComponents(roots, readComponents(roots, notes));
+  noteShutdowns(kept, graph, notes);
   const byRoot = groupBy(kept, ({ root }) => root);
   for (const [i, root] of roots.entries())
     noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, graph, notes);
   noteUnmodeledItems(kept, leftOut, auxiliary, notes);
   for (const work of triggered) notes.backgroundWork.push(work);
-  noteJobs(graph, notes);
+  noteJobs(roots, graph, notes);
   noteEnabledApis(roots, kept, notes);
   if (!kept.some(({ service }) => service.kubernetesNodes)) noteExternalCluster(roots, notes);
   return withGatewayFindings(roots, kept);
@@ -113,8 +115,6 @@ function withGatewayFindings(
   }));
 }
 
-const SCALING_SCHEDULE_TYPE = /^aws_(?:appautoscaling_scheduled_action|autoscaling_schedule)$/;
-
 /**
  * Says what a root holds that is not modeled. Source code without any service is normal, as for a network or IAM.
  * @throws UnparsableFileError for such a plan or state, unless other files have services.
@@ -143,12 +143,6 @@ function noteRootLimits(
     if (own.length === 0)
       return notes.omit(managed[0]?.at ?? { file: source.file, line: 1 }, `This configuration ${message}.`);
   }
-  const [schedule] = managed.filter(({ type }) => SCALING_SCHEDULE_TYPE.test(type));
-  if (schedule)
-    notes.omit(
-      schedule.at,
-      "Scheduled scaling. Time for which it leaves no instance running is not counted as downtime.",
-    );
   noteUnplacedResources(managed, graph, notes);
   const proxied = managed.filter(
     ({ type, values }) => type.startsWith("cloudflare_") && isAttributeTrue(values.get("proxied")),

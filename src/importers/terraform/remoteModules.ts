@@ -32,6 +32,7 @@ const KINDS: readonly (readonly [kind: ServiceKind, words: RegExp, managed?: str
   ["queue", anyWord("msk kafka rabbitmq mq")],
   ["front", anyWord("applicationgateway front-?door alb nlb elb lb load-?balancer cloudfront cdn api-?gateway")],
   ["storage", anyWord("s3"), "aws-s3"],
+  ["storage", /(?:^|-)efs(?!-csi)(?:-|$)/, "aws-efs"],
   ["function", anyWord("function-?app cloud-?functions?")],
   [
     "application",
@@ -64,12 +65,21 @@ const listAddressed = memoize(
   new WeakMap(),
 );
 
+/** Returns the words of a module's source. The host and the owner say nothing about it, and a URL may hold a token. */
+function getSourceWords({ values }: TerraformResource): string {
+  const [path = ""] = (values.get("source").text ?? "").slice(0, 300).split("?");
+  return toWords(path.replace(/^.*?(?:\.[a-z]{2,3}[/:][^/]+|^[\w-]+(?=\/))/, ""));
+}
+
+const CONFIGURATION = anyWord("iam irsa roles? polic(?:y|ies) labels? naming tags security-groups? kms acm alarms?");
+
+/** Whether the source of a module shows that it creates only names, permissions or the like. */
+export const isConfigurationModule = (module: TerraformResource): boolean => CONFIGURATION.test(getSourceWords(module));
+
 /** Guesses what a module creates: from its source, or else from its name, its inputs and the use of its outputs. */
 export function guessModuleKind(module: TerraformResource, inventory: TerraformInventory): ModuleGuess | undefined {
   const { values, address } = module;
-  // The host and the owner say nothing about a module, and a URL may hold a token.
-  const [path = ""] = (values.get("source").text ?? "").slice(0, 300).split("?");
-  const source = toWords(path.replace(/^.*?(?:\.[a-z]{2,3}[/:][^/]+|^[\w-]+(?=\/))/, ""));
+  const source = getSourceWords(module);
   const name = toWords(address.slice(address.lastIndexOf("module.") + "module.".length).split("[")[0]!);
   for (const words of [source, name]) {
     if (NO_SERVICE.test(words)) return undefined;

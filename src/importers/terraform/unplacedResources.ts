@@ -5,7 +5,9 @@ import { MACHINE_GROUP_READERS } from "./components.js";
 import { isBackgroundResource } from "./links/jobs.js";
 import { CONNECTORS } from "./links/linkRules.js";
 import type { ServiceGraph } from "./links/serviceGraph.js";
-import type { TerraformResource } from "./parseResources.js";
+import { TERRAFORM_SHOW_COMMAND, type TerraformResource } from "./parseResources.js";
+import { isConfigurationModule } from "./remoteModules.js";
+import { isLocalSource } from "./source/moduleSource.js";
 
 const anyOf = (patterns: string): string => `(?:${patterns.trim().split(/\s+/).join("|")})`;
 
@@ -62,4 +64,25 @@ export function noteUnplacedResources(
     const kinds = unique(inFile.map((resource) => translateName(resource, resource.type))).join(", ");
     notes.omit(inFile[0].at, `Outages and cost of ${kinds.replace("helm_release", "the cluster's add-ons ($&)")}.`);
   }
+  // Nested stacks and missing local modules are named where they are looked for.
+  const modules = (byType.get("module") ?? []).filter(
+    (one) =>
+      !one.translatedFrom &&
+      !isLocalSource(one.values.get("source").text ?? "") &&
+      !graph.findOwner(one) &&
+      !isConfigurationModule(one),
+  );
+  const calls = unique(
+    modules.map(({ address }) =>
+      address
+        .replace(/\[[^\]]*\]/g, "")
+        .split(".")
+        .at(-1),
+    ),
+  );
+  if (modules[0])
+    notes.omit(
+      modules[0].at,
+      `The resources of remote modules, which hasim does not download: ${calls.join(", ")}. To include them, check the result of \`${TERRAFORM_SHOW_COMMAND}\`.`,
+    );
 }

@@ -5,6 +5,7 @@ import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import { callsOthers } from "../serviceTypes.js";
 import { addNeighborEdges } from "./clusters.js";
+import { lacksSettingFor } from "./containerSettings.js";
 import type { Dependencies } from "./dependencies.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
@@ -96,7 +97,8 @@ export function addAssumedEdges(
     const lastTier = applications.filter((other) => !edges.listFrom(other).some((edge) => callsOthers(edge.to.kind)));
     const backends = lastTier.filter((other) => hasWord(other, BACKEND));
     for (const from of backends.length > 0 ? backends : lastTier.length === 1 ? lastTier : [])
-      edges.add(from, { to, at: to.service.at, origin: `assumed: it is the only ${to.kind}` });
+      if (to.kind === "database" || !lacksSettingFor(from, to, graph))
+        edges.add(from, { to, at: to.service.at, origin: `assumed: it is the only ${to.kind}` });
   }
   // Stores exist for the only application, or for what runs on the only cluster. Those in other regions are for disaster
   // recovery.

@@ -83,7 +83,7 @@ export function connectComponents(
       .filter(({ type }) => type === "aws_ami_from_instance")
       .flatMap((image) => graph.findRoutes([image], []).map(({ to }) => to)),
   );
-  const copies = findNonProductionCopies(own);
+  const copies = findNonProductionCopies(own, edges);
   const roles = assignRoles(own, (component) => {
     if (copies.has(component)) return "not production";
     if (deadLetterQueues.has(component)) return DEAD_LETTER_QUEUE;
@@ -112,7 +112,7 @@ export function connectComponents(
   for (const component of listNeededOnlyBy(idle, components, edges)) roles.set(component, STANDBY);
   const isServing = (component: CloudComponent): boolean => !roles.has(component);
   addSecretStoreEdges(own.filter(isServing), graph, edges);
-  addAdmittedEdges(rules, isServing, edges);
+  addAdmittedEdges(rules, isServing, graph, edges);
   addPermittedEdges(own.filter(isServing), graph, edges);
 
   const exposures = new Map<CloudComponent, ImportEvidence>(

@@ -8,6 +8,7 @@ import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import type { TerraformResource } from "../parseResources.js";
 import { callsOthers, isPublicResource } from "../serviceTypes.js";
+import { lacksSettingFor } from "./containerSettings.js";
 import { BACKEND_POOLS, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
 import type { ResourceLink } from "./resourceLinks.js";
 import { describeRoute } from "./routeLabels.js";
@@ -165,11 +166,13 @@ export const isSecondaryStorage = (from: CloudComponent, edge: ComponentEdge, ed
 /**
  * Adds the edges that security groups allow. Where several services share the group that is admitted, and references
  * show which of them use the target, the others are not linked. None is linked if references show that they use another
- * store of the same kind in the target's group, because that explains the rule.
+ * store of the same kind in the target's group, because that explains the rule. Nor is a container whose environment
+ * has no setting for the store.
  */
 export function addAdmittedEdges(
   rules: ReadonlyMap<CloudComponent, readonly IngressRule[]>,
   isServing: (component: CloudComponent) => boolean,
+  graph: ServiceGraph,
   edges: Dependencies,
 ): void {
   const found = [...rules].flatMap(([to, ofTarget]) =>
@@ -188,7 +191,7 @@ export function addAdmittedEdges(
       return sources
         .filter((admitted) => admitted.length < 2 || !admitted.some(usesTwin))
         .filter((admitted) => !admitted.some((from) => isServing(from) && edges.has(from, to)))
-        .flat()
+        .flatMap((admitted) => admitted.filter((from) => admitted.length < 2 || !lacksSettingFor(from, to, graph)))
         .filter((from) => callsOthers(from.kind) && isServing(from))
         .filter((from) => from.kind !== "front" || (callsOthers(to.kind) && edges.listFrom(from).length === 0))
         .map((from) => ({ from, edge }));

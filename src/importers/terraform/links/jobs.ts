@@ -3,10 +3,11 @@ import { findAddressesInVariable } from "../../graph/addresses.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
 import { formatDistinctNames } from "../../shared/replicaZonesAndFindings.js";
 import { getResourceName } from "../attributes.js";
-import type { CloudComponent } from "../components.js";
+import { scalesOnDemand } from "../awsCompute.js";
+import type { CloudComponent, TerraformRoot } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
 import { isLinkedStore } from "./dependencies.js";
-import { CONNECTORS } from "./linkRules.js";
+import { CONNECTORS, LAUNCH_SETTINGS } from "./linkRules.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
 const JOB = /^(?:(?:google_cloud_run_v2|azurerm_container_app|aws_glue)_job|aws_batch_job_definition)$/;
@@ -39,11 +40,17 @@ export function findTriggeredFunctions(
 /** Whether `noteJobs` names a resource. */
 export const isBackgroundResource = ({ type }: TerraformResource): boolean => JOB.test(type) || type === WORKER_POOL;
 
-/** Names the jobs and worker pools, which serve no requests, and the stores that they use. */
-export function noteJobs(graph: ServiceGraph, notes: ImportDiagnostics): void {
-  for (const pool of graph.links.resources.filter(({ type, isData }) => type === WORKER_POOL && !isData)) {
-    const uses = graph.findRoutes([pool], [CONNECTORS]).map(({ to }) => to.service.name);
-    notes.backgroundWork.push({ name: pool.address.replace(/\bmodule\.|google_\w+\./g, ""), at: pool.at, uses });
+/** Names the jobs, worker pools and services that scale from zero, which serve no requests, and what they use. */
+export function noteJobs(roots: readonly TerraformRoot[], graph: ServiceGraph, notes: ImportDiagnostics): void {
+  const pools = roots.flatMap(({ inventory }) =>
+    inventory.resources.filter(
+      (one) => !one.isData && !graph.findOwner(one) && (one.type === WORKER_POOL || scalesOnDemand(one, inventory)),
+    ),
+  );
+  for (const pool of pools) {
+    const uses = graph.findRoutes([pool], [CONNECTORS, LAUNCH_SETTINGS]).map(({ to }) => to.service.name);
+    const name = getResourceName(pool).replace(/\bmodule\.|\b(?:aws|google)_\w+\.|\[0\]/g, "");
+    notes.backgroundWork.push({ name, at: pool.at, uses });
   }
   const jobs = unique(
     graph.links.resources.flatMap((resource) =>

@@ -23,7 +23,11 @@ export const PART_OF: readonly ReferencePattern[] = [
   reference("aws_a?lb_listener(?:_rule)?", "load_balancer_arn listener_arn", "aws_a?lb(?:_listener)? module"),
   reference("aws_api_?gateway\\w+", "rest_api_id api_id", "aws_api_gateway_rest_api aws_apigatewayv2_api"),
   reference("aws_appsync_data_?source", "api_id", "aws_appsync_graphql_api"),
-  reference("aws_lambda_(?:alias|function_url|event_source_mapping)", "function_name", "aws_lambda_function module"),
+  reference(
+    "aws_lambda_(?:alias|function_url|request_event|event_source_mapping)",
+    "function_name",
+    "aws_lambda_function module",
+  ),
   reference("aws_s3_bucket_website_configuration", "bucket", "aws_s3_bucket"),
   reference("aws_efs_(?:access_point|mount_target)", "file_system_id", "aws_efs_file_system"),
   reference("aws_rds_cluster_endpoint", "cluster_identifier", "aws_rds_\\w+"),

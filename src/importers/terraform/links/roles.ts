@@ -7,7 +7,8 @@ import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import type { TerraformResource } from "../parseResources.js";
 import type { ServiceKind } from "../serviceKind.js";
-import { isPublicResource } from "../serviceTypes.js";
+import { callsOthers, isPublicResource } from "../serviceTypes.js";
+import type { Dependencies } from "./dependencies.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
 import type { IngressRule } from "./securityGroups.js";
 import type { ServiceGraph } from "./serviceGraph.js";
@@ -78,15 +79,37 @@ export function findAuxiliaryRole({ resources, kind, service }: CloudComponent):
 }
 
 const PRODUCTION = anyWord("prod production prd");
-const NOT_PRODUCTION = anyWord("dev development stage staging qa uat sandbox");
+const STAGES = "dev|development|stage|staging|qa|uat|sandbox";
+const NOT_PRODUCTION = anyWord(STAGES);
+const STAGE_SUFFIX = new RegExp(`(?:^|-)(?:${STAGES})(?:-\\d+)?$`);
+const STAGE_FOLDER = new RegExp(`(?:^|/)(?:${STAGES})/`);
 
-/** Finds the applications that are named after another environment, where some are named after production. */
-export function findNonProductionCopies(components: readonly CloudComponent[]): Set<CloudComponent> {
+/**
+ * Finds the services of other environments. Beside applications that are named after production, any word of an
+ * application's name shows that. Otherwise a name must end in the environment, as `api_staging` does, beside a service
+ * of the same kind that does not, and no such service may need it.
+ */
+export function findNonProductionCopies(
+  components: readonly CloudComponent[],
+  edges: Dependencies,
+): Set<CloudComponent> {
   const isNamed = (words: RegExp) => (component: CloudComponent) =>
     words.test(toWords(getResourceName(component.resources[0]!)));
   const applications = components.filter(({ kind }) => kind === "application");
   const others = applications.filter((application) => !isNamed(PRODUCTION)(application));
-  return new Set(others.length < applications.length ? others.filter(isNamed(NOT_PRODUCTION)) : []);
+  const production = components.filter((one) => !isNamed(STAGE_SUFFIX)(one) && !findAuxiliaryRole(one));
+  // A load balancer may serve several environments.
+  const needed = edges.findReachable(production.filter(({ kind }) => kind !== "front"));
+  const suffixed = components.filter(
+    (one) =>
+      isNamed(STAGE_SUFFIX)(one) &&
+      /application|front|database|cache/.test(one.kind) &&
+      !STAGE_FOLDER.test(one.root.file) &&
+      !needed.has(one) &&
+      !(one.kind === "front" && edges.listFrom(one).some(({ to }) => callsOthers(to.kind) && needed.has(to))) &&
+      production.some(({ kind }) => kind === one.kind),
+  );
+  return new Set([...suffixed, ...(others.length < applications.length ? others.filter(isNamed(NOT_PRODUCTION)) : [])]);
 }
 
 /** Whether the boot script of a machine ends by scaling its group to zero. */
@@ -147,7 +170,7 @@ export const findPrivateServices = (graph: ServiceGraph): Set<CloudComponent> =>
   );
 
 /** Parts that publish their service. */
-const PUBLISHING_PARTS = /^aws_(?:lambda_function_url|s3_bucket_website_configuration)$/;
+const PUBLISHING_PARTS = /^aws_(?:lambda_(?:function_url|request_event)|s3_bucket_website_configuration)$/;
 
 /** Finds what shows that a component can be reached from the internet. */
 export function findExposure(
@@ -173,7 +196,7 @@ export function findExposure(
         resource.type.includes("_iam_") && graph.links.listSettings(resource).some(({ text }) => text === "allUsers"),
     );
   const part = members.find((member) => PUBLISHING_PARTS.test(member.type) || grantsToAll(member));
-  if (part) return { at: part.at, origin: formatLocalName(part) };
+  if (part) return { at: part.at, origin: part.values.get("event").text ?? formatLocalName(part) };
   if (kind !== "application" || service.kubernetesNodes || isWorker(service)) return undefined;
   const isTask = service.design === undefined;
   const hasAddress = (resource: TerraformResource): boolean => {

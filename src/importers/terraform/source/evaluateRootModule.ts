@@ -69,7 +69,14 @@ export function instantiateRootModule(
     return !attributes.has("default") || Boolean(byDefault && selected && byDefault !== selected);
   };
   return new ModuleInstance(
-    { loader, budget, folder, workspace: assumeName("terraform.workspace"), deciding: new DecidingVariables() },
+    {
+      loader,
+      budget,
+      folder,
+      workspace: assumeName("terraform.workspace"),
+      deciding: new DecidingVariables(),
+      missingModules: new Map(),
+    },
     definition,
     {
       address,

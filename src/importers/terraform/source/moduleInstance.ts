@@ -7,6 +7,7 @@ import type { DecidingVariables } from "./decidingVariables.js";
 import { evaluate, evaluateOrUnknown, unknownIfInvalid } from "./evaluateExpression.js";
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
 import { createLimitError, type EvaluationBudget, MAX_MODULE_DEPTH } from "./limits.js";
+import { noteMissingModules } from "./missingModules.js";
 import { describeSourceAssumption, findModuleFolder, getRelativePath, isLocalSource } from "./moduleSource.js";
 import { createOpaqueModule, createRegistryModule } from "./remoteModule.js";
 import { createResourceInstance, type EvaluatedInstance, type ProviderReader } from "./resourceInstance.js";
@@ -23,6 +24,8 @@ interface RootContext {
   readonly folder: string;
   readonly workspace: Value;
   readonly deciding: DecidingVariables;
+  /** The calls of local modules that are not among the files, each with the folder that it names. */
+  readonly missingModules: Map<Block, string>;
 }
 
 /** What a module gets from its caller. */
@@ -35,6 +38,10 @@ export interface ModuleInputs {
   readVariable(name: string): Value | undefined;
   readonly readProvider: ProviderReader;
 }
+
+/** Variables for what a pipeline builds. They are left empty until there is a first build. */
+const DEPLOY_TIME_VARIABLE =
+  /(?:^|_)(?:(?<!(?:source|custom|vm|os|machine|node|boot|disk)_)image(?:_(?:tag|ur[il]|digest|ref))?|(?:artifact|package|zip)_(?:key|path|ur[il]))$/;
 
 const listOutputNames = memoize(
   ({ blocks }: ModuleDefinition) =>
@@ -115,7 +122,10 @@ export class ModuleInstance implements EvaluatedInstance {
         assumptions: unique([...assumptions, ...(resource.assumptions ?? [])]),
       }));
     });
-    if (depth === 0) deciding.noteTurnedOff(loader.notes);
+    if (depth === 0) {
+      deciding.noteTurnedOff(loader.notes);
+      noteMissingModules(loader, this.root.missingModules);
+    }
     return all;
   }
 
@@ -169,6 +179,8 @@ export class ModuleInstance implements EvaluatedInstance {
       block.attributes.get("type"),
     ];
     if (!value) return createUnknown(`var.${name} has no default`, block.at);
+    if (this.inputs.depth === 0 && DEPLOY_TIME_VARIABLE.test(name) && (value.data ?? "") === "")
+      return createUnknown(`var.${name} is empty until a deployment sets it`, value.at);
     if (isUnset && this.inputs.depth === 0) this.root.deciding.addDefault(name, value);
     if (!type) return value;
     const at = value.at ?? block.at;
@@ -216,10 +228,7 @@ export class ModuleInstance implements EvaluatedInstance {
     const isOwn = found !== undefined && (isLocalSource(source) || acceptsCall(root.loader.loadModule(found), call));
     const folder = isOwn ? found : undefined;
     if (folder === undefined && isLocalSource(source))
-      root.loader.notes?.omit(
-        call.at,
-        `The resources of module.${call.labels[0]}, because its source is not among the files that were read. To include them, run hasim on a parent folder that includes that source.`,
-      );
+      root.missingModules.set(call, joinPath(definition.folder, source));
     if (folder === undefined) return translated ?? createOpaqueModule(call, source, instance);
     const depth = this.inputs.depth + 1;
     if (depth > MAX_MODULE_DEPTH) throw createLimitError(call.at, `nests modules more than ${MAX_MODULE_DEPTH} deep`);
