@@ -53,6 +53,15 @@ describe("a count that tests an empty variable", () => {
     );
   });
 
+  it("is on in CloudFormation too", () => {
+    const text = `Parameters: {ImageUri: {Type: String, Default: ""}}
+Conditions: {IsBuilt: !Not [!Equals [!Ref ImageUri, ""]]}
+Resources:
+  Api: {Type: "AWS::ECS::Service", Condition: IsBuilt}`;
+    const [api] = cloudFormationImporter.parse([createImportedTextFile("app.yaml", text)], new ImportDiagnostics());
+    expect(api!.assumptions).toContainEqual(expect.stringContaining("ImageUri is empty until a deployment sets it"));
+  });
+
   it.each(["domain", "custom_image"])("stays off for %s", (name) => expect(readWith(name)).toBeUndefined());
 });
 

@@ -3,6 +3,7 @@ import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { createYamlList, createYamlMapping, createYamlScalar } from "../../input/configFiles/yamlTreeEdits.js";
 import { inferEnvironment } from "../repository/environments.js";
 import { getFileName } from "../repository/paths.js";
+import { namesBuildArtifact } from "../terraform/buildArtifacts.js";
 import { formatResourceReference, formatUnknownValue, listResourceReferences } from "../terraform/valueMarkers.js";
 import {
   createUnknownNode,
@@ -114,6 +115,8 @@ export class Stack {
     if (/^true$/i.test(declaration.get("NoEcho").text ?? ""))
       return unknown(declaration, `parameter ${name} is secret`);
     const value = this.evaluateArgument(declaration);
+    if (!this.parent && value.node.text === "" && namesBuildArtifact(name))
+      return unknown(declaration, `parameter ${name} is empty until a deployment sets it`);
     if (!declaration.get("Type").text?.startsWith("AWS::SSM::Parameter::Value")) return value;
     const stored = this.links.findExport(toStoredName(toText(value.node)));
     return stored ? flatten(stored) : unknown(declaration, `parameter ${name} comes from the Parameter Store`);

@@ -1,6 +1,7 @@
 import { unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { joinPath } from "../../repository/paths.js";
+import { namesBuildArtifact } from "../buildArtifacts.js";
 import type { TerraformResource } from "../parseResources.js";
 import { type BlockInstance, evaluateMember, expandBlock } from "./blocks.js";
 import type { DecidingVariables } from "./decidingVariables.js";
@@ -38,10 +39,6 @@ export interface ModuleInputs {
   readVariable(name: string): Value | undefined;
   readonly readProvider: ProviderReader;
 }
-
-/** Variables for what a pipeline builds. They are left empty until there is a first build. */
-const DEPLOY_TIME_VARIABLE =
-  /(?:^|_)(?:(?<!(?:source|custom|vm|os|machine|node|boot|disk)_)image(?:_(?:tag|ur[il]|digest|ref))?|(?:artifact|package|zip)_(?:key|path|ur[il]))$/;
 
 const listOutputNames = memoize(
   ({ blocks }: ModuleDefinition) =>
@@ -179,7 +176,7 @@ export class ModuleInstance implements EvaluatedInstance {
       block.attributes.get("type"),
     ];
     if (!value) return createUnknown(`var.${name} has no default`, block.at);
-    if (this.inputs.depth === 0 && DEPLOY_TIME_VARIABLE.test(name) && (value.data ?? "") === "")
+    if (this.inputs.depth === 0 && namesBuildArtifact(name) && (value.data ?? "") === "")
       return createUnknown(`var.${name} is empty until a deployment sets it`, value.at);
     if (isUnset && this.inputs.depth === 0) this.root.deciding.addDefault(name, value);
     if (!type) return value;
