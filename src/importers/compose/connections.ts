@@ -5,16 +5,18 @@ import { findAddressesInCommand, findAddressesInEnvironment } from "../graph/add
 import { hasWorkerName, listTargets } from "../graph/serviceTraits.js";
 import { findStoreKind, findStoreKindByPort } from "../graph/storeKinds.js";
 import { anyWord, toWords } from "../graph/words.js";
+import { getFileName } from "../repository/paths.js";
 import { isFeatureDisabled } from "../shared/disabledFeatures.js";
 import type { CalledAddress, ImportEvidence, ImportedDependency, ImportedService } from "../shared/importedService.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeContainer, ComposeDeployment } from "./containers.js";
+import { listNginxMounts } from "./mountedConfigs.js";
 import { type ComposeReplicaGroup, getCommandText } from "./replicaGroups.js";
 
 type Exposure = Pick<ImportedService, "exposedBy" | "mayBeInternal" | "isLocalOnly">;
 
 /** How a service is connected to users and to other services. */
-type Connections = Pick<ImportedService, "calls" | "aliases" | "isBackground" | "network"> &
+type Connections = Pick<ImportedService, "calls" | "aliases" | "isBackground" | "network" | "otherUses" | "program"> &
   Exposure & {
     readonly dependsOn: ImportedDependency[];
   };
@@ -78,6 +80,22 @@ const WORKER_COMMAND = /(?<![\w.-])((rq)?worker|sidekiq|celery|queue:work|horizo
 const SERVER_NAME = anyWord("api back-?end server service svc websockets? db database");
 
 const listWords = (node: YamlConfigNode): readonly YamlConfigNode[] => (node.isList ? node.items : [node]);
+
+/** Names the nginx configuration that a container mounts, but that is not among the files. */
+const listUnreadRoutes = ({ get, configFiles }: ComposeContainer): ImportEvidence[] =>
+  listNginxMounts(get("volumes"))
+    .filter(({ path }) => !configFiles.some(({ file }) => `${file}/`.startsWith(`${path}/`)))
+    .map(({ path, at }) => ({ at, origin: `its routes in ${getFileName(path)}, which hasim could not read` }));
+
+function describeProgram({ get, configFiles }: ComposeContainer): ImportedService["program"] {
+  const sources = get("env_file").items.map(({ text = "" }) => text);
+  const build = get("build").entries.flatMap(({ text }) => text ?? []);
+  return {
+    image: get("image").text ?? build.join(" "),
+    sources: sources.sort(),
+    hasHiddenSettings: sources.length + configFiles.length > 0,
+  };
+}
 
 /**
  * Works out the edges, entry points and host names of an application's services.
@@ -195,6 +213,8 @@ export function connectComposeGroups(
       dependsOn: [...listEdges(group).filter(({ name }) => !covered.has(name.toLowerCase())), ...balanced],
       calls: listCalls(group).filter(({ host = "" }) => !covered.has(host)),
       ...findExposure(group),
+      otherUses: listUnreadRoutes(group.members[0]),
+      program: describeProgram(group.members[0]),
       isBackground: WORKER_COMMAND.test(getCommandText(group.members[0])) || undefined,
       aliases: unique([getName(group).toLowerCase(), ...group.members.flatMap(listHostNames)]),
     };

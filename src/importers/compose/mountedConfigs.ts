@@ -1,4 +1,8 @@
-import { type ImportedTextFile, isLoopbackOrWildcardHost } from "../../input/configFiles/configFileText.js";
+import {
+  type ImportedTextFile,
+  isLoopbackOrWildcardHost,
+  type SourceLocation,
+} from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { elasticsearchImporter } from "../elasticsearch/importer.js";
@@ -46,6 +50,17 @@ const CONFIG_FILE = /(\.(conf|cfg|cnf|properties|template|ya?ml|toml|ini)|Caddyf
 const DAEMON_FILE =
   /(\.(conf|cfg|cnf)(\.template)?|(^|\/)(Caddyfile|server\.properties|(patroni|elasticsearch|opensearch)\.ya?ml))$/;
 const MAX_MOUNTED_FILES = 50;
+/** Where nginx and OpenResty look for their configuration. */
+const NGINX_FOLDER = /^\/(?:etc|usr\/local\/openresty|opt\/bitnami)\/nginx(?:\/|$)/;
+/** What is kept there, but holds no routes. */
+const NOT_ROUTES =
+  /\b(?:ssl|tls|certs?|certificates|pem|crt|key|html|logs?|lua|types|vhost\.d)\b|passwd|dhparam|_params/;
+
+/** Lists the files and folders of the host that a service mounts as nginx's configuration, whatever their names. */
+export const listNginxMounts = (volumes: YamlConfigNode): { path: string; at: SourceLocation }[] =>
+  volumes.entries.flatMap(({ key, text = "", at }) =>
+    text.includes("/") && NGINX_FOLDER.test(key) && !NOT_ROUTES.test(key) ? { path: joinPath(".", text), at } : [],
+  );
 
 /** Lists the config files of each service: its bind mounts and `configs`, and those beside its Dockerfile. */
 export function listMountedConfigs(
@@ -61,19 +76,29 @@ export function listMountedConfigs(
     const [context, dockerfile = "Dockerfile"] = ["context", "dockerfile"].map((key) => service.get("build", key).text);
     const mounts = service
       .get("volumes")
-      .entries.flatMap(({ text = "" }) => (text.includes("/") ? joinPath(".", text) : []));
-    const named = service
-      .get("configs")
-      .items.flatMap((item) => configs.get(item.text ?? item.get("source").text ?? "") ?? []);
+      .entries.flatMap(({ key, text = "" }) => (text.includes("/") ? { path: joinPath(".", text), target: key } : []));
+    const named = service.get("configs").items.flatMap((item) => {
+      const path = configs.get(item.text ?? item.get("source").text ?? "");
+      return path ? { path, target: item.get("target").text ?? "" } : [];
+    });
     // The project's own folder holds the files of all services.
-    const folders = [...mounts, ...(context ? [getFolder(joinPath(context, dockerfile))] : [])].filter(
-      (path) => path !== getFolder(service.at.file),
-    );
+    const folders = [
+      ...mounts.map(({ path }) => path),
+      ...(context ? [getFolder(joinPath(context, dockerfile))] : []),
+    ].filter((path) => path !== getFolder(service.at.file));
     const listIn = (path: string) =>
       [...folder.list(path), ...folder.list(`${path}/conf.d`)].filter((file) => DAEMON_FILE.test(file));
     const found = unique([
-      ...[...mounts, ...named].filter((path) => CONFIG_FILE.test(path)),
+      ...[...mounts, ...named].flatMap(({ path, target }) =>
+        CONFIG_FILE.test(path) || CONFIG_FILE.test(target) ? path : [],
+      ),
       ...folders.flatMap(listIn),
+      // A folder that has no file with the usual ending may be `sites-enabled`.
+      ...listNginxMounts(service.get("volumes")).flatMap(({ path }) =>
+        listIn(path)[0] || path === getFolder(service.at.file)
+          ? []
+          : [path, ...folder.list(path).filter((file) => !NOT_ROUTES.test(getFileName(file)))],
+      ),
     ]);
     // A stack file names a finished image, which is usually built from the folder of the service's name.
     return found[0] || context ? found : listIn(joinPath(getFolder(service.at.file), service.key));
@@ -136,7 +161,10 @@ export function readMountedConfigs(sources: readonly ImportedTextFile[]): Mounte
   ).map((group): MountedConfig => {
     const importer = findDaemonImporter(group[0]);
     if (importer === nginxImporter)
-      return { calls: ignoreUnparsable(() => listNginxTargets(group)) ?? [], daemons: [] };
+      return {
+        calls: ignoreUnparsable(() => listNginxTargets(group)) ?? group.flatMap(listPossibleAddresses),
+        daemons: [],
+      };
     if (!importer) return { calls: group.flatMap(listPossibleAddresses), daemons: [] };
     const daemons = ignoreUnparsable(() => importer.parse(group, new ImportDiagnostics())) ?? [];
     const origin = importer === haproxyImporter ? "backend" : importer.name;

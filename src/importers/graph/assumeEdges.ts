@@ -4,10 +4,12 @@ import type { ImportedDependency } from "../shared/importedService.js";
 import { findEntryPoints, listNeededServices } from "./entryPoints.js";
 import { listNamePrefixes } from "./hostNames.js";
 import {
+  compareNames,
   getManagedName,
   getStoreKind,
   isApplication,
   isGateway,
+  isMount,
   isWorker,
   listCalledServices,
   runsContainers,
@@ -33,6 +35,7 @@ export function assumeHiddenEdges(services: readonly Service[]): Service[] {
     assumeSoleStores,
     assumeStoresOfHiddenAddresses,
     assumeNeighbors,
+    assumeEdgesOfTwins,
   ].reduce(
     (current, assume) => {
       const added = new Map<Service, ImportedDependency[]>();
@@ -57,7 +60,23 @@ const MAX_ASSUMED_CALLERS = 3;
 const MAX_ENTRY_POINTS_OF_ONE_APPLICATION = 6;
 
 const listNeeds = ({ dependsOn = [] }: Service): string[] =>
-  dependsOn.filter(({ isSoft }) => !isSoft).map(({ name }) => name);
+  dependsOn.filter((edge) => !edge.isSoft && !isMount(edge)).map(({ name }) => name);
+
+/** Third-party tools that keep their data in an embedded database, unless a setting names a server. */
+const EMBEDS_DATABASE = anyWord("n8n node-red metabase nocodb vaultwarden pocketbase open-webui");
+
+/** Whether a service is such a tool, and the files show all its settings, none of which is an address. */
+const isSelfContained = (service: Service): boolean =>
+  service.program?.hasHiddenSettings === false &&
+  EMBEDS_DATABASE.test(toWords(service.program.image.split("/").at(-1)!)) &&
+  !service.otherUses?.[0] &&
+  listNeeds(service).length === 0;
+
+/** Says what the files show about the users of a service that no application is seen to call. */
+function describeUsers({ name }: Service, services: readonly Service[]): string {
+  const tool = services.filter((other) => listCalledServices(other).includes(name)).sort(compareNames)[0];
+  return tool ? `only tools such as ${tool.name} are seen to use it` : "no file shows who uses it";
+}
 
 const FRONT_END = anyWord("front-?end front ui client (?:api-?)?gateway(?:server)?");
 const WEB_SERVER = anyWord("web(?:app)? www nginx");
@@ -141,11 +160,17 @@ function assumeShardMembers(services: readonly Service[]): AssumedEdge[] {
 function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
   const entries = new Set(findEntryPoints(services).map(({ name }) => name));
   const called = listUsedServices(services);
-  const applications = new Map(services.filter(isApplication).map((service) => [service.name, service]));
+  const applications = new Map(
+    services
+      .filter((service) => isApplication(service) && !isSelfContained(service))
+      .map((service) => [service.name, service]),
+  );
   const listCallees = (service: Service): Service[] =>
     listNeeds(service).flatMap((name) => applications.get(name) ?? []);
   return [...groupBy(services, ({ network }) => network)].flatMap(([network, neighbors]) => {
-    const fronts = neighbors.filter((service) => entries.has(service.name) && isApplication(service));
+    const fronts = neighbors.filter(
+      (service) => entries.has(service.name) && isApplication(service) && !isSelfContained(service),
+    );
     if (!network || fronts.length > MAX_ASSUMED_CALLERS) return [];
     const backends = fronts.filter(({ name }) => !FRONT_END.test(toWords(name)));
     const gateways = fronts.filter(({ name }) => isGateway(name));
@@ -166,13 +191,45 @@ function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
       )
       .flatMap((target) =>
         ([backends, gateways].find(({ length }) => length > 0) ?? fronts).flatMap((front): AssumedEdge[] => {
-          const reason = `it runs in the same ${where}, and no file shows who uses it`;
+          const reason = `it runs in the same ${where}, and ${describeUsers(target, services)}`;
           const [next, another] = listCallees(front);
           if (!next || (!another && !BACK_END.test(toWords(next.name)))) return [[front, target, reason]];
           if (!getStoreKind(target)) return another || isCompose ? [] : [[front, target, reason]];
           return another || listCallees(next)[0]
             ? [[front, target, `${front.name} or a service behind it uses it; no file shows which`]]
             : [[next, target, reason]];
+        }),
+      );
+  });
+}
+
+/** Containers with the same image and sources of settings run the same code, so a guess about one holds for all. */
+function assumeEdgesOfTwins(services: readonly Service[]): AssumedEdge[] {
+  const byName = new Map(services.map((service) => [service.name, service]));
+  const getFamily = (name: string) => (byName.has(name) && getStoreKind(byName.get(name)!)?.family) || undefined;
+  const groups = groupBy(
+    services.filter((service) => service.program?.image && isApplication(service)).sort(compareNames),
+    ({ format, program }) => [format, program!.image, ...program!.sources].join(),
+  );
+  return [...groups.values()].flatMap((twins) => {
+    const guesses = twins.flatMap((model) =>
+      (model.dependsOn ?? [])
+        .filter(({ name, origin }) => origin.startsWith("assumed") && !twins.includes(byName.get(name)!))
+        .map(({ name }) => ({ model, name })),
+    );
+    const targets = [...groupBy(guesses, ({ name }) => name)];
+    // Without shared settings, one image may hold several servers that have little in common.
+    return twins
+      .filter((twin) => twin.program!.sources[0] || isWorker(twin))
+      .flatMap((twin) =>
+        targets.flatMap(([name, same]): AssumedEdge[] => {
+          const model = same.find(
+            ({ model }) => !model.network || !twin.network || model.network === twin.network,
+          )?.model;
+          const hasOwn = listCalledServices(twin).some(
+            (own) => own === name || (getFamily(own) && getFamily(own) === getFamily(name)),
+          );
+          return model && !hasOwn ? [[twin, byName.get(name)!, `${model.name} has the same image and settings`]] : [];
         }),
       );
   });
@@ -251,9 +308,11 @@ function findMonitoredDatabase(services: readonly Service[]): Service | undefine
 
 /** If no application is seen to use any store, the last ones on the request path use the only store of each family. */
 function assumeSoleStores(services: readonly Service[]): AssumedEdge[] {
-  const applications = services.filter(isApplication);
-  // That a bucket or a queue is used says nothing about who uses the database.
-  const addressed = services.filter((service) => (getStoreKind(service)?.family ?? "cloud API") !== "cloud API");
+  const applications = services.filter((service) => isApplication(service) && !isSelfContained(service));
+  // That a bucket, a volume or a queue is used says nothing about who uses the database.
+  const addressed = services.filter(
+    (service) => !/cloud API|file storage/.test(getStoreKind(service)?.family ?? "cloud API"),
+  );
   const stores = new Set(addressed.map(({ name }) => name));
   if (applications.some((service) => listCalledServices(service).some((name) => stores.has(name)))) return [];
   const entries = findEntryPoints(services).map(({ name }) => name);
@@ -280,7 +339,7 @@ function assumeSoleStores(services: readonly Service[]): AssumedEdge[] {
     .filter(([, { length }]) => length === 1)
     .flatMap(([family, [store]]) => {
       const isAlone = addressed.every((other) => other === store || getStoreKind(other)!.family !== family);
-      const reason = `it is the only ${family}${isAlone ? ", and no file shows who uses it" : " without a known user"}`;
+      const reason = `it is the only ${family}${isAlone ? `, and ${describeUsers(store, services)}` : " without a known user"}`;
       return callers.map((caller): AssumedEdge => [caller, store, reason]);
     })
     .concat(monitored ? callers.map((caller) => [caller, monitored, "it is the only SQL database"]) : []);

@@ -1,6 +1,12 @@
 import { groupBy } from "../../kernel/collections.js";
 import type { ImportedDependency, ImportedService } from "../shared/importedService.js";
-import { getStoreKind, isApplication, listCalledServices, type ServiceWithConfigFormat } from "./serviceTraits.js";
+import {
+  getStoreKind,
+  isApplication,
+  isMount,
+  listCalledServices,
+  type ServiceWithConfigFormat,
+} from "./serviceTraits.js";
 import { listDistinctiveWords } from "./words.js";
 
 type Service = ServiceWithConfigFormat;
@@ -36,7 +42,7 @@ export function borrowComposeEdges(services: readonly Service[], composed: reado
     const shown = isApplication(service) ? (originals.get(service)?.dependsOn ?? []) : [];
     const borrowed = shown.flatMap(({ name, at, origin, isSoft }): ImportedDependency[] => {
       const target = twins.get(name);
-      const isNews = target && !origin.includes("assumed") && (own.length === 0 || !called.has(target.name));
+      const isNews = target && !origin.includes("assumed") && (own.every(isMount) || !called.has(target.name));
       return isNews ? [{ name: target.name, at, isSoft, origin: `${origin} of the same service in Compose` }] : [];
     });
     return borrowed.length > 0 ? { ...service, dependsOn: [...own, ...borrowed] } : service;

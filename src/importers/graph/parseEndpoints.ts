@@ -1,3 +1,5 @@
+import { findStoreKind } from "./storeKinds.js";
+
 /** A host that a value names. Nothing else of the value is kept, because it may hold a password. */
 export interface Endpoint {
   /** Undefined if a placeholder stands in its place. */
@@ -64,6 +66,9 @@ const CONNECTION_STRINGS: readonly (readonly [scheme: string, pattern: RegExp])[
 /** The number before a member of a list: Kafka's `1@host:9093`, Pgpool's `0:host:5432`. */
 const MEMBER_ID = /^\d+(?:@|:(?=[a-z][\w.-]*:\d))/;
 
+/** An address without `://` but with a query, after an optional driver: `minio|files:9000?accessKey=…`. */
+const ADDRESS_WITH_QUERY = /^(?:(\w{1,20})\|)?([\w.-]{1,253}(?::\d{1,5})?)(?:\/[\w/-]*)?\?\w+=[^@]*$/;
+
 /** Finds the hosts in a URL, a connection string, or a list of URLs or of `host:port`. */
 export function parseEndpoints(value: string): Endpoint[] {
   for (const [scheme, pattern] of CONNECTION_STRINGS) {
@@ -71,6 +76,8 @@ export function parseEndpoints(value: string): Endpoint[] {
     if (host) return parseHostAndPort(host, scheme);
   }
   if (value.includes("://")) return parseUrls(value);
+  const [, driver, address] = ADDRESS_WITH_QUERY.exec(value) ?? [];
+  if (address) return parseHostAndPort(address, findStoreKind(driver) && driver);
   const items = value
     .replace(/^\[(?=["' \w])|\]$/g, "")
     .split(/[,;]/)

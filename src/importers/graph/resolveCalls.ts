@@ -110,6 +110,12 @@ class ServiceIndex {
     return undefined;
   }
 
+  /** Finds the only managed service of a product: `aws-efs` for EFS. */
+  findManaged({ name }: StoreKind): Service | undefined {
+    const [store, other] = this.stores.filter((one) => getManagedName(one).endsWith(`-${name.toLowerCase()}`));
+    return other ? undefined : store;
+  }
+
   /** Finds the store that a call must mean: the only one of its kind, or the only one that shares a word with it. */
   findByKind(call: CalledAddress, kind: StoreKind, caller: Service): { store: Service; reason: string } | undefined {
     // Kustomize's `namePrefix` renames a store, but not the variable that holds its address.
@@ -180,17 +186,21 @@ export function resolveCalls(services: readonly Service[]): Service[] {
     const wanted =
       host === undefined
         ? unnamed!
-        : isInternalHost(host)
-          ? getServiceLabel(host)
-          : kind?.name === "object storage"
-            ? kind.name
-            : host.slice(0, 100);
+        : kind?.family === "file storage"
+          ? `${kind.name} ${host}`
+          : isInternalHost(host)
+            ? getServiceLabel(host)
+            : kind?.name === "object storage"
+              ? kind.name
+              : host.slice(0, 100);
     const name = taken.has(wanted) ? `${wanted} (external)` : wanted;
     const what = kind ? `the ${describeKind(kind)}` : "the service";
     const summary =
-      host === undefined || wanted.toLowerCase() === kind?.name.toLowerCase()
-        ? `${what} that ${origin} points to`
-        : `${what} named ${wanted}`;
+      kind?.family === "file storage"
+        ? "shared file storage that pods mount"
+        : host === undefined || wanted.toLowerCase() === kind?.name.toLowerCase()
+          ? `${what} that ${origin} points to`
+          : `${what} named ${wanted}`;
     return getOrCompute(unknown, name, () => ({
       ...createUnmodeledService(name, at, summary),
       engine: kind?.name,
@@ -240,6 +250,10 @@ function resolveCallsOfService(
     const targets = list.flatMap((one) => (one.host && index.findByHost(one, one.host, caller)?.name) || []);
     if (targets.length > 0) {
       add(unique(targets));
+      continue;
+    }
+    if (kind?.family === "file storage") {
+      if (!caller.auxiliaryRole) add([index.findManaged(kind)?.name ?? addUnknown(call, kind)]);
       continue;
     }
     // A store's other addresses are its own or its peers'.

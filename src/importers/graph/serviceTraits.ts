@@ -33,8 +33,17 @@ export function getStoreKind(service: ServiceWithConfigFormat): StoreKind | unde
     managed,
     describesDeployment(format) ? named : findStoreKind(format),
   );
-  return kind ?? (engine ? { ...OTHER_STORE, name: engine } : undefined);
+  if (kind || !engine) return kind;
+  return { ...OTHER_STORE, name: engine, family: SEARCH_ENGINE.test(engine) ? "search index" : "database" };
 }
+
+const SEARCH_ENGINE = /typesense|meilisearch|solr|qdrant|weaviate|milvus/i;
+
+/** Begins the origin of an edge to file storage. */
+export const MOUNTS = "mounts";
+
+/** Whether an edge comes from a volume. It then says nothing about whether the files hold the caller's addresses. */
+export const isMount = ({ origin }: ImportedDependency): boolean => origin.startsWith(`${MOUNTS} `);
 
 const ENDS_AS_STORE =
   /^(|.*-)(?:postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|documentdb|redis|valkey|rabbitmq|kafka|nats|(?:elastic|open)search|db)(?:-(?:ha|cluster|cache|store|queue))?$/;

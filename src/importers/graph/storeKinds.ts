@@ -4,7 +4,14 @@ import { anyWord, toWords } from "./words.js";
  * What a store is used as. Only other stores use a coordinator. A `cloud API` needs no address, so the files rarely
  * show who uses it.
  */
-type StoreFamily = "database" | "cache" | "message broker" | "search index" | "coordinator" | "cloud API";
+type StoreFamily =
+  | "database"
+  | "cache"
+  | "message broker"
+  | "search index"
+  | "coordinator"
+  | "file storage"
+  | "cloud API";
 
 /** A product that stores data, or a whole family of them if the product is not known. */
 export interface StoreKind {
@@ -49,6 +56,10 @@ const STORE_KINDS: readonly StoreKind[] = [
   define("DynamoDB", "cloud API", "dynamo-?db"),
   define("object storage", "cloud API", "s3 minio rustfs seaweedfs (?:blob|cloud|azure|object)-storage"),
   define("cloud service", "cloud API", "sns efs pubsub service-bus firestore bigtable spanner cosmos-db"),
+  // Only a volume shows file storage, so no word matches these.
+  ...["NFS server", "EFS", "Azure Files", "Filestore", "file storage"].map((name) =>
+    define(name, "file storage", "(?!)"),
+  ),
   define("cache", "cache", "cache elasticache memorystore"),
   define("message broker", "message broker", "broker brokers queue mq"),
   define("database", "database", "db dbhost database datasource jdbc sql sqlalchemy rds aurora cloudsql"),

@@ -16,7 +16,7 @@ export interface Volume {
 
 const DISKS = ["awsElasticBlockStore", "gcePersistentDisk", "azureDisk", "cinder", "vsphereVolume"];
 const EPHEMERAL_VOLUMES = ["emptyDir", "configMap", "secret", "projected", "downwardAPI"];
-const LOCAL_STORAGE = /local|hostpath/;
+export const LOCAL_STORAGE = /local|hostpath/;
 /** What pods mount to see the node itself, and not to keep data. */
 const SYSTEM_PATH =
   /^\/(?:$|(?:etc|proc|sys|dev|run|tmp|usr|lib|var\/(?:run|log|lib\/(?:docker|kubelet)))(?:\/|$))|\blogs?\b|\.\w{2,4}$/;
@@ -76,12 +76,16 @@ export function findVolume(
   return volumes.find(({ hostPath }) => !hostPath) ?? volumes[0];
 }
 
-/** Returns the spec of the PersistentVolume among the files to which a claim binds: by name, or else by class. */
-function findBoundVolume(
+/**
+ * Returns the spec of the PersistentVolume among the files to which a claim binds: by name, or else by class.
+ * @param defaultClass the class of a claim that names none.
+ */
+export function findBoundVolume(
   { name, spec }: Pick<KubernetesManifest, "name" | "spec">,
   volumes: readonly KubernetesManifest[],
+  defaultClass?: string,
 ): YamlConfigNode | undefined {
-  const [volumeName, className] = ["volumeName", "storageClassName"].map((key) => spec.get(key).text);
+  const [volumeName, className = defaultClass] = ["volumeName", "storageClassName"].map((key) => spec.get(key).text);
   const named = volumes.find((volume) =>
     volumeName ? volume.name === volumeName : volume.spec.get("claimRef", "name").text === name,
   );

@@ -106,7 +106,7 @@ export function reviewEndToEnd(
   };
 }
 
-/** Whether containers use no data store at all, or only caches and brokers while some of their settings are unknown. */
+/** Whether containers use no store but search indexes and volumes, or only caches and brokers while some of their settings are unknown. */
 function lacksDatabase({ services, unmodeled }: ImportedSystem, needed: ReadonlySet<string>): boolean {
   const used = [...services, ...unmodeled].filter(({ name }) => needed.has(name));
   const drawn = new Set([...needed, ...used.flatMap(listCalledServices)]);
@@ -114,7 +114,8 @@ function lacksDatabase({ services, unmodeled }: ImportedSystem, needed: Readonly
     .filter(({ name }) => drawn.has(name))
     .flatMap(
       (one) => (getStoreKind({ format: "Kubernetes", ...one }) ?? (one.stub && findStoreKind(one.name)))?.family ?? [],
-    );
+    )
+    .filter((family) => family !== "search index" && family !== "file storage");
   const isHidden = used.some(({ otherUses = [] }) =>
     otherUses.some(({ origin }) => origin.startsWith(UNKNOWN_SETTINGS)),
   );

@@ -15,7 +15,7 @@ import { isGateway } from "../serviceTraits.js";
 import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../storeKinds.js";
 import { listDistinctiveWords, toWords } from "../words.js";
 import { indexConfigSources } from "./configSources.js";
-import { isFileServer, listFileServerEdges } from "./fileServers.js";
+import { listFileMounts, listNfsProvisioners } from "./fileServers.js";
 import { listRouteConfigMaps } from "./gatewayRoutes.js";
 import { NamespacedIndex } from "./namespacedIndex.js";
 import { type ConfigReference, hasUnknownVariables, type PodAddress, PodAddressReader } from "./podAddresses.js";
@@ -76,8 +76,13 @@ export function connectKubernetesServices(
     };
   });
 
-  const fileServers = allWorkloads.filter((workload) => names.has(workload.name) && isFileServer(workload));
-  const mounts = new Map(allWorkloads.map((one) => [one.name, listFileServerEdges(one, fileServers, manifests)]));
+  const provisioners = listNfsProvisioners(allWorkloads);
+  const resolveMounts = (workload: ResolvedWorkload) =>
+    listFileMounts(workload, provisioners, manifests).map(({ server, ...call }) => {
+      const servers = server ? [server] : directory.resolve(call.host ?? "", workload.manifest.namespace).names;
+      return { call, name: servers.find((name) => names.has(name)) };
+    });
+  const mounts = new Map(allWorkloads.map((one) => [one.name, resolveMounts(one)]));
   const mounted = new Set([...mounts.values()].flat().map(({ name }) => name));
 
   const publishedHosts = new Set(listPublishedHosts(manifests));
@@ -88,6 +93,7 @@ export function connectKubernetesServices(
     addresses: readonly PodAddress[],
     references: readonly Pick<ConfigReference, "label" | "at" | "origin">[],
     namespace: string | undefined,
+    caller?: KubernetesManifest,
   ) => {
     const edges: ImportedDependency[] = [];
     const calls: CalledAddress[] = [];
@@ -101,12 +107,19 @@ export function connectKubernetesServices(
       ]),
     );
     for (const { reference, ...call } of addresses) {
-      const target = findTarget(call);
+      const direct = findTarget(call);
+      const isMissing = direct && !direct.service && !direct.names[0] && !call.isUncertain;
+      const renamed = isMissing && caller ? directory.resolveRenamed(call.host!, caller) : undefined;
+      const isRenamed = renamed?.names.some((other) => other !== caller!.name);
+      const target = isRenamed ? renamed : direct;
       // A workload that is not a service, such as a DaemonSet, adds no edge and no unknown service.
       const [name, ...fallbacks] = (servers.get(call.backend) ?? target?.names ?? []).filter((other) =>
         names.has(other),
       );
-      const { origin, isSoft, importedFrom } = call;
+      const { isSoft, importedFrom } = call;
+      const origin = isRenamed
+        ? `${call.origin}; ${call.host} may not resolve, because the Service is named ${renamed!.service!.name}`
+        : call.origin;
       // A line of the callee's own ConfigMap does not show who calls it.
       const isCallees =
         name && (reference?.label.includes(` ${name}`) || call.at.file === workloads.get(name)?.at.file);
@@ -144,6 +157,7 @@ export function connectKubernetesServices(
       found.flatMap(({ calls }) => calls),
       references,
       workload.manifest.namespace,
+      workload.manifest,
     );
     const isRouted = (): boolean => edges.some((edge) => edge.name !== service.name && leadsToApplication(edge));
     if (!isRouted() && !inferEngine(workload)) edges.push(...findRoutes(workload));
@@ -158,9 +172,13 @@ export function connectKubernetesServices(
     const auxiliaryRole = mounted.has(service.name)
       ? undefined
       : (service.auxiliaryRole ?? classifyAuxiliaryRole(clues));
+    for (const { call, name } of mounts.get(service.name)!)
+      if (name) edges.push({ name, at: call.at, origin: call.origin });
+      else calls.push(call);
     return {
       ...service,
-      dependsOn: [...(service.dependsOn ?? []), ...edges, ...(mounts.get(service.name) ?? [])],
+      dependsOn: [...(service.dependsOn ?? []), ...edges],
+      program: describeProgram(workload, references),
       calls: [
         ...calls,
         ...references.flatMap((reference) => inferStoreFromName(reference, stems)),
@@ -172,7 +190,9 @@ export function connectKubernetesServices(
       // Beside a gateway, a back end has a NodePort for debugging.
       mayBeInternal: (hasGateway && !isGateway(service.name) && exposure?.origin.startsWith("NodePort")) || undefined,
       auxiliaryRole,
-      engine: service.engine ?? (auxiliaryRole ? undefined : inferEngine(workload)),
+      engine:
+        service.engine ??
+        (mounted.has(service.name) ? "NFS server" : auxiliaryRole ? undefined : inferEngine(workload)),
       network: copies.has(service.name) ? undefined : `namespace ${workload.manifest.namespace ?? "default"}`,
       isBackground: selected.size > 0 && !selected.has(service.name),
     };
@@ -197,6 +217,19 @@ export function connectKubernetesServices(
       auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole({ name: service.name, namespace }),
     };
   });
+}
+
+function describeProgram(
+  { container }: ResolvedWorkload,
+  references: readonly ConfigReference[],
+): ImportedService["program"] {
+  const sources = references.filter(({ isImported, label }) => isImported || label.startsWith("Secret"));
+  const isFile = ({ isImported, label, origin }: ConfigReference): boolean => !isImported && origin === label;
+  return {
+    image: container.get("image").text ?? "",
+    sources: unique(sources.map(({ label }) => label)).sort(),
+    hasHiddenSettings: references.some((one) => hasUnknownVariables(one) || isFile(one)),
+  };
 }
 
 /** Lists the PostgreSQL clusters that are not in the files, but in which CloudNativePG creates a database. */

@@ -18,6 +18,7 @@ interface ResolvedHost {
 }
 
 const MAX_EXTERNAL_NAME_HOPS = 5;
+const MAX_NAME_WORDS = 12;
 /** Matches the name of a workload that runs beside the main one only during a release. */
 export const SECONDARY_TRACK = /canary|preview|green|shadow/;
 
@@ -78,6 +79,25 @@ export class ServiceDirectory {
       host,
       ...(service && { service }),
     };
+  }
+
+  /**
+   * Resolves a host that lacks the prefix or suffix which a Service shares with the caller. Kustomize's `namePrefix` and
+   * `nameSuffix` rename objects, but not the variables that hold their addresses.
+   */
+  resolveRenamed(host: string, caller: Pick<KubernetesManifest, "name" | "namespace">): ResolvedHost | undefined {
+    const parsed = parseClusterHostName(host);
+    if (!parsed) return undefined;
+    const words = caller.name.split("-").slice(0, MAX_NAME_WORDS);
+    const [service, other] = unique(
+      words.flatMap((_, start) =>
+        words.slice(start).flatMap((_, i) => {
+          const name = [...words.slice(0, start), parsed.service, ...words.slice(start + i + 1)].join("-");
+          return this.services.get(parsed.namespace ?? caller.namespace, name);
+        }),
+      ),
+    );
+    return service && !other ? { names: this.select(service), host, service } : undefined;
   }
 
   /** Returns the services whose pods a Service selects, the one with the most pods first. */
