@@ -11,6 +11,7 @@ it.each([
   ["no store", workload("web", 2), true],
   ["a database", workload("web", 2, { DB_URL: "postgres://db" }), false],
   ["a cache", withCache, false],
+  ["only a search index", workload("web", 2, { ELASTICSEARCH_URL: "http://search:9200" }), true],
   [
     "a cache and unknown settings",
     withCache.replace("env:", "envFrom: [{secretRef: {name: a}}]\n          env:"),

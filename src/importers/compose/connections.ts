@@ -85,7 +85,7 @@ const listWords = (node: YamlConfigNode): readonly YamlConfigNode[] => (node.isL
 const listUnreadRoutes = ({ get, configFiles }: ComposeContainer): ImportEvidence[] =>
   listNginxMounts(get("volumes"))
     .filter(({ path }) => !configFiles.some(({ file }) => `${file}/`.startsWith(`${path}/`)))
-    .map(({ path, at }) => ({ at, origin: `its routes in ${getFileName(path)}, which hasim could not read` }));
+    .map(({ path, at }) => ({ at, origin: `its routes in ${getFileName(path)}, which hasim did not read` }));
 
 function describeProgram({ get, configFiles }: ComposeContainer): ImportedService["program"] {
   const sources = get("env_file").items.map(({ text = "" }) => text);

@@ -110,12 +110,6 @@ class ServiceIndex {
     return undefined;
   }
 
-  /** Finds the only managed service of a product: `aws-efs` for EFS. */
-  findManaged({ name }: StoreKind): Service | undefined {
-    const [store, other] = this.stores.filter((one) => getManagedName(one).endsWith(`-${name.toLowerCase()}`));
-    return other ? undefined : store;
-  }
-
   /** Finds the store that a call must mean: the only one of its kind, or the only one that shares a word with it. */
   findByKind(call: CalledAddress, kind: StoreKind, caller: Service): { store: Service; reason: string } | undefined {
     // Kustomize's `namePrefix` renames a store, but not the variable that holds its address.
@@ -253,7 +247,7 @@ function resolveCallsOfService(
       continue;
     }
     if (kind?.family === "file storage") {
-      if (!caller.auxiliaryRole) add([index.findManaged(kind)?.name ?? addUnknown(call, kind)]);
+      if (!caller.auxiliaryRole) add([addUnknown(call, kind)]);
       continue;
     }
     // A store's other addresses are its own or its peers'.

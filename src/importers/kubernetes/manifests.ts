@@ -23,6 +23,9 @@ export interface KubernetesManifest {
   readonly tree: YamlConfigNode;
 }
 
+/** The key that marks a generated ConfigMap or Secret whose env file is missing, so that its keys are unknown. */
+export const UNREAD_ENV_FILE = "unreadEnvFile";
+
 /**
  * Looks up a key, also in capitalized form. `kubectl cluster-info dump` in 1.8 capitalized its keys and wrote neither
  * `kind` nor `metadata`.

@@ -6,7 +6,8 @@ import {
   withoutYamlKeys,
   withYamlEntries,
 } from "../../input/configFiles/yamlTreeEdits.js";
-import { getFileName } from "../repository/paths.js";
+import { UNREAD_ENV_FILE } from "../kubernetes/manifests.js";
+import { getFileName, joinPath } from "../repository/paths.js";
 import type { BuildContext } from "./buildContext.js";
 import type { ObjectSet } from "./objectSet.js";
 
@@ -30,8 +31,12 @@ export function runGenerators(objects: ObjectSet, kustomization: YamlConfigNode,
       const behavior = generator.get("behavior").text;
       const existing = behavior === "merge" || behavior === "replace" ? objects.findSame(blank) : undefined;
       let tree = existing?.tree ?? blank;
-      if (behavior === "replace") tree = withoutYamlKeys(tree, "data", dataKey);
+      if (behavior === "replace") tree = withoutYamlKeys(tree, "data", dataKey, UNREAD_ENV_FILE);
       tree = addEntries(tree, [dataKey], readData(generator, folder, objects.context));
+      const unread = listEnvFiles(generator).find(
+        ({ text = "" }) => !objects.context.files.has(joinPath(folder, text)),
+      );
+      if (unread) tree = withYamlEntries(tree, [unread.withKey(UNREAD_ENV_FILE)]);
       for (const key of ["labels", "annotations"])
         for (const option of options) tree = addEntries(tree, ["metadata", key], option.get(key).entries);
       if (existing) objects.update(existing, tree);
@@ -48,6 +53,11 @@ export function splitAssignment(text: string): [key: string | undefined, value: 
   return [index < 0 ? undefined : text.slice(0, index), text.slice(index + 1)];
 }
 
+function listEnvFiles(generator: YamlConfigNode): readonly YamlConfigNode[] {
+  const envs = firstExistingConfigNode(generator.get("envs"), generator.get("env"));
+  return envs.text === undefined ? envs.items : [envs];
+}
+
 function readData(generator: YamlConfigNode, folder: string, context: BuildContext): YamlConfigNode[] {
   const read = (reference: YamlConfigNode): { file: string; text: string }[] => {
     const file = context.findFile(reference, folder);
@@ -56,13 +66,14 @@ function readData(generator: YamlConfigNode, folder: string, context: BuildConte
     context.spend(createYamlScalar(reference, text), reference.at);
     return [{ file, text }];
   };
-  const envs = firstExistingConfigNode(generator.get("envs"), generator.get("env"));
-  const variables = (envs.text === undefined ? envs.items : [envs]).flatMap(read).flatMap(({ file, text }) =>
-    text.split("\n").flatMap((line, i) => {
-      const [key, value] = splitAssignment(line.trimStart());
-      return !key || key.startsWith("#") ? [] : [createYamlScalar({ key, at: { file, line: i + 1 } }, value)];
-    }),
-  );
+  const variables = listEnvFiles(generator)
+    .flatMap(read)
+    .flatMap(({ file, text }) =>
+      text.split("\n").flatMap((line, i) => {
+        const [key, value] = splitAssignment(line.trimStart());
+        return !key || key.startsWith("#") ? [] : [createYamlScalar({ key, at: { file, line: i + 1 } }, value)];
+      }),
+    );
   const literals = generator.get("literals").items.flatMap(({ text = "", at }) => {
     const [key, value] = splitAssignment(text);
     return key ? [createYamlScalar({ key, at }, value.replace(/^(["'])(.*)\1$/s, "$2"))] : [];

@@ -1,7 +1,7 @@
 import type { LocatedConfigEntry } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { undefinedIfThrows } from "../../../kernel/undefinedIfThrows.js";
-import type { KubernetesManifest } from "../../kubernetes/manifests.js";
+import { type KubernetesManifest, UNREAD_ENV_FILE } from "../../kubernetes/manifests.js";
 import { NamespacedIndex } from "./namespacedIndex.js";
 
 /** A key of a ConfigMap or Secret. Its text is undefined if it is encrypted or comes from a secret store. */
@@ -15,7 +15,7 @@ export interface ConfigSource {
   /** Tells it from one of the same name in another namespace. */
   readonly id: string;
   readonly entries: ReadonlyMap<string, ConfigEntry>;
-  /** False if a controller adds keys that the files do not list. */
+  /** False if a controller or a missing env file adds keys that the files do not list. */
   readonly isComplete: boolean;
 }
 
@@ -49,12 +49,12 @@ export function indexConfigSources(manifests: readonly KubernetesManifest[]): Na
   for (const manifest of manifests) {
     const entries = listEntries(manifest);
     if (!entries) continue;
-    const { kind, name, namespace, spec } = manifest;
+    const { kind, name, namespace, spec, tree } = manifest;
     const label = kind === "ConfigMap" ? `ConfigMap ${name}` : `Secret ${spec.get("target", "name").text ?? name}`;
     index.add(namespace, label, {
       id: `${namespace ?? ""}/${label}`,
       entries: new Map(entries.map((entry) => [entry.key, entry])),
-      isComplete: !spec.get("dataFrom").exists,
+      isComplete: !spec.get("dataFrom").exists && !tree.get(UNREAD_ENV_FILE).exists,
     });
   }
   return index;

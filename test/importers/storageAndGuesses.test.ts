@@ -1,0 +1,161 @@
+import { describe, expect, it } from "vitest";
+import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
+import { parseEndpoints } from "../../src/importers/graph/parseEndpoints.js";
+import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
+import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
+import { describeGraph, writeApp, writeEnv, writeIngress, writeObject } from "./graphHelpers.js";
+import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";
+
+function importFolder(texts: TestFiles) {
+  const system = importRepository(
+    { roots: ["."], files: createRepositoryFiles(texts), skipped: [] },
+    loadPresetCatalog(),
+    { formats: listProjectFormats() },
+  ) as ImportedRepository;
+  const { edges, unknown } = describeGraph(system);
+  const find = (name: string) => system.services.find((service) => service.name === name)!;
+  return {
+    edges: edges.filter((edge) => !edge.endsWith("Docker host")),
+    unknown,
+    listOrigins: (name: string) => find(name).dependsOn!.map(({ origin }) => origin),
+    listGaps: (name: string) => find(name).otherUses!.map(({ origin }) => origin),
+  };
+}
+
+const importManifests = (...texts: string[]) => importFolder({ "app.yaml": texts.join("") });
+const writeWeb = (options: Parameters<typeof writeApp>[1] = {}): string =>
+  writeApp("web", options) + writeIngress("web");
+const POSTGRES = writeApp("pg", { image: "postgres:16" });
+
+describe("shared file storage", () => {
+  const pod = "volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]";
+  const writeClaim = (spec: string, mode = "ReadWriteMany"): string =>
+    writeObject("PersistentVolumeClaim", "data", `spec: {accessModes: [${mode}], ${spec}}`);
+  const writeVolume = (spec: string): string => writeObject("PersistentVolume", "pv", `spec: {${spec}}`);
+  const writeClass = (body: string): string =>
+    writeClaim("storageClassName: a") + writeObject("StorageClass", "a", body);
+
+  it.each([
+    [["NFS server 10.0.0.5"], writeClaim('storageClassName: ""') + writeVolume("nfs: {server: 10.0.0.5}")],
+    [["NFS server 10.0.0.5"], writeClaim("") + writeVolume("nfs: {server: 10.0.0.5}")],
+    [["NFS server nas.lan"], writeClass("provisioner: nfs.csi.k8s.io\nparameters: {server: nas.lan}")],
+    [["EFS"], writeClaim("storageClassName: efs-sc")],
+    [["EFS"], writeClaim("volumeName: pv") + writeVolume("csi: {driver: efs.csi.aws.com}")],
+    [["Azure Files"], writeClaim("storageClassName: azurefile-csi", "ReadWriteOnce")],
+    [["Filestore"], writeClass("provisioner: filestore.csi.storage.gke.io")],
+    [["file storage"], writeClaim("storageClassName: longhorn")],
+    [[], writeClaim("storageClassName: gp3", "ReadWriteOnce")],
+    [[], writeClaim("") + writeVolume("hostPath: {path: /data}")],
+  ])("behind a claim gives the unknown services %j", (names, storage) => {
+    const { edges, unknown } = importManifests(writeWeb({ pod }), storage);
+    expect({ edges, unknown }).toEqual({ edges: names.map((name) => `web -> ${name}`), unknown: names });
+  });
+
+  it("is needed by stores too, and does not keep the database from being assumed", () => {
+    const { edges } = importManifests(
+      writeWeb({ pod }),
+      writeApp("pg", { image: "postgres:16", pod }),
+      writeClaim("storageClassName: efs-sc"),
+    );
+    expect(edges).toEqual(["pg -> EFS", "web -> EFS", "web -> pg"]);
+  });
+
+  it("is a known service if its server is in the files", () => {
+    const web = writeWeb({ pod: "volumes: [{name: a, nfs: {server: files.default.svc.cluster.local}}]" });
+    expect(importManifests(web, writeApp("files", { image: "acme/nfs" }), POSTGRES)).toMatchObject({
+      edges: ["web -> files", "web -> pg"],
+      unknown: [],
+    });
+  });
+});
+
+describe("the routes of nginx in Compose", () => {
+  const writeCompose = (mount: string): string => `services:
+  nginx: {image: nginx, ports: ["80:80"], volumes: ["${mount}"]}
+  shop: {image: shop, environment: ["STORAGE_CONFIG=minio|files?accessKey=a&secretKey=hunter2"]}
+  files: {image: minio/minio}
+`;
+  const routes = "server {\n  listen 80;\n  location / { proxy_pass http://shop:8080; }\n}\n";
+
+  it.each([
+    ["./.site:/etc/nginx/conf.d/default.conf", ".site"],
+    ["./site:/etc/nginx/sites-enabled/default", "site"],
+    ["./sites:/etc/nginx/sites-enabled", "sites/default"],
+  ])("are read from the mount %s", (mount, file) => {
+    const { edges, listOrigins, listGaps } = importFolder({ "compose.yaml": writeCompose(mount), [file]: routes });
+    expect(edges).toEqual(["nginx -> shop", "shop -> files"]);
+    expect([listOrigins("nginx")[0], listOrigins("shop")[0]]).not.toContainEqual(expect.stringContaining("assumed"));
+    expect(listGaps("nginx")).toEqual([]);
+  });
+
+  it.each([
+    ["./.site:/etc/nginx/nginx.conf", ["its routes in .site, which hasim did not read"]],
+    ["./keys:/etc/nginx/ssl", []],
+  ])("are named as unread if they are missing from %s", (mount, gaps) => {
+    expect(importFolder({ "compose.yaml": writeCompose(mount) }).listGaps("nginx")).toEqual(gaps);
+  });
+});
+
+it("finds the host before a query, and keeps only the driver of a store", () => {
+  expect(parseEndpoints("minio|files:9000?secretKey=hunter2")).toEqual([
+    { host: "files", port: 9000, scheme: "minio" },
+  ]);
+  expect(parseEndpoints("hunter2|files?a=b")).toEqual([{ host: "files" }]);
+});
+
+describe("assumed edges", () => {
+  const container = "envFrom: [{secretRef: {name: vars}}]";
+
+  it("do not take a search index for the database", () => {
+    const { listOrigins } = importManifests(writeWeb(), POSTGRES, writeApp("search", { image: "typesense/typesense" }));
+    expect(listOrigins("web")).toEqual([
+      "assumed: it is the only database, and no file shows who uses it",
+      "assumed: it runs in the same namespace, and no file shows who uses it",
+    ]);
+  });
+
+  it.each([
+    [writeEnv({ TZ: "UTC" }), ["web -> pg"]],
+    [container, ["flows -> pg", "web -> pg"]],
+  ])("give n8n a store only if its settings are hidden: %s", (settings, edges) => {
+    const n8n = writeApp("flows", { image: "n8nio/n8n", container: settings }) + writeIngress("flows");
+    expect(importManifests(writeWeb(), n8n, POSTGRES).edges).toEqual(edges);
+  });
+
+  it("are the same for pods with the same image and Secrets", () => {
+    const workers = writeApp("mail-worker", { container }) + writeApp("pdf-worker", { container, image: "acme/pdf" });
+    expect(importManifests(writeWeb({ container }), workers, POSTGRES).edges).toEqual([
+      "mail-worker -> pg",
+      "web -> pg",
+    ]);
+  });
+
+  it("name a tool that is seen to use the store", () => {
+    const tool = writeApp("adminer", { image: "adminer", container: writeEnv({ DB_HOST: "pg" }) });
+    expect(importManifests(writeWeb(), tool, POSTGRES).listOrigins("web")).toEqual([
+      "assumed: it is the only database, and only tools such as adminer are seen to use it",
+    ]);
+  });
+});
+
+describe("a Kustomize overlay", () => {
+  it.each([
+    [{ namePrefix: "eu-" }, "eu-web", "eu-orders"],
+    [{ nameSuffix: "-eu" }, "web-eu", "orders-eu"],
+  ])("with %j renames a Service, but not the host in a variable", (affix, web, orders) => {
+    const { edges, unknown, listOrigins } = importFolder({
+      "kustomization.yaml": { resources: ["app.yaml"], ...affix },
+      "app.yaml": writeWeb({ container: writeEnv({ ORDERS_URL: "http://orders" }) }) + writeApp("orders"),
+    });
+    expect({ edges, unknown }).toEqual({ edges: [`${web} -> ${orders}`], unknown: [] });
+    expect(listOrigins(web)).toEqual([`ORDERS_URL; orders may not resolve, because the Service is named ${orders}`]);
+  });
+
+  it("has unknown settings if the env file of a generator is missing", () => {
+    const { listGaps } = importFolder({
+      "kustomization.yaml": { resources: ["app.yaml"], secretGenerator: [{ name: "vars", envs: [".env"] }] },
+      "app.yaml": writeWeb({ container: "envFrom: [{secretRef: {name: vars}}]" }),
+    });
+    expect(listGaps("web")).toEqual(["unknown settings in Secret vars"]);
+  });
+});
