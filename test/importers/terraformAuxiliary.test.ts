@@ -46,7 +46,7 @@ describe("Terraform resources beside the services", () => {
       aws_cloudwatch_event_target.daily { ecs_target { task_definition_arn = aws_ecs_task_definition.digest.arn;} }`);
     expect(omissions).toEqual([
       "Outages of Cloudflare's proxy, which receives the requests for cloudflare_record.www.",
-      "Resources that are taken to serve no requests: google_compute_url_map.http (a redirect).",
+      "Resources that are assumed not to serve users: google_compute_url_map.http (a redirect).",
       "Jobs that run on a schedule or on demand: aws_ecs_task_definition.digest. Their settings name aws_sqs_queue.mail.",
     ]);
   });

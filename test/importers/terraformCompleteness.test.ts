@@ -38,7 +38,7 @@ describe("every resource is accounted for", () => {
       `${lambda("api", "OUT = aws_s3_bucket.artifacts.id")}aws_s3_bucket.artifacts { }\naws_s3_bucket.logs { }`,
     );
     expect(edges).toEqual(["api ~> artifacts: OUT"]);
-    expect(omissions).toEqual(["Resources that are taken to serve no requests: aws_s3_bucket.logs (logs)."]);
+    expect(omissions).toEqual(["Resources that are assumed not to serve users: aws_s3_bucket.logs (logs)."]);
   });
 });
 

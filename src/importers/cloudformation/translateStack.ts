@@ -8,7 +8,7 @@ import {
 import { groupBy, unique } from "../../kernel/collections.js";
 import { getFileName } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
-import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
+import { joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { explainUnknownAttribute, getAttribute, getResourceName } from "../terraform/attributes.js";
 import type { TerraformResource } from "../terraform/parseResources.js";
 import { buildConfigNode, createTranslatedResource } from "../terraform/translatedResource.js";
@@ -51,7 +51,7 @@ export function translateStack(stack: Stack, notes: ImportDiagnostics): Terrafor
     return translated;
   });
   for (const [assumption, same] of groupBy(assumedAway, (item) => item.assumption)) {
-    const names = formatDistinctNames(same.map(({ declaration }) => declaration.key));
+    const names = joinDistinctNames(same.map(({ declaration }) => declaration.key));
     notes.omit(same[0].declaration.at, `${names}, which a condition turns off. ${assumption}.`);
   }
   return dropDeploymentHelpers([...new Map(resources.map((resource) => [resource.address, resource])).values()], notes);

@@ -10,7 +10,7 @@ import { getFolder } from "../repository/paths.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
-import { extractLeadingIdentifier, formatDistinctNames, groupByKey } from "../shared/replicaZonesAndFindings.js";
+import { extractLeadingIdentifier, groupByKey, joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeApplication } from "./loadApplication.js";
 
 /** A Compose project of a repository, with all the files that it refers to. */
@@ -211,7 +211,7 @@ function sortByLifetime(
   };
   const skipped = containers.filter(findSkipReason);
   for (const group of groupByKey(skipped, findSkipReason))
-    notes.omit(group[0].at, `${formatDistinctNames(group.map(({ name }) => name))} (${findSkipReason(group[0])}).`);
+    notes.omit(group[0].at, `${joinDistinctNames(group.map(({ name }) => name))} (${findSkipReason(group[0])}).`);
   const isJob = (container: ComposeContainer) => findSkipReason(container)!.includes("job");
   return {
     containers: containers.filter((container) => !findSkipReason(container)),

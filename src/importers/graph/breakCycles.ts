@@ -47,7 +47,7 @@ export function breakCycles<Service extends ImportedService>(
     for (const { at, name: target } of own.filter(leadsBack))
       notes.omit(
         at,
-        `The dependency of ${name} on ${target}, because they depend on each other and only one direction can be modeled. ${target} still depends on ${name}.`,
+        `The dependency of ${name} on ${target}, because they depend on each other and only one direction can be modeled. The dependency of ${target} on ${name} is kept.`,
       );
     edges.set(
       name,

@@ -5,7 +5,7 @@ import { memoize } from "../../kernel/memoize.js";
 import { inferEnvironment } from "../repository/environments.js";
 import { countSharedParts, getFileName, getFolder } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
-import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
+import { joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { applyStrategicMergePatch } from "./strategicMerge.js";
 
 /** One of the places that define a Kubernetes object. */
@@ -178,7 +178,7 @@ function noteAlternatives(leftOut: readonly { other: Definition; kept: Definitio
     const source = isOneFile ? getFile(kept) : `${getFolder(getFile(kept))}/`;
     notes.omit(
       other.tree.at,
-      `Another version of ${formatDistinctNames(group.map((pair) => pair.other.name))}. The one in ${source} is used. To check this version instead, list the other under \`ignore\` in hasim.yaml, or pass only these files.`,
+      `Another version of ${joinDistinctNames(group.map((pair) => pair.other.name))}. The one in ${source} is used. To check this version instead, list the other under \`ignore\` in hasim.yaml, or pass only these files.`,
     );
   }
 }

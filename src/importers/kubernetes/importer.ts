@@ -12,7 +12,7 @@ import { gitOpsReleasesToServices, isGitOpsRelease } from "../recognized/gitOpsR
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "../shared/importerInterface.js";
-import { assignZonesRoundRobin, formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
+import { assignZonesRoundRobin, formatDistinctNames, joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { findClusterNodes, withConfiguredNodes } from "./clusterNodes.js";
 import { listKubernetesWorkloadFindings } from "./findings.js";
 import { type KubernetesManifest, parseKubernetesManifests } from "./manifests.js";
@@ -203,7 +203,7 @@ function createNoWorkloadsError(
   for (const source of sources) if (!("documents" in source)) assertTemplateRendered(source);
   const custom = manifests.filter(looksLikeService);
   if (custom.length > 0) {
-    const names = formatDistinctNames(custom.map(({ kind, name }) => `the ${kind} ${name}`.trim()));
+    const names = joinDistinctNames(custom.map(({ kind, name }) => `the ${kind} ${name}`.trim()));
     const message = `defines ${names}, whose operator hasim does not know. Check the folder with the workloads that need it, and give its availability in hasim.yaml`;
     return new NoServicesError(sources[0]!, message);
   }
@@ -233,8 +233,7 @@ function filterServingWorkloads(
   const omitted = new Set<KubernetesManifest>();
   const omit = (items: readonly KubernetesManifest[], reason: string) => {
     const added = items.filter((manifest) => !omitted.has(manifest));
-    if (added[0])
-      notes.omit(added[0].metadata.at, `${formatDistinctNames(added.map(({ name }) => name))} (${reason}).`);
+    if (added[0]) notes.omit(added[0].metadata.at, `${joinDistinctNames(added.map(({ name }) => name))} (${reason}).`);
     for (const manifest of items) omitted.add(manifest);
   };
   const where = (matches: (workload: KubernetesWorkload) => unknown) =>

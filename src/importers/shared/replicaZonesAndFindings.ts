@@ -15,6 +15,9 @@ export const groupByKey = <T>(items: readonly T[], getKey: (item: T) => unknown)
   ...groupBy(items, getKey).values(),
 ];
 
+/** Joins all distinct names, for what is not modeled. The report shortens such a list unless details are asked for. */
+export const joinDistinctNames = (items: readonly string[]): string => unique(items).join(", ");
+
 /** Formats up to five distinct names, or four and a count: "a, b, c, d and 3 more". */
 export function formatDistinctNames(items: readonly string[]): string {
   const names = unique(items);

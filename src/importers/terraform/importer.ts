@@ -3,7 +3,7 @@ import { groupBy, unique } from "../../kernel/collections.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
-import { formatDistinctNames } from "../shared/replicaZonesAndFindings.js";
+import { formatDistinctNames, joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { formatLocalName, getResourceName, isAttributeTrue, translateName } from "./attributes.js";
 import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
 import { type CloudComponent, readComponents, type TerraformRoot } from "./components.js";
@@ -150,7 +150,7 @@ function noteRootLimits(
   if (proxied[0])
     notes.omit(
       proxied[0].at,
-      `Outages of Cloudflare's proxy, which receives the requests for ${formatDistinctNames(proxied.map(getResourceName))}.`,
+      `Outages of Cloudflare's proxy, which receives the requests for ${joinDistinctNames(proxied.map(getResourceName))}.`,
     );
 }
 
@@ -196,7 +196,7 @@ function noteUnmodeledItems(
   notes: ImportDiagnostics,
 ): void {
   const listNames = (components: readonly CloudComponent[]): string =>
-    formatDistinctNames(components.map(({ service }) => service.name));
+    joinDistinctNames(components.map(({ service }) => service.name));
   const unused = leftOut.filter(({ resources }) => !resources[0]!.isData);
   if (unused[0] && kept[0])
     notes.omit(
@@ -204,10 +204,10 @@ function noteUnmodeledItems(
       `${listNames(unused)}, because hasim found no path from an entry point to ${unused[1] ? "them" : "it"}.`,
     );
   const byRole = [...groupBy(auxiliary, ({ auxiliaryRole }) => auxiliaryRole)].map(
-    ([role, same]) => `${formatDistinctNames(same.map(({ name }) => name))} (${role})`,
+    ([role, same]) => `${joinDistinctNames(same.map(({ name }) => name))} (${role})`,
   );
   if (auxiliary[0] && kept[0])
-    notes.omit(auxiliary[0].at, `Resources that are taken to serve no requests: ${byRole.join("; ")}.`);
+    notes.omit(auxiliary[0].at, `Resources that are assumed not to serve users: ${byRole.join("; ")}.`);
   const spot = kept.filter(({ isSpot }) => isSpot);
   if (spot[0]) notes.omit(spot[0].service.at, `Interruptions of spot or preemptible instances (${listNames(spot)}).`);
 }

@@ -58,13 +58,15 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   aws_appsync_graphql_api: managed("front", "aws-appsync"),
   aws_apprunner_service: unmodeled("application", "App Runner"),
   "aws_lightsail_instance aws_lightsail_container_service": unmodeled("application", "Lightsail"),
-  aws_amplify_app: managed("front", "aws-cloudfront", { label: "Amplify Hosting, as a CDN" }),
+  aws_amplify_app: managed("front", "aws-cloudfront", { label: "Amplify Hosting, modeled as a CDN" }),
 
   azurerm_lb: managed("front", "azure-load-balancer"),
   azurerm_application_gateway: managed("front", "azure-application-gateway"),
   "azurerm_cdn_frontdoor_profile azurerm_frontdoor": managed("front", "azure-front-door"),
   azurerm_cdn_endpoint: managed("front", "azure-cdn"),
-  "azurerm_static_web_app azurerm_static_site": managed("front", "azure-cdn", { label: "Static Web Apps, as a CDN" }),
+  "azurerm_static_web_app azurerm_static_site": managed("front", "azure-cdn", {
+    label: "Static Web Apps, modeled as a CDN",
+  }),
   azurerm_traffic_manager_profile: managed("front", "azure-dns", { label: "Traffic Manager, as Azure DNS" }),
   azurerm_api_management: managed("front", "azure-api-management"),
   "azurerm_function_app azurerm_linux_function_app azurerm_windows_function_app azurerm_function_app_flex_consumption":

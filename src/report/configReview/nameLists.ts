@@ -1,6 +1,11 @@
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
-import { unique } from "../../kernel/collections.js";
+import { formatDistinctNames, joinDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 
 /** Joins distinct names. Without `--details`, a long list ends with a count. */
 export const formatNames = (names: readonly string[], isDetailed: boolean): string =>
-  isDetailed ? unique(names).join(", ") : formatDistinctNames(names);
+  isDetailed ? joinDistinctNames(names) : formatDistinctNames(names);
+
+/** Shortens each list of more than twelve names in a text. */
+export const abridgeNameLists = (text: string): string =>
+  text.replace(/(?<!\S)(?:(?:the \S+ )?[^\s,]+, ){12,}(?:the \S+ )?[^\s,]*[^\s,.]/g, (names) =>
+    formatDistinctNames(names.split(", ")),
+  );

@@ -27,6 +27,7 @@ import {
   formatFailoverTime,
   markCodeSpans,
 } from "./findingText.js";
+import { abridgeNameLists } from "./nameLists.js";
 import { buildRepositoryFileSections } from "./repositoryFilesText.js";
 
 /** Names the config files, or counts them if there are many. */
@@ -73,6 +74,7 @@ export function buildImportLimitSections(
   imported: ConfigImportSummary,
   style: TerminalStyle,
   isShort = false,
+  isDetailed = false,
 ): Section[] {
   const abridge = <T>(items: readonly T[]): (T | string)[] =>
     isShort && items.length > MAX_LIMITS + 1
@@ -85,7 +87,7 @@ export function buildImportLimitSections(
   const omitted = imported.leftOut.map((item) => [
     code(formatSourceLocation(item)),
     ": ",
-    ...markCodeSpans(item.text, style),
+    ...markCodeSpans(isDetailed ? item.text : abridgeNameLists(item.text), style),
   ]);
   return [
     titledSection("Assumed", list(assumed.map((text) => markCodeSpans(text, style)))),
@@ -194,7 +196,7 @@ export function buildConfigReviewSections(
     changes ? buildBaselineDiffSection(changes) : [],
     ...buildFindingSections(review, style, isShort),
     ...(isShort ? [buildServiceListSection(review)] : buildServiceSections(review)),
-    ...buildImportLimitSections(review, style, isShort),
+    ...buildImportLimitSections(review, style, isShort, isDetailed),
     ...buildRepositoryFileSections(review, style, isDetailed),
   ];
 }

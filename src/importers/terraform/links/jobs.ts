@@ -1,7 +1,7 @@
 import { unique } from "../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../graph/addresses.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
-import { formatDistinctNames } from "../../shared/replicaZonesAndFindings.js";
+import { joinDistinctNames } from "../../shared/replicaZonesAndFindings.js";
 import { getResourceName } from "../attributes.js";
 import { scalesOnDemand } from "../awsCompute.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
@@ -67,9 +67,9 @@ export function noteJobs(roots: readonly TerraformRoot[], graph: ServiceGraph, n
     .flatMap((job) => graph.links.listSettings(job))
     .flatMap(({ key, at, isVariable }) => (isVariable ? findAddressesInVariable({ key, text: undefined, at }) : []))
     .flatMap(({ store, origin }) => (store && !isLinkedStore(store, used) ? origin : []));
-  const uses = formatDistinctNames([...used.map(({ service }) => service.name), ...variables]);
+  const uses = joinDistinctNames([...used.map(({ service }) => service.name), ...variables]);
   notes.omit(
     jobs[0].at,
-    `Jobs that run on a schedule or on demand: ${formatDistinctNames(jobs.map(getResourceName))}.${uses && ` Their settings name ${uses}.`}`,
+    `Jobs that run on a schedule or on demand: ${joinDistinctNames(jobs.map(getResourceName))}.${uses && ` Their settings name ${uses}.`}`,
   );
 }

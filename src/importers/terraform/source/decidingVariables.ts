@@ -1,7 +1,7 @@
 import { formatSourceLocation, type SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { groupBy, isObject, unique } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
-import { formatDistinctNames } from "../../shared/replicaZonesAndFindings.js";
+import { formatDistinctNames, joinDistinctNames } from "../../shared/replicaZonesAndFindings.js";
 import type { VariableDefault } from "../parseResources.js";
 import type { Scope } from "./scope.js";
 import { type Block, type Expression, getStaticText } from "./syntax/ast.js";
@@ -69,7 +69,7 @@ export class DecidingVariables {
     const sorted = this.turnedOff.toSorted((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
     const groups = [...groupBy(sorted, ({ cause }) => cause)].map(
       ([cause, same]) =>
-        `${formatDistinctNames(same.map(({ name }) => name))} (turned off by ${cause || "a fixed count"})`,
+        `${joinDistinctNames(same.map(({ name }) => name))} (turned off by ${cause || "a fixed count"})`,
     );
     if (sorted[0])
       notes?.omit(sorted[0].at, `Resources that are not created with these settings: ${groups.join("; ")}.`);
