@@ -78,6 +78,7 @@ describe("resources that are named after another environment", () => {
 
   it.each([
     "aws_instance.dev { }\naws_instance.bastion { }",
+    "aws_instance.code_sandbox { }\naws_instance.api { }",
     "aws_instance.dev_portal { }\naws_instance.api { }",
     "aws_instance.api { user_data = aws_db_instance.staging.address }\naws_db_instance.staging { }\naws_db_instance.main { }",
   ])("count in %j", (text) => expect(listCopies(text)).toEqual([]));

@@ -79,8 +79,9 @@ export function findAuxiliaryRole({ resources, kind, service }: CloudComponent):
 }
 
 const PRODUCTION = anyWord("prod production prd");
-const STAGES = "dev|development|stage|staging|qa|uat|sandbox";
-const NOT_PRODUCTION = anyWord(STAGES);
+const STAGES = "dev|development|stage|staging|qa|uat";
+/** Many products have a sandbox that runs their users' code, so that word counts only beside `prod`. */
+const NOT_PRODUCTION = anyWord(`${STAGES} sandbox`);
 const STAGE_SUFFIX = new RegExp(`(?:^|-)(?:${STAGES})(?:-\\d+)?$`);
 const STAGE_FOLDER = new RegExp(`(?:^|/)(?:${STAGES})/`);
 
