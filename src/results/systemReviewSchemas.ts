@@ -97,7 +97,7 @@ export const endToEndReviewSchema = z
       .describe("Whether the files show containers that users need, but no database. One elsewhere is not included."),
     gaps: z
       .array(z.object({ text: stringSchema, names: stringListSchema.describe("The names that end the text.") }))
-      .describe("Signs that a folder's system has more parts than were found, so that its downtime may be higher."),
+      .describe("Signs that the system has more parts than were found, so that its downtime may be higher."),
     singlePoints: stringListSchema.describe(
       "The needed services that one failure takes down. Incomplete if unmodeled or gaps is not empty, or a file was not read.",
     ),

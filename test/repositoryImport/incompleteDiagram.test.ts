@@ -68,6 +68,12 @@ describe("a diagram that may be incomplete", () => {
     expect(await listGaps({ ...files, "web.yaml": WEB })).toEqual([]);
   });
 
+  it("is reported for a named file too", async () => {
+    const file = `services:\n  web: {image: shop/web, ports: ["80:80"]}\n${[..."abcd"].map((name) => `  ${name}: {image: shop/${name}}\n`).join("")}`;
+    const { stdout } = await runIn(writeRepository({ "compose.yaml": file }), "check compose.yaml");
+    expect(stdout.replace(/\s+/g, " ")).toContain("incomplete: hasim found no path from an entry point to a, b, c, d.");
+  });
+
   it("is not reported for an application whose services are all connected", async () => {
     expect(await check({ "web.yaml": WEB })).not.toContain("diagram");
   });

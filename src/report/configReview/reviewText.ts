@@ -40,11 +40,8 @@ export const nameConfigFiles = ({ files }: ConfigImportSummary): string =>
 export function describeFindingCount(review: ConfigReview): string {
   const { findings, repository, endToEnd } = review;
   const isIncomplete =
-    repository &&
-    (endToEnd?.unmodeled.length ||
-      endToEnd?.singlePoints.length ||
-      endToEnd?.gaps.length ||
-      repository.unsupported.length);
+    endToEnd?.gaps.length ||
+    (repository && (endToEnd?.unmodeled.length || endToEnd?.singlePoints.length || repository.unsupported.length));
   if (findings.length === 0 && isIncomplete)
     return `No findings in ${nameConfigFiles(review)}, but not everything could be evaluated.`;
   const isGrouped = repository && groupAlikeFindings(findings).length < findings.length;
@@ -186,7 +183,7 @@ export function buildConfigReviewSections(
     ? [
         repository
           ? [headline(describeEndToEnd(endToEnd, isDetailed)), ...caveat, paragraph(found), checked]
-          : [headline(found), checked, paragraph(describeEndToEnd(endToEnd, isDetailed))],
+          : [headline(found), checked, paragraph(describeEndToEnd(endToEnd, isDetailed)), ...caveat],
         buildEndToEndFacts(review, isDetailed),
         ...buildDependencySections(endToEnd, review.services, isDetailed),
       ]

@@ -1,5 +1,6 @@
 import { listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
 import { getManagedName, listCalledServices } from "../../importers/graph/serviceTraits.js";
+import type { ImportedSystem } from "../../importers/importSystem.js";
 import { UNLISTED_INGRESS } from "../../importers/kustomize/findRoots.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import { getFolder } from "../../importers/repository/paths.js";
@@ -12,7 +13,7 @@ import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 type Gap = EndToEndReview["gaps"][number];
 
 /** Lists the services that neither an entry point nor background work uses, even optionally. Tools do not count. */
-function listUnreached({ services, unmodeled, entryPoints, backgroundWork }: ImportedRepository): ImportedService[] {
+function listUnreached({ services, unmodeled, entryPoints, backgroundWork }: ImportedSystem): ImportedService[] {
   const byName = new Map([...services, ...unmodeled].map((service) => [service.name, service]));
   const reached = new Set([
     ...entryPoints.map(({ name }) => name),
@@ -24,15 +25,16 @@ function listUnreached({ services, unmodeled, entryPoints, backgroundWork }: Imp
 }
 
 /**
- * Lists the signs that the diagram of a repository shows only a part of its system.
+ * Lists the signs that the diagram shows only a part of the system.
  * @param needed the names of the services that users need.
  */
 export function listReadingGaps(
-  system: ImportedRepository,
+  system: ImportedSystem | ImportedRepository,
   needed: ReadonlySet<string>,
   hasNoRedundancy: (service: ImportedService) => boolean,
 ): Gap[] {
-  const { services, entryPoints, omissions, files, repository } = system;
+  const { services, entryPoints, omissions, files } = system;
+  const skipped = "repository" in system ? system.repository.skipped : [];
   const drawn = services.filter(({ name }) => needed.has(name));
   const describe = (text: string, names: readonly string[]): Gap | false =>
     names.length > 0 && { text, names: unique(names) };
@@ -58,7 +60,7 @@ export function listReadingGaps(
     ),
     describe(
       "no kustomization lists the Ingress in",
-      repository.skipped.flatMap(({ file, reason }) =>
+      skipped.flatMap(({ file, reason }) =>
         !hasIngress && reason === UNLISTED_INGRESS && folders.has(getFolder(file)) ? file : [],
       ),
     ),

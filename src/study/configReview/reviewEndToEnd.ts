@@ -96,7 +96,7 @@ export function reviewEndToEnd(
       .filter(({ name, kubernetesNodes }) => kubernetesNodes && needed.has(name) && !withPods.has(name))
       .map(({ name }) => name),
     lacksDatabase: "repository" in system && lacksDatabase(system, needed),
-    gaps: "repository" in system ? listReadingGaps(system, needed, hasNoRedundancy) : [],
+    gaps: listReadingGaps(system, needed, hasNoRedundancy),
     singlePoints: listSinglePoints(system),
     unmodeled: listNeededUnmodeledServices(system).map(({ name, summary, at }) => ({
       name,
