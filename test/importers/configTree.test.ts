@@ -58,3 +58,11 @@ it("extracts only the host from an address", () => {
 it("accepts unindented flow collections, as Docker and kubectl do", () => {
   expect(treeLeaves(trees('a:\n  command: [\n  "x]",\n"y"\n]\n  b: 1\n')[0])).toEqual(["x]", "y", "1"]);
 });
+
+it.each([
+  "a:\n  b: !If [x, !If [\n    y,\n    z\n  ]]\n",
+  "a:\n  - &list [x,\n  y, z]\n",
+  "a:\n  Fn::If: [x,\n  y, z]\n",
+])("accepts an unindented flow collection after a tag, an anchor or a function's name (%#)", (text) =>
+  expect(treeLeaves(trees(text)[0])).toEqual(["x", "y", "z"]),
+);

@@ -179,7 +179,7 @@ function indentFlowCollections(text: string): string {
   let [depth, min] = [0, 0];
   return text.replace(/.+/g, (line) => {
     const isWithin = depth > 0;
-    const key = isWithin ? null : /^([ -]*)[\w"'./][^:]*: +[[{]/.exec(line);
+    const key = isWithin ? null : /^([ -]*)(?:[\w"'./][^:]*(?:::\w+)?: +|(?<=- ))(?:[!&]\S* +){0,2}[[{]/.exec(line);
     if (!isWithin && !key) return line;
     if (key) [depth, min] = [0, key[1]!.length + 1];
     for (const bracket of line.replace(/(?<!\\)"(?:[^"\\]|\\.)*"|'[^']*'|(^|\s)#.*/g, "").match(/[[\]{}]/g) ?? [])
