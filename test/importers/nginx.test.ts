@@ -28,6 +28,15 @@ describe("nginx.conf", () => {
   });
 
   it.each([
+    ['set $backend "http://web";', "proxy_pass $backend;"],
+    ["set $backend web; set $other x;", "proxy_pass http://$backend$request_uri;"],
+    ["set $backend elsewhere;", "set $backend web; proxy_pass http://$backend/api;"],
+  ])("follows a backend through a variable (%#)", (server, location) => {
+    const text = `${upstream()}server {\nlisten 80;\n${server}\nlocation / { ${location} proxy_connect_timeout 7s; }\n}\n`;
+    expect(backend(text)["platform.settings.connectTimeout"]).toBe("7s");
+  });
+
+  it.each([
     ["60s", [upstream() + site()]],
     ["90s", [upstream() + site("proxy_connect_timeout 1m30s;")]],
     ["3s", [upstream(), site(), "http {\nproxy_connect_timeout 3;\ninclude conf.d/*;\n}"]],

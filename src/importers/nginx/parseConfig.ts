@@ -53,6 +53,9 @@ export interface NginxRoute {
   get(name: string): ConfigFileDirective | undefined;
 }
 
+/** Each variable is inherited on its own, so `set` is known by its variable. */
+const getScopeKey = ({ key, text }: ConfigFileDirective): string => (key === "set" ? text : key);
+
 /** Lists the upstream blocks and routes of files, of which some may be included in the `http` block of another. */
 export function collectNginxBlocks(files: readonly ConfigFileDirective[]): {
   upstreams: ConfigFileDirective[];
@@ -60,14 +63,19 @@ export function collectNginxBlocks(files: readonly ConfigFileDirective[]): {
 } {
   const [upstreams, routes]: [ConfigFileDirective[], NginxRoute[]] = [[], []];
   const index = (blocks: readonly ConfigFileDirective[]) =>
-    new Map(blocks.flatMap(({ children }) => children).map((child) => [child.key, child]));
+    new Map(blocks.flatMap(({ children }) => children).map((child) => [getScopeKey(child), child]));
   const visit = (block: ConfigFileDirective, outer: readonly ReadonlyMap<string, ConfigFileDirective>[]): void => {
     const scopes = [index([block]), ...outer];
+    const find = (key: string) => scopes.map((scope) => scope.get(key)).find(Boolean);
+    // A backend is often set in a variable, so that nginx resolves its name again for each request.
+    const getTarget = ({ text }: ConfigFileDirective): string =>
+      text
+        .replace(/\$\{?(\w+)\}?/, (whole, name) => find(`$${name}`)?.args[1] ?? whole)
+        .replace(/^\w+:\/\/(?:[^/@]*@)?/, "")
+        .split(/[/$\s]/)[0]!;
     for (const line of block.children) {
       const [, module] = /^(proxy|fastcgi|grpc|uwsgi|scgi)_pass$/.exec(line.key) ?? [];
-      const get = (name: string) => scopes.map((scope) => scope.get(`${module}_${name}`)).find(Boolean);
-      if (module)
-        routes.push({ line, get, target: line.text.replace(/^\w+:\/\/(?:[^/@]*@)?/, "").split(/[/$\s]/)[0]! });
+      if (module) routes.push({ line, get: (name) => find(`${module}_${name}`), target: getTarget(line) });
       else if (line.key === "upstream") upstreams.push(line);
       else if (line.children.length > 0) visit(line, scopes);
     }
