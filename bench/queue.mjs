@@ -1,7 +1,7 @@
 // Measures the overhead of a queue: `npm run bench:queue`. Each round computes the same run on two local threads, and on
 // one local thread and one `hasim work` thread, through a temporary server on 127.0.0.1. Needs Linux, redis-server and
-// PostgreSQL. Arguments select servers, and CASE the run. TOGETHER=1 starts a round's runs at once, so that a busy machine
-// slows all alike.
+// PostgreSQL. Arguments select servers, CASE the command, and DURATION its wall time in seconds on two local threads.
+// TOGETHER=1 starts a round's runs at once, so that a busy machine slows all alike.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -11,12 +11,10 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
-/** Each takes about 30 s on one core. */
-const RUNS = {
-  cluster: "run --arch n+1 --nodes 6 --method monte-carlo --json --runs 150000",
-  "problem-b": "run scenarios/bench/problem-b.yaml --method monte-carlo --json --runs 500000",
-};
-const RUN = RUNS[process.env.CASE ?? "cluster"];
+const DURATION_SECONDS = Number(process.env.DURATION ?? 30);
+const MODELS = { cluster: "--arch n+1 --nodes 6", "problem-b": "scenarios/bench/problem-b.yaml" };
+const formatCommand = (runs) =>
+  `run ${MODELS[process.env.CASE ?? "cluster"]} --method monte-carlo --json --runs ${runs}`;
 const HOST = "127.0.0.1";
 
 const DEBIAN = "/usr/lib/postgresql";
@@ -86,13 +84,13 @@ const startHasim = (args, url = "") =>
   });
 
 /** Times one run. The CPU time includes the server and the worker, but not their startup. */
-async function measure(server) {
+async function measure(command, server) {
   const serverCpu = () => (server ? readCpuSeconds(server.child) : 0);
   const worker = server && startHasim("work --workers 1", server.url);
   if (worker) await waitForText(worker, "is waiting for tasks");
   const cpuBefore = serverCpu() + (worker ? readCpuSeconds(worker) : 0);
   const since = performance.now();
-  const client = startHasim(`${RUN} --workers ${server ? 1 : 2}`, server?.url);
+  const client = startHasim(`${command} --workers ${server ? 1 : 2}`, server?.url);
   if ((await client.closed)[0] !== 0) throw new Error(client.err);
   const wall = (performance.now() - since) / 1000;
   worker?.kill();
@@ -104,10 +102,18 @@ async function measure(server) {
   return { wall, cpu: own + serverCpu() - cpuBefore, share: done / all, output: client.out };
 }
 
-async function measureRound(setups, isReversed) {
-  if (process.env.TOGETHER) return Promise.all(setups.map(measure));
+/** Returns the command whose number of runs takes the chosen duration. Two lengths are timed, to subtract the startup. */
+async function calibrateCommand() {
+  const [few, many] = [20_000, 200_000];
+  const [short, long] = [await measure(formatCommand(few)), await measure(formatCommand(many))];
+  const runs = few + ((DURATION_SECONDS - short.wall) * (many - few)) / (long.wall - short.wall);
+  return formatCommand(Math.max(few, Number(runs.toPrecision(2))));
+}
+
+async function measureRound(command, setups, isReversed) {
+  if (process.env.TOGETHER) return Promise.all(setups.map((setup) => measure(command, setup)));
   const runs = new Map();
-  for (const setup of isReversed ? setups.toReversed() : setups) runs.set(setup, await measure(setup));
+  for (const setup of isReversed ? setups.toReversed() : setups) runs.set(setup, await measure(command, setup));
   return setups.map((setup) => runs.get(setup));
 }
 
@@ -121,10 +127,11 @@ try {
   const setups = [undefined];
   for (const name of process.argv[2] ? process.argv.slice(2) : Object.keys(SERVERS))
     setups.push(await startServer(name));
+  const command = await calibrateCommand();
   const rounds = [];
-  for (let round = 0; round < ROUNDS; round++) rounds.push(await measureRound(setups, round % 2 === 1));
+  for (let round = 0; round < ROUNDS; round++) rounds.push(await measureRound(command, setups, round % 2 === 1));
   if (new Set(rounds.flat().map(({ output }) => output)).size > 1) throw new Error("the outputs differ");
-  console.log(`hasim ${RUN}\n\n| Queue | CPU time, s | Wall time, s | CPU ratio | Wall ratio | Worker's share |`);
+  console.log(`hasim ${command}\n\n| Queue | CPU time, s | Wall time, s | CPU ratio | Wall ratio | Worker's share |`);
   console.log("|---|---|---|---|---|---|");
   for (const [i, setup] of setups.entries()) {
     const column = (pick, digits) =>

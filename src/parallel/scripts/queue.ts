@@ -62,12 +62,12 @@ function addJobs(): void {
 }
 
 /**
- * Takes the tasks for one job by guided self-scheduling (Polychronopoulos and Kuck, 1987): at most one thread's share of
- * those that are pending, so that jobs get smaller toward the end of a run and no thread is left without work.
+ * Takes the tasks for one job by factoring (Hummel, Schonberg and Flynn, 1992): at most half of one thread's share of
+ * those that are pending, so that jobs get smaller toward the end of a run and all threads finish at about the same time.
  */
 function takeTasks(): ClaimableWorkerJob[] {
   pending = pending.filter(({ status }) => Atomics.load(status, 0) === OPEN);
-  const share = Math.min(MAX_TASKS_PER_JOB, Math.ceil(pending.length / (workerThreads + 1)));
+  const share = Math.min(MAX_TASKS_PER_JOB, Math.ceil(pending.length / (JOBS_PER_THREAD * (workerThreads + 1))));
   const other = pending.findIndex(
     ({ name, about }) => name !== pending[0]!.name || about.hash !== pending[0]!.about.hash,
   );

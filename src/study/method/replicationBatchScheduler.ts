@@ -1,7 +1,10 @@
 import { currentTaskPool, type PureFunctionTask, type SubmittedTaskHandle } from "../../kernel/tasks/taskPool.js";
 
-/** The bounds on activities per block: enough to be worth dispatching, and few enough to discard. */
-const BLOCK_EVENTS = { min: 20_000, max: 1_000_000 } as const;
+/**
+ * The bounds on activities per block: enough to be worth dispatching, and few enough to discard. Every block returns
+ * its own histograms, so large blocks also mean fewer bytes to send through a queue.
+ */
+const BLOCK_EVENTS = { min: 20_000, max: 4_000_000 } as const;
 /**
  * Within those bounds, a block is this share of the replications before it, because a run waits for its last block or
  * wastes it.
