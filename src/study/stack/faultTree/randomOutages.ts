@@ -1,6 +1,7 @@
+import { maxBy, unique } from "../../../kernel/collections.js";
 import { type BddNode, BinaryDecisionDiagram } from "../../../kernel/decisionDiagram/binaryDecisionDiagram.js";
 import { atLeastKOfN } from "../../../kernel/decisionDiagram/booleanAlgebra.js";
-import { areEqualSpans, longerOf, type OutageSpans, shorterOf } from "./outageSpans.js";
+import { areEqualSpans, extendSpans, longerOf, type OutageSpans, shorterOf } from "./outageSpans.js";
 
 /** One way in which a failure may turn out. */
 export interface OutageCase {
@@ -17,6 +18,8 @@ export interface RandomOutage {
   /** The choices that it depends on have numbers from `first` up to but excluding `end`. */
   readonly first: number;
   readonly end: number;
+  /** If it is the longer of two outages and still random, those two. */
+  readonly operands?: readonly [RandomOutage, RandomOutage];
   /** Returns for each case the choices that lead to it. */
   getConditions(): readonly BddNode[];
 }
@@ -33,6 +36,27 @@ function once<T>(compute: () => T): () => T {
     return value;
   };
 }
+
+const areIndependent = (a: RandomOutage, b: RandomOutage): boolean => a.end <= b.first || b.end <= a.first;
+
+/** Whether no two outages share a choice. They must be sorted by `end`. */
+const areAllIndependent = (sorted: readonly RandomOutage[]): boolean =>
+  sorted.every((outage, i) => i === 0 || areIndependent(sorted[i - 1]!, outage));
+
+/** Lists the distinct outages, none with operands, of which an outage is the longest. */
+function listTerms(outage: RandomOutage): RandomOutage[] {
+  const found = new Set([outage]);
+  for (const { operands = [] } of found) for (const operand of operands) found.add(operand);
+  return [...found].filter(({ operands }) => !operands);
+}
+
+/** Returns an outage that lasts this many seconds longer. */
+export const extendOutage = ({ cases, first, end, getConditions }: RandomOutage, seconds: number): RandomOutage => ({
+  cases: cases.map((one) => ({ ...one, spans: extendSpans(one.spans, seconds) })),
+  first,
+  end,
+  getConditions,
+});
 
 /**
  * Random outages as a lattice: "either" is the longer of two, and "both" the shorter. The probabilities of independent
@@ -84,17 +108,37 @@ export class RandomOutageAlgebra {
     const some = all.filter((outage) => outage !== this.never);
     if (some.length < count) return this.never;
     if (count > 1) return atLeastKOfN(this, count, some);
-    // Combining neighbors by halves keeps independent outages apart, and the diagram small for the others.
     some.sort((a, b) => a.end - b.end);
-    const any = (from: number, to: number): RandomOutage => {
-      const middle = (from + to) >>> 1;
-      return to - from === 1 ? some[from]! : this.either(any(from, middle), any(middle, to));
-    };
-    return any(0, some.length);
+    return (areAllIndependent(some) ? undefined : this.mergeTerms(some)) ?? this.combineByHalves(some);
   }
 
-  private combine(a: RandomOutage, b: RandomOutage, isEither: boolean): RandomOutage {
-    const isIndependent = a.end <= b.first || b.end <= a.first;
+  /**
+   * Returns the longest of outages that overlap only in whole terms, as those of services with a common dependency do.
+   * Each term then counts once, and no decision diagram is needed. Returns undefined if two terms share a choice.
+   */
+  private mergeTerms(outages: readonly RandomOutage[]): RandomOutage | undefined {
+    const listed = outages.map((outage) => ({ outage, terms: listTerms(outage) }));
+    const all = unique(listed.flatMap(({ terms }) => terms)).sort((a, b) => a.end - b.end);
+    if (!areAllIndependent(all)) return undefined;
+    const largest = maxBy(listed, ({ terms }) => terms.length);
+    const covered = new Set(largest.terms);
+    const others = all.filter((term) => !covered.has(term));
+    return others[0] ? this.combine(largest.outage, this.combineByHalves(others), true, true) : largest.outage;
+  }
+
+  /** Returns the longest of sorted outages. Pairing neighbors keeps independent ones apart, and the diagram small. */
+  private combineByHalves(sorted: readonly RandomOutage[], from = 0, to = sorted.length): RandomOutage {
+    if (to - from === 1) return sorted[from]!;
+    const middle = (from + to) >>> 1;
+    return this.either(this.combineByHalves(sorted, from, middle), this.combineByHalves(sorted, middle, to));
+  }
+
+  private combine(
+    a: RandomOutage,
+    b: RandomOutage,
+    isEither: boolean,
+    isIndependent = areIndependent(a, b),
+  ): RandomOutage {
     const getPair = (i: number, j: number): BddNode => this.getBdd().both(a.getConditions()[i]!, b.getConditions()[j]!);
     const cases: (OutageCase & { probability: number; readonly pairs: [number, number][] })[] = [];
     for (const [i, x] of a.cases.entries()) {
@@ -116,6 +160,7 @@ export class RandomOutageAlgebra {
       const bdd = this.getBdd();
       return cases.map(({ pairs }) => pairs.reduce((when, [i, j]) => bdd.either(when, getPair(i, j)), bdd.never));
     });
-    return { cases, first: Math.min(a.first, b.first), end: Math.max(a.end, b.end), getConditions };
+    const choices = { first: Math.min(a.first, b.first), end: Math.max(a.end, b.end) };
+    return { cases, ...choices, getConditions, ...(isEither && { operands: [a, b] }) };
   }
 }

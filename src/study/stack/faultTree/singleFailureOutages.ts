@@ -3,8 +3,8 @@ import { sumBy } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import { discretize } from "./outageLengths.js";
 import type { CauseResponse } from "./outageSources.js";
-import { extendSpans, WHOLE_CAUSE } from "./outageSpans.js";
-import { type OutageCase, type RandomOutage, RandomOutageAlgebra } from "./randomOutages.js";
+import { WHOLE_CAUSE } from "./outageSpans.js";
+import { extendOutage, type OutageCase, type RandomOutage, RandomOutageAlgebra } from "./randomOutages.js";
 
 /** The `service` of a condition of all user-facing services together. */
 export const USER_FACING = -1;
@@ -99,11 +99,7 @@ export class SingleFailureOutages {
         : algebra.atLeast(of.length - need + 1, targets);
       const switching = failover ? targets.slice(0, need).map((target) => this.switchFrom(target, failover)) : [];
       let outage = algebra.atLeast(1, [lacking, ...switching]);
-      if (recoveryTime && outage !== algebra.never)
-        outage = {
-          ...outage,
-          cases: outage.cases.map((one) => ({ ...one, spans: extendSpans(one.spans, recoveryTime) })),
-        };
+      if (recoveryTime && outage !== algebra.never) outage = extendOutage(outage, recoveryTime);
       tooFew.set(d, lacking);
       gone.push(outage);
       if (hard) harms.push(outage);
