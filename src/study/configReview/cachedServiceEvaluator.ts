@@ -14,6 +14,7 @@ import { simulatePlatformDrill } from "../drill/simulatePlatformDrill.js";
 import { buildDesignFromScenario, evaluateDesign } from "../evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../method/solverRunOptions.js";
 import { withRoughPlatformTiming } from "../platformFaultTiming.js";
+import { computeIfFeasible } from "./attemptComputation.js";
 import { createStackServiceEstimator, withoutProbeSettings } from "./stackServiceEstimator.js";
 
 /** Rough run options: a finding needs only two digits, and there may be dozens of findings. */
@@ -54,7 +55,7 @@ export function createImportedServiceEvaluator(
   const cached = <T>(find: (scenario: Scenario) => T | undefined) => {
     const evaluate = memoize((text: string) => {
       const parsed = parseScenario(text, "service", catalog);
-      return "problems" in parsed ? undefined : find(parsed.scenario);
+      return "problems" in parsed ? undefined : computeIfFeasible(() => find(parsed.scenario));
     }, new BoundedCache());
     return (raw: object): T | undefined => evaluate(JSON.stringify(raw));
   };
@@ -68,14 +69,7 @@ export function createImportedServiceEvaluator(
   // rate.
   const split = createEvaluation({ ...shared, maxEvents: 100_000 });
   const down = createEvaluation(isLarge ? shared : QUICK_OPTIONS);
-  const drill = cached((scenario) => {
-    try {
-      return simulatePlatformDrill(scenario, scenario.drill!);
-    } catch (error) {
-      if (error instanceof RangeError) return undefined;
-      throw error;
-    }
-  });
+  const drill = cached((scenario) => simulatePlatformDrill(scenario, scenario.drill!));
   const estimateInStack = createStackServiceEstimator(catalog, services);
   return {
     downtime: (service) =>

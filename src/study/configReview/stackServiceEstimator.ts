@@ -8,6 +8,7 @@ import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateAr
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { buildStackClusterDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { buildEstimatedDiagram } from "../stack/estimateStack.js";
+import { computeIfFeasible } from "./attemptComputation.js";
 
 /** Returns a service that takes the same room on its pool, and needs no simulation. */
 function toPlaceholder(service: ImportedService): ImportedService {
@@ -88,7 +89,7 @@ export function createStackServiceEstimator(
     return inStack < before ? (after * inStack) / before : after + inStack - before;
   }
   return (service) => {
-    const seconds = evaluateOnPool(service);
+    const seconds = computeIfFeasible(() => evaluateOnPool(service));
     return seconds === undefined ? undefined : exactEstimate(seconds);
   };
 }

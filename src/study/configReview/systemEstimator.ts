@@ -18,6 +18,7 @@ import { createStackEstimator } from "../stack/estimateStack.js";
 import { listStackCosts } from "../stack/stackCost.js";
 import type { OutageEstimate, StackEstimate } from "../stack/stackEstimate.js";
 import { describeFailureDomains } from "../stack/stackStructure.js";
+import { attemptComputation } from "./attemptComputation.js";
 
 /** The long-run figures of an imported system. Times are in seconds per year. */
 export interface SystemEstimate {
@@ -58,12 +59,7 @@ export function createSystemEstimator(catalog: PresetCatalog): SystemEstimator {
     const stack = parsed.scenario.stack!;
     const query = buildStackClusterDesigns(parsed.scenario, { ...stack, members: stack.members.map(shareCluster) });
     if ("validationErrors" in query) return describeFailure(query.validationErrors[0]!);
-    try {
-      return readEstimate(query, estimateStack(query));
-    } catch (error) {
-      if (error instanceof RangeError) return { failure: error.message };
-      throw error;
-    }
+    return attemptComputation(() => readEstimate(query, estimateStack(query)));
   });
   return (system) => {
     const down = findNeededServiceThatIsDown(system);
