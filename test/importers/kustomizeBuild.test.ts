@@ -210,6 +210,16 @@ describe.skipIf(!isInstalled("kustomize"))("compared with the real kustomize", (
     });
   });
 
+  it("encodes a generated Secret, so that a JSON patch finds its keys", () => {
+    expectSameAsKustomize({
+      "top/kustomization.yaml": {
+        generatorOptions: GENERATOR_OPTIONS,
+        secretGenerator: [{ name: "db", literals: ["HOST=db", "USER=zoë", "OLD=1"] }],
+        patches: [{ target: { kind: "Secret" }, patch: "- {op: remove, path: /data/OLD}" }],
+      },
+    });
+  });
+
   it("applies components, replacements, vars, transformers and the older kinds of patches", () => {
     const web = "spec.template.spec.containers.[name=web]";
     expectSameAsKustomize({

@@ -11,15 +11,16 @@ import { getFileName, joinPath } from "../repository/paths.js";
 import type { BuildContext } from "./buildContext.js";
 import type { ObjectSet } from "./objectSet.js";
 
-/** A Secret gets `stringData`, which means the same as `data` without the encoding. */
-const GENERATORS = [
-  { field: "configMapGenerator", kind: "ConfigMap", dataKey: "data" },
-  { field: "secretGenerator", kind: "Secret", dataKey: "stringData" },
-] as const;
+const GENERATORS = { configMapGenerator: "ConfigMap", secretGenerator: "Secret" } as const;
+
+function encodeBase64(entry: YamlConfigNode): YamlConfigNode {
+  const bytes = Array.from(new TextEncoder().encode(entry.text), (byte) => String.fromCharCode(byte));
+  return createYamlScalar(entry, btoa(bytes.join("")));
+}
 
 /** Adds or changes the ConfigMaps and Secrets that a kustomization generates. Names get no hash suffix. */
 export function runGenerators(objects: ObjectSet, kustomization: YamlConfigNode, folder: string): void {
-  for (const { field, kind, dataKey } of GENERATORS)
+  for (const [field, kind] of Object.entries(GENERATORS))
     for (const generator of kustomization.get(field).items) {
       const { at } = generator;
       const options = [kustomization.get("generatorOptions"), generator.get("options")];
@@ -31,8 +32,11 @@ export function runGenerators(objects: ObjectSet, kustomization: YamlConfigNode,
       const behavior = generator.get("behavior").text;
       const existing = behavior === "merge" || behavior === "replace" ? objects.findSame(blank) : undefined;
       let tree = existing?.tree ?? blank;
-      if (behavior === "replace") tree = withoutYamlKeys(tree, "data", dataKey, UNREAD_ENV_FILE);
-      tree = addEntries(tree, [dataKey], readData(generator, folder, objects.context));
+      if (behavior === "replace") tree = withoutYamlKeys(tree, "data", "stringData", UNREAD_ENV_FILE);
+      const type = generator.get("type").text ?? tree.get("type").text ?? "Opaque";
+      if (kind === "Secret") tree = withYamlEntries(tree, [createYamlScalar({ key: "type", at }, type)]);
+      const data = readData(generator, folder, objects.context);
+      tree = addEntries(tree, ["data"], kind === "Secret" ? data.map(encodeBase64) : data);
       const unread = listEnvFiles(generator).find(
         ({ text = "" }) => !objects.context.files.has(joinPath(folder, text)),
       );

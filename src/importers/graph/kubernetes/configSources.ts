@@ -22,13 +22,13 @@ export interface ConfigSource {
 const hide = ({ key, at }: Pick<LocatedConfigEntry, "key" | "at">): ConfigEntry => ({ key, at, text: undefined });
 
 /** An empty value in a Secret is filled in at deployment, and SOPS writes `ENC[…]`. */
-const readPlainSecret = (entry: LocatedConfigEntry): ConfigEntry =>
+const readPlainSecret = (entry: ConfigEntry): ConfigEntry =>
   entry.text && !entry.text.startsWith("ENC[") ? entry : hide(entry);
 
 function decodeSecret({ key, at, text = "" }: YamlConfigNode): ConfigEntry {
   const decoded = undefinedIfThrows(() => atob(text));
   return decoded && !/[^\t\n\r -~]/.test(decoded.slice(0, 40))
-    ? { key, at, text: decoded, isEncoded: true }
+    ? readPlainSecret({ key, at, text: decoded, isEncoded: true })
     : hide({ key, at });
 }
 
