@@ -85,6 +85,23 @@ describe("variable files", () => {
     expect(evaluateFiles({ ...files, "terraform.tfvars": "" }).values["a_b.c"]).toMatchObject({ size: "0" });
   });
 
+  it("include the example of an environment whose real file is not committed", () => {
+    const files = { "main.tf": ROOT, "dev.tfvars": "size = 1", "dev.tfvars.example": "size = 2" };
+    const withExample = { ...files, "prod.tfvars.example": "size = 3" };
+    expect(findProjects(withExample).projects.map(({ variant }) => variant)).toEqual([
+      "dev.tfvars",
+      "prod.tfvars.example",
+    ]);
+    expect(evaluateFiles(withExample, "prod.tfvars.example").values["a_b.c"]).toMatchObject({ size: "3" });
+  });
+
+  it.each(["Prod", "PROD", "Production"])("assume the workspace %s if the code spells it so", (name) => {
+    const { values } = evaluateFiles({
+      "main.tf": `resource "a_b" "c" { size = terraform.workspace == "${name}" ? 3 : 1 }`,
+    });
+    expect(values["a_b.c"]).toMatchObject({ size: "3" });
+  });
+
   it("name the workspace, which is otherwise assumed to be the production one", () => {
     const main = { "main.tf": 'resource "a_b" "c" { size = { staging = 1, production = 3 }[terraform.workspace] }' };
     expect(evaluateFiles({ ...main, "staging.tfvars": "" }).values["a_b.c"]).toEqual({ size: "1" });

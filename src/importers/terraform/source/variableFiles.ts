@@ -89,14 +89,19 @@ function findSharedFiles(root: string, files: readonly string[], readText: (path
   return new Set([...files.filter(isShared), ...[...groupBy(others, getFolder).values()].filter(areParts).flat()]);
 }
 
-/** Sorts the variable files of a root module into its environments. Examples count only if there is nothing else. */
+/**
+ * Sorts the variable files of a root module into its environments. An example counts if there is nothing else, or if it
+ * is for an environment that has no other file: production's real file is often the only one that is not committed.
+ */
 export function listVariableSets(
   root: string,
   assigned: readonly string[],
   readText: (path: string) => string,
 ): VariableSet[] {
   const real = assigned.filter((file) => !isExampleFile(file));
-  const files = real.length > 0 ? real : assigned;
+  const findEnvironment = (file: string) => inferEnvironment([getFileName(getFolder(file))], getVariableFileStem(file));
+  const covered = new Set([undefined, ...real.map(findEnvironment)]);
+  const files = assigned.filter((file) => !isExampleFile(file) || !real[0] || !covered.has(findEnvironment(file)));
   const shared = findSharedFiles(root, files, readText);
   // Terraform loads terraform.tfvars first, and then the *.auto.tfvars in the order of their names.
   const rank = (file: string): number =>
