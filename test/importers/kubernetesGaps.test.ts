@@ -169,3 +169,32 @@ it("takes a user of a broker that no request needs for background work, although
   );
   expect(system.backgroundWork.map(({ name }) => name)).toContain("audit");
 });
+
+describe("a Service that is named after a workload", () => {
+  const listSelectorFindings = (...texts: string[]) =>
+    importText(...texts).services.flatMap(({ findings = [] }) =>
+      findings.filter(({ code }) => code === "service-selects-nothing"),
+    );
+
+  it("is an error if its selector matches no pod", () => {
+    expect(listSelectorFindings(writeApp("web", { labels: "app: wbe" }))).toMatchObject([
+      { severity: "error", at: { line: 13 }, text: expect.stringContaining("differ in the label `app`") },
+    ]);
+  });
+
+  it.each([
+    ["it matches", writeApp("web")],
+    [
+      "it matches another workload",
+      writeApp("web", { labels: "app: old" }) +
+        writeApp("next", { labels: "app: web" }).replace("app: next", "app: web"),
+    ],
+    ["a pipeline fills in the label", writeApp("web", { labels: "app: $APP" })],
+    [
+      "the label is set at run time",
+      writeApp("web").replace("selector: {app: web}", "selector: {app: web, role: leader}"),
+    ],
+  ])("is none if %s", (_, text) => {
+    expect(listSelectorFindings(text)).toEqual([]);
+  });
+});

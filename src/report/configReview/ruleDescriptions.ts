@@ -92,6 +92,11 @@ const RULES: Readonly<Record<string, readonly [title: string, description: strin
     "A placement rule matches none of the pods.",
     "Match the selector to the pods' labels.",
   ],
+  "service-selects-nothing": [
+    "A Service matches no pods",
+    "The selector of a Service matches none of the pods, so requests to it fail.",
+    "Match the selector to the pods' labels.",
+  ],
   "single-balancer": [
     "The load balancer may not be redundant",
     "The load balancer may be a single point of failure.",

@@ -14,6 +14,7 @@ import { formatIngressHost, getServiceLabel } from "../hostNames.js";
 import { isGateway } from "../serviceTraits.js";
 import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../storeKinds.js";
 import { listDistinctiveWords, toWords } from "../words.js";
+import { checkServiceSelectors } from "./checkSelectors.js";
 import { indexConfigSources } from "./configSources.js";
 import { listFileMounts, listNfsProvisioners } from "./fileServers.js";
 import { listRouteConfigMaps } from "./gatewayRoutes.js";
@@ -145,6 +146,7 @@ export function connectKubernetesServices(
   };
   const hasRoutes = [...exposures.values()].some(({ controller }) => controller);
   const hasGateway = [...exposures.keys()].some(isGateway);
+  const selectorFindings = checkServiceSelectors(manifests, allWorkloads, directory);
   const connect = (service: ImportedService, workload: ResolvedWorkload): ImportedService => {
     const clues = { ...workload.manifest, image: workload.container.get("image").text };
     const controller = findIngressControllerKind(clues);
@@ -178,6 +180,7 @@ export function connectKubernetesServices(
     return {
       ...service,
       dependsOn: [...(service.dependsOn ?? []), ...edges],
+      findings: [...(selectorFindings.get(service.name) ?? []), ...(service.findings ?? [])],
       program: describeProgram(workload, references),
       calls: [
         ...calls,
