@@ -219,7 +219,7 @@ export function isConfigFileName(path: string): boolean {
   const name = getFileName(path);
   // An Ansible inventory says how large the clusters are.
   if (/^(hosts|inventory)(\.ini)?$/.test(name)) return true;
-  if (/^(fly|netlify|railway|wrangler)\.toml$/.test(name)) return true;
+  if (/^(fly|netlify|railway|wrangler)\.toml$|^wrangler\.jsonc$/.test(name)) return true;
   if (!CONFIG_EXTENSION.test(name) || UNRELATED_NAME.test(name)) return false;
   if (/\.xml$/i.test(name)) return /cib|pacemaker|cluster/i.test(path);
   return !/\.service$/i.test(name) || /etcd/i.test(path);
