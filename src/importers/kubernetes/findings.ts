@@ -5,6 +5,7 @@ import type {
   ImportedService,
   ImportedServicePatch,
 } from "../shared/importedService.js";
+import { MOVE_SQLITE, moveStateFirst } from "../shared/localData.js";
 import {
   assignZonesRoundRobin,
   buildZoneFailureDomains,
@@ -27,7 +28,7 @@ export const listKubernetesWorkloadFindings = (workload: PlacedWorkload): Config
     checkSchedulable(workload) || checkHeadroom(workload),
     checkBudgetBlocksDrain(workload),
     checkPersistence(workload) || checkLocalState(workload),
-    moveStateFirst(workload, checkSingleHost(workload) || checkSinglePod(workload)) ||
+    adviseOnLocalState(workload, checkSingleHost(workload) || checkSinglePod(workload)) ||
       checkSpreadSelector(workload) ||
       checkSpread(workload),
     checkZones(workload),
@@ -176,21 +177,14 @@ function checkLocalState({ name, manifest, pod, software, localState, replicas }
   );
 }
 
-/** Puts before the advice to run more pods what must come first, so that they do not each have their own data. */
-function moveStateFirst({ localState, software, service }: PlacedWorkload, finding: MaybeFinding): MaybeFinding {
+/** Adds to the advice to run more pods that their local data must move first. */
+function adviseOnLocalState({ localState, software, service }: PlacedWorkload, finding: MaybeFinding): MaybeFinding {
   if (!finding || !localState || software.product) return finding;
   const isStateless = service.fields.state?.value === "stateless";
   const files = "its files to object storage or a `ReadWriteMany` volume";
   if (localState.kind === "emptyDir" && !isStateless) return finding;
-  const state =
-    localState.kind === "SQLite"
-      ? `its SQLite database to a database server${isStateless ? `, and ${files}` : ""}`
-      : files;
-  const next = finding.change.replace(
-    /^(?:(If)|.)/,
-    (start, condition) => (condition ? ", " : " ") + start.toLowerCase(),
-  );
-  return { ...finding, change: `More pods would each have their own data. First move ${state}. Then${next}` };
+  const move = localState.kind === "SQLite" ? `${MOVE_SQLITE}${isStateless ? `, and ${files}` : ""}` : files;
+  return { ...finding, change: moveStateFirst("pods", move, finding.change) };
 }
 
 const SPREAD = `Add \`topologySpreadConstraints\` with \`maxSkew: 1\`, \`topologyKey: ${HOSTNAME_LABEL_KEY}\`, \`whenUnsatisfiable: DoNotSchedule\` and a \`labelSelector\` for these pods.`;

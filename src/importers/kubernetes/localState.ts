@@ -1,5 +1,6 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { findSqliteSetting } from "../shared/localData.js";
 import { type KubernetesManifest, listSameNamespaceManifests } from "./manifests.js";
 
 /** Data that an application keeps in its own pod, and that a second pod would not see. */
@@ -25,14 +26,8 @@ export function findLocalState(
   });
   const own = main!.get("env").items.map((item) => item.get("value").withKey(item.get("name").text ?? ""));
   const variables = [...new Map([...imported, ...own].map((one) => [one.key, one])).values()];
-  const setting = variables.find(({ key, text = "" }) =>
-    /sqlite/i.test(key) ? !/^(?:|false|no|off|0)$/i.test(text) : /^(?:jdbc:)?sqlite|\.sqlite3?$/i.test(text),
-  );
-  // Charts often leave the path of the SQLite file set when another database is selected.
-  const hasServer = variables.some(
-    ({ key, text = "" }) => /db|database/i.test(key) && /^(?:jdbc:)?(?:postgres|pgsql|mysql|mariadb)/i.test(text),
-  );
-  if (setting && !hasServer && !setting.text?.includes(":memory:")) return { kind: "SQLite", at: setting.at };
+  const setting = findSqliteSetting(variables);
+  if (setting) return { kind: "SQLite", at: setting.at };
   // What another container mounts too is handed over between them, and is filled again at every start.
   const listMounts = (container: YamlConfigNode) => container.get("volumeMounts").items;
   const shared = new Set(others.flatMap(listMounts).map((mount) => mount.get("name").text));

@@ -2,6 +2,7 @@ import { formatSourceLocation } from "../../input/configFiles/configFileText.js"
 import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
+import { memoize } from "../../kernel/memoize.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
 import { anyWord, toWords } from "../graph/words.js";
 import { getFileName, getFolder } from "../repository/paths.js";
@@ -24,6 +25,7 @@ import { type CloudRegion, createRegionLookup, findCommonestRegion, findRegion }
 import { readRemoteModule } from "./remoteServices.js";
 import type { ServiceKind } from "./serviceKind.js";
 import { findServiceType, guessStoreType, type ServiceType } from "./serviceTypes.js";
+import { findTopFolder, getRelativePath } from "./source/moduleSource.js";
 import { checkStoreRedundancy } from "./storeRedundancy.js";
 import { TABLE_REPLICA } from "./tableReplicas.js";
 
@@ -207,13 +209,27 @@ function nameDrafts(drafts: readonly Draft[]): string[] {
   });
 }
 
-/** Puts the folder or file of its root before a name that several roots of a repository use. */
+/**
+ * Puts the folder or file of its root before a name that several roots of a repository use. The folders that they share
+ * are left out, so that a name does not depend on where the repository is checked out.
+ */
 function qualifyDuplicateNames(drafts: readonly Draft[], names: readonly string[]): string[] {
-  const counts = groupBy(names, String);
+  const namesakes = groupBy(drafts.keys(), (i) => names[i]);
+  const findTop = memoize((name: string) =>
+    findTopFolder(
+      namesakes
+        .get(name)!
+        .map((i) => drafts[i]!.root.file)
+        .sort(),
+    ),
+  );
   return names.map((name, i) => {
     const { file, isSource } = drafts[i]!.root;
-    const path = /\.(tf|tofu|hcl)(\.json)?$/.test(file) ? getFolder(file) : getFileName(file).replace(/\.\w+$/, "");
-    return isSource && counts.get(name)!.length > 1 && path !== "." ? `${path}/${name}` : name;
+    if (!isSource || namesakes.get(name)!.length === 1) return name;
+    const path = /\.(tf|tofu|hcl)(\.json)?$/.test(file)
+      ? getRelativePath(findTop(name), getFolder(file))
+      : getFileName(file).replace(/\.\w+$/, "");
+    return path === "." ? name : `${path}/${name}`;
   });
 }
 

@@ -15,6 +15,7 @@ import { isWorkload } from "../kubernetes/workload.js";
 import { callsOthers } from "../serviceTypes.js";
 import { explainUnknownValue } from "../valueMarkers.js";
 import { addAssumedEdges } from "./assumedEdges.js";
+import { listContainerFindings } from "./containerFindings.js";
 import { findDeadLetterQueues } from "./deadLetterQueues.js";
 import {
   addAdmittedEdges,
@@ -28,6 +29,7 @@ import {
   isSecondaryStorage,
 } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
+import { addGrantedDatabases } from "./grants.js";
 import { findTriggeredFunctions } from "./jobs.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
 import { addMissingTargets } from "./missingTargets.js";
@@ -114,6 +116,7 @@ export function connectComponents(
   addSecretStoreEdges(own.filter(isServing), graph, edges);
   addAdmittedEdges(rules, isServing, graph, edges);
   addPermittedEdges(own.filter(isServing), graph, edges);
+  addGrantedDatabases(own.filter(isServing), graph, edges);
 
   const exposures = new Map<CloudComponent, ImportEvidence>(
     dns.map((component) => [component, { at: component.service.at, origin: "a public DNS name" }]),
@@ -215,15 +218,11 @@ export function connectComponents(
         exposedBy: locateEntry(component),
         auxiliaryRole: roles.get(component),
         // Nobody runs two bastion hosts.
-        findings: component.service.findings
-          ?.filter(({ effect, code }) => (!effect && code !== "unknown-count") || isServing(component))
-          .map((finding) =>
-            finding.code === "single-replica" &&
-            listensOnHost(component, graph) &&
-            hosted.some(({ from }) => from === component)
-              ? { ...finding, change: `${finding.change} Its host port is fixed, so each task needs its own machine.` }
-              : finding,
-          ),
+        findings: listContainerFindings(
+          component,
+          graph,
+          hosted.some(({ from }) => from === component),
+        ).filter(({ effect, code }) => (!effect && code !== "unknown-count") || isServing(component)),
       },
     }));
   const triggered = findTriggeredFunctions([...leftOut], graph);

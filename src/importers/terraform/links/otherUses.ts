@@ -4,11 +4,11 @@ import { findStoreKind } from "../../graph/storeKinds.js";
 import { anyWord, toWords } from "../../graph/words.js";
 import type { ImportEvidence } from "../../shared/importedService.js";
 import type { CloudComponent } from "../components.js";
-import type { TerraformResource } from "../parseResources.js";
 import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
-import { type CloudProduct, findGrantedProduct, findProductByPrefix, findProductByType } from "./cloudProducts.js";
+import { type CloudProduct, findProductByPrefix, findProductByType } from "./cloudProducts.js";
 import { type Dependencies, isLinkedStore, NOT_CALLED } from "./dependencies.js";
-import { CONNECTORS, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
+import { listGrants } from "./grants.js";
+import { CONNECTORS, LAUNCH_SETTINGS } from "./linkRules.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 import type { ResourceSetting } from "./settings.js";
 
@@ -54,15 +54,6 @@ function pointsToService(
 /** Returns what the variables for one service share: `search` for SEARCH_URL and SEARCH_API_KEY. */
 const getStem = (key: string): string =>
   toWords(key).replace(/-(?:api-)?(?:key|token|url|endpoint|host|name|arn)$/, "");
-
-/** Lists the roles, policies and grants of a service. */
-function listPermissions(members: readonly TerraformResource[], graph: ServiceGraph): TerraformResource[] {
-  const found = new Set(members);
-  for (const resource of found)
-    for (const { to } of graph.listOutgoing(resource))
-      if (PERMISSIONS.test(to.type) || /^google_\w+_iam_/.test(to.type)) found.add(to);
-  return [...found];
-}
 
 const dropRepeats = (uses: readonly ImportEvidence[]): ImportEvidence[] =>
   [...groupBy(uses, ({ origin }) => origin).values()].map(([first]) => first);
@@ -130,9 +121,7 @@ export function listOtherUses(component: CloudComponent, graph: ServiceGraph, ed
       ];
     }),
   );
-  const granted = listPermissions(members, graph)
-    .flatMap((resource) => graph.links.listSettings(resource))
-    .flatMap((setting) => describe(findGrantedProduct(setting.key, setting.text), setting));
+  const granted = listGrants(component, graph).flatMap(({ product, setting }) => describe(product, setting));
   const [balancer] = ["load_balancer", "target_group_arns"].flatMap((key) => members[0]!.values.get(key).items);
   const isBehindOther = balancer && !edges.listCallers(component).some(({ kind }) => kind === "front");
   const fronts = isBehindOther ? [{ at: balancer.at, origin: "a load balancer that is defined elsewhere" }] : [];

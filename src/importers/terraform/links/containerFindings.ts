@@ -1,0 +1,49 @@
+import { classifyContainerImage } from "../../shared/classifyContainerImage.js";
+import type { ConfigFinding } from "../../shared/importedService.js";
+import { findSqliteSetting, MOVE_SQLITE, moveStateFirst } from "../../shared/localData.js";
+import type { CloudComponent } from "../components.js";
+import { LAUNCH_SETTINGS } from "./linkRules.js";
+import { listensOnHost } from "./roles.js";
+import type { ServiceGraph } from "./serviceGraph.js";
+
+const CONTAINER_SERVICE = /^(?:aws_ecs_service|google_cloud_run_(?:v2_)?service|azurerm_container_app)$/;
+
+/**
+ * Lists a component's findings. For a container service, they take into account what its containers run: a second
+ * container does not help a database or an application on SQLite.
+ * @param isOnMachines whether its tasks run on machines of the system.
+ */
+export function listContainerFindings(
+  component: CloudComponent,
+  graph: ServiceGraph,
+  isOnMachines: boolean,
+): readonly ConfigFinding[] {
+  const { name, findings = [] } = component.service;
+  const settings = CONTAINER_SERVICE.test(component.resources[0]!.type)
+    ? graph.listMembersWith(component, LAUNCH_SETTINGS).flatMap((member) => graph.links.listSettings(member))
+    : [];
+  const [image, otherImage] = settings.filter(({ key, isVariable }) => key === "image" && !isVariable);
+  const software = classifyContainerImage(otherImage ? "" : image?.text);
+  const sqlite = findSqliteSetting(settings.filter(({ isVariable }) => isVariable));
+  const advise = ({ change }: ConfigFinding): string => {
+    if (software.hasData)
+      return `A second container would not share the data of ${software.name}. Use a managed service, or add a standby with data replication and automatic failover.`;
+    const hasFixedPort = isOnMachines && listensOnHost(component, graph);
+    const advice = hasFixedPort ? `${change} Its host port is fixed, so each task needs its own machine.` : change;
+    return sqlite ? moveStateFirst("containers", MOVE_SQLITE, advice) : advice;
+  };
+  const advised = findings.map((one) => (one.code === "single-replica" ? { ...one, change: advise(one) } : one));
+  const hasVolume = settings.some(({ key, path }) => /volume|mount/i.test(`${key} ${path}`));
+  const store = sqlite ?? (software.hasData && !software.isCache ? image : undefined);
+  if (!store || hasVolume) return advised;
+  return [
+    {
+      code: "data-not-kept",
+      severity: "warning",
+      at: store.at,
+      text: `${name} uses ${sqlite ? "SQLite" : software.name} and has no volume, so its database is lost when the container is replaced.`,
+      change: "Use a managed database, or mount a persistent volume.",
+    },
+    ...advised,
+  ];
+}
