@@ -85,6 +85,12 @@ describe("variable files", () => {
     expect(evaluateFiles({ ...files, "terraform.tfvars": "" }).values["a_b.c"]).toMatchObject({ size: "0" });
   });
 
+  it("do not let an example override the only real file", () => {
+    const files = { "main.tf": ROOT, "terraform.tfvars": "size = 2", "prod.tfvars.example": "size = 1" };
+    expect(findProjects(files).projects.map(({ variant }) => variant)).toEqual([undefined]);
+    expect(evaluateFiles(files).values["a_b.c"]).toMatchObject({ size: "2" });
+  });
+
   it("include the example of an environment whose real file is not committed", () => {
     const files = { "main.tf": ROOT, "dev.tfvars": "size = 1", "dev.tfvars.example": "size = 2" };
     const withExample = { ...files, "prod.tfvars.example": "size = 3" };

@@ -91,7 +91,7 @@ function findSharedFiles(root: string, files: readonly string[], readText: (path
 
 /**
  * Sorts the variable files of a root module into its environments. An example counts if there is nothing else, or if it
- * is for an environment that has no other file: production's real file is often the only one that is not committed.
+ * is for an environment that has no real file while another has one: production's is often the only one not committed.
  */
 export function listVariableSets(
   root: string,
@@ -101,7 +101,8 @@ export function listVariableSets(
   const real = assigned.filter((file) => !isExampleFile(file));
   const findEnvironment = (file: string) => inferEnvironment([getFileName(getFolder(file))], getVariableFileStem(file));
   const covered = new Set([undefined, ...real.map(findEnvironment)]);
-  const files = assigned.filter((file) => !isExampleFile(file) || !real[0] || !covered.has(findEnvironment(file)));
+  const fillsGap = (file: string): boolean => real.some(findEnvironment) && !covered.has(findEnvironment(file));
+  const files = assigned.filter((file) => !isExampleFile(file) || !real[0] || fillsGap(file));
   const shared = findSharedFiles(root, files, readText);
   // Terraform loads terraform.tfvars first, and then the *.auto.tfvars in the order of their names.
   const rank = (file: string): number =>
