@@ -15,7 +15,7 @@ export function findSqliteSetting(variables: readonly LocatedConfigEntry[]): Loc
 export const MOVE_SQLITE = "its SQLite database to a database server";
 
 /**
- * Puts before the advice to run more replicas what must come first, so that they do not each have their own data.
+ * Prefixes the advice to add replicas with the step that must come first: moving local data to shared storage.
  * @param move what to move, and where to.
  */
 export function moveStateFirst(replicas: "pods" | "containers", move: string, advice: string): string {

@@ -62,8 +62,8 @@ function addJobs(): void {
 }
 
 /**
- * Takes the tasks for one job by factoring (Hummel, Schonberg and Flynn, 1992): at most half of one thread's share of
- * those that are pending, so that jobs get smaller toward the end of a run and all threads finish at about the same time.
+ * Takes the tasks for one job: at most half of one thread's share of those that are pending. Jobs therefore get
+ * smaller toward the end of a run, and all threads finish at about the same time.
  */
 function takeTasks(): ClaimableWorkerJob[] {
   pending = pending.filter(({ status }) => Atomics.load(status, 0) === OPEN);
