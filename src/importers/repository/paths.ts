@@ -11,6 +11,9 @@ export function listOuterFolders(path: string): string[] {
   return folder === path ? [] : [folder, ...listOuterFolders(folder)];
 }
 
+/** Lists a folder and those above it, the nearest first. */
+export const listAncestors = (folder: string): string[] => [folder, ...listOuterFolders(folder)];
+
 /** Resolves a path against a folder. The result may lie outside the repository, where it names no file. */
 export function joinPath(folder: string, path: string): string {
   const whole = path.startsWith("/") ? path : `${folder}/${path}`;
@@ -29,4 +32,17 @@ export function countSharedParts(a: string, b: string): number {
   const [parts, others] = [a.split("/"), b.split("/")];
   const different = parts.findIndex((part, i) => part !== others[i]);
   return different < 0 ? parts.length : different;
+}
+
+/** Finds the deepest folder that holds all of these sorted paths. */
+export function findTopFolder(paths: readonly string[]): string {
+  const aboveLast = new Set(listOuterFolders(paths.at(-1) ?? ""));
+  return listOuterFolders(paths[0] ?? "").find((folder) => aboveLast.has(folder)) ?? ".";
+}
+
+/** Returns the path that leads from one folder to another. */
+export function getRelativePath(from: string, to: string): string {
+  const [source, target] = [from, to].map((path) => (path === "." ? [] : path.split("/"))) as [string[], string[]];
+  const shared = from === "." || to === "." ? 0 : countSharedParts(from, to);
+  return [...source.slice(shared).map(() => ".."), ...target.slice(shared)].join("/") || ".";
 }

@@ -5,7 +5,7 @@ import { groupBy, unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
 import { anyWord, toWords } from "../graph/words.js";
-import { getFileName, getFolder } from "../repository/paths.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../shared/importedService.js";
 import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
@@ -25,7 +25,6 @@ import { type CloudRegion, createRegionLookup, findCommonestRegion, findRegion }
 import { readRemoteModule } from "./remoteServices.js";
 import type { ServiceKind } from "./serviceKind.js";
 import { findServiceType, guessStoreType, type ServiceType } from "./serviceTypes.js";
-import { findTopFolder, getRelativePath } from "./source/moduleSource.js";
 import { checkStoreRedundancy } from "./storeRedundancy.js";
 import { TABLE_REPLICA } from "./tableReplicas.js";
 

@@ -1,14 +1,13 @@
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { inferEnvironment } from "../../repository/environments.js";
-import { getFileName, getFolder } from "../../repository/paths.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath } from "../../repository/paths.js";
 import type { EvaluatedTerraformFile } from "../parseResources.js";
 import { NodeWriter } from "./configNodes.js";
 import { compareTexts, toEntries } from "./conversions.js";
 import { DecidingVariables } from "./decidingVariables.js";
 import type { EvaluationBudget } from "./limits.js";
 import { ModuleInstance } from "./moduleInstance.js";
-import { findTopFolder, getRelativePath } from "./moduleSource.js";
 import type { EvaluatedInstance, ProviderReader } from "./resourceInstance.js";
 import type { ModuleDefinition, SourceLoader } from "./sourceLoader.js";
 import { getStaticText } from "./syntax/ast.js";

@@ -1,5 +1,5 @@
 import { groupBy, unique } from "../../../kernel/collections.js";
-import { findTopFolder, getRelativePath } from "./moduleSource.js";
+import { findTopFolder, getRelativePath } from "../../repository/paths.js";
 import type { SourceLoader } from "./sourceLoader.js";
 import type { Block } from "./syntax/ast.js";
 

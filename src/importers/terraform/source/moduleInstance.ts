@@ -1,6 +1,6 @@
 import { unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
-import { joinPath } from "../../repository/paths.js";
+import { getRelativePath, joinPath } from "../../repository/paths.js";
 import { namesBuildArtifact } from "../buildArtifacts.js";
 import type { TerraformResource } from "../parseResources.js";
 import { type BlockInstance, evaluateMember, expandBlock } from "./blocks.js";
@@ -9,7 +9,7 @@ import { evaluate, evaluateOrUnknown, unknownIfInvalid } from "./evaluateExpress
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
 import { createLimitError, type EvaluationBudget, MAX_MODULE_DEPTH } from "./limits.js";
 import { noteMissingModules } from "./missingModules.js";
-import { describeSourceAssumption, findModuleFolder, getRelativePath, isLocalSource } from "./moduleSource.js";
+import { describeSourceAssumption, findModuleFolder, isLocalSource } from "./moduleSource.js";
 import { createOpaqueModule, createRegistryModule } from "./remoteModule.js";
 import { createResourceInstance, type EvaluatedInstance, type ProviderReader } from "./resourceInstance.js";
 import type { Scope } from "./scope.js";

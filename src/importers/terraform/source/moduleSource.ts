@@ -1,5 +1,5 @@
 import { groupBy } from "../../../kernel/collections.js";
-import { getFileName, getFolder, joinPath } from "../../repository/paths.js";
+import { getFileName, getFolder, joinPath, listAncestors } from "../../repository/paths.js";
 
 const MODULE_FILE = /\.(tf|tofu)(\.json)?$/;
 
@@ -17,26 +17,6 @@ export function indexModuleFolders(paths: readonly string[]): ModuleFolders {
     [...files].filter((path) => !isReplaced(path)),
     getFolder,
   );
-}
-
-/** Lists a folder and those above it, nearest first. */
-export function listAncestors(folder: string): string[] {
-  const folders = [folder];
-  for (let last = folder; getFolder(last) !== last; last = getFolder(last)) folders.push(getFolder(last));
-  return folders;
-}
-
-/** Finds the deepest folder that holds all of these sorted paths. */
-export function findTopFolder(paths: readonly string[]): string {
-  const aboveLast = new Set(listAncestors(getFolder(paths.at(-1) ?? "")));
-  return listAncestors(getFolder(paths[0] ?? "")).find((folder) => aboveLast.has(folder)) ?? ".";
-}
-
-export function getRelativePath(from: string, to: string): string {
-  const [source, target] = [from, to].map((path) => (path === "." ? [] : path.split("/"))) as [string[], string[]];
-  let shared = 0;
-  while (shared < source.length && source[shared] === target[shared]) shared++;
-  return [...source.slice(shared).map(() => ".."), ...target.slice(shared)].join("/") || ".";
 }
 
 export const isLocalSource = (source: string): boolean => /^\.\.?([/\\]|$)/.test(source);

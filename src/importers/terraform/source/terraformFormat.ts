@@ -1,6 +1,6 @@
 import { groupBy } from "../../../kernel/collections.js";
 import { inferEnvironment } from "../../repository/environments.js";
-import { getFileName, getFolder } from "../../repository/paths.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath } from "../../repository/paths.js";
 import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../../repository/project.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
 import { findComparedEnvironments } from "./comparedEnvironments.js";
@@ -8,14 +8,7 @@ import { evaluateOrUnknown } from "./evaluateExpression.js";
 import { evaluateRootModule } from "./evaluateRootModule.js";
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
 import { EvaluationBudget } from "./limits.js";
-import {
-  findModuleFolder,
-  findTopFolder,
-  getRelativePath,
-  indexModuleFolders,
-  isModuleFile,
-  type ModuleFolders,
-} from "./moduleSource.js";
+import { findModuleFolder, indexModuleFolders, isModuleFile, type ModuleFolders } from "./moduleSource.js";
 import type { Scope } from "./scope.js";
 import { type ParseCache, SourceLoader } from "./sourceLoader.js";
 import type { HclParser } from "./syntax/ast.js";

@@ -1,14 +1,13 @@
 import { catchUnparsable, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { findSideFolder, inferEnvironment } from "../../repository/environments.js";
-import { getFileName, getFolder } from "../../repository/paths.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath, listAncestors } from "../../repository/paths.js";
 import type { Project, RepositoryFiles } from "../../repository/project.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
 import type { EvaluatedTerraformFile } from "../parseResources.js";
 import { isKnownRegistryModule } from "../registryModules/translateModule.js";
 import { buildEvaluatedFile, instantiateRootModule } from "./evaluateRootModule.js";
 import { EvaluationBudget } from "./limits.js";
-import { findTopFolder, getRelativePath, listAncestors } from "./moduleSource.js";
 import { createOpaqueModule, createRegistryModule } from "./remoteModule.js";
 import type { EvaluatedInstance, ProviderReader } from "./resourceInstance.js";
 import type { SourceLoader } from "./sourceLoader.js";

@@ -1,5 +1,5 @@
 import { getOrCompute } from "../../../kernel/memoize.js";
-import { getFolder, joinPath } from "../../repository/paths.js";
+import { findTopFolder, getFolder, getRelativePath, joinPath, listAncestors } from "../../repository/paths.js";
 import { formatResourceReference } from "../valueMarkers.js";
 import { evaluateMember } from "./blocks.js";
 import { toEntries, toKnownText } from "./conversions.js";
@@ -8,13 +8,7 @@ import { ENVIRONMENT_VARIABLE, findEnvironmentFolder } from "./evaluateRootModul
 import { failCall } from "./functions/collections.js";
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
 import { EvaluationBudget } from "./limits.js";
-import {
-  describeSourceAssumption,
-  findModuleFolder,
-  findTopFolder,
-  getRelativePath,
-  listAncestors,
-} from "./moduleSource.js";
+import { describeSourceAssumption, findModuleFolder } from "./moduleSource.js";
 import type { FunctionTable, Scope } from "./scope.js";
 import type { SourceLoader } from "./sourceLoader.js";
 import type { Block } from "./syntax/ast.js";

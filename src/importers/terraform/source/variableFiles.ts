@@ -1,8 +1,7 @@
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import { inferEnvironment } from "../../repository/environments.js";
-import { getFileName, getFolder } from "../../repository/paths.js";
-import { listAncestors } from "./moduleSource.js";
+import { getFileName, getFolder, listAncestors } from "../../repository/paths.js";
 
 /** One way to apply a root module. */
 export interface VariableSet {
