@@ -17,6 +17,7 @@ function importFolder(texts: TestFiles) {
   return {
     edges: edges.filter((edge) => !edge.endsWith("Docker host")),
     unknown,
+    find,
     listOrigins: (name: string) => find(name).dependsOn!.map(({ origin }) => origin),
     listGaps: (name: string) => find(name).otherUses!.map(({ origin }) => origin),
   };
@@ -149,6 +150,19 @@ describe("a Kustomize overlay", () => {
     });
     expect({ edges, unknown }).toEqual({ edges: [`${web} -> ${orders}`], unknown: [] });
     expect(listOrigins(web)).toEqual([`ORDERS_URL; orders may not resolve, because the Service is named ${orders}`]);
+  });
+
+  it("finds an address at its line in a file of a generated Secret, after text that is not ASCII", () => {
+    const { find } = importFolder({
+      "kustomization.yaml": { resources: ["app.yaml"], secretGenerator: [{ name: "vars", files: ["app.ini"] }] },
+      "app.ini": "# Zoë’s settings\n[orders]\nurl = http://orders:80\n",
+      "app.yaml":
+        writeWeb({
+          container: "volumeMounts: [{name: vars, mountPath: /etc/app}]",
+          pod: "volumes: [{name: vars, secret: {secretName: vars}}]",
+        }) + writeApp("orders"),
+    });
+    expect(find("web").dependsOn).toMatchObject([{ name: "orders", at: { file: "app.ini", line: 3 } }]);
   });
 
   it("has unknown settings if the env file of a generator is missing", () => {

@@ -26,10 +26,14 @@ const readPlainSecret = (entry: ConfigEntry): ConfigEntry =>
   entry.text && !entry.text.startsWith("ENC[") ? entry : hide(entry);
 
 function decodeSecret({ key, at, text = "" }: YamlConfigNode): ConfigEntry {
-  const decoded = undefinedIfThrows(() => atob(text));
-  return decoded && !/[^\t\n\r -~]/.test(decoded.slice(0, 40))
-    ? readPlainSecret({ key, at, text: decoded, isEncoded: true })
-    : hide({ key, at });
+  const decoded = undefinedIfThrows(() =>
+    new TextDecoder().decode(Uint8Array.from(atob(text), (byte) => byte.charCodeAt(0))),
+  );
+  // Keys and random bytes are not UTF-8, or hold control characters.
+  const isText = decoded && !/[^\t\n\r -~\u00a0-\ufffc]/.test(decoded.slice(0, 40));
+  // A generated Secret's key is located in the file that it came from.
+  const isEncoded = !(at.file.endsWith(key) && at.line === 1);
+  return isText ? readPlainSecret({ key, at, text: decoded, isEncoded }) : hide({ key, at });
 }
 
 function listEntries({ kind, tree, spec }: KubernetesManifest): readonly ConfigEntry[] | undefined {
