@@ -182,6 +182,13 @@ describe("a Service that is named after a workload", () => {
     ]);
   });
 
+  it("leads to that workload in the estimates, as if its selector were corrected", () => {
+    const text = writeApp("web", { labels: "app: wbe" }).replace("{app: web}}", "{app: web}, type: LoadBalancer}");
+    expect(importText(text, writeApp("cron")).entryPoints).toMatchObject([
+      { name: "web", origin: "LoadBalancer Service web" },
+    ]);
+  });
+
   it.each([
     ["it matches", writeApp("web")],
     [

@@ -98,7 +98,7 @@ interface TreeRow {
 }
 
 /** Deeper levels are not indented further. */
-const MAX_INDENT_LEVELS = 6;
+const MAX_INDENT_LEVELS = 10;
 /** Without `--details`, a service that would be repeated this often appears once. In a long tree, every service does. */
 const MIN_FOLDED_REPEATS = 3;
 const LONG_TREE_ROWS = 40;

@@ -146,7 +146,7 @@ export function connectKubernetesServices(
   };
   const hasRoutes = [...exposures.values()].some(({ controller }) => controller);
   const hasGateway = [...exposures.keys()].some(isGateway);
-  const selectorFindings = checkServiceSelectors(manifests, allWorkloads, directory);
+  const selectorFindings = checkServiceSelectors(manifests, directory);
   const connect = (service: ImportedService, workload: ResolvedWorkload): ImportedService => {
     const clues = { ...workload.manifest, image: workload.container.get("image").text };
     const controller = findIngressControllerKind(clues);

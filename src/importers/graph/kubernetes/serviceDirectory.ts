@@ -1,3 +1,5 @@
+import { isTemplatePlaceholder } from "../../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { minBy, unique } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import { hasAllLabels, type KubernetesManifest } from "../../kubernetes/manifests.js";
@@ -22,6 +24,11 @@ const MAX_NAME_WORDS = 12;
 /** Matches the name of a workload that runs beside the main one only during a release. */
 export const SECONDARY_TRACK = /canary|preview|green|shadow/;
 
+/** Labels that name an application. Others, such as `role`, may be set while a pod runs. */
+const NAME_LABEL = /^(?:app|name|component|app\.kubernetes\.io\/(?:name|instance|component))$/;
+
+const toStem = (name: string): string => name.replace(/-(?:service|svc|deployment|deploy)$/, "");
+
 /** Resolves host names as the cluster's DNS and its Services would. */
 export class ServiceDirectory {
   private readonly services = new NamespacedIndex<KubernetesManifest>();
@@ -33,6 +40,7 @@ export class ServiceDirectory {
   private readonly byName = new NamespacedIndex<string>();
   /** Releases and operators' objects, whose Services begin with their name. */
   private readonly byPrefix = new NamespacedIndex<string>();
+  private readonly byStem = new NamespacedIndex<ResolvedWorkload>();
   private readonly selected = new Map<KubernetesManifest, readonly string[]>();
 
   constructor(
@@ -51,6 +59,8 @@ export class ServiceDirectory {
       }
       for (const name of owner.store?.serviceNames ?? []) this.byName.add(namespace, name, owner.name);
       if (owner.store?.members.length === 0) this.byPrefix.add(namespace, owner.manifest.name, owner.name);
+      else if (owner.manifest.spec.get("template").exists)
+        this.byStem.add(namespace, toStem(owner.manifest.name), owner);
     }
     for (const { name, hosts = [name] } of unmodeled) {
       const qualified = hosts.filter((host) => host.includes("."));
@@ -100,8 +110,24 @@ export class ServiceDirectory {
     return service && !other ? { names: this.select(service), host, service } : undefined;
   }
 
-  /** Returns the services whose pods a Service selects, the one with the most pods first. */
+  /** Returns the services that a Service selects or is meant to select, the one with the most pods first. */
   select(service: KubernetesManifest): readonly string[] {
+    const intended = this.findWrongSelector(service);
+    return intended ? [intended.name] : this.match(service);
+  }
+
+  /** If a Service matches no pod, finds the workload that it is named after, and the label that differs. */
+  findWrongSelector(service: KubernetesManifest): { name: string; label: YamlConfigNode } | undefined {
+    const [workload, other] = this.byStem.get(service.namespace, toStem(service.name));
+    if (!workload || other || this.match(service).length > 0) return undefined;
+    const label = service.spec.get("selector").entries.find(({ key, text = "" }) => {
+      const actual = workload.labels.get(key).text;
+      return NAME_LABEL.test(key) && text !== actual && ![text, actual ?? ""].some(isTemplatePlaceholder);
+    });
+    return label && { name: workload.name, label };
+  }
+
+  private match(service: KubernetesManifest): readonly string[] {
     return getOrCompute(this.selected, service, () => {
       const selector = service.spec.get("selector");
       const lists = selector.entries.map(({ key, text = "" }) => this.byLabel.get(service.namespace, `${key}=${text}`));
