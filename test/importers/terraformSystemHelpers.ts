@@ -7,7 +7,7 @@ import { findProjects } from "./terraformSource/sourceHelpers.js";
 type Texts = Readonly<Record<string, string>>;
 
 /** Expands `TYPE.NAME { a = 1; b = 2 }` on one line into a resource block. */
-const toHcl = (text: string): string =>
+export const toHcl = (text: string): string =>
   text
     .replace(/^ *(\w+)\.(\w+) \{(.*)\}$/gm, 'resource "$1" "$2" {\n$3\n}')
     .replace(/(\w) \{ /g, "$1 {\n")

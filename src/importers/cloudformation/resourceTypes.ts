@@ -243,7 +243,9 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
     "ApiGateway::Method": (get) => ({
       type: "aws_api_gateway_integration",
       uri: get("Integration.Uri"),
+      connection_id: get("Integration.ConnectionId"),
       credentials: get("Integration.Credentials"),
+      request_templates: get("Integration.RequestTemplates"),
     }),
     "Route53::RecordSet": (get) => ({
       type: "aws_route53_record",

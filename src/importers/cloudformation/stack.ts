@@ -130,18 +130,19 @@ export class Stack {
     if (given?.node.exists) return given;
     const [compared, byDefault] = [this.findComparedProduction(declaration), declaration.get("Default")];
     // Staging is deployed for real, so it may be what the template is for.
-    if (compared && inferEnvironment([byDefault.text!]) === "staging")
+    if (compared && inferEnvironment([byDefault.text ?? ""]) === "staging")
       return { node: byDefault, assumptions: [`The parameter ${name} has its default, and is not ${compared.text}`] };
-    if (compared)
+    if (compared && byDefault.exists)
       return { node: compared, assumptions: [`The parameter ${name} is ${compared.text}, and not its default`] };
     if (declaration.get("Default").exists) return flatten(this.evaluate(declaration.get("Default")));
-    const production = declaration.get("AllowedValues").items.find(({ text = "" }) => PRODUCTION_NAME.test(text));
+    const production =
+      declaration.get("AllowedValues").items.find(({ text = "" }) => PRODUCTION_NAME.test(text)) ?? compared;
     return production
       ? { node: production, assumptions: [`The parameter ${name}, which has no default, is ${production.text}`] }
       : unknown(declaration, `parameter ${name} has no default`);
   }
 
-  /** For a parameter that names the environment and defaults to another: the production value in conditions or mappings. */
+  /** For a parameter that names the environment and does not default to production: the production value in conditions or mappings. */
   private findComparedProduction(declaration: YamlConfigNode): YamlConfigNode | undefined {
     const { root, parameters } = this.template;
     const byDefault = inferEnvironment([declaration.get("Default").text ?? ""]);
@@ -149,7 +150,7 @@ export class Stack {
       this.parent ||
       parameters ||
       inferEnvironment([], getFileName(this.template.file)) ||
-      !byDefault ||
+      (!byDefault && declaration.get("Default").exists) ||
       byDefault === "prod" ||
       !ENVIRONMENT_PARAMETER.test(declaration.key)
     )

@@ -36,7 +36,7 @@ export function translateStack(stack: Stack, notes: ImportDiagnostics): Terrafor
     const { key, at } = declaration;
     const condition = stack.checkCondition(declaration);
     if (key.startsWith("Fn::")) notes.omit(at, `The resources that ${key} adds, because hasim does not expand it.`);
-    if (!condition.holds || key.startsWith("Fn::") || stack.children.has(key)) {
+    if (!condition.holds || !declaration.get("Type").text || stack.children.has(key)) {
       if (!condition.holds && condition.assumptions[0] && MAIN_TYPE.test(declaration.get("Type").text ?? ""))
         assumedAway.push({ declaration, assumption: condition.assumptions[0] });
       return [];

@@ -1,6 +1,7 @@
 import type { BackgroundWork } from "../shared/configValueReader.js";
 import { type ImportedEntryPoint, listNeededServices } from "./entryPoints.js";
 import {
+  getManagedName,
   getStoreKind,
   hasWorkerName,
   isApplication,
@@ -21,14 +22,13 @@ export function listBackgroundWorkers(
     entryPoints.map(({ name }) => name),
   );
   const stores = new Set(services.filter(getStoreKind).map(({ name }) => name));
-  const brokers = new Set(
-    services.filter((service) => getStoreKind(service)?.family === "message broker").map(({ name }) => name),
-  );
+  const isBroker = (service: ServiceWithConfigFormat): boolean =>
+    getStoreKind(service)?.family === "message broker" ||
+    /sqs|kinesis|pubsub|service-bus/.test(getManagedName(service));
+  const brokers = new Set(services.filter(isBroker).map(({ name }) => name));
   // A consumer may have a Service for its health checks or its administration.
   const isConsumer = (service: ServiceWithConfigFormat): boolean =>
-    runsContainers(service.format) &&
-    !service.exposedBy &&
-    listCalledServices(service).some((name) => brokers.has(name));
+    !service.exposedBy && listCalledServices(service).some((name) => brokers.has(name));
   return services
     .filter(
       (service) => !needed.has(service.name) && isApplication(service) && (isWorker(service) || isConsumer(service)),

@@ -16,6 +16,7 @@ import {
   isApplication,
   listCalledServices,
   runsContainers,
+  runsOnContainerService,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
 import {
@@ -260,6 +261,8 @@ function resolveCallsOfService(
     if (guess) add([guess.store.name], `${origin}; matched because ${guess.reason}`);
     else if (
       isUncertain ||
+      // There, a name without a domain resolves only if a service registers it, so this one is likely a leftover.
+      (kind && host && !host.includes(".") && runsOnContainerService(caller)) ||
       (kind?.family === "cloud API" && !/SQS|storage/.test(kind.name) && !isInternalHost(host ?? "."))
     )
       continue;

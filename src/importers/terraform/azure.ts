@@ -8,6 +8,7 @@ import {
   formatSettings,
   getAttribute,
   type ImportedSize,
+  isAttributeTrue,
   listAssumptions,
   listKnownNames,
   readChoice,
@@ -225,11 +226,18 @@ export function readWebApp(resource: TerraformResource, inventory: TerraformInve
     findReferringResources(inventory, plan, /_(web_app|app_service)$|^module$/, key),
   );
   const workers = plan.values.get("worker_count");
+  const own = firstExistingConfigNode(
+    getAttribute(resource.values, "site_config", "worker_count"),
+    resource.values.get("worker_count"),
+  );
+  const ownCount = isAttributeTrue(plan.values.get("per_site_scaling_enabled")) ? readCount(2, own) : undefined;
   return {
     ...base,
     ...readZoneRedundancy(plan.values.get("zone_balancing_enabled")),
     spreadFix: `Set ${onPlan}`,
+    ...(ownCount && { fix: "Set `worker_count = 2` on the app, because its plan scales each app separately." }),
     nodes:
+      ownCount ??
       readCount(2, ...minimums, workers, getAttribute(plan.values, "sku", "capacity")) ??
       createProviderDefault(workers, 1),
     size: readPlanSize(

@@ -21,7 +21,14 @@ import { buildUsageBasedForm } from "./managedForm.js";
 import { OTHER_TERRAFORM_READERS } from "./otherProviders.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
 import { findResourceByAddress } from "./references.js";
-import { type CloudRegion, createRegionLookup, findCommonestRegion, findRegion } from "./regions.js";
+import {
+  type CloudRegion,
+  createRegionLookup,
+  findCommonestRegion,
+  findRegion,
+  isMultiRegion,
+  placeInRegion,
+} from "./regions.js";
 import { readRemoteModule } from "./remoteServices.js";
 import type { ServiceKind } from "./serviceKind.js";
 import { findServiceType, guessStoreType, type ServiceType } from "./serviceTypes.js";
@@ -339,5 +346,8 @@ function buildService(
   const title = label ?? MANAGED_PRODUCTS.get(managed)!.title;
   const summary = resources.length > 1 ? `${title}, ${resources.length} resources` : title;
   const form = buildUsageBasedForm({ value: managed, origin: title, at }, region);
-  return { name, at, summary, engine, ...form, findings: checkStoreRedundancy(resources[0]!, name) };
+  const service = { name, at, summary, engine, ...form, findings: checkStoreRedundancy(resources[0]!, name) };
+  if (!resources.every(isMultiRegion)) return service;
+  const domains = [region, { ...region, name: "another region" }].flatMap(placeInRegion);
+  return { ...service, summary: `${summary} in several regions`, domains };
 }

@@ -3,6 +3,7 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import { type ConfigFinding, createAssumedValue } from "../shared/importedService.js";
 import {
+  createProviderDefault,
   createSize,
   dropUnknown,
   formatSettings,
@@ -171,6 +172,20 @@ function readMemorystore(resource: TerraformResource): TerraformMachineGroup {
   };
 }
 
+/** Reads Memorystore for Valkey or for Redis Cluster, as one of its shards. */
+function readMemorystoreCluster(resource: TerraformResource): TerraformMachineGroup {
+  const count = resource.values.get("replica_count");
+  const replicas = readCount(1, count) ?? createProviderDefault(count, 0);
+  const isZonal = getAttribute(resource.values, "zone_distribution_config", "mode").text === "SINGLE_ZONE";
+  return {
+    ...readMemorystore(resource),
+    nodes: { ...replicas, value: replicas.value + 1 },
+    zones: replicas.value > 0 && !isZonal ? 2 : [],
+    assumed: ["a Memorystore cluster fails and costs like one of its shards"],
+    fix: `Set ${formatSettings(resource, { replica_count: 1 })}.`,
+  };
+}
+
 /** Reads a Cloud Run service of either API version. */
 function readCloudRun({ values, type }: TerraformResource): TerraformMachineGroup {
   const template = (...path: string[]) => getAttribute(values, "template", ...path);
@@ -211,6 +226,8 @@ export const GCP_TERRAFORM_READERS: TerraformResourceReaders = {
     ),
   google_sql_database_instance: readCloudSql,
   google_redis_instance: readMemorystore,
+  google_redis_cluster: readMemorystoreCluster,
+  google_memorystore_instance: readMemorystoreCluster,
   google_cloud_run_service: readCloudRun,
   google_cloud_run_v2_service: readCloudRun,
 };

@@ -21,6 +21,19 @@ export function findRegion({ type, values }: TerraformResource, zones: readonly 
   return [...zones, read("location"), read("region"), inArn].map(parseRegion).find(Boolean);
 }
 
+/** The attribute that says where a Google Cloud store is, and its values for several regions. */
+const MULTI_REGION_LOCATIONS: Readonly<Record<string, readonly [attribute: string, pattern: RegExp]>> = {
+  google_spanner_instance: ["config", /(?:^|\/)(?:nam|eur|asia|dual-region)[a-z\d-]*$/],
+  google_firestore_database: ["location_id", /^(?:nam|eur)\d+$/],
+  google_storage_bucket: ["location", /^(?:us|eu|asia\d?|(?:nam|eur)\d)$/i],
+};
+
+/** Whether a store is replicated across regions, and so outlasts the outage of one. */
+export function isMultiRegion({ type, values }: TerraformResource): boolean {
+  const [attribute = "", pattern] = Object.hasOwn(MULTI_REGION_LOCATIONS, type) ? MULTI_REGION_LOCATIONS[type]! : [];
+  return pattern?.test(values.get(attribute).text ?? "") === true;
+}
+
 /** Returns the region that most of these are, or undefined if none is known. */
 export function findCommonestRegion(regions: readonly (string | undefined)[]): string | undefined {
   const groups = [...groupBy(regions.flatMap((region) => region ?? []).sort(), String).values()];

@@ -1,3 +1,4 @@
+import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { formatSettings, readChoice, readCount, readInstanceType } from "./attributes.js";
 import { countNodesWithStandby, SYNC_REPLICATION_FIELDS, type TerraformMachineGroup } from "./machineGroup.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
@@ -13,7 +14,7 @@ const PRODUCTS: readonly (readonly [words: RegExp, label: string, zonal: string,
 ];
 
 const INSTANCE_COUNT = /^(?:instances|instances?_count|(?:num|number_of)_instances|cluster_size)$/;
-const STANDBY_SWITCH = /^(?:enable_)?(?:multi_az|high_availability)(?:_enabled)?$/;
+const STANDBY_SWITCH = /^(?:enable_)?(?:multi_az|multi_availability_zones?|high_availability)(?:_enabled)?$/;
 
 /** Reads a remote module whose name shows that it is a SQL database, if its inputs say how many instances it has. */
 export function readDatabaseModule(
@@ -43,7 +44,7 @@ export function readDatabaseModule(
     engine: guess.words,
     nodes,
     zones: [],
-    size: readInstanceType(values.get("instance_class")),
+    size: readInstanceType(firstExistingConfigNode(values.get("instance_class"), values.get("instance_type"))),
     managed: { zonal, redundant },
     assumed: [`${module.address} is ${label}, judging by the name and the inputs of its remote module`],
     fix: `Set ${formatSettings(module, isCounted ? { [count.key]: 2 } : { [flag!.key]: true })}.`,

@@ -16,7 +16,7 @@ const NO_SERVICE =
   anyWord(`iam irsa roles? polic(?:y|ies) labels? security sg kms acm alarms? auth addons? karpenter controller
   identity logs? monitoring definition autoscaling ecs-cluster pipeline codepipeline backup layer subnets?
   alerts? dashboards? forwarder notify schedule[rd]? cron oidc secrets? key-?vault ecr registry waf dns certificates?
-  fargate-cluster alias baseline workspacer? tfe`);
+  responses? fargate-cluster alias baseline workspacer? tfe`);
 
 /** The first match wins. */
 const KINDS: readonly (readonly [kind: ServiceKind, words: RegExp, managed?: string])[] = [
@@ -54,16 +54,16 @@ const APPLICATION_NAME = /(?:^|-)(?:app|application|api|backend|frontend|web|ser
 const NETWORK = anyWord("vpc vnet network(?:ing)? route53 zone domain cognito project");
 const ADDRESS_OUTPUT = /(?:^|_)(?:url|uri|endpoint|host|hostname|fqdn|dns_name|invoke_arn)$/;
 
-/** Lists the resources and modules whose address another resource uses. */
-const listAddressed = memoize(
-  ({ resources }: TerraformInventory) =>
-    new Set(
-      resources.flatMap(({ references = [] }) =>
-        references.flatMap(({ address, attribute }) => (ADDRESS_OUTPUT.test(attribute) ? address : [])),
-      ),
-    ),
-  new WeakMap(),
-);
+/** Outputs that are pieces of a task definition, such as a sidecar or a size. */
+const TASK_PART_OUTPUT = /^(?:cpu|memory|container_definitions?|json_map\w*|\w*log_configuration)$/;
+
+/** Lists the resources and modules of which another resource uses an address, or a piece of a task definition. */
+const indexUsedOutputs = memoize(({ resources }: TerraformInventory) => {
+  const all = resources.flatMap(({ references = [] }) => references);
+  const list = (output: RegExp) =>
+    new Set(all.flatMap(({ address, attribute }) => (output.test(attribute) ? address : [])));
+  return { addressed: list(ADDRESS_OUTPUT), taskParts: list(TASK_PART_OUTPUT) };
+}, new WeakMap());
 
 /** Returns the words of a module's source. The host and the owner say nothing about it, and a URL may hold a token. */
 function getSourceWords({ values }: TerraformResource): string {
@@ -81,6 +81,8 @@ export function guessModuleKind(module: TerraformResource, inventory: TerraformI
   const { values, address } = module;
   const source = getSourceWords(module);
   const name = toWords(address.slice(address.lastIndexOf("module.") + "module.".length).split("[")[0]!);
+  const { addressed, taskParts } = indexUsedOutputs(inventory);
+  if (taskParts.has(address) && !addressed.has(address)) return undefined;
   for (const words of [source, name]) {
     if (NO_SERVICE.test(words)) return undefined;
     const [kind, , managed] = KINDS.find(([, pattern]) => pattern.test(words)) ?? [];
@@ -90,7 +92,7 @@ export function guessModuleKind(module: TerraformResource, inventory: TerraformI
   const [kind] = KINDS_BY_INPUT.find(([, input]) => values.entries.some(({ key }) => input.test(key))) ?? [];
   if (kind) return { kind, words: kind };
   const isApplication = APPLICATION_NAME.test(source) || APPLICATION_NAME.test(name);
-  return isApplication || listAddressed(inventory).has(address) ? { kind: "application", words: name } : undefined;
+  return isApplication || addressed.has(address) ? { kind: "application", words: name } : undefined;
 }
 
 /** Returns the input that sets the number of tasks, if a remote module is named after ECS and has one. */
@@ -105,5 +107,5 @@ const ECS = anyWord("ecs fargate");
 /** An autoscaler's minimum overrides the desired count. */
 const TASK_COUNTS = [
   /^(?:\w*scaling_)?min_(?:capacity|count|tasks|number_of_tasks)$/,
-  /^desired_(?:count|tasks|number_of_tasks)$/,
+  /^(?:\w*desired_(?:(?:task_)?count|tasks|number_of_tasks)|task_count)$/,
 ];

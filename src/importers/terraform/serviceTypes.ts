@@ -92,7 +92,6 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   google_filestore_instance: { ...unmodeled("storage", "Filestore"), isOptional: true },
   google_alloydb_cluster: unmodeled("database", "AlloyDB", "postgres"),
   google_managed_kafka_cluster: unmodeled("queue", "Managed Service for Apache Kafka", "kafka"),
-  google_redis_cluster: unmodeled("cache", "Memorystore for Redis Cluster", "redis"),
   "google_app_engine_standard_app_version google_app_engine_flexible_app_version": unmodeled(
     "application",
     "App Engine",

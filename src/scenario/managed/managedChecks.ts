@@ -100,7 +100,8 @@ function checkScope(
   const named = domains.filter((domain) => (service.in as readonly string[]).includes(domain.name));
   const contains = (outer: RawFailureDomain, inner: RawFailureDomain) =>
     flattenFailureDomains([outer]).some(({ domain }) => domain === inner);
-  if (regions.filter((region) => named.some((domain) => contains(region, domain))).length > 1)
+  const isInSeveral = regions.filter((region) => named.some((domain) => contains(region, domain))).length > 1;
+  if (isInSeveral && !MANAGED_PRODUCTS.get(name)!.canSpanRegions)
     return reject(
       `names several regions, but ${name} runs in one; add a service for each region, and depend on them with anyOf`,
     );

@@ -15,6 +15,8 @@ export interface ManagedProduct {
   /** What it does. Services of one provider and kind can replace each other. */
   readonly kind: string;
   readonly scope: ManagedScope;
+  /** Set if a regional service can also be configured for several regions, and then outlasts the outage of one. */
+  readonly canSpanRegions?: boolean;
   /** The instances that it is charged for. Absent if it is charged by use. */
   readonly instances?: ManagedInstances | undefined;
 }
@@ -122,7 +124,7 @@ export const MANAGED_PRODUCTS: ReadonlyMap<string, ManagedProduct> = new Map(
     "gcp-load-balancer": byUse("Cloud Load Balancing", "load balancer", "global"),
     "gcp-cloud-dns": byUse("Cloud DNS", "DNS", "global"),
     "gcp-cloud-cdn": byUse("Cloud CDN", "CDN", "global"),
-    "gcp-cloud-storage": byUse("Cloud Storage", "object storage"),
+    "gcp-cloud-storage": { ...byUse("Cloud Storage", "object storage"), canSpanRegions: true },
     "gcp-pubsub": byUse("Pub/Sub", "queue"),
     "gcp-cloud-run": containers("Cloud Run"),
     "gcp-gke": kubernetes("GKE"),
@@ -132,9 +134,9 @@ export const MANAGED_PRODUCTS: ReadonlyMap<string, ManagedProduct> = new Map(
     "gcp-cloud-sql-ha": relational("Cloud SQL HA", "multi-zone", 2, byRate("cloud-sql")),
     "gcp-memorystore": cache("Memorystore Basic", "zonal", 1, byRate("cache")),
     "gcp-memorystore-ha": cache("Memorystore Standard", "multi-zone", 2, byRate("cache")),
-    "gcp-firestore": byUse("Firestore", "key-value store"),
+    "gcp-firestore": { ...byUse("Firestore", "key-value store"), canSpanRegions: true },
     "gcp-bigtable": byUse("Bigtable (two zones)", "wide-column store"),
-    "gcp-spanner": byUse("Spanner", "distributed SQL database"),
+    "gcp-spanner": { ...byUse("Spanner", "distributed SQL database"), canSpanRegions: true },
   }),
 );
 

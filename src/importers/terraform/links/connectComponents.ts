@@ -1,19 +1,12 @@
 import { groupBy } from "../../../kernel/collections.js";
-import { findAddressesInVariable } from "../../graph/addresses.js";
 import { RUNS_ON_CLUSTER } from "../../graph/clusterEdges.js";
-import { getServiceLabel, isInternalHost } from "../../graph/hostNames.js";
 import { isWorker } from "../../graph/serviceTraits.js";
 import type { BackgroundWork } from "../../shared/configValueReader.js";
-import type {
-  CalledAddress,
-  ImportEvidence,
-  ImportedDependency,
-  ImportedService,
-} from "../../shared/importedService.js";
+import type { ImportEvidence, ImportedDependency, ImportedService } from "../../shared/importedService.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import { callsOthers } from "../serviceTypes.js";
-import { explainUnknownValue } from "../valueMarkers.js";
+import { addNamedEdges, listCalls } from "./addressCalls.js";
 import { addAssumedEdges } from "./assumedEdges.js";
 import { listContainerFindings } from "./containerFindings.js";
 import { findDeadLetterQueues } from "./deadLetterQueues.js";
@@ -24,14 +17,11 @@ import {
   type ComponentEdge,
   Dependencies,
   findContainerHosts,
-  isLinkedStore,
-  isObjectStorage,
   isSecondaryStorage,
 } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
 import { addGrantedDatabases } from "./grants.js";
 import { findTriggeredFunctions } from "./jobs.js";
-import { LAUNCH_SETTINGS } from "./linkRules.js";
 import { addMissingTargets } from "./missingTargets.js";
 import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
 import { listOtherUses } from "./otherUses.js";
@@ -114,7 +104,9 @@ export function connectComponents(
   for (const component of listNeededOnlyBy(idle, components, edges)) roles.set(component, STANDBY);
   const isServing = (component: CloudComponent): boolean => !roles.has(component);
   addSecretStoreEdges(own.filter(isServing), graph, edges);
-  addAdmittedEdges(rules, isServing, graph, edges);
+  const hosted = findContainerHosts(own, graph);
+  const hosts = new Set(hosted.map(({ edge }) => edge.to));
+  addAdmittedEdges(rules, isServing, hosts, graph, edges);
   addPermittedEdges(own.filter(isServing), graph, edges);
   addGrantedDatabases(own.filter(isServing), graph, edges);
 
@@ -122,18 +114,20 @@ export function connectComponents(
     dns.map((component) => [component, { at: component.service.at, origin: "a public DNS name" }]),
   );
   const privateServices = findPrivateServices(graph);
+  for (const component of own.filter(({ kind }) => kind === "front")) {
+    const ends = [...edges.findReachable([component], (one) => one.kind === "front" && isServing(one))].filter(
+      (one) => one !== component && (one.kind !== "front" || !isServing(one) || edges.listFrom(one).length === 0),
+    );
+    if (ends[0] && !ends.some(isServing)) roles.set(component, roles.get(ends[0])!);
+  }
   for (const component of own) {
     const targets = edges.listFrom(component);
-    if (component.kind === "front" && targets.length > 0 && targets.every(({ to }) => !isServing(to)))
-      roles.set(component, roles.get(targets[0]!.to)!);
     const isUnused = component.kind === "front" && component.isOptional && targets.length === 0;
     const mayBePublic = isServing(component) && !isUnused && !privateServices.has(component);
     const exposure = mayBePublic && findExposure(component, graph, rules.get(component));
     if (exposure) exposures.set(component, exposure);
   }
   markBackgroundFunctions(components, [...exposures.keys()], edges, roles);
-  const hosted = findContainerHosts(own, graph);
-  const hosts = new Set(hosted.map(({ edge }) => edge.to));
   for (const { from: to, edge } of hosted)
     for (const front of isServing(to) && !isRouted(to) && listensOnHost(to, graph) ? edges.listCallers(edge.to) : [])
       if (front.kind === "front")
@@ -252,25 +246,6 @@ function listNeededOnlyBy(
   return [...below].filter((component) => roots.includes(component) || !needed.has(component));
 }
 
-/** Adds the edges for addresses that hold only the short name of a service, such as `http://api:8080`. */
-function addNamedEdges(components: readonly CloudComponent[], graph: ServiceGraph, edges: Dependencies): void {
-  const names = components.flatMap((to) => (to.service.aliases ?? []).map((alias) => ({ to, alias })));
-  const byName = groupBy(
-    names.filter(({ to }) => to.kind === "application" || isWorkload(to.resources[0]!)),
-    ({ alias }) => alias.toLowerCase(),
-  );
-  const getNamespace = ({ resources }: CloudComponent) => resources[0]!.values.get("labels", "namespace").text;
-  for (const from of byName.size > 0 ? components : [])
-    for (const { host = "", at, origin, isSoft = false } of listCalls(from, graph, edges)) {
-      const found = byName.get(host) ?? (isInternalHost(host) ? byName.get(getServiceLabel(host)) : undefined);
-      const { to } =
-        found?.find((other) => other.to.root === from.root && getNamespace(other.to) === getNamespace(from)) ??
-        found?.[0] ??
-        {};
-      if (to) edges.add(from, { to, at, origin, isSoft });
-    }
-}
-
 /**
  * Links the application's pods to the only cluster. If no route leads to any of them, returns those that users are
  * taken to reach: the ones that use other services.
@@ -342,35 +317,4 @@ function listDependencies(edges: readonly ComponentEdge[], locate: EvidenceLocat
     ...(isSoft && { isSoft }),
     ...(others.length > 0 && { fallbacks: others.map((other) => other.to.service.name) }),
   }));
-}
-
-/** Variables for notifications to a team's chat, which requests do not need. */
-const CHAT_KEY = /(?:slack|teams|discord).{0,20}hook/i;
-
-/** Lists the addresses in a service's variables that are no references, so that they can be linked across formats. */
-function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Dependencies): CalledAddress[] {
-  if (!callsOthers(component.kind)) return [];
-  const targets = edges.listFrom(component).map(({ to }) => to);
-  const linked = new Set(
-    [component, ...targets].flatMap((to) => (to.kind === "application" && to.service.aliases) || []),
-  );
-  return graph
-    .listMembersWith(component, LAUNCH_SETTINGS)
-    .flatMap((resource) =>
-      graph.links
-        .listSettings(resource)
-        .filter((setting) => setting.isVariable && graph.links.findTargets(setting, resource).length === 0),
-    )
-    .flatMap(({ key, text, at, isSecretName }) => {
-      if (CHAT_KEY.test(key)) return [];
-      const isKnown = !isSecretName && explainUnknownValue(text) === undefined && !/^arn:|^\/|\$/.test(text);
-      if (!isKnown)
-        return findAddressesInVariable({ key, text: undefined, at }).filter(
-          ({ store }) => store && !isLinkedStore(store, targets),
-        );
-      return findAddressesInVariable({ key, text, at }).filter(
-        ({ host = "" }) => !(isInternalHost(host) && linked.has(getServiceLabel(host))),
-      );
-    })
-    .filter(({ store }) => store !== "object storage" || !targets.some(isObjectStorage));
 }

@@ -9,8 +9,8 @@ import { isWorkload } from "../kubernetes/workload.js";
 import type { TerraformResource } from "../parseResources.js";
 import { callsOthers, isPublicResource } from "../serviceTypes.js";
 import { lacksSettingFor } from "./containerSettings.js";
-import { BACKEND_POOLS, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
-import type { ResourceLink } from "./resourceLinks.js";
+import { BACKEND_POOLS, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS, WORKFLOWS } from "./linkRules.js";
+import { listModules, type ResourceLink } from "./resourceLinks.js";
 import { describeRoute } from "./routeLabels.js";
 import type { IngressRule } from "./securityGroups.js";
 import type { Route, ServiceGraph } from "./serviceGraph.js";
@@ -42,10 +42,17 @@ export class Dependencies {
     return this.outgoing.get(from)?.has(to) === true;
   }
 
-  /** Returns these components and all that they depend on, directly or not. */
-  findReachable(roots: readonly CloudComponent[]): Set<CloudComponent> {
+  /**
+   * Returns these components and all that they depend on, directly or not.
+   * @param isFollowed whether to follow the edges of a component. Default: those of all.
+   */
+  findReachable(
+    roots: readonly CloudComponent[],
+    isFollowed = (_: CloudComponent): boolean => true,
+  ): Set<CloudComponent> {
     const reached = new Set(roots);
-    for (const current of reached) for (const to of this.outgoing.get(current)?.keys() ?? []) reached.add(to);
+    for (const current of reached)
+      if (isFollowed(current)) for (const to of this.outgoing.get(current)?.keys() ?? []) reached.add(to);
     return reached;
   }
 
@@ -73,11 +80,13 @@ export function addReferencedEdges(
 ): void {
   const fronts = components.filter(({ kind }) => kind === "front");
   const findEdges = (from: CloudComponent): ComponentEdge[] =>
-    graph.findRoutes(graph.listMembers(from), [CONNECTORS, LAUNCH_SETTINGS]).flatMap((route) => {
-      const edge = from.kind === "front" ? createRoutingEdge(route) : createConfiguredEdge(route);
-      // What a data source refers to is only how it is looked up.
-      return edge && !route.links[0]!.from.isData && !isOwnName(from, route, graph) ? edge : [];
-    });
+    graph
+      .findRoutes(graph.listMembers(from), [CONNECTORS, from.kind === "front" ? WORKFLOWS : LAUNCH_SETTINGS])
+      .flatMap((route) => {
+        const edge = from.kind === "front" ? createRoutingEdge(route) : createConfiguredEdge(route);
+        // What a data source refers to is only how it is looked up.
+        return edge && !route.links[0]!.from.isData && !isOwnName(from, route, graph) ? edge : [];
+      });
   for (const from of fronts) for (const edge of findEdges(from)) edges.add(from, edge);
   const configured = new Map(
     components.filter(({ kind }) => kind !== "front" && callsOthers(kind)).map((from) => [from, findEdges(from)]),
@@ -114,6 +123,12 @@ const API_TYPE = /^aws_(?:appsync|api_?gateway)/;
 function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
   const isDataSource = to.kind === "database" && API_TYPE.test(links[0]!.from.type);
   if (!isDataSource && !callsOthers(to.kind) && to.kind !== "storage" && to.kind !== "queue") return undefined;
+  const workflow = links.find((link) => WORKFLOWS.test(link.to.type))?.to;
+  if (workflow) {
+    // Only an express workflow can answer a request.
+    const isExpress = ["type", "state_machine_type"].some((key) => workflow.values.get(key).text === "EXPRESS");
+    return { to, at: links.at(-1)!.at, origin: `a step of ${formatLocalName(workflow)}`, isSoft: !isExpress };
+  }
   const pool = links.findLast(({ from }) => isBackendPool(from))?.from;
   const link = pool ? links.at(-1)! : links[0]!;
   const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : describeRoute(link);
@@ -168,10 +183,12 @@ export const isSecondaryStorage = (from: CloudComponent, edge: ComponentEdge, ed
  * show which of them use the target, the others are not linked. None is linked if references show that they use another
  * store of the same kind in the target's group, because that explains the rule. Nor is a container whose environment
  * has no setting for the store.
+ * @param hosts the machines that run containers. Only a load balancer's access to them is a dependency.
  */
 export function addAdmittedEdges(
   rules: ReadonlyMap<CloudComponent, readonly IngressRule[]>,
   isServing: (component: CloudComponent) => boolean,
+  hosts: ReadonlySet<CloudComponent>,
   graph: ServiceGraph,
   edges: Dependencies,
 ): void {
@@ -192,7 +209,7 @@ export function addAdmittedEdges(
         .filter((admitted) => admitted.length < 2 || !admitted.some(usesTwin))
         .filter((admitted) => !admitted.some((from) => isServing(from) && edges.has(from, to)))
         .flatMap((admitted) => admitted.filter((from) => admitted.length < 2 || !lacksSettingFor(from, to, graph)))
-        .filter((from) => callsOthers(from.kind) && isServing(from))
+        .filter((from) => callsOthers(from.kind) && isServing(from) && (from.kind === "front" || !hosts.has(to)))
         .filter((from) => from.kind !== "front" || (callsOthers(to.kind) && edges.listFrom(from).length === 0))
         .map((from) => ({ from, edge }));
     }),
@@ -201,6 +218,9 @@ export function addAdmittedEdges(
   found.sort((a, b) => Number(b.from.kind === "front") - Number(a.from.kind === "front"));
   for (const { from, edge } of found) edges.add(from, edge);
 }
+
+const mayInvoke = (policy: TerraformResource, graph: ServiceGraph): boolean =>
+  graph.links.listSettings(policy).some(({ text }) => text === "lambda:InvokeFunction");
 
 /** Adds the edges that IAM policies allow. A permission alone does not show that requests need a bucket or a queue. */
 export function addPermittedEdges(
@@ -217,7 +237,10 @@ export function addPermittedEdges(
         const identity = (links.find((link) => IDENTITIES.test(link.to.type)) ?? policy)?.to;
         // A service does not run as an account that one of its variables names.
         const isNamed = links.some((link) => link.isVariable && link.to.type === "google_service_account");
-        return identity && !isNamed && !callsOthers(to.kind) ? [{ from, to, identity, at: links.at(-1)!.at }] : [];
+        const isInvoked = to.kind === "function" && from.kind === "application" && mayInvoke(links.at(-1)!.from, graph);
+        return identity && !isNamed && (isInvoked || !callsOthers(to.kind))
+          ? [{ from, to, identity, at: links.at(-1)!.at }]
+          : [];
       }),
     );
   for (const ofIdentity of groupBy(found, ({ identity }) => identity).values())
@@ -268,7 +291,11 @@ export function findContainerHosts(
       .listOutgoing(from.resources[0]!)
       .filter(({ to }) => to.type === "aws_ecs_capacity_provider");
     const chosen = providers.flatMap((link) => graph.findRoutes([link.to], []));
-    const own = chosen.length > 0 ? chosen : all.filter(({ clusters }) => clusters.includes(cluster!));
+    // Machines often get their cluster's name as text, from the module that creates both.
+    const isBeside = ({ to }: { to: CloudComponent }): boolean =>
+      cluster !== undefined && listModules(to.resources[0]!).join() === listModules(cluster).join();
+    const joined = all.filter(({ clusters }) => clusters.includes(cluster!));
+    const own = [chosen, joined, all.filter(isBeside)].find(({ length }) => length > 0) ?? [];
     const origin = guessed[0] ? "assumed: its tasks run on the only Auto Scaling group" : "its tasks run there";
     const hosts = [...(own.length > 0 ? own : all).map(({ to }) => to), ...guessed];
     return hosts.map((to) => ({ from, edge: { to, at: to.service.at, origin, pool: from } }));

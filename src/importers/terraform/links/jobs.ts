@@ -7,7 +7,7 @@ import { scalesOnDemand } from "../awsCompute.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
 import { isLinkedStore } from "./dependencies.js";
-import { CONNECTORS, LAUNCH_SETTINGS } from "./linkRules.js";
+import { CONNECTORS, LAUNCH_SETTINGS, WORKFLOWS } from "./linkRules.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
 const JOB = /^(?:(?:google_cloud_run_v2|azurerm_container_app|aws_glue)_job|aws_batch_job_definition)$/;
@@ -17,7 +17,7 @@ const TRIGGER = /^aws_(?:cloudwatch_event_target|events_rule|scheduler_schedule)
 const SUBSCRIPTION = /^aws_(?:lambda_event_source_mapping|s3_bucket_notification|sns_topic_subscription)$/;
 const EVENT_PRINCIPAL = /^(?:events|scheduler|s3|sns|logs)\./;
 
-/** Finds the functions among these components that a queue, a stream, an event or a schedule runs. */
+/** Finds the functions among these components that a queue, a stream, an event, a schedule or a workflow runs. */
 export function findTriggeredFunctions(
   components: readonly CloudComponent[],
   graph: ServiceGraph,
@@ -28,6 +28,7 @@ export function findTriggeredFunctions(
         ({ type, values }) =>
           TRIGGER.test(type) ||
           SUBSCRIPTION.test(type) ||
+          WORKFLOWS.test(type) ||
           values.get("event_trigger").items.length > 0 ||
           (type === "aws_lambda_permission" && EVENT_PRINCIPAL.test(values.get("principal").text ?? "")),
       )
@@ -52,10 +53,17 @@ export function noteJobs(roots: readonly TerraformRoot[], graph: ServiceGraph, n
     const name = getResourceName(pool).replace(/\bmodule\.|\b(?:aws|google)_\w+\.|\[0\]/g, "");
     notes.backgroundWork.push({ name, at: pool.at, uses });
   }
+  const served = new Set(
+    graph.links.resources.flatMap((one) =>
+      one.type === "aws_ecs_service" ? graph.listOutgoing(one).map(({ to }) => to) : [],
+    ),
+  );
   const jobs = unique(
     graph.links.resources.flatMap((resource) =>
       TRIGGER.test(resource.type)
-        ? graph.listOutgoing(resource).flatMap(({ to }) => (to.type === "aws_ecs_task_definition" ? to : []))
+        ? graph
+            .listOutgoing(resource)
+            .flatMap(({ to }) => (to.type === "aws_ecs_task_definition" && !served.has(to) ? to : []))
         : JOB.test(resource.type) && !resource.isData
           ? resource
           : [],

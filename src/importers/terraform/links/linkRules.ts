@@ -109,11 +109,14 @@ export const CONNECTORS = anyType(`aws_a?lb_target_group(?:_attachment)? aws_(?:
   aws_lambda_permission aws_route53_record aws_service_discovery_service aws_cloudfront_vpc_origin aws_db_proxy\\w*
   aws_secretsmanager_secret(?:_version)? aws_ssm_parameter template_file (?:template_)?cloudinit_config
   azurerm_key_vault_secret azurerm_(?:ms)?sql_server azurerm_network_interface(?:_\\w+_pool_association)?
-  aws_api_?gateway\\w*_domain_name azurerm_private_dns_(?:a|cname)_record
+  aws_api_?gateway\\w*_domain_name aws_api_gateway_vpc_link azurerm_private_dns_(?:a|cname)_record
   azurerm_public_ip azurerm_private_endpoint azurerm_cdn_frontdoor_origin azurerm_traffic_manager_\\w*endpoint
   azurerm_lb_backend_address_pool_address hcloud_load_balancer_target google_compute_(?:address|forwarding_rule)
   google_compute_(?:region_)?(?:backend_(?:service|bucket)|network_endpoint_group) google_compute_(?:instance_group|target_pool)
   google_secret_manager_secret(?:_version)? kubernetes_(?:secret|config_map)(?:_v1)?`);
+
+/** Workflows. A gateway that starts one calls what its steps do. */
+export const WORKFLOWS = anyType("aws_sfn_state_machine");
 
 /** Connectors whose targets are interchangeable. */
 export const BACKEND_POOLS = anyType(`aws_a?lb_target_group aws_elb azurerm_lb_backend_address_pool
@@ -131,7 +134,7 @@ export const IDENTITIES = anyType(
 
 /** Attributes whose references are no dependencies: labels, log targets, deployment packages and the like. */
 const IGNORED_ATTRIBUTES =
-  anyType(`tags? tags_all labels description comment depends_on provisioner connection lifecycle
+  anyType(`triggers tags? tags_all labels description comment depends_on provisioner connection lifecycle
   access_logs connection_logs logging_config access_log_settings dead_letter_\\w+ destination_config aliases
   s3_bucket s3_key code build_config source_archive_\\w+ storage_account_(?:name|access_key) boot_diagnostics
   execution_role_arn assume_role_policy lambda_function_association cors_configuration cors`);

@@ -68,7 +68,11 @@ function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: De
       const isLinked = () =>
         graph
           .listOutgoing(member)
-          .filter((link) => link.path[0] === path[0] && (link.path[1] === path[1] || !/^\d/.test(link.path[1] ?? "")))
+          .filter(
+            (link) =>
+              link.path[0] === "connection_id" ||
+              (link.path[0] === path[0] && (link.path[1] === path[1] || !/^\d/.test(link.path[1] ?? ""))),
+          )
           .some(({ to }) => graph.findOwner(to) ?? graph.findRoutes([to], [CONNECTORS])[0]);
       return isBackend && !isGuessed && !isLinked() ? { at, origin: "a backend that hasim could not identify" } : [];
     }),

@@ -64,10 +64,16 @@ const ID_ATTRIBUTE = /(?:^|_)(?:ids?|arns?|names?|roles?|profile|groups|instance
 /** References that are the same throughout a deployment, so that a name with one is still a name. */
 const CONSTANT = /\bdata\.aws_(?:caller_identity|region)\./;
 
-const findName = ({ values }: TerraformResource): string | undefined =>
-  NAME_KEYS.map((key) => values.get(key).text).find(
-    (name) => name && listResourceReferences(name).every(({ address }) => CONSTANT.test(address)),
+function findName({ type, values }: TerraformResource): string | undefined {
+  // A record in a zone whose name is not in the files is found by its first label.
+  const label = type === "aws_route53_record" && /^[\w-]+(?=\.⟦)/.exec(values.get("name").text ?? "")?.[0];
+  return (
+    label ||
+    NAME_KEYS.map((key) => values.get(key).text).find(
+      (name) => name && listResourceReferences(name).every(({ address }) => CONSTANT.test(address)),
+    )
   );
+}
 
 /** Returns the name that an attribute has in the user's file. Those of a CloudFormation template are in Pascal case. */
 function formatKey({ translatedFrom }: TerraformResource, key: string): string {
@@ -76,7 +82,9 @@ function formatKey({ translatedFrom }: TerraformResource, key: string): string {
   return Object.hasOwn(names, key) ? names[key]! : key.replace(/(?:^|_)([a-z])/g, (_, letter) => letter.toUpperCase());
 }
 
-const listModules = ({ address }: TerraformResource): string[] => address.match(/module\.[\w-]+(?:\[[^\]]*\])?/g) ?? [];
+/** Lists the module calls that lead to a resource. */
+export const listModules = ({ address }: TerraformResource): string[] =>
+  address.match(/module\.[\w-]+(?:\[[^\]]*\])?/g) ?? [];
 
 /**
  * Of the resources of one type that have the same name, returns those that `from` means: the ones in its region, and of

@@ -4,6 +4,8 @@ import type { ResourceLink } from "./resourceLinks.js";
 /** A key of `paths` in an OpenAPI definition in YAML or JSON. */
 const OPENAPI_PATH = /["'\s](\/[\w{}+./-]{0,80})["']?:\s{0,9}[{\n]/g;
 
+const LABELS = new Map(Object.entries({ fqdns: "a backend pool", connection_id: "its VPC link" }));
+
 /** Names the route, backend pool or origin that holds a reference of a gateway or CDN, or else its attribute. */
 export function describeRoute({ from: { values }, to, path, key }: ResourceLink): string {
   const [attribute = "", index] = path;
@@ -16,5 +18,5 @@ export function describeRoute({ from: { values }, to, path, key }: ResourceLink)
   const block = values.get(attribute).items[Number(index)];
   const [name] = block ? listKnownNames(block.get("name")) : [];
   const kind = /^backend_(?:address_)?pool$/.test(attribute) ? "backend pool" : attribute === "origin" && attribute;
-  return kind && name ? `${kind} ${name}` : key === "fqdns" ? "a backend pool" : key;
+  return kind && name ? `${kind} ${name}` : (LABELS.get(attribute) ?? LABELS.get(key) ?? key);
 }

@@ -76,11 +76,12 @@ export class ServiceGraph {
     ]);
   }
 
-  /** Lists a service's resources together with those of the given types that they refer to. */
+  /** Lists a service's resources together with those of the given types that they refer to, directly or through each other. */
   listMembersWith(component: CloudComponent, type: RegExp): TerraformResource[] {
-    const members = this.listMembers(component);
-    const referenced = members.flatMap((member) => this.listOutgoing(member).map(({ to }) => to));
-    return [...new Set([...members, ...referenced.filter((to) => type.test(to.type))])];
+    const members = new Set(this.listMembers(component));
+    for (const member of members)
+      for (const { to } of this.listOutgoing(member)) if (type.test(to.type)) members.add(to);
+    return [...members];
   }
 
   /** Finds the shortest route to each service that these resources reach through resources of the given types. */

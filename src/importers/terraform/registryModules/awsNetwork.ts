@@ -234,6 +234,15 @@ export const AWS_NETWORK_MODULES: ModuleDefinitions = {
     }),
     "create_distribution",
   ),
+  "terraform-aws-modules/route53//records": {
+    main: "aws_route53_record.this",
+    listResources: (inputs) =>
+      inputs.each("records").map(([key, record]) => ({
+        address: `aws_route53_record.this["${key}"]`,
+        at: record.call.at,
+        attributes: { ...record.pick("name", "records"), alias: [record.get("alias")] },
+      })),
+  },
   "terraform-aws-modules/apigateway-v2": {
     main: API,
     listResources: (inputs) => [

@@ -101,8 +101,8 @@ export function createOpaqueModule(call: Block, source: string, instance: BlockI
     at: call.at,
     value: source.replace(/\/\/[^/@]*@/, "//").replace(/\?.*/, ""),
   });
-  // Such a module creates nothing, and only writes its inputs as JSON for a task definition.
-  const type = /container[-_]definition/.test(source) ? "aws_ecs_container_definition" : "module";
+  // Such a module runs nothing, and only holds the settings of a service's containers.
+  const type = /(?:container|task)[-_]definition/.test(source) ? "aws_ecs_container_definition" : "module";
   const { listResources } = createResourceInstance({ ...call, labels: [type], attributes }, instance, () => undefined);
   // Cloud Posse's modules pass `enabled` through a label module, and use it in every count.
   const readOutput = (name: string): Value => {

@@ -27,6 +27,7 @@ import {
 const SOURCE_ARGUMENT = /(?:^|[{,])[ \t]*"?source"?[ \t]*[=:][ \t]*"([^"\n]*)"/gm;
 const VARIABLE_BLOCK = /^[ \t]*variable[ \t]+"?([\w-]+)/gm;
 const CREATING_BLOCK = /^[ \t]*(resource|module)[ \t]+["\w]|"(resource|module)"[ \t]*:/m;
+const PROVIDER_BLOCK = /^[ \t]*provider[ \t]+"|"provider"[ \t]*:/m;
 const BACKEND_BLOCK = /(^|\{)[ \t]*(backend[ \t]+"|cloud[ \t]*\{)/m;
 
 /** Marks a file that is binary or cannot be read. Its folder is rendered, so that the file is reported. */
@@ -55,8 +56,14 @@ function findProjects(parser: HclParser, cache: ParseCache, files: RepositoryFil
   const texts = new Map([...folders].map(([folder, paths]) => [folder, paths.map(readText).join("\n")]));
   const top = findTopFolder(files.paths);
   const terragrunt = findTerragruntUnits(loader, createLoader);
-  const { roots, unused } = findRootModules(top, folders, texts, terragrunt.modules);
   const variableFiles = files.paths.filter(isVariableFile);
+  const { roots, unused } = findRootModules(
+    top,
+    folders,
+    texts,
+    terragrunt.modules,
+    new Set(variableFiles.map(getFolder)),
+  );
   const listVariables = (root: string): Set<string> =>
     new Set([...texts.get(root)!.matchAll(VARIABLE_BLOCK)].map(([, name]) => name!));
   const rootSet = new Set(roots);
@@ -109,6 +116,7 @@ function findRootModules(
   folders: ModuleFolders,
   texts: ReadonlyMap<string, string>,
   calledByTerragrunt: readonly string[],
+  withVariables: ReadonlySet<string>,
 ): { roots: string[]; unused: string[] } {
   const isExample = (folder: string): boolean => EXAMPLE_FOLDER.test(getRelativePath(top, folder));
   const isInLibrary = (folder: string): boolean => LIBRARY_FOLDER.test(getRelativePath(top, folder));
@@ -122,7 +130,17 @@ function findRootModules(
     .filter(([, text]) => CREATING_BLOCK.test(text) || text.includes(UNREADABLE))
     .map(([folder]) => folder);
   const uncalled = creating.filter((folder) => !called.has(folder));
-  const groups = groupBy(uncalled, (folder) => isInLibrary(folder) && !BACKEND_BLOCK.test(texts.get(folder)!));
+  // A folder among the modules of a root is a leftover module, unless it configures a provider or has variable files.
+  const libraryFolders = new Set([...called].map(getFolder).filter((folder) => uncalled.includes(folder)));
+  const isLeftover = (folder: string): boolean =>
+    !libraryFolders.has(folder) &&
+    libraryFolders.has(getFolder(folder)) &&
+    !PROVIDER_BLOCK.test(texts.get(folder)!) &&
+    !withVariables.has(folder);
+  const groups = groupBy(
+    uncalled,
+    (folder) => (isInLibrary(folder) || isLeftover(folder)) && !BACKEND_BLOCK.test(texts.get(folder)!),
+  );
   const [roots, libraries] = [groups.get(false) ?? [], groups.get(true) ?? []];
   return roots.length > 0 || calledByTerragrunt.length > 0
     ? { roots, unused: libraries }

@@ -1,4 +1,5 @@
 import { getOrCompute } from "../../../kernel/memoize.js";
+import { inferEnvironment, isForDevelopers } from "../../repository/environments.js";
 import { findTopFolder, getFolder, getRelativePath, joinPath, listAncestors } from "../../repository/paths.js";
 import { formatResourceReference } from "../valueMarkers.js";
 import { evaluateMember } from "./blocks.js";
@@ -162,8 +163,14 @@ export class TerragruntUnit {
       },
       get_env: ([name, fallback]) => {
         const variable = `the environment variable ${toKnownText(name)}`;
-        if (fallback) return addAssumption(fallback, `The default is assumed for ${variable}`);
-        const environment = ENVIRONMENT_VARIABLE.test(toKnownText(name)) && findEnvironmentFolder(loader, this.file);
+        const namesEnvironment = ENVIRONMENT_VARIABLE.test(toKnownText(name).replace(/^(?:APP|TF_VAR|TG|DEPLOY)_/, ""));
+        const ofFolder = namesEnvironment && findEnvironmentFolder(loader, this.file);
+        // A default for developers is not what a pipeline deploys with.
+        const byDefault = namesEnvironment && typeof fallback?.data === "string" ? fallback.data : "";
+        const isForLaptops = isForDevelopers(inferEnvironment([byDefault]) ?? "");
+        if (fallback && !isForLaptops) return addAssumption(fallback, `The default is assumed for ${variable}`);
+        const production = byDefault === "development" ? "production" : "prod";
+        const environment = isForLaptops && !inferEnvironment([ofFolder || ""]) ? production : ofFolder;
         return environment
           ? addAssumption(createValue(environment), `${variable} is assumed to be "${environment}"`)
           : createUnknown(`it comes from ${variable}`);

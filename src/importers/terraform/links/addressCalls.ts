@@ -1,0 +1,67 @@
+import { groupBy } from "../../../kernel/collections.js";
+import { findAddressesInVariable } from "../../graph/addresses.js";
+import { getServiceLabel, isInternalHost } from "../../graph/hostNames.js";
+import type { CalledAddress } from "../../shared/importedService.js";
+import type { CloudComponent } from "../components.js";
+import { isWorkload } from "../kubernetes/workload.js";
+import type { TerraformResource } from "../parseResources.js";
+import { callsOthers } from "../serviceTypes.js";
+import { explainUnknownValue } from "../valueMarkers.js";
+import { type Dependencies, isLinkedStore, isObjectStorage } from "./dependencies.js";
+import { CONNECTORS, LAUNCH_SETTINGS } from "./linkRules.js";
+import type { ServiceGraph } from "./serviceGraph.js";
+
+/** Adds the edges for addresses that hold only the short name of a service, such as `http://api:8080`. */
+export function addNamedEdges(components: readonly CloudComponent[], graph: ServiceGraph, edges: Dependencies): void {
+  const names = components.flatMap((to) => (to.service.aliases ?? []).map((alias) => ({ to, alias })));
+  const byName = groupBy(
+    names.filter(({ to }) => to.kind === "application" || isWorkload(to.resources[0]!)),
+    ({ alias }) => alias.toLowerCase(),
+  );
+  const getNamespace = ({ resources }: CloudComponent) => resources[0]!.values.get("labels", "namespace").text;
+  for (const from of byName.size > 0 ? components : [])
+    for (const { host = "", at, origin, isSoft = false } of listCalls(from, graph, edges)) {
+      const found = byName.get(host) ?? (isInternalHost(host) ? byName.get(getServiceLabel(host)) : undefined);
+      const { to } =
+        found?.find((other) => other.to.root === from.root && getNamespace(other.to) === getNamespace(from)) ??
+        found?.[0] ??
+        {};
+      if (to) edges.add(from, { to, at, origin, isSoft });
+    }
+}
+
+const SECRET_TYPE = /_(?:ssm_parameter|secret(?:_version)?)$/;
+
+/** Variables for notifications to a team's chat, which requests do not need. */
+const CHAT_KEY = /(?:slack|teams|discord).{0,20}hook/i;
+
+/** Lists the addresses in a service's variables that are no references, so that they can be linked across formats. */
+export function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Dependencies): CalledAddress[] {
+  if (!callsOthers(component.kind)) return [];
+  const targets = edges.listFrom(component).map(({ to }) => to);
+  const linked = new Set(
+    [component, ...targets].flatMap((to) => (to.kind === "application" && to.service.aliases) || []),
+  );
+  // The files do not hold the value of a secret that leads to no service.
+  const isOpaque = (target: TerraformResource): boolean =>
+    SECRET_TYPE.test(target.type) && graph.findRoutes([target], [CONNECTORS]).length === 0;
+  return graph
+    .listMembersWith(component, LAUNCH_SETTINGS)
+    .flatMap((resource) =>
+      graph.links
+        .listSettings(resource)
+        .filter((setting) => setting.isVariable && graph.links.findTargets(setting, resource).every(isOpaque)),
+    )
+    .flatMap(({ key, text, at, isSecretName }) => {
+      if (CHAT_KEY.test(key)) return [];
+      const isKnown = !isSecretName && explainUnknownValue(text) === undefined && !/^arn:|^\/|\$/.test(text);
+      if (!isKnown)
+        return findAddressesInVariable({ key, text: undefined, at }).filter(
+          ({ store }) => store && !isLinkedStore(store, targets),
+        );
+      return findAddressesInVariable({ key, text, at }).filter(
+        ({ host = "" }) => !(isInternalHost(host) && linked.has(getServiceLabel(host))),
+      );
+    })
+    .filter(({ store }) => store !== "object storage" || !targets.some(isObjectStorage));
+}

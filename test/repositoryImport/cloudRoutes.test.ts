@@ -1,0 +1,177 @@
+import { describe, expect, it } from "vitest";
+import { MINUTE } from "../../src/input/units/timeConstants.js";
+import { checkAsJson, writeRepository } from "./repositoryHelpers.js";
+import { importTexts, writeEcsService, writeEcsTask } from "./systemHelpers.js";
+
+const DATABASE = 'aws_db_instance.orders { engine = "postgres"; instance_class = "db.t3.small" }\n';
+const writeModule = (name: string, source: string, inputs = ""): string =>
+  `module "${name}" {\nsource = "${source}"\n${inputs}\n}\n`;
+
+describe("a gateway", () => {
+  const api = "aws_api_gateway_rest_api.api { }\n";
+  const integrate = (settings: string): string =>
+    `${api}aws_api_gateway_integration.all { rest_api_id = aws_api_gateway_rest_api.api.id; ${settings} }\n`;
+
+  it("reaches a load balancer through a VPC link", () => {
+    const { entries, edges, find } = importTexts(
+      `${integrate('uri = "http://shop.internal"; connection_id = aws_api_gateway_vpc_link.link.id')}
+aws_api_gateway_vpc_link.link { target_arns = [aws_lb.web_lb.arn] }${writeEcsService("web", {}, true)}`,
+    );
+    expect({ entries, edges }).toEqual({ entries: ["api"], edges: ["api -> web_lb", "web_lb -> web"] });
+    expect(find("api").otherUses).toEqual([]);
+  });
+
+  it.each([
+    ["EXPRESS", "api -> step"],
+    ["STANDARD", "api ~> step"],
+  ])("that starts a workflow of the type %s has the edge %s", (type, edge) => {
+    const text = `${integrate("request_templates = {json = aws_sfn_state_machine.flow.arn}")}
+aws_sfn_state_machine.flow { type = "${type}"; definition = aws_lambda_function.step.arn }
+aws_lambda_function.step { }`;
+    expect(importTexts(text).edges).toEqual([edge]);
+  });
+
+  it("does not depend on what only triggers its deployment", () => {
+    const text = `${api}aws_lambda_function.old { }
+aws_api_gateway_deployment.now { rest_api_id = aws_api_gateway_rest_api.api.id; triggers = {hash = aws_lambda_function.old.arn} }`;
+    expect(importTexts(text).system.services.flatMap(({ dependsOn = [] }) => dependsOn)).not.toContainEqual(
+      expect.objectContaining({ origin: "hash" }),
+    );
+  });
+});
+
+it.each([
+  [
+    "a record",
+    'aws_route53_record.lb { name = "lb.${aws_route53_zone.main.name_servers[0]}"; alias { name = aws_lb.web_lb.dns_name; } }',
+  ],
+  [
+    "the module for records",
+    writeModule(
+      "dns",
+      "terraform-aws-modules/route53/aws//modules/records",
+      'records = [{name = "lb", alias = {name = aws_lb.web_lb.dns_name}}]',
+    ),
+  ],
+])("finds the origin of a CDN through %s in an unknown domain", (_, record) => {
+  const text = `variable "domain" {}\naws_route53_zone.main { }\n${record}
+aws_cloudfront_distribution.cdn { origin { domain_name = "lb.\${var.domain}"; } }
+${writeEcsService("web")}${writeEcsService("shop")}`;
+  expect(importTexts(text).edges).toContain("cdn -> web_lb");
+});
+
+describe("a container's variable", () => {
+  it("leads to the only database of its kind if its secret is not in the files", () => {
+    const text = `data "aws_ssm_parameter" "url" {\nname = "/url"\n}\n${DATABASE}
+${writeEcsService("web", { POSTGRES_URL: "data.aws_ssm_parameter.url.arn" })}${writeEcsService("shop")}`;
+    expect(importTexts(text).edges).toEqual(["shop_lb -> shop", "web -> orders", "web_lb -> web"]);
+  });
+
+  it("with a host name that cannot resolve is only a possible dependency", () => {
+    const { unknown, find } = importTexts(writeEcsService("web", { REDIS_HOST: '"redisback"' }));
+    expect(unknown).toEqual([]);
+    expect(find("web").otherUses).toMatchObject([{ origin: "REDIS_HOST" }]);
+  });
+
+  it("is followed through remote modules for the task and its containers, which are no services", () => {
+    const source = "git::https://example.org/acme/terraform-aws-ecs-service.git//modules/";
+    const { edges, unknown } = importTexts(
+      DATABASE +
+        DATABASE.replace("orders", "other") +
+        writeModule("proxy", `${source}nginx`) +
+        writeModule(
+          "app",
+          `${source}container_definition`,
+          "environment = {DB_HOST = aws_db_instance.orders.address}",
+        ) +
+        writeModule(
+          "task",
+          `${source}task_definition`,
+          "container_definitions = [module.app.container_definition, module.proxy.container_definition]",
+        ) +
+        writeModule("web", `${source}service`, "desired_task_count = 2\ntask_definition_arn = module.task.arn"),
+    );
+    expect({ edges, unknown }).toEqual({ edges: ["web -> orders"], unknown: [] });
+  });
+});
+
+it("lists the consumer of a queue as background work", () => {
+  const variables = { QUEUE_URL: "aws_sqs_queue.jobs.url" };
+  const text = `aws_sqs_queue.jobs { }${writeEcsService("web", variables)}${writeEcsTask("pdf", variables)}`;
+  expect(importTexts(text).background).toEqual(["pdf"]);
+});
+
+it("runs an ECS service on the machines in the module of its cluster", () => {
+  const { edges } = importTexts({
+    "cluster/main.tf": `aws_ecs_cluster.this { }\noutput "id" {\nvalue = aws_ecs_cluster.this.id\n}
+aws_instance.host { user_data = "ECS_CLUSTER=name" }`,
+    "main.tf": `${writeModule("a", "./cluster")}${writeModule("b", "./cluster")}
+aws_ecs_service.web { desired_count = 2; cluster = module.b.id }`,
+  });
+  expect(edges).toEqual(["web -> b.host"]);
+});
+
+describe("the code that is evaluated", () => {
+  it.each([
+    ["", ["db.orders"]],
+    ['provider "aws" {}\n', ["db.orders", "old"]],
+  ])("leaves out an uncalled module among a root's modules, unless it has a provider: %s", (provider, names) => {
+    const { needed } = importTexts({
+      "main.tf": writeModule("db", "./db"),
+      "db/main.tf": DATABASE,
+      "docdb/main.tf": provider + DATABASE.replace("orders", "old"),
+    });
+    expect(needed).toEqual(names);
+  });
+
+  it("is production's if Terragrunt's environment variable defaults to development", () => {
+    const { codes } = importTexts({
+      "db/main.tf": `variable "env" {}\n${DATABASE.replace(" }", '; multi_az = var.env == "production" }')}`,
+      "live/terragrunt.hcl": 'terraform {\nsource = "../db"\n}\ninputs = {env = get_env("APP_ENV", "development")}',
+    });
+    expect(codes).not.toContain("no-standby");
+  });
+
+  it("takes the production entry of a CloudFormation mapping for an environment without a default", () => {
+    const template = {
+      Parameters: { Environment: { Type: "String" } },
+      Mappings: { Sizes: { dev: { Tasks: 1 }, production: { Tasks: 6 } } },
+      Resources: {
+        Web: {
+          Type: "AWS::ECS::Service",
+          Properties: { DesiredCount: { "Fn::FindInMap": ["Sizes", { Ref: "Environment" }, "Tasks"] } },
+        },
+      },
+    };
+    expect(importTexts({ "template.yaml": template }).find("Web").fields.nodes?.value).toBe(6);
+  });
+});
+
+describe("redundancy", () => {
+  it.each([
+    ["google_memorystore_instance.cache { shard_count = 1 }", ["no-standby"]],
+    ["google_redis_cluster.cache { shard_count = 3; replica_count = 1 }", []],
+    [
+      writeModule("db", "github.com/acme/terraform-aws-postgresql-rds", "multi_availability_zone = false"),
+      ["no-standby"],
+    ],
+    [
+      `azurerm_service_plan.plan { worker_count = 3; per_site_scaling_enabled = true; zone_balancing_enabled = true }
+azurerm_linux_web_app.web { service_plan_id = azurerm_service_plan.plan.id; site_config { worker_count = 1; } }`,
+      ["single-replica"],
+    ],
+  ])("of %s gives the findings %j", (text, codes) => {
+    expect(importTexts(text).codes).toEqual(codes);
+  });
+
+  it("across regions removes the outages of a region from a store's downtime", async () => {
+    const review = async (config: string) => {
+      const text = `resource "google_spanner_instance" "main" {\nconfig = "${config}"\n}`;
+      return (await checkAsJson(writeRepository({ "main.tf": text }))).review;
+    };
+    const [regional, multiple] = [await review("regional-us-central1"), await review("nam6")];
+    const own = regional.services[0].downtimePerYear.mean;
+    expect(regional.endToEnd.downtimePerYear - own).toBeCloseTo(30 * MINUTE, -1);
+    expect(multiple.endToEnd.downtimePerYear / own).toBeCloseTo(1, 3);
+  });
+});
