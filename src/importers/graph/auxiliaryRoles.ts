@@ -48,12 +48,12 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
   [
     "a deployment tool",
     anyWord(
-      `argo-?cd argo-rollouts fluxcd flagger jenkins tekton gitlab-runner actions-runner watchtower renovate atlantis
+      `argo-?cd argo-rollouts fluxcd flagger jenkins tekton-(?:pipelines?|triggers|dashboard|chains|results|events) gitlab-runner actions-runner watchtower renovate atlantis
       ^(?:docker|container)-registry$`,
     ),
   ],
   ["a backup tool", anyWord("velero backups?$ restic pgbackrest")],
-  ["an error page", anyWord("404 (?:error|maintenance)-?pages?")],
+  ["an error page", anyWord("404 (?:error|maintenance)-?pages? (?:^|front-?end-|web-|ui-|site-)maintenance$")],
   ["a bastion host", anyWord("bastion jump-?(?:host|box)")],
   [
     "an operator or controller",

@@ -66,9 +66,18 @@ function inferEdges(merged: readonly Service[], composed: readonly ImportedServi
   const stated = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
   const resolved = addRoleOfInternalTools(borrowComposeEdges(addRoleOfSideFeatures(stated.map(dropLinks)), composed));
   const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
-  const tidied = resolved.map((service) => ({ ...service, dependsOn: tidyEdges(service, auxiliary) }));
+  const tidied = resolved.map((service) => ({
+    ...service,
+    dependsOn: isScraper(service) ? [] : tidyEdges(service, auxiliary),
+  }));
   return assumeHiddenEdges(dropUncalledUnknowns(tidied, []));
 }
+
+const SCRAPER = anyWord("prometheus vmagent telegraf metricbeat alloy gatus");
+
+/** Whether a service only watches those that it has the addresses of. */
+const isScraper = ({ name, auxiliaryRole }: Service): boolean =>
+  auxiliaryRole === "monitoring" && SCRAPER.test(toWords(name));
 
 const BACK_END = anyWord("back-?end api(?!-gateway)");
 const WEBSITE = /(?:^|-)(?:front-?end|ui|web-?app)(?:-(?:service|svc|deployment))?$/;

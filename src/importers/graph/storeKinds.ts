@@ -45,6 +45,8 @@ const STORE_KINDS: readonly StoreKind[] = [
   define("MongoDB", "database", "mongo(?:db)? docdb documentdb", 27017),
   define("Cassandra", "database", "cassandra scylla(?:db)?", 9042),
   define("Neo4j", "database", "neo4j", 7687, 7474),
+  define("ArangoDB", "database", "arango(?:db)?", 8529),
+  define("CouchDB", "database", "couch-?db", 5984),
   define("ClickHouse", "database", "clickhouse", 8123),
   define("Redis", "cache", "rediss? redishost valkey keydb", 6379, 26379),
   define("Memcached", "cache", "memcached?", 11211),

@@ -17,6 +17,7 @@ export interface Volume {
 const DISKS = ["awsElasticBlockStore", "gcePersistentDisk", "azureDisk", "cinder", "vsphereVolume"];
 const EPHEMERAL_VOLUMES = ["emptyDir", "configMap", "secret", "projected", "downwardAPI"];
 export const LOCAL_STORAGE = /local|hostpath/;
+const NETWORK_SHARE = /azure-?file|file\.csi\.azure|\befs\b|\bnfs/;
 /** What pods mount to see the node itself, and not to keep data. */
 const SYSTEM_PATH =
   /^\/(?:$|(?:etc|proc|sys|dev|run|tmp|usr|lib|var\/(?:run|log|lib\/(?:docker|kubelet)))(?:\/|$))|\blogs?\b|\.\w{2,4}$/;
@@ -57,6 +58,8 @@ export function findVolume(
     const provisioner = list("StorageClass")
       .find(({ name }) => name === className)
       ?.tree.get("provisioner").text;
+    // A network share is not attached to a node, whatever the access mode says.
+    if (NETWORK_SHARE.test(`${className} ${provisioner}`) || bound?.get("nfs").exists) return [];
     return [{ at, isShared, isLocal: LOCAL_STORAGE.test(`${className} ${provisioner}`) }];
   };
   const named = listDataVolumes(pod).flatMap((volume): Volume[] => {

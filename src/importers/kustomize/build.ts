@@ -1,10 +1,12 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { createYamlScalar } from "../../input/configFiles/yamlTreeEdits.js";
 import { BoundedCache, memoize } from "../../kernel/memoize.js";
 import { createHelmRelease } from "../helm/unmodeledRelease.js";
 import { inferEnvironment, isEnvironmentPath } from "../repository/environments.js";
 import { countSharedParts, getFolder, isInFolder, joinPath } from "../repository/paths.js";
 import type { BuildContext } from "./buildContext.js";
+import { ROLLOUT_CONFIGURATION } from "./fieldSpecs.js";
 import { type FolderIndex, looksLikeManifest } from "./folderIndex.js";
 import { runGenerators } from "./generators.js";
 import {
@@ -189,7 +191,9 @@ class Builder {
     this.context.spend(kustomization, kustomization.at);
     for (const reference of list("resources", "bases")) this.include(objects, reference, way, false);
     for (const reference of list("configurations"))
-      for (const config of this.context.readReferencedDocuments(reference, folder))
+      for (const config of /^https:.*\/rollout-transform\.yaml$/.test(reference.text ?? "")
+        ? this.context.parseInlineDocuments(createYamlScalar(reference, ROLLOUT_CONFIGURATION))
+        : this.context.readReferencedDocuments(reference, folder))
         for (const entry of config.get("nameReference").items) objects.nameReferences.push(entry);
     runGenerators(objects, kustomization, folder);
     for (const chart of list("helmCharts", "helmChartInflationGenerator")) {

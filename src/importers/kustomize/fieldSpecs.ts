@@ -138,3 +138,8 @@ export const NAME_REFERENCE_FIELDS: readonly (readonly [kind: string, fields: re
     ],
   ],
 ];
+
+/** Stands in for the configuration that Argo Rollouts publishes, which is not fetched. */
+export const ROLLOUT_CONFIGURATION = `nameReference:
+- {kind: Deployment, fieldSpecs: [{kind: Rollout, path: spec/workloadRef/name}]}
+- {kind: Rollout, fieldSpecs: [{kind: HorizontalPodAutoscaler, path: spec/scaleTargetRef/name}]}`;

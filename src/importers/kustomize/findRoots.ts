@@ -204,9 +204,16 @@ function listUnlistedManifests(
       .filter((path) => isInFolder(path, folder) && !index.kustomizations.has(path) && !index.isChart(path))
       .flatMap((path) => (context.files.has(path) ? path : index.listYamlFiles(path))),
   );
-  const others = [...[...folders.keys()].flatMap((folder) => index.listYamlFiles(folder)), ...commentedOut].filter(
-    (path) => !claimed.has(path),
+  // Within an overlay, a subfolder without a kustomization holds what is applied by hand, such as a restore.
+  const overlays = new Set(kustomizations.flatMap(({ folder }) => (/(?:^|\/)overlays\//.test(folder) ? folder : [])));
+  const nested = context.files.paths.filter(
+    (path) => /\.ya?ml$/.test(path) && overlays.has(getFolder(getFolder(path))),
   );
+  const others = [
+    ...[...folders.keys()].flatMap((folder) => index.listYamlFiles(folder)),
+    ...commentedOut,
+    ...nested,
+  ].filter((path) => !claimed.has(path));
   return new Set(
     others.filter((path) => {
       const text = context.readText(path) ?? "";

@@ -190,8 +190,9 @@ export function connectKubernetesServices(
       ],
       otherUses: [...(service.otherUses ?? []), ...gaps],
       exposedBy: exposure && { at: exposure.at, origin: exposure.origin },
-      // Beside a gateway, a back end has a NodePort for debugging.
-      mayBeInternal: (hasGateway && !isGateway(service.name) && exposure?.origin.startsWith("NodePort")) || undefined,
+      // Beside a gateway or an Ingress, a back end has a NodePort for debugging, or because GKE asks for one.
+      mayBeInternal:
+        ((hasGateway || hasRoutes) && !isGateway(service.name) && exposure?.origin.startsWith("NodePort")) || undefined,
       auxiliaryRole,
       engine:
         service.engine ??

@@ -1,5 +1,6 @@
 import { classifyAuxiliaryRole } from "../../graph/auxiliaryRoles.js";
-import { createUnmodeledService, type ImportedService } from "../../shared/importedService.js";
+import { findStoreKind } from "../../graph/storeKinds.js";
+import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../../shared/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
 
@@ -14,7 +15,7 @@ const INFRASTRUCTURE_GROUP =
 const ACCESSORY_KIND =
   /(Topic|User|Backup|Restore|Schedule|Snapshot|Class|Policy|Config|Configuration|Template|Binding|Grant|Role|Secret|Group|Connector|Rebalance|Autoscaler|Job|Pool)$|^Database$/;
 const STORE_KIND =
-  /Cluster$|Datacenter$|Installation$|DBInstance$|SQLInstance$|^Tenant$|Postgres|My[Ss][Qq][Ll]|MariaDB|Mongo|Redis|Valkey|Dragonfly|Kafka|Zoo[Kk]eeper|Keycloak$/;
+  /Cluster$|Datacenter$|Installation$|DBInstance$|SQLInstance$|^Tenant$|Postgres|My[Ss][Qq][Ll]|MariaDB|Mongo|^ArangoDeployment$|Redis|Valkey|Dragonfly|Kafka|Zoo[Kk]eeper|Keycloak$/;
 const COUNT_KEYS = ["replicas", "instances", "numberOfInstances", "members", "nodeSets", "clusterSize", "replicaCount"];
 
 /** Whether an object is a custom resource that probably runs a data store or a workload. */
@@ -26,12 +27,24 @@ export function looksLikeService(object: KubernetesManifest): boolean {
   );
 }
 
+/** Reports a store whose object asks for one instance. */
+function checkSingleInstance({ spec }: KubernetesManifest, name: string): ConfigFinding[] {
+  const setting = spec.entries.find(({ key, text = "" }) =>
+    key === "mode" ? /^(?:single|standalone)$/i.test(text) : COUNT_KEYS.includes(key) && text === "1",
+  );
+  if (!setting) return [];
+  const text = `${name} has no standby, so it is down whenever its one pod or that node fails.`;
+  const change = `Change \`${setting.key}\` so that its operator runs replicas with automatic failover.`;
+  return [{ code: "no-standby", severity: "warning", at: setting.at, text, change }];
+}
+
 export function createCustomResourceService(object: KubernetesManifest, serviceName: string): ImportedService {
   const { kind, name, namespace, metadata } = object;
   return {
     ...createUnmodeledService(serviceName, metadata.at, `the ${kind} ${name} (${getApiGroup(object)})`),
     hosts: namespace ? [name, `${name}.${namespace}`] : [name],
-    engine: STORE_KIND.test(kind) ? kind.toLowerCase() : undefined,
+    engine: STORE_KIND.test(kind) ? (findStoreKind(kind)?.name ?? kind.toLowerCase()) : undefined,
+    findings: STORE_KIND.test(kind) ? checkSingleInstance(object, serviceName) : [],
     auxiliaryRole: classifyAuxiliaryRole({ name, namespace, image: kind.toLowerCase() }),
   };
 }
