@@ -175,3 +175,11 @@ azurerm_linux_web_app.web { service_plan_id = azurerm_service_plan.plan.id; site
     expect(multiple.endToEnd.downtimePerYear / own).toBeCloseTo(1, 3);
   });
 });
+
+it("links a container app to the file share that it mounts, and raises both of its limits", () => {
+  const { edges, find } = importTexts(`azurerm_storage_account.files { }
+azurerm_container_app_environment_storage.share { access_key = azurerm_storage_account.files.primary_access_key }
+azurerm_container_app.web { template { min_replicas = 1; max_replicas = 1; volume { storage_name = azurerm_container_app_environment_storage.share.id; }; } }`);
+  expect(edges).toEqual(["web -> files"]);
+  expect(find("web").findings![0]!.change).toContain("`min_replicas = 2` and `max_replicas = 2`");
+});

@@ -76,3 +76,25 @@ describe("a Kustomize overlay", () => {
     expect(find("web-eu").summary).toContain("3 pods");
   });
 });
+
+it("says if many services share the line that shows a dependency", () => {
+  const container = "envFrom: [{configMapRef: {name: all}}]";
+  const { find } = importManifests(
+    writeWeb({ container }),
+    ...["worker", "scheduler"].map((name) => writeApp(name, { container })),
+    writeObject("ConfigMap", "all", "data: {REDIS_HOST: redis}"),
+    writeApp("redis", { image: "redis" }),
+  );
+  expect(find("web").dependsOn).toMatchObject([{ origin: "REDIS_HOST in ConfigMap all, shared by 3 services" }]);
+});
+
+it("advises raising an autoscaler's maximum along with its minimum", () => {
+  const scaler = writeObject(
+    "HorizontalPodAutoscaler",
+    "web",
+    "spec: {scaleTargetRef: {name: web}, minReplicas: 1, maxReplicas: 1}",
+  );
+  expect(importManifests(writeWeb(), scaler).find("web").findings).toMatchObject([
+    { change: "Set `minReplicas: 2`, and raise the autoscaler's maximum." },
+  ]);
+});

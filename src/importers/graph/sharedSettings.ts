@@ -11,7 +11,8 @@ interface ImportedEdge {
 
 /**
  * Removes the edges that services have only because they import a whole ConfigMap, Secret or env file that others
- * import too. Taken literally, such a file makes every service call every other.
+ * import too. Taken literally, such a file makes every service call every other. The edges that stay say so if
+ * many services have the same line.
  */
 export function dropUnlikelySharedEdges(services: readonly ServiceWithConfigFormat[]): ServiceWithConfigFormat[] {
   const kinds = new Map(services.map((service) => [service.name, getStoreKind(service)]));
@@ -27,9 +28,15 @@ export function dropUnlikelySharedEdges(services: readonly ServiceWithConfigForm
       ...listKeysOfOthers(edges, selected),
     ]),
   );
+  const identify = ({ importedFrom, origin }: ImportedDependency): string => `${importedFrom} ${origin}`;
+  const sharers = groupBy(imported, ({ edge }) => identify(edge));
+  const markShared = (edge: ImportedDependency): ImportedDependency => {
+    const count = new Set(sharers.get(identify(edge))?.map(({ caller }) => caller)).size;
+    return count > 2 ? { ...edge, origin: `${edge.origin}, shared by ${count} services` } : edge;
+  };
   return services.map((service) => ({
     ...service,
-    dependsOn: service.dependsOn?.filter((edge) => !unlikely.has(edge)),
+    dependsOn: service.dependsOn?.filter((edge) => !unlikely.has(edge)).map(markShared),
   }));
 }
 

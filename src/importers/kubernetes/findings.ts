@@ -252,7 +252,7 @@ function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
 }
 
 function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
-  const { name, at, replicas, service, software, manifest } = workload;
+  const { name, at, replicas, maxReplicas, service, software, manifest } = workload;
   if (replicas.value > 1) return false;
   const report = (change: string, fixed: ImportedServicePatch) =>
     singleReplicaFinding(
@@ -263,7 +263,10 @@ function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
     );
   if (software.needsQuorum) return report("Run 3 replicas.", withPods(workload, 3, 2));
   if (service.fields.state?.value === "stateless")
-    return report(`Set \`${replicas.origin}: 2\`.`, withPods(workload, 2));
+    return report(
+      `Set \`${replicas.origin}: 2\`${maxReplicas === 1 ? ", and raise the autoscaler's maximum" : ""}.`,
+      withPods(workload, 2),
+    );
   const isApplication = !software.product && manifest.kind !== "StatefulSet";
   return report(
     isApplication
@@ -357,7 +360,7 @@ function checkProbes({ name, pod, container, software }: PlacedWorkload): MaybeF
   if (lacks("readinessProbe"))
     return {
       ...base,
-      text: `${name} has no readinessProbe, so its pods get requests while they are starting or hung.`,
+      text: `${name} has no readinessProbe, so its pods get requests while they are ${lacks("startupProbe") ? "starting or " : ""}hung.`,
       change: "Add a `readinessProbe`.",
     };
   const text = `${name} has no livenessProbe, so a hung container is never restarted.`;

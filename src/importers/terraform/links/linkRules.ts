@@ -110,7 +110,7 @@ export const CONNECTORS = anyType(`aws_a?lb_target_group(?:_attachment)? aws_(?:
   aws_secretsmanager_secret(?:_version)? aws_ssm_parameter template_file (?:template_)?cloudinit_config
   azurerm_key_vault_secret azurerm_(?:ms)?sql_server azurerm_network_interface(?:_\\w+_pool_association)?
   aws_api_?gateway\\w*_domain_name aws_api_gateway_vpc_link azurerm_private_dns_(?:a|cname)_record
-  azurerm_public_ip azurerm_private_endpoint azurerm_cdn_frontdoor_origin azurerm_traffic_manager_\\w*endpoint
+  azurerm_container_app_environment_storage azurerm_public_ip azurerm_private_endpoint azurerm_cdn_frontdoor_origin azurerm_traffic_manager_\\w*endpoint
   azurerm_lb_backend_address_pool_address hcloud_load_balancer_target google_compute_(?:address|forwarding_rule)
   google_compute_(?:region_)?(?:backend_(?:service|bucket)|network_endpoint_group) google_compute_(?:instance_group|target_pool)
   google_secret_manager_secret(?:_version)? kubernetes_(?:secret|config_map)(?:_v1)?`);
