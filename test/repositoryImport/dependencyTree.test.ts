@@ -3,7 +3,7 @@ import { checkAsJson, runIn, workload, writeRepository } from "./repositoryHelpe
 
 const CALLERS = ["cart", "orders", "prices", "search"];
 
-/** A front end that calls four services, which all call `auth`. */
+/** A front end that calls four services, which all call `auth` and `flags`. */
 const writeShop = (folder: string) =>
   writeRepository({
     [`${folder}/web.yaml`]: workload(
@@ -12,19 +12,23 @@ const writeShop = (folder: string) =>
       Object.fromEntries(CALLERS.map((name) => [`${name.toUpperCase()}_URL`, `http://${name}`])),
     ),
     ...Object.fromEntries(
-      CALLERS.map((name) => [`${folder}/${name}.yaml`, workload(name, 2, { AUTH_URL: "http://auth" })]),
+      CALLERS.map((name) => [
+        `${folder}/${name}.yaml`,
+        workload(name, 2, { AUTH_URL: "http://auth", FLAGS_URL: "http://flags" }),
+      ]),
     ),
-    [`${folder}/auth.yaml`]: workload("auth", 2),
+    [`${folder}/auth.yaml`]: `${workload("auth", 2)}---\n${workload("flags", 2)}`,
   });
 
 describe("the dependency tree", () => {
-  it("shows a service that many others need once, and every edge with --details", async () => {
+  it("puts the services that many others need on one row when they repeat, and every edge with --details", async () => {
     const folder = writeShop("k8s");
     const short = (await runIn(folder, "check .")).stdout;
     expect(short.match(/─ auth /g)).toHaveLength(1);
-    expect(short.replace(/[\s│]+/g, " ")).toContain(
-      "k8s/cart.yaml:14 (AUTH_URL); also needed by orders, prices, search",
-    );
+    for (const name of CALLERS.slice(1))
+      expect(short.replace(/[\s│]+/g, " ")).toMatch(
+        new RegExp(`─ auth,.{0,6} see above k8s/${name}.yaml:14 \\(AUTH_URL, and 1 more\\)`),
+      );
     const detailed = (await runIn(folder, "check . --details")).stdout;
     for (const name of CALLERS) expect(detailed).toMatch(new RegExp(`─ auth .* k8s/${name}.yaml:14 `));
   });

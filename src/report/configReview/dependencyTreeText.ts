@@ -20,8 +20,8 @@ interface TreeNode {
   readonly isOptional: boolean;
   /** The earlier node of the same service, which shows its figure and its dependencies. */
   readonly first: TreeNode | undefined;
-  /** The later edges to the same service. */
-  readonly repeats: Edge[];
+  /** The number of later edges to the same service. */
+  repeats: number;
   readonly children: TreeNode[];
 }
 
@@ -63,9 +63,9 @@ function buildTrees(endToEnd: EndToEndReview): { roots: TreeNode[]; size: number
     const edge = "hard" in link ? link : undefined;
     const isOptional = edge?.hard === false;
     const key = JSON.stringify([name, isOptional, edge?.fallbacks ?? []]);
-    const node: TreeNode = { name, link, isOptional, first: seen.get(key), repeats: [], children: [] };
+    const node: TreeNode = { name, link, isOptional, first: seen.get(key), repeats: 0, children: [] };
     size++;
-    if (edge) node.first?.repeats.push(edge);
+    if (edge && node.first) node.first.repeats++;
     if (node.first) return node;
     seen.set(key, node);
     const alternatives = isOptional ? [] : [name, ...(edge?.fallbacks ?? [])];
@@ -92,6 +92,8 @@ interface TreeRow {
   readonly branch: string;
   readonly continuation: string;
   readonly name: string;
+  /** The services that it stands for. */
+  readonly names: readonly string[];
   readonly figure: string;
   readonly at: SourceLocation;
   readonly evidence: string;
@@ -99,39 +101,45 @@ interface TreeRow {
 
 /** Deeper levels are not indented further. */
 const MAX_INDENT_LEVELS = 10;
-/** Without `--details`, a service that would be repeated this often appears once. In a long tree, every service does. */
+/** Without `--details`, the services that are repeated this often share a row. In a long tree, all repeated ones do. */
 const MIN_FOLDED_REPEATS = 3;
 const LONG_TREE_ROWS = 40;
 
-/** @param minFolded the number of repeats from which a service has one row, which names its other callers. */
+/** @param minFolded the number of repeats from which a service shares one row with the others that its caller repeats. */
 function listTreeRows(roots: readonly TreeNode[], modeled: ConfigReview["services"], minFolded: number): TreeRow[] {
   const downtimes = new Map(modeled.map(({ name, downtimePerYear }) => [name, downtimePerYear]));
-  const isFolded = (node: TreeNode | undefined): boolean => node !== undefined && node.repeats.length >= minFolded;
-  const listRows = (node: TreeNode, branch: string, inner: string): TreeRow[] => {
-    const { name, link, isOptional, first, repeats } = node;
-    const children = node.children.filter((child) => !isFolded(child.first));
+  const isFolded = ({ first }: TreeNode): boolean => first !== undefined && first.repeats >= minFolded;
+  const listRows = (nodes: readonly TreeNode[], branch: string, inner: string): TreeRow[] => {
+    const [{ name, link, isOptional, first, children }, other] = nodes as [TreeNode, TreeNode?];
+    const groups = [
+      ...children.filter((child) => !isFolded(child)).map((child) => [child]),
+      ...groupBy(children.filter(isFolded), (child) => child.isOptional).values(),
+    ];
     const downtime = downtimes.get(name);
-    const callers = formatDistinctNames(repeats.map(({ from }) => from));
     const row: TreeRow = {
       branch,
-      continuation: inner + (children.length > 0 ? "│" : ""),
-      name: joinWithAnd([name, ...("fallbacks" in link ? link.fallbacks : [])], "or"),
+      continuation: inner + (groups.length > 0 ? "│" : ""),
+      name: formatDistinctNames(nodes.map(formatAlternatives)),
+      names: nodes.map((node) => node.name),
       figure: isOptional ? "optional" : first ? "see above" : downtime ? formatDowntime(downtime) : "unknown",
       at: link,
-      evidence: `(${link.evidence})${isFolded(node) ? `; also ${isOptional ? "used" : "needed"} by ${callers}` : ""}`,
+      evidence: `(${link.evidence}${other ? `, and ${nodes.length - 1} more` : ""})`,
     };
     const base = inner.slice(0, 3 * (MAX_INDENT_LEVELS - 1));
     return [
       row,
-      ...children.flatMap((child, i) =>
-        i < children.length - 1
-          ? listRows(child, `${base}├─ `, `${base}│  `)
-          : listRows(child, `${base}└─ `, `${base}   `),
+      ...groups.flatMap((group, i) =>
+        i < groups.length - 1
+          ? listRows(group, `${base}├─ `, `${base}│  `)
+          : listRows(group, `${base}└─ `, `${base}   `),
       ),
     ];
   };
-  return roots.flatMap((root) => listRows(root, "", ""));
+  return roots.flatMap((root) => listRows([root], "", ""));
 }
+
+const formatAlternatives = ({ name, link }: TreeNode): string =>
+  joinWithAnd([name, ...("fallbacks" in link ? link.fallbacks : [])], "or");
 
 const measure = (text: string): number => measureLine([{ text }]);
 const padEnd = (text: string, width: number): string => text + " ".repeat(Math.max(0, width - measure(text)));
@@ -154,14 +162,17 @@ function drawTree(body: readonly TreeRow[], width: number): string[] {
     body.reduce((max, row) => Math.max(max, measure(getText(row))), measure(title));
   const figureWidth = widest("Down/year", ({ figure }) => figure);
   const nameWidth = Math.min(
-    widest("Service", ({ branch, name }) => branch + name),
+    widest("Service", ({ branch, name, names }) => branch + (names[1] ? "" : name)),
     width - figureWidth - 4,
   );
   const margin = nameWidth + figureWidth + 4;
   const excess = margin + widest("Found at", ({ at }) => formatSourceLocation(at)) - (width - 2);
   const folder = excess > 0 ? findCommonFolder(body.map(({ at }) => at.file)) : "";
   const isBeside = excess <= measure(folder);
-  const drawRow = ({ branch, continuation, name, figure }: Omit<TreeRow, "at" | "evidence">, evidence: string) => {
+  const drawRow = (
+    { branch, continuation, name, figure }: Omit<TreeRow, "at" | "evidence" | "names">,
+    evidence: string,
+  ) => {
     const [first = "", ...more] = wrapPlain(name, nameWidth - branch.length);
     const head = `${padEnd(branch + first, nameWidth)}  ${figure.padStart(figureWidth)}  `;
     const indent = isBeside ? margin : Math.max(continuation.length, branch.length) + 2;
@@ -293,7 +304,7 @@ export function buildDependencySections(
   const { roots, size } = buildTrees(endToEnd);
   const minFolded = isDetailed ? Number.POSITIVE_INFINITY : size > LONG_TREE_ROWS ? 1 : MIN_FOLDED_REPEATS;
   const rows = listTreeRows(roots, services, minFolded);
-  const optional = new Set(rows.flatMap(({ name, figure }) => (figure === "optional" ? name : [])));
+  const optional = new Set(rows.flatMap(({ names, figure }) => (figure === "optional" ? names : [])));
   const uncounted = describeUncounted(endToEnd, optional, isDetailed);
   const hasRegion = endToEnd.sharedCauses.some(({ kind }) => kind === "region");
   const legend = flattenAndDropFalsy<string>(
