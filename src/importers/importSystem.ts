@@ -25,6 +25,7 @@ import { toStandaloneService } from "./pooledServices.js";
 import { fillInPresetValues } from "./presetValues.js";
 import { adviseOnHelmValues, recognizeUnsupportedFile, resemblesHelmValues } from "./recognized/unsupportedFiles.js";
 import { IMPORTERS } from "./registry.js";
+import { heedReplicaComments } from "./replicaComments.js";
 import { setAsideSecondaryServices } from "./secondaryServices.js";
 import type { UnknownServiceName } from "./settings/applySettings.js";
 import type { RepositorySettings } from "./settings/parseSettings.js";
@@ -145,7 +146,9 @@ function importFiles(
     entryPoints,
     unknownNames,
   } = linkServices(foldDockerHost(foldNodePools(mergeImportedServices(imported))), notes, settings, composed);
-  const checked = linked.map((service) => applyDaemonSettingLimits(fillInPresetValues(service, catalog), catalog));
+  const checked = heedReplicaComments(linked, sources).map((service) =>
+    applyDaemonSettingLimits(fillInPresetValues(service, catalog), catalog),
+  );
   if (settings) notes.problems.push(...validateSettingsInStack(checked, settings, catalog));
   // A service of a named file with errors is incomplete, so more errors about it would only mislead.
   const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, catalog, notes) : [];

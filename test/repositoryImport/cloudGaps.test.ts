@@ -126,7 +126,9 @@ resource "aws_db_instance" "db" { multi_az = var.environment == "production" }`,
     const { findings } = read(`variable "ha" {default = false}
       azurerm_postgresql_flexible_server.db { dynamic "high_availability" {;for_each = var.ha ? [1] : []; content { mode = "ZoneRedundant";};} }`);
     expect(findings[0]!.text).toMatch(/This assumes the default of the variable `ha`\.$/);
-    expect(findings[0]!.change).toBe("Set `ha = true`.");
+    expect(findings[0]!.change).toBe(
+      'Set `ha = true`, and make sure that this gives `high_availability { mode = "ZoneRedundant" }`.',
+    );
   });
 });
 

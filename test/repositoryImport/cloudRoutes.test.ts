@@ -183,3 +183,51 @@ azurerm_container_app.web { template { min_replicas = 1; max_replicas = 1; volum
   expect(edges).toEqual(["web -> files"]);
   expect(find("web").findings![0]!.change).toContain("`min_replicas = 2` and `max_replicas = 2`");
 });
+
+it("takes a remote module that is given a port and a number of tasks for an ECS service, and one for Batch for none", () => {
+  const source = "git::https://example.org/acme/modules.git//";
+  const { needed, unknown } = importTexts(
+    writeModule("api", `${source}fargate_autoscaling`, "container_port = 80\ndesired_count = 2") +
+      writeModule("aurora_writer", `${source}compute_environment`),
+  );
+  expect({ needed, unknown }).toEqual({ needed: ["api"], unknown: [] });
+});
+
+it("does not count the copy of a site for development, although it shares a function with production", () => {
+  const writeSite = (
+    name: string,
+  ): string => `aws_s3_bucket.${name}_files { website { index_document = "index.html"; } }
+aws_cloudfront_distribution.${name} { origin { domain_name = aws_s3_bucket.${name}_files.website_endpoint; }; default_cache_behavior { lambda_arn = aws_lambda_function.edge.arn; } }
+`;
+  expect(importTexts(`aws_lambda_function.edge { }\n${writeSite("site")}${writeSite("site_dev")}`).entries).toEqual([
+    "site",
+  ]);
+});
+
+it("draws App Engine behind its endpoint group", () => {
+  const { edges, unknown } =
+    importTexts(`google_compute_url_map.lb { default_service = google_compute_backend_service.app.id }
+google_compute_backend_service.app { backend { group = google_compute_region_network_endpoint_group.app.id; } }
+google_compute_region_network_endpoint_group.app { app_engine { service = "default"; } }`);
+  expect({ edges, unknown }).toEqual({ edges: ["lb -> app"], unknown: ["app"] });
+});
+
+it("lists a Cloud Run service that only a schedule calls as background work", () => {
+  const { entries, background } = importTexts(`google_cloud_run_v2_service.web { invoker_iam_disabled = true }
+google_cloud_run_v2_service.cleanup { }
+google_cloud_scheduler_job.hourly { http_target { uri = google_cloud_run_v2_service.cleanup.uri; } }`);
+  expect({ entries, background }).toEqual({ entries: ["web"], background: ["cleanup"] });
+});
+
+it.each([
+  ['["a"]', ["one-zone"]],
+  ['["a", "b"]', []],
+])("gives a network load balancer in the subnets %s the findings %j", (subnets, codes) => {
+  expect(importTexts(`aws_lb.front { load_balancer_type = "network"; subnets = ${subnets} }`).codes).toEqual(codes);
+});
+
+it("reads a numbered folder for development as that environment", () => {
+  expect(
+    importTexts({ "prod/main.tf": DATABASE, "v2-dev1/main.tf": DATABASE.replace("orders", "copy") }).needed,
+  ).toEqual(["orders"]);
+});

@@ -98,3 +98,59 @@ it("advises raising an autoscaler's maximum along with its minimum", () => {
     { change: "Set `minReplicas: 2`, and raise the autoscaler's maximum." },
   ]);
 });
+
+describe("a database beside a cluster", () => {
+  const importWith = (database: string, applications: string[]) =>
+    importTexts({
+      "main.tf": `aws_eks_node_group.nodes { scaling_config { desired_size = 3; } }
+aws_db_instance.${database} { engine = "postgres" }`,
+      "app.yaml": applications.map((name) => writeApp(name) + writeIngress(name)).join(""),
+    }).edges;
+
+  it("belongs to the workload that it is named after", () => {
+    expect(importWith("wiki_db", ["wiki", "shop"])).toEqual(["wiki -> wiki_db"]);
+  });
+
+  it("is assumed for a few applications, but not for many", () => {
+    expect(importWith("orders", ["wiki", "shop"])).toEqual(["shop -> orders", "wiki -> orders"]);
+    expect(importWith("orders", ["wiki", "shop", "chat", "blog"])).toEqual([]);
+  });
+});
+
+it.each([
+  ["INVITE_URL", "https://discord.gg/abc", []],
+  ["ORDERS_URL", "http://orders.qa", ["orders"]],
+])("takes %s=%s for the unknown services %j", (key, value, unknown) => {
+  expect(importManifests(writeWeb({ container: writeEnv({ [key]: value }) })).unknown).toEqual(unknown);
+});
+
+it("leaves a store to the application if nginx has the same variables", () => {
+  const variables = { DB_HOST: "pg", APP_UPSTREAM: "app:80" };
+  const container = writeEnv(variables);
+  const texts = [
+    writeApp("nginx", { container }),
+    writeApp("app", { container }),
+    writeApp("pg", { image: "postgres" }),
+  ];
+  expect(importManifests(...texts, writeIngress("nginx")).edges).toEqual(["app -> pg", "nginx -> app"]);
+});
+
+it.each([
+  ["Mapping", 'spec: {prefix: /, service: "http://api:3000"}'],
+  ["ApisixRoute", "spec: {http: [{backends: [{serviceName: api}]}]}"],
+  ["VirtualServer", "spec: {upstreams: [{service: api}]}"],
+])("finds the entry point of a %s", (kind, spec) => {
+  expect(importManifests(writeApp("api"), writeObject(kind, "in", spec)).system.entryPoints).toMatchObject([
+    { name: "api", origin: `${kind} in` },
+  ]);
+});
+
+it.each([
+  ["replicas: 1 # Not scalable", /^A comment there says/],
+  ["# Do not increase this.\n  replicas: 1", /^A comment there says/],
+  ["replicas: 1 # Raise this for production", /^Set `replicas: 2`/],
+  ["strategy: {type: Recreate}", /^Its strategy is Recreate, so check first/],
+])("heeds %j in the advice for a single pod", (line, change) => {
+  const { find } = importManifests(writeWeb().replace("  template:", `  ${line}\n  template:`));
+  expect(find("web").findings![0]!.change).toMatch(change);
+});

@@ -111,11 +111,13 @@ function classifyEndpoint(
   const isSoft =
     !store &&
     (TELEMETRY_OR_MAIL.test(key) || scheme?.startsWith("smtp") || TELEMETRY_OR_MAIL_PORTS.includes(port ?? 0));
+  // `https://discord.gg` looks like a Service in a namespace.
+  const isWebsite = scheme === "https" && port === undefined && /^[\w-]+\.[a-z]{2,4}$/.test(host ?? "");
   const isCertain =
     Boolean(byScheme) ||
     isClusterHost ||
     (isAddressKey
-      ? Boolean(store) || (key.includes("-") && !key.endsWith("-hostname"))
+      ? Boolean(store) || (!isWebsite && key.includes("-") && !key.endsWith("-hostname"))
       : Boolean(findStoreKindByPort(port)));
   return [
     {
@@ -125,7 +127,8 @@ function classifyEndpoint(
       at,
       origin,
       isSoft: isSoft || undefined,
-      isUncertain: !isCertain || isForBrowsers || undefined,
+      // TILE_CACHE_URL may as well be a website.
+      isUncertain: !isCertain || (store === "cache" && !host) || isForBrowsers || undefined,
     },
   ];
 }

@@ -279,11 +279,15 @@ function assumeOwnStores(services: readonly Service[]): AssumedEdge[] {
     ({ name }) => toStem(name),
   );
   return services.filter(isAddressedStore).flatMap((store): AssumedEdge[] => {
-    const stem = toStem(store.name).replace(/-(?:postgres(?:ql)?|mysql|maria|mongo|redis|cache)$/, "");
+    // The name of a cloud resource begins with its module or type, and its owner may be a workload.
+    const local =
+      store.format === "Terraform" && !owners.has(toStem(store.name)) ? store.name.split(".").at(-1)! : store.name;
+    const stem = toStem(local).replace(/-(?:postgres(?:ql)?|mysql|maria|mongo|redis|cache)$/, "");
     const isSubstitute = (name: string) =>
       families.get(name) === families.get(store.name) || called.get(name)?.has(store.name);
     const [owner, other] = owners.get(stem) ?? unknownOwners.get(stem) ?? [];
-    return owner && stem !== "" && !other && !listCalledServices(owner).some(isSubstitute)
+    const isForeign = local !== store.name && owner?.format !== "Kubernetes";
+    return owner && stem !== "" && !other && !isForeign && !listCalledServices(owner).some(isSubstitute)
       ? [[owner, store, `it is named after ${owner.name}`]]
       : [];
   });

@@ -33,12 +33,12 @@ export function listBackgroundWorkers(
     .filter(
       (service) => !needed.has(service.name) && isApplication(service) && (isWorker(service) || isConsumer(service)),
     )
-    .flatMap(({ name, at, format, dependsOn = [] }) => {
+    .flatMap(({ name, at, format, isBackground, dependsOn = [] }) => {
       const uses = dependsOn.filter(({ kind, isSoft }) => !kind && !isSoft).flatMap(listTargets);
       // A machine named `worker` may be a node, and a pod without a Service may be a tunnel or a controller.
       const hasWork = hasWorkerName(name)
         ? uses.length > 0 || runsContainers(format)
-        : uses.some((used) => stores.has(used));
+        : uses.some((used) => stores.has(used)) || (isBackground && !runsContainers(format));
       return hasWork ? { name, at, uses } : [];
     });
 }

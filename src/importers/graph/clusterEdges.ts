@@ -9,6 +9,8 @@ export const ASSUMED_FOR_CLUSTER = "assumed: some workload on the cluster uses i
 /** The origin of an edge from pods that infrastructure code creates to the nodes of their cluster. */
 export const RUNS_ON_CLUSTER = "its pods run there";
 
+const MAX_FRONTS = 3;
+
 const isAssumedForCluster = ({ origin }: ImportedDependency): boolean => origin === ASSUMED_FOR_CLUSTER;
 
 /** Infers edges without those that were assumed for a cluster, and then restores them where no other edge was found. */
@@ -25,6 +27,11 @@ export function inferBeforeClusterEdges(
   );
   const called = new Set(inferred.filter(({ auxiliaryRole }) => !auxiliaryRole).flatMap(listCalledServices));
   const names = new Set(inferred.map(({ name }) => name));
+  const fronts = inferred.filter(
+    ({ format, exposedBy, auxiliaryRole }) => format === "Kubernetes" && exposedBy && !auxiliaryRole,
+  );
+  // On a cluster with many applications, most of them do not use a given store.
+  if (fronts.length > MAX_FRONTS) return inferred;
   return inferred.map((service) => {
     const edges = assumed.get(service.name)?.filter(({ name }) => names.has(name) && !called.has(name)) ?? [];
     return edges.length > 0 ? { ...service, dependsOn: [...(service.dependsOn ?? []), ...edges] } : service;

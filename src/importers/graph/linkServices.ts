@@ -16,6 +16,7 @@ import {
   getStoreKind,
   isApplication,
   isInfrastructure,
+  isMount,
   listCalledServices,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
@@ -64,7 +65,9 @@ export function linkServices(
 
 function inferEdges(merged: readonly Service[], composed: readonly ImportedService[]): Service[] {
   const stated = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
-  const resolved = addRoleOfInternalTools(borrowComposeEdges(addRoleOfSideFeatures(stated.map(dropLinks)), composed));
+  const resolved = addRoleOfInternalTools(
+    borrowComposeEdges(addRoleOfSideFeatures(dropStoresOfProxies(stated).map(dropLinks)), composed),
+  );
   const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
   const tidied = resolved.map((service) => ({
     ...service,
@@ -89,6 +92,20 @@ function dropLinks(service: Service): Service {
   return isApplication(service) && BACK_END.test(toWords(service.name))
     ? { ...service, dependsOn: service.dependsOn?.filter((edge) => !isLink(edge)) }
     : service;
+}
+
+/** nginx often gets the same variables as the application behind it, but only that uses the stores. */
+function dropStoresOfProxies(services: readonly Service[]): Service[] {
+  const byName = new Map(services.map((service) => [service.name, service]));
+  return services.map((service) => {
+    if (!/(?:^|-)nginx$/.test(toWords(service.name))) return service;
+    const behind = (service.dependsOn ?? []).flatMap(({ name, isSoft }) => (!isSoft && byName.get(name)) || []);
+    const stores = new Set(behind.filter((one) => !isApplication(one)).map(({ name }) => name));
+    const theirs = new Set(behind.filter(isApplication).flatMap(listCalledServices));
+    const isCopied = (edge: ImportedDependency): boolean =>
+      stores.has(edge.name) && theirs.has(edge.name) && !isMount(edge) && edge.origin !== "depends_on";
+    return { ...service, dependsOn: service.dependsOn?.filter((edge) => !isCopied(edge)) };
+  });
 }
 
 /** An address that is not in the files means the store of that kind to which its service was linked in another way. */

@@ -53,7 +53,7 @@ const STORE_KINDS: readonly StoreKind[] = [
   define("RabbitMQ", "message broker", "rabbit(?:mq)? amqps?", 5672, 5671),
   define("Kafka", "message broker", "kafka msk redpanda strimzi bootstrap-servers?", 9092),
   define("NATS", "message broker", "nats", 4222),
-  define("Elasticsearch", "search index", "elastic-?search opensearch es-hosts?", 9200),
+  define("Elasticsearch", "search index", "elastic-?search opensearch (?:es|elastic\\d?)-(?:hosts?|urls?)", 9200),
   define("SQS", "cloud API", "sqs"),
   define("DynamoDB", "cloud API", "dynamo-?db"),
   define("object storage", "cloud API", "s3 minio rustfs seaweedfs (?:blob|cloud|azure|object)-storage"),

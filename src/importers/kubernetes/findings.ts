@@ -262,6 +262,15 @@ function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
       fixed,
     );
   if (software.needsQuorum) return report("Run 3 replicas.", withPods(workload, 3, 2));
+  const isUdp = workload.container.get("ports").items.some((port) => port.get("protocol").text === "UDP");
+  const doubt = isUdp
+    ? "It serves UDP"
+    : manifest.spec.get("strategy", "type").text === "Recreate" && "Its strategy is Recreate";
+  if (doubt && service.fields.state?.value === "stateless")
+    return report(
+      `${doubt}, so check first that it can run as several pods. Then set \`${replicas.origin}: 2\`.`,
+      withPods(workload, 2),
+    );
   if (service.fields.state?.value === "stateless")
     return report(
       `Set \`${replicas.origin}: 2\`${maxReplicas === 1 ? ", and raise the autoscaler's maximum" : ""}.`,

@@ -50,7 +50,7 @@ const normalizeName = (name: string): string =>
 
 const findEnvironmentWord = (name: string): string | undefined =>
   splitWords(name)
-    .map((word) => ENVIRONMENT_WORDS.get(word))
+    .map((word) => ENVIRONMENT_WORDS.get(word.replace(/(?<=^(?:dev|qa|uat|staging))\d$/, "")))
     .findLast(Boolean);
 
 /** Whether an environment is for development or tests, and so has no users. */

@@ -281,7 +281,9 @@ function nameDecidingDefault({ defaults }: TerraformInventory, finding: ConfigFi
   const { name, flag } = variable;
   // The block that a fix would add exists, and the variable turns it on.
   const change =
-    flag === undefined ? finding.change : finding.change.replace(/^Add `\w+ \{[^`]*`/, `Set \`${name} = ${!flag}\``);
+    flag === undefined
+      ? finding.change
+      : finding.change.replace(/^Add (`\w+ \{[^`]*`)/, `Set \`${name} = ${!flag}\`, and make sure that this gives $1`);
   return {
     ...finding,
     text: `${finding.text} This assumes the default of the variable \`${name}\`.`,

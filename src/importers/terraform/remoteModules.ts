@@ -16,7 +16,7 @@ const NO_SERVICE =
   anyWord(`iam irsa roles? polic(?:y|ies) labels? security sg kms acm alarms? auth addons? karpenter controller
   identity logs? monitoring definition autoscaling ecs-cluster pipeline codepipeline backup layer subnets?
   alerts? dashboards? forwarder notify schedule[rd]? cron oidc secrets? key-?vault ecr registry waf dns certificates?
-  responses? fargate-cluster alias baseline workspacer? tfe`);
+  responses? compute-environment batch fargate-cluster alias baseline workspacer? tfe`);
 
 /** The first match wins. */
 const KINDS: readonly (readonly [kind: ServiceKind, words: RegExp, managed?: string])[] = [
@@ -83,6 +83,9 @@ export function guessModuleKind(module: TerraformResource, inventory: TerraformI
   const name = toWords(address.slice(address.lastIndexOf("module.") + "module.".length).split("[")[0]!);
   const { addressed, taskParts } = indexUsedOutputs(inventory);
   if (taskParts.has(address) && !addressed.has(address)) return undefined;
+  // Whatever else its name says, as in `fargate-autoscaling`, a module that is given a port and a count runs tasks.
+  if (ECS.test(source) && values.get("container_port").exists && values.get("desired_count").exists)
+    return { kind: "application", words: source };
   for (const words of [source, name]) {
     if (NO_SERVICE.test(words)) return undefined;
     const [kind, , managed] = KINDS.find(([, pattern]) => pattern.test(words)) ?? [];

@@ -151,6 +151,9 @@ export function findServiceType(resource: TerraformResource, inventory: Terrafor
   const { type, values, isData } = resource;
   if (type === "module") return classifyModule(resource, inventory);
   if (type === UNMODELED_WORKLOAD) return classifyWorkload(resource);
+  // App Engine's versions are usually deployed by another tool, so its endpoint group stands for them.
+  if (type.endsWith("_endpoint_group") && values.get("app_engine").items[0])
+    return unmodeled("application", "App Engine");
   const row = BY_TYPE.get(type);
   if (isData) {
     const [, kind] = EXTERNAL_STORES.find(([pattern]) => pattern.test(type)) ?? [];

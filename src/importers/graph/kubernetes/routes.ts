@@ -15,6 +15,7 @@ export interface ExternalRoute extends ImportEvidence {
 const select = (tree: YamlConfigNode, path: string): YamlConfigNode[] =>
   path
     .split(".")
+    .filter(Boolean)
     .reduce((nodes, key) => nodes.flatMap((node) => (key === "*" ? node.items : node.get(key))), [tree])
     .filter(({ exists }) => exists);
 
@@ -52,6 +53,9 @@ const ROUTE_KINDS: readonly RouteKind[] = [
   },
   { kind: /^IngressRoute(?:TCP|UDP)?$/, backends: [["routes.*.services.*", "name"]], getClass: () => "traefik" },
   { kind: /^TargetGroupBinding$/, backends: [["serviceRef", "name"]], getClass: () => "alb" },
+  { kind: /^Mapping$/, backends: [["", "service"]], getClass: () => "ambassador" },
+  { kind: /^ApisixRoute$/, backends: [["http.*.backends.*", "serviceName"]], getClass: () => "apisix" },
+  { kind: /^VirtualServer$/, backends: [["upstreams.*", "service"]], getClass: () => "nginx" },
   { kind: /^HTTPProxy$/, backends: [["routes.*.services.*", "name"]], getClass: () => "contour" },
   {
     kind: /^Route$/,
@@ -62,6 +66,8 @@ const ROUTE_KINDS: readonly RouteKind[] = [
     getClass: () => "openshift",
   },
 ];
+
+const BACKEND_NAME = /^(?:https?:\/\/)?([a-z\d][a-z\d.-]{0,252})(?::\d+)?$/;
 
 /** Whether a backend is a Service that gets traffic. AWS's controller names redirect actions as backends too. */
 const isServingBackend = (backend: YamlConfigNode): boolean =>
@@ -76,7 +82,7 @@ export const listPublishedHosts = (manifests: readonly KubernetesManifest[]): st
     .flatMap(({ spec }) => ["rules.*.host", "hostnames.*", "host"].flatMap((path) => select(spec, path)))
     .flatMap(({ text }) => text?.toLowerCase() ?? []);
 
-/** Lists the backends of Ingresses, of Gateway API routes, and of Istio's, Traefik's, Contour's, OpenShift's and AWS's routes. */
+/** Lists the backends of Ingresses, of Gateway API routes, and of the ingress controllers' own kinds. */
 export function listExternalRoutes(manifests: readonly KubernetesManifest[]): ExternalRoute[] {
   const gatewayClasses = new Map(
     manifests
@@ -91,9 +97,9 @@ export function listExternalRoutes(manifests: readonly KubernetesManifest[]): Ex
     const controller = product || className === "" ? formatIngressHost(product) : undefined;
     return route.backends.flatMap(([path, key]) =>
       select(manifest.spec, path)
-        .filter((backend) => isServingBackend(backend) && /^[a-z\d][a-z\d.-]{0,252}$/.test(backend.get(key).text ?? ""))
+        .filter((backend) => isServingBackend(backend) && BACKEND_NAME.test(backend.get(key).text ?? ""))
         .map((backend) => ({
-          host: backend.get(key).text!,
+          host: BACKEND_NAME.exec(backend.get(key).text!)![1]!,
           namespace: backend.get("namespace").text ?? manifest.namespace,
           at: backend.get(key).at,
           origin: `${manifest.kind} ${manifest.name}`,

@@ -21,7 +21,7 @@ import {
 } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
 import { addGrantedDatabases } from "./grants.js";
-import { findTriggeredFunctions } from "./jobs.js";
+import { findTriggered } from "./jobs.js";
 import { addMissingTargets } from "./missingTargets.js";
 import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
 import { listOtherUses } from "./otherUses.js";
@@ -76,6 +76,7 @@ export function connectComponents(
       .flatMap((image) => graph.findRoutes([image], []).map(({ to }) => to)),
   );
   const copies = findNonProductionCopies(own, edges);
+  for (const one of listNeededOnlyBy([...copies], components, edges)) if (one.kind === "storage") copies.add(one);
   const roles = assignRoles(own, (component) => {
     if (copies.has(component)) return "not production";
     if (deadLetterQueues.has(component)) return DEAD_LETTER_QUEUE;
@@ -186,6 +187,7 @@ export function connectComponents(
   const locate = createEvidenceLocator(own);
   const locateEntry = (component: CloudComponent, evidence = findEntry(component)) =>
     evidence && locate(evidence, component);
+  const eventDriven = findTriggered(components, graph);
   const kept = components
     .filter((component) => !leftOut.has(component))
     .map((component) => ({
@@ -211,6 +213,9 @@ export function connectComponents(
         otherUses: added.includes(component) ? [] : listOtherUses(component, graph, edges),
         exposedBy: locateEntry(component),
         auxiliaryRole: roles.get(component),
+        ...(component.kind === "application" &&
+          eventDriven.has(component) &&
+          !isCalled(component) && { isBackground: true }),
         // Nobody runs two bastion hosts.
         findings: listContainerFindings(
           component,
@@ -219,7 +224,7 @@ export function connectComponents(
         ).filter(({ effect, code }) => (!effect && code !== "unknown-count") || isServing(component)),
       },
     }));
-  const triggered = findTriggeredFunctions([...leftOut], graph);
+  const triggered = new Set([...leftOut].filter((one) => one.kind === "function" && eventDriven.has(one)));
   const listUses = (from: CloudComponent): string[] => edges.listFrom(from).map(({ to }) => to.service.name);
   return {
     kept,

@@ -14,14 +14,12 @@ const JOB = /^(?:(?:google_cloud_run_v2|azurerm_container_app|aws_glue)_job|aws_
 const WORKER_POOL = "google_cloud_run_v2_worker_pool";
 const TRIGGER = /^aws_(?:cloudwatch_event_target|events_rule|scheduler_schedule)$/;
 
-const SUBSCRIPTION = /^aws_(?:lambda_event_source_mapping|s3_bucket_notification|sns_topic_subscription)$/;
+const SUBSCRIPTION =
+  /^aws_(?:lambda_event_source_mapping|s3_bucket_notification|sns_topic_subscription)$|^google_(?:cloud_scheduler_job|eventarc_trigger|pubsub_subscription)$/;
 const EVENT_PRINCIPAL = /^(?:events|scheduler|s3|sns|logs)\./;
 
-/** Finds the functions among these components that a queue, a stream, an event, a schedule or a workflow runs. */
-export function findTriggeredFunctions(
-  components: readonly CloudComponent[],
-  graph: ServiceGraph,
-): Set<CloudComponent> {
+/** Finds those of these components that a queue, a stream, an event, a schedule or a workflow runs. */
+export function findTriggered(components: readonly CloudComponent[], graph: ServiceGraph): Set<CloudComponent> {
   const targets = new Set(
     graph.links.resources
       .filter(
@@ -35,7 +33,7 @@ export function findTriggeredFunctions(
       .flatMap((trigger) => [trigger, ...graph.links.listLinks(trigger).map(({ to }) => to)])
       .map((resource) => graph.findOwner(resource)),
   );
-  return new Set(components.filter((component) => component.kind === "function" && targets.has(component)));
+  return new Set(components.filter((component) => targets.has(component)));
 }
 
 /** Whether `noteJobs` names a resource. */

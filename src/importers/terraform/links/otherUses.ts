@@ -64,7 +64,9 @@ function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: De
   return graph.listMembers(front).flatMap((member) =>
     graph.links.listSettings(member).flatMap(({ key, path, text, at }) => {
       if (/^(?:issuer|provider_arns|user_pool_(?:arn|id))$/.test(key)) return { at, origin: "an identity provider" };
-      const isBackend = /^origins?$/.test(path[0]!) ? key === "domain_name" : /uri$/.test(key) && /^https?:/.test(text);
+      const isBackend = /^origins?$/.test(path[0]!)
+        ? key === "domain_name"
+        : /uri$/.test(key) && /^https?:(?!.*stageVariables)/.test(text);
       const isLinked = () =>
         graph
           .listOutgoing(member)

@@ -99,15 +99,22 @@ export function findNonProductionCopies(
   const applications = components.filter(({ kind }) => kind === "application");
   const others = applications.filter((application) => !isNamed(PRODUCTION)(application));
   const production = components.filter((one) => !isNamed(STAGE_SUFFIX)(one) && !findAuxiliaryRole(one));
-  // A load balancer may serve several environments.
+  // A load balancer may serve several environments, unless production has one of the same name.
   const needed = edges.findReachable(production.filter(({ kind }) => kind !== "front"));
+  const toWordsOf = ({ resources }: CloudComponent): string => toWords(getResourceName(resources[0]!));
+  const names = new Set(production.map(toWordsOf));
+  const hasTwin = (one: CloudComponent): boolean => names.has(toWordsOf(one).replace(STAGE_SUFFIX, ""));
   const suffixed = components.filter(
     (one) =>
       isNamed(STAGE_SUFFIX)(one) &&
       /application|front|database|cache/.test(one.kind) &&
       !STAGE_FOLDER.test(one.root.file) &&
       !needed.has(one) &&
-      !(one.kind === "front" && edges.listFrom(one).some(({ to }) => callsOthers(to.kind) && needed.has(to))) &&
+      !(
+        one.kind === "front" &&
+        !hasTwin(one) &&
+        edges.listFrom(one).some(({ to }) => callsOthers(to.kind) && needed.has(to))
+      ) &&
       production.some(({ kind }) => kind === one.kind),
   );
   return new Set([...suffixed, ...(others.length < applications.length ? others.filter(isNamed(NOT_PRODUCTION)) : [])]);

@@ -1,0 +1,29 @@
+import type { ImportedTextFile } from "../input/configFiles/configFileText.js";
+import { memoize } from "../kernel/memoize.js";
+import type { ConfigFinding, ImportedService } from "./shared/importedService.js";
+
+const FORBIDS_REPLICAS =
+  /\b(?:not? (?:be )?(?:horizontally )?scal(?:e|able|ed)|(?:can|do|does)(?:n't|not| not) (?:be )?(?:scale|increase|raise|support (?:more|multiple|ha))|must (?:always )?(?:be|stay|remain)(?: at)? (?:1|one)|(?:only|exactly) (?:run |be |have |supports? )?(?:1|one|once|a single)|singleton)\b/i;
+
+const CHANGE =
+  "A comment there says that it can run only once. Remove that limit in the application first, or accept this downtime and keep its restart short.";
+
+/** Replaces the advice to add a replica where a comment on the replica count, or just above it, forbids that. */
+export function heedReplicaComments<Service extends ImportedService>(
+  services: readonly Service[],
+  sources: readonly ImportedTextFile[],
+): Service[] {
+  const texts = new Map(sources.map(({ file, text }) => [file, text]));
+  const getLines = memoize((file: string) => (texts.get(file) ?? "").split("\n"));
+  const isForbidden = ({ code, at: { file, line } }: ConfigFinding): boolean => {
+    if (code !== "single-replica") return false;
+    const lines = getLines(file).slice(Math.max(0, line - 4), line);
+    const above = lines.slice(lines.findLastIndex((text, i) => i < lines.length - 1 && !/^\s*#/.test(text)) + 1);
+    return FORBIDS_REPLICAS.test(above.map((text) => /#(.{0,300})/.exec(text)?.[1] ?? "").join(" "));
+  };
+  return services.map((service) =>
+    service.findings?.some(isForbidden)
+      ? { ...service, findings: service.findings.map((one) => (isForbidden(one) ? { ...one, change: CHANGE } : one)) }
+      : service,
+  );
+}
