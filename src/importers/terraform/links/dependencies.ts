@@ -1,5 +1,6 @@
 import { groupBy } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
+import { MOUNTS } from "../../graph/serviceTraits.js";
 import { findStoreKind } from "../../graph/storeKinds.js";
 import { anyWord, toWords } from "../../graph/words.js";
 import type { ImportEvidence } from "../../shared/importedService.js";
@@ -159,7 +160,7 @@ function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
   return {
     to,
     at,
-    origin,
+    origin: path.includes("volume") && !isVariable ? `${MOUNTS} it as a volume` : origin,
     isSoft: to.kind === "topic" || isReadAtBoot,
     isVariable: links.some((link) => link.isVariable),
   };
