@@ -48,3 +48,26 @@ const rewriteTemplate = (text: string): string =>
     .replace(IMAGE_TAG, (whole, start: string, end: string) =>
       /\{\{-? ?end$/.test(start) ? whole : `${start} | default ${UNSET}${end}`,
     );
+
+const SUBCHART_HELPER = /(?:include|template)\s+"(([\w-]+)\.[\w.-]+)"/g;
+
+/**
+ * Defines the helpers that a chart calls in dependencies which are not in the repository. A name is that of the
+ * dependency's Services, and anything else a placeholder.
+ * @param names the name of each missing dependency's Services, by its chart.
+ */
+export function addMissingHelpers(
+  files: HelmRenderRequest["files"],
+  names: ReadonlyMap<string, string>,
+): HelmRenderRequest["files"] {
+  const text = [...files]
+    .flatMap(([name, content]) => (typeof content === "string" && TEMPLATE_FILE.test(name) ? content : []))
+    .join("\n");
+  const helpers = new Map([...text.matchAll(SUBCHART_HELPER)].map(([, helper, chart]) => [helper!, names.get(chart!)]));
+  const definitions = [...helpers]
+    .filter(([helper, name]) => name && !helper.startsWith("common.") && !text.includes(`define "${helper}"`))
+    .map(
+      ([helper, name]) => `{{- define "${helper}" }}${/(?:fullname|host)$/i.test(helper) ? name : "$UNSET"}{{ end }}`,
+    );
+  return new Map([...files, ["templates/_missing-dependencies.tpl", definitions.join("\n")]]);
+}

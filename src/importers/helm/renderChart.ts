@@ -24,7 +24,7 @@ import type { RepositoryFiles } from "../repository/project.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { copyChart } from "./chartCopy.js";
 import type { Chart } from "./charts.js";
-import { tolerateMissingValues } from "./lenientTemplates.js";
+import { addMissingHelpers, tolerateMissingValues } from "./lenientTemplates.js";
 import { explainHelmError, type HelmRenderer } from "./renderer.js";
 import { SourceLocator } from "./sourceLocator.js";
 import { createHelmRelease } from "./unmodeledRelease.js";
@@ -72,19 +72,23 @@ export function renderChart(
     releaseName: release,
   };
   const locator = new SourceLocator(chart, valuesFiles, inlineValues, files);
+  const absent = locator.listAbsentDependencies();
+  const serviceNames = new Map(absent.map(({ name }) => [name, nameDependency(release, name, true)]));
   let result = renderer(request);
   if ("helmError" in result) {
     const { source = "", line } = explainHelmError(result.helmError);
-    const lenient = renderer({ ...request, files: tolerateMissingValues(request.files) });
+    const lenient = renderer({
+      ...request,
+      files: addMissingHelpers(tolerateMissingValues(request.files), serviceNames),
+    });
     if ("output" in lenient) {
       notes.omit(
         { file: locator.findTemplate(source).file ?? chart.file, line },
-        `The values of the chart ${release} that are passed only at deployment. It fails here without them, so it was rendered with them empty.`,
+        `The values of the chart ${release} that are passed only at deployment${absent[0] ? ", or that its missing dependencies supply" : ""}. It fails here without them, so it was rendered with them empty.`,
       );
       result = lenient;
     }
   }
-  const absent = locator.listAbsentDependencies();
   const folder = toShellWord(chart.folder, "CHART");
   const command = `helm template ${release} ${folder}${valuesFiles.map((file) => ` -f ${toShellWord(file, "VALUES")}`).join("")}`;
   if ("failure" in result) throw new UnparsableFileError(chart, `cannot be rendered: ${result.failure}`);

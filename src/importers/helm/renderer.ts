@@ -26,7 +26,7 @@ const ERROR_CAUSES: readonly (readonly [pattern: RegExp, cause: string])[] = [
   [/unknown flag/, "Helm 3.16 or later is needed"],
   [/execution error at/, "a template rejects the values, probably because a required one is not set"],
   [/nil pointer evaluating/, "a template reads a value that is not set"],
-  [/no template "|missing in charts\//, "a template or a dependency is missing"],
+  [/no template "|template "[^"]*" not defined|missing in charts\//, "a template or a dependency is missing"],
   [/requires kubeVersion/, "it needs another version of Kubernetes"],
   [/YAML parse error on/, "a template produces invalid YAML"],
   [/parse error at/, "a template has a syntax error"],
