@@ -231,3 +231,97 @@ it("reads a numbered folder for development as that environment", () => {
     importTexts({ "prod/main.tf": DATABASE, "v2-dev1/main.tf": DATABASE.replace("orders", "copy") }).needed,
   ).toEqual(["orders"]);
 });
+
+it("does not take subnets whose count is unknown for one zone", () => {
+  const { codes } = importTexts(`variable "zones" {}
+aws_subnet.private { count = length(var.zones) }
+aws_lb.front { load_balancer_type = "network"; subnets = aws_subnet.private[*].id }
+${writeEcsTask("web", {}, "network_configuration { subnets = aws_subnet.private[*].id; }")}`);
+  expect(codes).toEqual([]);
+});
+
+it("reports a network load balancer with one subnet mapping", () => {
+  const text = `aws_subnet.a { }
+aws_lb.front { load_balancer_type = "network"; subnet_mapping { subnet_id = aws_subnet.a.id; } }`;
+  expect(importTexts(text).codes).toEqual(["one-zone"]);
+});
+
+it("needs one origin of an origin group, and no error page", () => {
+  const names = ["main", "fallback", "error_page"];
+  const origins = names.map(
+    (name) => `origin { origin_id = "${name}"; domain_name = aws_s3_bucket.${name}.bucket_domain_name; }`,
+  );
+  const { edges } = importTexts(`${names.map((name) => `aws_s3_bucket.${name} { }\n`).join("")}
+aws_cloudfront_distribution.cdn { ${origins.join("; ")}; origin_group { member { origin_id = "main"; }; member { origin_id = "fallback"; }; } }`);
+  expect(edges).toEqual(["cdn -> main|fallback"]);
+});
+
+describe("services behind one load balancer", () => {
+  const join = (group: string): string => `load_balancer { target_group_arn = aws_lb_target_group.${group}.arn; }`;
+
+  it.each([
+    ["API_URL", ["web -> backend"]],
+    ["SHARE_URL", []],
+  ])("call each other through it if %s names an API", (key, calls) => {
+    const { edges } = importTexts(`${writeEcsService("web", { [key]: "aws_lb.web_lb.dns_name" })}
+aws_lb_target_group.backend { }
+aws_lb_listener.backend { load_balancer_arn = aws_lb.web_lb.arn; default_action { target_group_arn = aws_lb_target_group.backend.arn; } }
+${writeEcsTask("backend", {}, join("backend"))}`);
+    expect(edges.filter((edge) => !edge.startsWith("web_lb"))).toEqual(calls);
+  });
+
+  it("are each other's redundancy if they share a target group", () => {
+    const single = (text: string): string => text.replaceAll("desired_count = 2", "desired_count = 1");
+    expect(importTexts(single(writeEcsService("web"))).codes).toEqual(["single-replica"]);
+    expect(importTexts(single(writeEcsService("web") + writeEcsTask("copy", {}, join("web")))).codes).toEqual([]);
+  });
+});
+
+it("takes web analytics for optional, and cites a store's host rather than its port", () => {
+  const variables = {
+    DB_PORT: "aws_db_instance.orders.port",
+    DB_HOST: "aws_db_instance.orders.address",
+    MATOMO_URL: "aws_lb.stats_lb.dns_name",
+  };
+  const { edges, find } = importTexts(DATABASE + writeEcsService("web", variables) + writeEcsService("stats"));
+  expect(edges).toContain("web ~> stats_lb");
+  expect(find("web").dependsOn).toContainEqual(expect.objectContaining({ origin: "DB_HOST" }));
+});
+
+it("does not give every service on shared machines the stores that those may reach", () => {
+  const importWith = (names: string[]) =>
+    importTexts(`aws_security_group.hosts { }
+aws_security_group.db { ingress { from_port = 5432; to_port = 5432; security_groups = [aws_security_group.hosts.id]; } }
+${DATABASE.replace(" }", "; vpc_security_group_ids = [aws_security_group.db.id] }")}
+aws_instance.host { user_data = "ECS_CLUSTER=main"; vpc_security_group_ids = [aws_security_group.hosts.id] }
+${names.map((name) => `aws_ecs_service.${name} { desired_count = 2 }\n`).join("")}`)
+      .find("host")
+      .dependsOn!.filter(({ origin }) => origin.endsWith("lets it connect"));
+  expect(importWith(["a", "b"])).toHaveLength(1);
+  expect(importWith(["a", "b", "c", "d"])).toEqual([]);
+});
+
+it("runs a service with a placement strategy on EC2", () => {
+  const text = 'aws_ecs_service.web { desired_count = 2; ordered_placement_strategy { type = "spread"; } }';
+  expect(importTexts(text).find("web").summary).toContain("ECS on EC2");
+});
+
+it("follows the policies that the module for ECS services attaches", () => {
+  const { edges } = importTexts(`aws_dynamodb_table.sessions { }\naws_dynamodb_table.other { }
+aws_iam_policy.task { policy = aws_dynamodb_table.sessions.arn }
+${writeModule("web", "terraform-aws-modules/ecs/aws//modules/service", "tasks_iam_role_policies = {task = aws_iam_policy.task.arn}")}`);
+  expect(edges).toEqual(["web -> sessions"]);
+});
+
+it("does not mix production with a folder that names two stages", () => {
+  const { needed } = importTexts({
+    "envs/eu-prod/main.tf": DATABASE,
+    "envs/eu-prod-to-staging/main.tf": DATABASE.replace("orders", "copy"),
+  });
+  expect(needed).toEqual(["orders"]);
+});
+
+it("says that it found no database for a function", async () => {
+  const folder = writeRepository({ "main.tf": 'resource "aws_lambda_function" "api" {}' });
+  expect((await checkAsJson(folder)).review.endToEnd.lacksDatabase).toBe(true);
+});

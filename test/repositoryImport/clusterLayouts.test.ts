@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { writeApp, writeEnv, writeIngress, writeObject } from "../importers/graphHelpers.js";
+import { checkAsJson, writeRepository } from "./repositoryHelpers.js";
 import { importTexts } from "./systemHelpers.js";
 
 const importManifests = (...texts: string[]) => importTexts({ "app.yaml": texts.join("") });
@@ -153,4 +154,47 @@ it.each([
 ])("heeds %j in the advice for a single pod", (line, change) => {
   const { find } = importManifests(writeWeb().replace("  template:", `  ${line}\n  template:`));
   expect(find("web").findings![0]!.change).toMatch(change);
+});
+
+it("takes no blockchain address for a host", () => {
+  const container = writeEnv({ TOKEN_ADDRESS: `0x${"1a".repeat(20)}`, MINT_ADDRESS: "9LzC".repeat(11) });
+  expect(importManifests(writeWeb({ container })).unknown).toEqual([]);
+});
+
+it("takes no route to metrics for an entry point", () => {
+  expect(importManifests(writeWeb(), writeApp("queue-metrics"), writeIngress("queue-metrics")).entries).toEqual([
+    "web",
+  ]);
+});
+
+it("counts an admin service that has a database of its own", () => {
+  const writeWithStore = (name: string, store: string): string =>
+    writeApp(name, { container: writeEnv({ DB_HOST: store }) }) + writeIngress(name);
+  const stores = ["one", "two"].map((name) => writeApp(name, { image: "postgres" })).join("");
+  const listEntries = (store: string) =>
+    importManifests(stores, writeWithStore("web", "one"), writeWithStore("admin", store)).entries;
+  expect([listEntries("one"), listEntries("two")]).toEqual([["web"], ["admin", "web"]]);
+});
+
+it("names a database of an unknown operator that nothing is seen to use", async () => {
+  const store = writeObject("MongoDB", "mongo", "spec: {members: 3}").replace("v1", "mongodb.com/v1");
+  const review = async (names: string[]) => {
+    const text = store + names.map((name) => writeApp(name) + writeIngress(name)).join("");
+    return (await checkAsJson(writeRepository({ "app.yaml": text }))).review.endToEnd;
+  };
+  expect((await review(["web"])).unmodeled).toMatchObject([{ name: "mongo" }]);
+  expect((await review(["a", "b", "c", "d"])).gaps).toMatchObject([{ names: ["mongo"] }]);
+});
+
+it("skips a file that git-crypt has encrypted, without a warning", () => {
+  const { system, skipped } = importTexts({ "app.yaml": writeWeb(), "secrets.yaml": "\0GITCRYPT\0\u0001abc" });
+  expect({ skipped, unreadable: system.repository.unreadable }).toEqual({ skipped: ["secrets.yaml"], unreadable: [] });
+});
+
+it("links a container to the database whose socket it mounts", () => {
+  const volumes = ["socket:/var/run/mysqld/"];
+  const services = { web: { image: "shop", ports: ["80:80"], volumes }, db: { image: "mariadb", volumes } };
+  expect(importTexts({ "compose.yaml": { services } }).find("web").dependsOn).toContainEqual(
+    expect.objectContaining({ name: "db", origin: "a volume with its socket" }),
+  );
 });

@@ -3,7 +3,7 @@ import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { setYamlPath } from "../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, maxBy } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
-import { getFileName, getFolder, joinPath } from "../repository/paths.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath, joinPath } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { dropAlternativeStacks } from "./alternatives.js";
 import { toText } from "./intrinsicFunctions.js";
@@ -48,7 +48,9 @@ export function linkStacks(templates: readonly Template[], notes: ImportDiagnost
   const sameName = groupBy(templates, ({ file }) => getStackName(file));
   const candidates = templates.map((template) => {
     const name = getStackName(template.file);
-    return new Stack(sameName.get(name)!.length > 1 ? template.file : name, template, links);
+    const namesakes = sameName.get(name)!.map(({ file }) => file);
+    const path = getRelativePath(findTopFolder(namesakes.sort()), template.file);
+    return new Stack(namesakes.length > 1 ? path : name, template, links);
   });
   const nested = new Set(
     candidates.flatMap((stack) =>

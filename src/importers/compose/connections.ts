@@ -87,6 +87,12 @@ const listUnreadRoutes = ({ get, configFiles }: ComposeContainer): ImportEvidenc
     .filter(({ path }) => !configFiles.some(({ file }) => `${file}/`.startsWith(`${path}/`)))
     .map(({ path, at }) => ({ at, origin: `its routes in ${getFileName(path)}, which hasim did not read` }));
 
+/** Lists the volumes that a service mounts where a database keeps its Unix socket. */
+const listSockets = ({ members }: ComposeReplicaGroup): YamlConfigNode[] =>
+  members[0]
+    .get("volumes")
+    .entries.filter(({ key, text }) => text && /^(?:\/var)?\/run\/(?:mysqld|postgresql|redis)\/?$/.test(key));
+
 function describeProgram({ get, configFiles }: ComposeContainer): ImportedService["program"] {
   const sources = get("env_file").items.map(({ text = "" }) => text);
   const build = get("build").entries.flatMap(({ text }) => text ?? []);
@@ -124,6 +130,12 @@ export function connectComposeGroups(
   const lines = groupBy(
     containers.flatMap(({ environment }) => [...environment.values()]),
     ({ key, at }) => `${at.file}:${at.line} ${key}`,
+  );
+
+  const socketOwners = new Map(
+    groups
+      .filter(({ members }) => members[0].software.product)
+      .flatMap((group) => listSockets(group).map(({ text }) => [text, group])),
   );
 
   const findCallee = ({ host = "" }: CalledAddress) => byHost.get(host.replace(/^tasks\./, ""));
@@ -186,6 +198,10 @@ export function connectComposeGroups(
           !isOnlyStartOrder(edge, needed)
           ? [{ ...edge, name: getName(needed) }]
           : [];
+      }),
+      listSockets(group).flatMap(({ text, at }) => {
+        const store = socketOwners.get(text);
+        return store && store !== group ? { name: getName(store), at, origin: "a volume with its socket" } : [];
       }),
       route && proxy && { name: getName(proxy), kind: "proxy", at: route.at, origin: route.origin },
     );

@@ -36,6 +36,9 @@ const TELEMETRY_OR_MAIL =
   prometheus pushgateway apm datadog dd newrelic loki logstash fluentd? syslog logging collector smtps? e?mail mailer`);
 const TELEMETRY_OR_MAIL_PORTS = [25, 465, 587, 1025, 4317, 4318, 6831, 8125, 8126, 9411, 14250, 14268];
 
+/** An "address" that is a hash or a blockchain's account. */
+const IDENTIFIER = /^(?:0x[a-f\d]+|[a-z\d]{32,})$/;
+
 /** The Kubernetes API, and what a cloud or container runtime provides on every machine. */
 const PLATFORM_HOST = /^(?:kubernetes(?:\.default(?:\.svc.*)?)?|kube-dns\..*|metadata\.google\.internal|169\.254\..*)$/;
 
@@ -94,6 +97,7 @@ function classifyEndpoint(
   origin: string,
 ): CalledAddress[] {
   if (host !== undefined && (isLoopbackOrWildcardHost(host) || PLATFORM_HOST.test(host))) return [];
+  if (scheme === undefined && IDENTIFIER.test(host ?? "")) return [];
   const [byScheme, byKey] = [findStoreKind(scheme), findStoreKind(key)];
   if (OTHER_VALUE_KEY.test(key) && scheme === undefined) return [];
   const isAddressKey = ADDRESS_KEY.test(key);

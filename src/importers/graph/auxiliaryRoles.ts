@@ -8,6 +8,9 @@ interface RoleClues {
   readonly namespace?: string | undefined;
 }
 
+/** Products to which browsers report page views. */
+export const ANALYTICS = anyWord("matomo plausible umami posthog");
+
 /** Products, recognized in the name of a workload or its image. The first match wins. */
 const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
   [
@@ -44,11 +47,13 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
       "^config$ config-?server eureka(?:server)? discovery-?server service-?(?:registry|discovery) naming-?server",
     ),
   ],
+  ["web analytics", ANALYTICS],
+  ["a certificate tool", anyWord("certbot acme-companion")],
   ["a test mail server", anyWord("mailhog mailpit maildev mailcatcher smtp4dev inbucket")],
   [
     "a deployment tool",
     anyWord(
-      `argo-?cd argo-rollouts fluxcd flagger jenkins tekton-(?:pipelines?|triggers|dashboard|chains|results|events) gitlab-runner actions-runner watchtower renovate atlantis
+      `argo-?cd argo-(?:rollouts|server) fluxcd flagger jenkins tekton-(?:pipelines?|triggers|dashboard|chains|results|events) gitlab-runner actions-runner watchtower renovate atlantis
       ^(?:docker|container)-registry$`,
     ),
   ],
@@ -57,7 +62,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
   ["a bastion host", anyWord("bastion jump-?(?:host|box)")],
   [
     "an operator or controller",
-    anyWord(`operator$ operator-controller controller-manager cert-manager certbot external-dns external-secrets sealed-secrets
+    anyWord(`operator$ operator-controller controller-manager cert-manager external-dns external-secrets sealed-secrets
       cluster-autoscaler karpenter keda reloader descheduler kyverno opa-gatekeeper chaos-mesh cloudnative-pg cnpg-controller
       load-balancer-controller csi provisioner$ metallb istiod admission default-?(?:http-)?backend`),
   ],

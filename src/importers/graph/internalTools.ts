@@ -1,4 +1,5 @@
 import {
+  getStoreKind,
   isApplication,
   isInfrastructure,
   isWorker,
@@ -25,10 +26,20 @@ export function addRoleOfInternalTools(services: readonly Service[]): Service[] 
   const isPublished = ({ name, exposedBy }: Service): boolean => exposedBy !== undefined || routed.has(name);
   const others = serving.filter((service) => isApplication(service) && !isNamedAsTool(service));
   const called = new Set(others.flatMap(listCalledServices));
+  // An admin interface works on the application's data. One with a database of its own is an application.
+  const databases = new Set(services.filter((one) => getStoreKind(one)?.family === "database").map(({ name }) => name));
+  const hasOwnDatabase = (service: Service): boolean => {
+    const published = others
+      .filter((other) => isPublished(other) || called.has(other.name))
+      .flatMap(listCalledServices);
+    const own = listCalledServices(service).filter((name) => databases.has(name));
+    return published.length > 0 && own.some((name) => !published.includes(name));
+  };
   const tools = new Set(
     serving
       .filter((service) => isApplication(service) || service.stub?.isUnmodeled)
       .filter((service) => isNamedAsTool(service) && isPublished(service) && !called.has(service.name))
+      .filter((service) => !/admin/.test(service.name) || !hasOwnDatabase(service))
       .map(({ name }) => name),
   );
   // If most of what is published has such a name, that is what the application is called.

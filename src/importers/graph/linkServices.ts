@@ -160,7 +160,7 @@ function addRoleOfSideFeatures(services: readonly Service[]): Service[] {
 function keepRolesIfNotAlone(services: readonly Service[]): readonly Service[] {
   const modeled = services.filter((service) => !service.stub?.isUnmodeled && !isInfrastructure(service));
   const tools = modeled.filter(
-    ({ name, auxiliaryRole }) => /monitoring|logging/.test(auxiliaryRole ?? "") && !/exporter/.test(name),
+    ({ name, auxiliaryRole }) => /monitoring|logging|analytics/.test(auxiliaryRole ?? "") && !/exporter/.test(name),
   );
   const usedByTools = new Set(tools.flatMap(listCalledServices));
   const isPartOfTools = (service: Service) =>

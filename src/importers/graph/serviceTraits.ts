@@ -56,6 +56,10 @@ export const runsOnContainerService = (service: ImportedService): boolean =>
   /aws-ecs|cloud-run|container-apps/.test(getManagedName(service));
 
 const MANAGED_COMPUTE = /lambda|aws-ecs|cloud-run|functions|app-service|container-apps|-pods/;
+
+/** Whether a cloud provider runs a service's containers or functions. */
+export const runsManagedCode = (service: ImportedService): boolean => MANAGED_COMPUTE.test(getManagedName(service));
+
 const INFRASTRUCTURE = /^(?:Docker host|control plane|(?:worker )?nodes)$|\bNAT\b|nat[-_ ]gateway/i;
 
 /** Whether a service only carries others or their traffic: a host, a control plane, a load balancer. */

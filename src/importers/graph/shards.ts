@@ -1,18 +1,18 @@
 import { listNeededServices } from "./entryPoints.js";
-import { listTargets, type ServiceWithConfigFormat } from "./serviceTraits.js";
+import { listTargets, runsOnContainerService, type ServiceWithConfigFormat } from "./serviceTraits.js";
 
 type Service = ServiceWithConfigFormat;
 
-/** Lists the sets of Kubernetes workloads of which a caller needs only one. */
+/** Lists the sets of services of which a caller needs only one. */
 const listAlternatives = (services: readonly Service[]): string[][] =>
   services
-    .filter(({ format, auxiliaryRole }) => format === "Kubernetes" && !auxiliaryRole)
+    .filter(({ format, auxiliaryRole }) => /Kubernetes|Terraform/.test(format) && !auxiliaryRole)
     .flatMap(({ dependsOn = [] }) => dependsOn.filter(({ fallbacks }) => fallbacks?.[0]).map(listTargets));
 
 /** Maps the name of each shard to the workload that takes its requests: `shard-0` to `shard-0-web`. */
 export function findShardFronts(services: readonly Service[]): Map<string, string> {
   const fronts = new Map<string, string>();
-  for (const names of listAlternatives(services)) {
+  for (const names of listAlternatives(services.filter(({ format }) => format === "Kubernetes"))) {
     const words = names.map((name) => name.split("-"));
     const common = words[0]!.findIndex((_, i) => words.some((other) => other.at(-1 - i) !== words[0]!.at(-1 - i)));
     if (common > 0 && words.every(({ length }) => length > common))
@@ -37,7 +37,10 @@ export function dropFindingsOfCopies(services: readonly Service[], entryPoints: 
   }));
   const critical = listNeededServices(direct, [...entryPoints, ...shared]);
   return services.map((service) =>
-    covered.has(service.name) && !critical.has(service.name) && service.format === "Kubernetes" && !service.engine
+    covered.has(service.name) &&
+    !critical.has(service.name) &&
+    (service.format === "Kubernetes" || runsOnContainerService(service)) &&
+    !service.engine
       ? { ...service, findings: service.findings?.filter(({ code }) => !/^(?:single-replica|one-zone)$/.test(code)) }
       : service,
   );

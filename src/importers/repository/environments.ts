@@ -159,7 +159,7 @@ export function selectEnvironment(
   const live = requested ? undefined : findGitOpsEnvironment(deployables);
   if (live) return select(live, "Argo CD or Flux deploys it");
   const wanted = normalizeName(requested?.name ?? PRODUCTION);
-  const matches = names.filter((name) => isPartOf(wanted, name));
+  const matches = names.filter((name) => isPartOf(wanted, name) && (name === wanted || listStages(name).length < 2));
   // A file for "prod" also applies to "prod-eu", so the most specific names are the candidates.
   const [match, ...rivals] =
     matches.includes(wanted) && !hasOwnVariants(deployables, wanted, matches)
@@ -215,6 +215,9 @@ function findGitOpsEnvironment(deployables: readonly Deployable[]): string | und
   return names.find((name) => names.every((other) => isPartOf(name, other)));
 }
 
+/** Lists the usual environments in a name. One with several, such as `prod-to-staging`, belongs to none of them. */
+const listStages = (name: string): string[] => name.split("-").filter((word) => /^(?:prod|staging)$/.test(word));
+
 /** Whether all words of one name are in another: `prod` is part of `prod-eu`. */
 const isPartOf = (part: string, whole: string): boolean =>
   part.split("-").every((word) => whole.split("-").includes(word));
@@ -248,7 +251,10 @@ function isMostlyShared(deployables: readonly Deployable[]): boolean {
  * applies.
  */
 export function filterByEnvironment<T extends Deployable>(deployables: readonly T[], name: string | undefined): T[] {
-  const applicable = deployables.filter(({ environment }) => !environment || isPartOf(environment, name ?? ""));
+  const applicable = deployables.filter(
+    ({ environment }) =>
+      !environment || environment === name || (isPartOf(environment, name ?? "") && listStages(name!).length < 2),
+  );
   const rank = ({ environment }: T): number => environment?.split("-").length ?? 0;
   const groups = groupBy(applicable, ({ format, origin }) => `${format} ${origin}`);
   return applicable.filter((item) => {

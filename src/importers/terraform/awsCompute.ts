@@ -142,7 +142,11 @@ function readEcsService(
   const count = minimum?.value ? minimum : readNodeCount(values.get("desired_count"));
   const provider = getAttribute(values, "capacity_provider_strategy", "capacity_provider").text;
   const launchType = provider ?? listKnownNames(values.get("launch_type"))[0];
-  const isFargate = launchType?.startsWith("FARGATE") ?? !mustRunOnInstances(task, inventory);
+  // Fargate accepts none of these.
+  const isPlaced = ["iam_role", "placement_strategy", "ordered_placement_strategy"].some(
+    (key) => values.get(key).text || values.get(key).items[0],
+  );
+  const isFargate = launchType?.startsWith("FARGATE") ?? !(isPlaced || mustRunOnInstances(task, inventory));
   const zones = findSubnetZones(inventory, resource, "network_configuration", "subnets");
   // CPU units and MiB, or "1 vCPU" and "2 GB".
   const readAmount = (key: string, { text = "" } = task!.values.get(key)): number =>

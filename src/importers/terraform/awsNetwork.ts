@@ -11,12 +11,16 @@ import { dropUnknown, explainUnknownAttribute, formatLocalName, getAttribute, li
 import type { TerraformMachineGroup } from "./machineGroup.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";
+import { ONE_INSTANCE_ASSUMED } from "./valueMarkers.js";
 
 const SUBNET = /^aws_(default_)?subnet$/;
 export const AWS_BALANCER = /^aws_(a?lb_target_group|elb)$/;
 
 export const getAwsAvailabilityZones = ({ values }: TerraformResource): string[] =>
   listKnownNames(values.get("availability_zone"));
+
+const hasAssumedCount = ({ assumptions = [] }: TerraformResource): boolean =>
+  assumptions.some((text) => text.includes(ONE_INSTANCE_ASSUMED));
 
 /** Returns the zones of the subnets that an attribute refers to. Each subnet is in one zone. */
 export function findSubnetZones(
@@ -27,6 +31,7 @@ export function findSubnetZones(
   const list = getAttribute(resource.values, ...path);
   if (explainUnknownAttribute(list) !== undefined) return [];
   const subnets = findReferencedResources(inventory, resource, SUBNET, ...path);
+  if (subnets.some(hasAssumedCount)) return [];
   const ids = listStringValues(list);
   const zones = subnets.flatMap(getAwsAvailabilityZones);
   if (zones.length > 0 && zones.length >= Math.max(subnets.length, ids.length)) return zones;
@@ -132,4 +137,22 @@ export function checkSingleNatGateway(
     change: moduleFix ?? "Create a NAT gateway and a route table in each zone.",
     effect: { metric: "downtime", conditions: { domains: confined }, fixed: { domains } },
   };
+}
+
+/** Reports a network load balancer that has only one subnet. */
+export function checkBalancerZones(
+  resource: TerraformResource,
+  inventory: TerraformInventory,
+  name: string,
+): ConfigFinding[] {
+  const { type, values, isData } = resource;
+  if (isData || !/^aws_a?lb$/.test(type) || values.get("load_balancer_type").text !== "network") return [];
+  const list = values.get(values.get("subnet_mapping").items[0] ? "subnet_mapping" : "subnets");
+  const subnets = findReferencedResources(inventory, resource, SUBNET, list.key);
+  const [only, other] = list.items;
+  const isKnown = subnets[0] || (only && dropUnknown(getAttribute(only, "subnet_id")) && dropUnknown(only));
+  if (!only || other || !isKnown || [resource, ...subnets].some(hasAssumedCount)) return [];
+  const text = `${name} has only one subnet, so it is down whenever that zone fails. Its estimate does not include that.`;
+  const change = "Add a subnet in another zone. Targets there get no requests without it.";
+  return [{ code: "one-zone", severity: "warning", at: list.at, text, change }];
 }

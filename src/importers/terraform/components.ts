@@ -11,7 +11,7 @@ import { type ConfigFinding, createUnmodeledService, type ImportedService } from
 import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import { AWS_COMPUTE_TERRAFORM_READERS, scalesOnDemand } from "./awsCompute.js";
 import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
-import { AWS_BALANCER } from "./awsNetwork.js";
+import { AWS_BALANCER, checkBalancerZones } from "./awsNetwork.js";
 import { AZURE_TERRAFORM_READERS } from "./azure.js";
 import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
@@ -313,12 +313,13 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
     isSpot: groups.some(({ isSpot }) => isSpot),
     service: {
       ...service,
-      findings: service.findings?.map((finding) =>
-        nameDecidingDefault(root.inventory, {
-          ...finding,
-          text: finding.text.startsWith(`${address} `) ? name + finding.text.slice(address.length) : finding.text,
-          change: fixes?.[finding.code] ?? finding.change,
-        }),
+      findings: [...(service.findings ?? []), ...checkBalancerZones(resources[0]!, root.inventory, name)].map(
+        (finding) =>
+          nameDecidingDefault(root.inventory, {
+            ...finding,
+            text: finding.text.startsWith(`${address} `) ? name + finding.text.slice(address.length) : finding.text,
+            change: fixes?.[finding.code] ?? finding.change,
+          }),
       ),
       hosts: readNames(["private_ip"]),
       aliases:

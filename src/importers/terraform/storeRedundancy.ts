@@ -2,7 +2,7 @@ import type { ConfigFinding } from "../shared/importedService.js";
 import { formatSettings, getAttribute, readChoice } from "./attributes.js";
 import type { TerraformResource } from "./parseResources.js";
 
-/** Reports a store or load balancer whose settings show that it is not redundant, although its figure, if it has one, does not. */
+/** Reports a store whose settings show that it is not redundant, although its figure, if it has one, does not. */
 export function checkStoreRedundancy(resource: TerraformResource, name: string): ConfigFinding[] {
   const { type, values, isData } = resource;
   if (isData) return [];
@@ -34,13 +34,6 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
       return /^(?:BASIC_(?:HDD|SSD)|STANDARD|PREMIUM|ZONAL|HIGH_SCALE_SSD)$/.test(text)
         ? report("zonal-storage", at, `is in the tier ${text}, ${oneZone}`, { tier: "REGIONAL" })
         : [];
-    }
-    case "aws_lb": {
-      const [{ items, at }, mappings] = [values.get("subnets"), values.get("subnet_mapping")];
-      if (values.get("load_balancer_type").text !== "network" || items.length + mappings.items.length !== 1) return [];
-      const text = `${name} has only one subnet, ${oneZone} Its estimate does not include that.`;
-      const change = "Add a subnet in another zone. Targets there get no requests without it.";
-      return [{ code: "one-zone", severity: "warning", at: items[0] ? at : mappings.at, text, change }];
     }
     case "aws_mq_broker": {
       const { value, at } = readChoice(values.get("deployment_mode"), "SINGLE_INSTANCE");

@@ -3,6 +3,9 @@
  * pass through interpolation, `jsonencode` and modules: `postgres://⟦aws_db_instance.main|address⟧/shop`.
  */
 
+/** Part of the assumption about a block whose `count` or `for_each` is unknown. */
+export const ONE_INSTANCE_ASSUMED = "is assumed to have one instance";
+
 const stripDelimiters = (text: string): string => text.replace(/[⟦⟧|]/g, "");
 
 /** Writes the marker for a computed attribute of a resource instance or data source, given by its full address. */

@@ -1,5 +1,5 @@
 import { listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
-import { getManagedName, listCalledServices } from "../../importers/graph/serviceTraits.js";
+import { getManagedName, getStoreKind, listCalledServices } from "../../importers/graph/serviceTraits.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
 import { UNLISTED_INGRESS } from "../../importers/kustomize/findRoots.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
@@ -12,6 +12,9 @@ import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 
 type Gap = EndToEndReview["gaps"][number];
 
+const isDatabase = (service: ImportedService): boolean =>
+  getStoreKind({ format: "Terraform", ...service })?.family === "database";
+
 /** Lists the services that neither an entry point nor background work uses, even optionally. Tools do not count. */
 function listUnreached({ services, unmodeled, entryPoints, backgroundWork }: ImportedSystem): ImportedService[] {
   const byName = new Map([...services, ...unmodeled].map((service) => [service.name, service]));
@@ -21,7 +24,9 @@ function listUnreached({ services, unmodeled, entryPoints, backgroundWork }: Imp
   ]);
   for (const service of reached)
     for (const name of byName.has(service) ? listCalledServices(byName.get(service)!) : []) reached.add(name);
-  return services.filter(({ name, auxiliaryRole }) => !reached.has(name) && !auxiliaryRole);
+  return [...services, ...unmodeled.filter(isDatabase)].filter(
+    ({ name, auxiliaryRole }) => !reached.has(name) && !auxiliaryRole,
+  );
 }
 
 /**
@@ -66,7 +71,9 @@ export function listReadingGaps(
     ),
     describe(
       "hasim found no path from an entry point to",
-      getNames(unreached.filter((one) => isMostlyUnreached || (isStore(one) && hasNoRedundancy(one)))),
+      getNames(
+        unreached.filter((one) => isMostlyUnreached || one.stub?.isUnmodeled || (isStore(one) && hasNoRedundancy(one))),
+      ),
     ),
   );
 }

@@ -5,7 +5,7 @@ import {
   listNeededUnmodeledServices,
   listServicesThatUsersNeed,
 } from "../../importers/graph/modeledSystem.js";
-import { getStoreKind, listCalledServices } from "../../importers/graph/serviceTraits.js";
+import { getStoreKind, listCalledServices, runsManagedCode } from "../../importers/graph/serviceTraits.js";
 import { findStoreKind } from "../../importers/graph/storeKinds.js";
 import type { ImportedSystem } from "../../importers/importSystem.js";
 import { listImportedPools } from "../../importers/pooledServices.js";
@@ -106,7 +106,7 @@ export function reviewEndToEnd(
   };
 }
 
-/** Whether containers use no store but search indexes and volumes, or only caches and brokers while some of their settings are unknown. */
+/** Whether containers or functions use no store but search indexes and volumes, or only caches and brokers while some of their settings are unknown. */
 function lacksDatabase({ services, unmodeled }: ImportedSystem, needed: ReadonlySet<string>): boolean {
   const used = [...services, ...unmodeled].filter(({ name }) => needed.has(name));
   const drawn = new Set([...needed, ...used.flatMap(listCalledServices)]);
@@ -119,7 +119,10 @@ function lacksDatabase({ services, unmodeled }: ImportedSystem, needed: Readonly
   const isHidden = used.some(({ otherUses = [] }) =>
     otherUses.some(({ origin }) => origin.startsWith(UNKNOWN_SETTINGS)),
   );
-  return used.some(({ network }) => network) && (isHidden ? !families.includes("database") : families.length === 0);
+  return (
+    used.some((one) => one.network || runsManagedCode(one)) &&
+    (isHidden ? !families.includes("database") : families.length === 0)
+  );
 }
 
 /** The findings which say that one failure takes a service down. */

@@ -219,6 +219,7 @@ export function connectKubernetesServices(
       dependsOn: [...(service.dependsOn ?? []), ...edges],
       exposedBy: service.exposedBy ?? (exposure && { at: exposure.at, origin: exposure.origin }) ?? values?.exposedBy,
       auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole({ name: service.name, namespace }),
+      network: service.network ?? (service.engine && manifest && `namespace ${namespace ?? "default"}`),
     };
   });
 }
@@ -289,7 +290,10 @@ function findExposures(
   });
   const published = manifests
     .filter(
-      (manifest) => isService(manifest) && /^(?:LoadBalancer|NodePort)$/.test(manifest.spec.get("type").text ?? ""),
+      (manifest) =>
+        isService(manifest) &&
+        !isOnlyForMetrics(manifest) &&
+        /^(?:LoadBalancer|NodePort)$/.test(manifest.spec.get("type").text ?? ""),
     )
     .map((service) => {
       const { text, at } = service.spec.get("type");
@@ -298,7 +302,8 @@ function findExposures(
     });
   const exposures = new Map<string, Exposure>();
   for (const { name, ...exposure } of [...routed.sort(byOrigin), ...published.sort(byOrigin)])
-    if (name !== undefined && !exposures.has(name)) exposures.set(name, exposure);
+    if (name !== undefined && !exposures.has(name) && !/(?:^|[ -])metrics$/.test(exposure.origin))
+      exposures.set(name, exposure);
   return exposures;
 }
 

@@ -30,6 +30,7 @@ import {
   ACCESS_HOST,
   admitsOnlyAdmins,
   DEAD_LETTER_QUEUE,
+  ERROR_PAGE,
   endsItself,
   findAuxiliaryRole,
   findExposure,
@@ -84,7 +85,7 @@ export function connectComponents(
     if (!isRouted(component) && endsItself(component, graph)) return ONE_OFF;
     if (!isRouted(component) && readsTableStream(component, graph)) return "a stream consumer";
     const isServed = edges.listCallers(component).some((from) => from.kind === "front" && !findAuxiliaryRole(from));
-    if (component.kind === "storage" && isServed) return undefined;
+    if (component.kind === "storage" && isServed && findAuxiliaryRole(component) !== ERROR_PAGE) return undefined;
     const isAccessHost = edges.listCallers(component).length === 0 && admitsOnlyAdmins(component, rules.get(component));
     const hasWork = edges.listFrom(component).some(({ isSoft }) => !isSoft);
     return (
@@ -106,7 +107,7 @@ export function connectComponents(
   const isServing = (component: CloudComponent): boolean => !roles.has(component);
   addSecretStoreEdges(own.filter(isServing), graph, edges);
   const hosted = findContainerHosts(own, graph);
-  const hosts = new Set(hosted.map(({ edge }) => edge.to));
+  const hosts = groupBy(hosted, ({ edge }) => edge.to);
   addAdmittedEdges(rules, isServing, hosts, graph, edges);
   addPermittedEdges(own.filter(isServing), graph, edges);
   addGrantedDatabases(own.filter(isServing), graph, edges);

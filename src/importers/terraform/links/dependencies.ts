@@ -1,8 +1,10 @@
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
+import { ANALYTICS } from "../../graph/auxiliaryRoles.js";
 import { MOUNTS } from "../../graph/serviceTraits.js";
 import { findStoreKind } from "../../graph/storeKinds.js";
-import { anyWord, toWords } from "../../graph/words.js";
+import { anyWord, listDistinctiveWords, toWords } from "../../graph/words.js";
 import type { ImportEvidence } from "../../shared/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
@@ -22,6 +24,8 @@ export interface ComponentEdge extends ImportEvidence {
   readonly isSoft?: boolean;
   /** Set if a variable of the caller leads to the target. */
   readonly isVariable?: boolean;
+  /** The first label of the host name that the caller uses. */
+  readonly hostLabel?: string | undefined;
   /** Edges with the same pool lead to interchangeable services. */
   readonly pool?: unknown;
 }
@@ -98,8 +102,30 @@ export function addReferencedEdges(
   // Two sites that know each other's public address link to each other.
   for (const [from, found] of configured)
     for (const edge of found)
-      if (!isPublicFront(edge.to) || !served.get(edge.to)!.some((other) => namesFrontOf(other, from)))
+      if (served.get(edge.to)?.includes(from)) addSiblingEdge(from, edge, edges);
+      else if (!isPublicFront(edge.to) || !served.get(edge.to)!.some((other) => namesFrontOf(other, from)))
         edges.add(from, edge);
+}
+
+const API_KEY = anyWord("api back-?end graphql");
+
+/** An API's address at the caller's own load balancer means the other target there that the address is named after. */
+function addSiblingEdge(from: CloudComponent, edge: ComponentEdge, edges: Dependencies): void {
+  if (!API_KEY.test(toWords(edge.origin))) return;
+  const own = listDistinctiveWords(from.service.name);
+  const siblings = edges.listFrom(edge.to).filter(({ to }) => to !== from && to.kind === "application");
+  const findNamed = (clue: string): ComponentEdge[] =>
+    siblings.filter(({ to }) =>
+      listDistinctiveWords(to.service.name).some(
+        (word) => !own.includes(word) && listDistinctiveWords(clue).includes(word),
+      ),
+    );
+  const isApi = own.some((word) => API_KEY.test(word));
+  const [sibling, other] =
+    [edge.hostLabel ?? "", isApi ? "" : `${edge.origin} api backend`].map(findNamed).find(({ length }) => length > 0) ??
+    [];
+  if (sibling && !other)
+    edges.add(from, { ...edge, to: sibling.to, origin: `${edge.origin}, through their load balancer` });
 }
 
 const isPublicFront = ({ kind, resources }: CloudComponent): boolean =>
@@ -130,10 +156,20 @@ function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
     const isExpress = ["type", "state_machine_type"].some((key) => workflow.values.get(key).text === "EXPRESS");
     return { to, at: links.at(-1)!.at, origin: `a step of ${formatLocalName(workflow)}`, isSoft: !isExpress };
   }
+  const group = findOriginGroup(links[0]!);
+  if (group) return { to, at: links[0]!.at, origin: "origin group", pool: group };
   const pool = links.findLast(({ from }) => isBackendPool(from))?.from;
   const link = pool ? links.at(-1)! : links[0]!;
   const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : describeRoute(link);
   return { to, at: link.at, origin, pool, isSoft: hasNoWeight(links[0]!) };
+}
+
+/** Finds the group of CloudFront origins, of which one is enough, that a link's origin is in. */
+function findOriginGroup({ from: { values }, path }: ResourceLink): YamlConfigNode | undefined {
+  const id = path[0] === "origin" && values.get("origin").items[Number(path[1])]?.get("origin_id").text;
+  return values
+    .get("origin_group")
+    .items.find((group) => group.get("member").items.some((one) => one.get("origin_id").text === id));
 }
 
 /** Whether a listener forwards none of its requests along a link, as to the idle half of a blue-green deployment. */
@@ -161,8 +197,11 @@ function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
     to,
     at,
     origin: path.includes("volume") && !isVariable ? `${MOUNTS} it as a volume` : origin,
-    isSoft: to.kind === "topic" || isReadAtBoot,
+    isSoft: to.kind === "topic" || isReadAtBoot || ANALYTICS.test(toWords(key)),
     isVariable: links.some((link) => link.isVariable),
+    hostLabel: links.flatMap(
+      ({ to }) => (to.type === "aws_route53_record" && to.values.get("name").text?.split(".")[0]) || [],
+    )[0],
   };
 }
 
@@ -179,17 +218,20 @@ export const isSecondaryStorage = (from: CloudComponent, edge: ComponentEdge, ed
   isObjectStorage(edge.to) &&
   edges.listFrom(from).some(({ to, isSoft }) => !isSoft && (to.kind === "database" || to.kind === "cache"));
 
+const MAX_SERVICES_OF_ONE_APPLICATION = 3;
+
 /**
  * Adds the edges that security groups allow. Where several services share the group that is admitted, and references
  * show which of them use the target, the others are not linked. None is linked if references show that they use another
  * store of the same kind in the target's group, because that explains the rule. Nor is a container whose environment
  * has no setting for the store.
- * @param hosts the machines that run containers. Only a load balancer's access to them is a dependency.
+ * @param hosts the services on each machine that runs containers. Only a load balancer's access to such a machine is a
+ * dependency. What it may reach itself says little if it runs many services.
  */
 export function addAdmittedEdges(
   rules: ReadonlyMap<CloudComponent, readonly IngressRule[]>,
   isServing: (component: CloudComponent) => boolean,
-  hosts: ReadonlySet<CloudComponent>,
+  hosts: ReadonlyMap<CloudComponent, readonly unknown[]>,
   graph: ServiceGraph,
   edges: Dependencies,
 ): void {
@@ -211,6 +253,7 @@ export function addAdmittedEdges(
         .filter((admitted) => !admitted.some((from) => isServing(from) && edges.has(from, to)))
         .flatMap((admitted) => admitted.filter((from) => admitted.length < 2 || !lacksSettingFor(from, to, graph)))
         .filter((from) => callsOthers(from.kind) && isServing(from) && (from.kind === "front" || !hosts.has(to)))
+        .filter((from) => (hosts.get(from)?.length ?? 0) <= MAX_SERVICES_OF_ONE_APPLICATION)
         .filter((from) => from.kind !== "front" || (callsOthers(to.kind) && edges.listFrom(from).length === 0))
         .map((from) => ({ from, edge }));
     }),

@@ -100,6 +100,10 @@ function pickNearest(namesakes: readonly TerraformResource[], from: TerraformRes
   return maxBy([...byShared], ([shared]) => shared)[1];
 }
 
+/** Of several variables that refer to one resource, DB_HOST is better evidence than DB_PORT. */
+const holdsAddress = ({ isVariable, key }: ResourceLink): boolean =>
+  isVariable && /host|ur[il]|endpoint|addr/i.test(key);
+
 /** Finds the references between the resources of a system: by address, by id, by name and through remote state. */
 export class ResourceLinks {
   private readonly inventories = new Map<TerraformResource, TerraformInventory>();
@@ -173,7 +177,7 @@ export class ResourceLinks {
             : uses.get(`${link.path.join()} ${link.to.address}`);
         return { ...link, at: use ?? link.at };
       });
-      return [...located, ...declared.filter(({ path, to }) => !seen.has(`${path[0]} ${to.address}`))]
+      const links = [...located, ...declared.filter(({ path, to }) => !seen.has(`${path[0]} ${to.address}`))]
         .map(({ path, key, isVariable, at, to }) => ({
           from,
           to: this.resolveDataSource(to),
@@ -184,6 +188,9 @@ export class ResourceLinks {
         }))
         .filter(({ to }) => to !== from)
         .sort((a, b) => Number(b.isVariable) - Number(a.isVariable));
+      return [...groupBy(links, ({ to }) => to).values()].flatMap((same) =>
+        same.sort((a, b) => Number(holdsAddress(b)) - Number(holdsAddress(a))),
+      );
     });
   }
 

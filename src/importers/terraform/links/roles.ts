@@ -14,6 +14,7 @@ import type { IngressRule } from "./securityGroups.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
 export const ACCESS_HOST = "a bastion or VPN host";
+export const ERROR_PAGE = "a maintenance page";
 export const ONE_OFF = "a one-off task";
 export const DEAD_LETTER_QUEUE = "a dead-letter queue";
 
@@ -27,7 +28,7 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
     ),
   ],
   [ONE_OFF, ["application"], /(?:^|-)(?:installer|initiali[sz](?:er|ation)|migrat(?:e|or|ions?)|seeder)-?$/],
-  ["a maintenance page", ["front", "storage"], anyWord("maintenance")],
+  [ERROR_PAGE, ["front", "storage"], anyWord("maintenance error-?pages?")],
   ["not production", ["application", "front"], anyWord("p?review-apps? pr-previews?")],
   ["a NAT instance", ["application"], anyWord("nat")],
   [
@@ -117,7 +118,14 @@ export function findNonProductionCopies(
       ) &&
       production.some(({ kind }) => kind === one.kind),
   );
-  return new Set([...suffixed, ...(others.length < applications.length ? others.filter(isNamed(NOT_PRODUCTION)) : [])]);
+  if (others.length === applications.length) return new Set(suffixed);
+  const copies = others.filter(isNamed(NOT_PRODUCTION));
+  const used = edges.findReachable(applications.filter((one) => !copies.includes(one)));
+  const stores = components.filter(
+    (one) =>
+      /database|cache/.test(one.kind) && isNamed(NOT_PRODUCTION)(one) && !isNamed(PRODUCTION)(one) && !used.has(one),
+  );
+  return new Set([...suffixed, ...copies, ...stores]);
 }
 
 /** Whether the boot script of a machine ends by scaling its group to zero. */

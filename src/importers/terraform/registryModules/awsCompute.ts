@@ -112,7 +112,10 @@ function listEcsServiceResources(service: ModuleInputs, cluster: TranslatedValue
       container_definitions: listBlocks(service.get("container_definitions")),
       task_role_arn: service.get("tasks_iam_role_arn", service.refer(address("aws_iam_role"), "arn")),
     },
-    aws_iam_role: { inline_policy: [{ policy: service.get("tasks_iam_role_statements") }] },
+    aws_iam_role: {
+      inline_policy: [{ policy: service.get("tasks_iam_role_statements") }],
+      managed_policy_arns: service.get("tasks_iam_role_policies"),
+    },
     aws_security_group: createSecurityGroup(service).attributes,
     // The module scales by default, down to the smaller of these two values.
     aws_appautoscaling_target: service.isTrue("enable_autoscaling", true) && {

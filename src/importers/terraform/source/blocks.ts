@@ -1,6 +1,7 @@
 import { formatSourceLocation } from "../../../input/configFiles/configFileText.js";
 import { groupBy, range } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
+import { ONE_INSTANCE_ASSUMED } from "../valueMarkers.js";
 import { toInteger, toKeysAndElements, toText } from "./conversions.js";
 import { evaluate, evaluateOrUnknown, unknownIfInvalid } from "./evaluateExpression.js";
 import { explainUnknown } from "./operators.js";
@@ -47,7 +48,7 @@ export function expandBlock({ attributes, at }: Block, address: string, scope: S
   }
   const given = count ? evaluateCount(count, scope) : evaluateCollection(forEach!, scope);
   const isKnown = typeof given.data !== "string";
-  const subject = `${address} is assumed to have one instance, because its ${count ? "count" : "for_each"} is unknown`;
+  const subject = `${address} ${ONE_INSTANCE_ASSUMED}, because its ${count ? "count" : "for_each"} is unknown`;
   const { assumptions = [] } = isKnown ? given : addAssumption(given, `${subject}: ${explainUnknown(given)}`);
   const createInstance = (suffix: string, name: string, object: Record<string, Value>): BlockInstance => ({
     address: address + suffix,
