@@ -15,6 +15,7 @@ describe("what users need", () => {
 
   it("does not include a maintenance page", () => {
     expect(importManifests(writeWeb(), writeApp("web-maintenance")).needed).toEqual(["web"]);
+    expect(importManifests(writeWeb(), writeApp("maintenance-service")).needed).toContain("maintenance-service");
   });
 
   it("includes an application that is named after Tekton, but not Tekton itself", () => {

@@ -8,9 +8,6 @@ interface RoleClues {
   readonly namespace?: string | undefined;
 }
 
-/** Products to which browsers report page views. */
-export const ANALYTICS = anyWord("matomo plausible umami posthog");
-
 /** Products, recognized in the name of a workload or its image. The first match wins. */
 const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
   [
@@ -47,18 +44,17 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
       "^config$ config-?server eureka(?:server)? discovery-?server service-?(?:registry|discovery) naming-?server",
     ),
   ],
-  ["web analytics", ANALYTICS],
   ["a certificate tool", anyWord("certbot acme-companion")],
   ["a test mail server", anyWord("mailhog mailpit maildev mailcatcher smtp4dev inbucket")],
   [
     "a deployment tool",
     anyWord(
-      `argo-?cd argo-(?:rollouts|server) fluxcd flagger jenkins tekton-(?:pipelines?|triggers|dashboard|chains|results|events) gitlab-runner actions-runner watchtower renovate atlantis
-      ^(?:docker|container)-registry$`,
+      `argo-?cd argo-(?:rollouts|server) fluxcd flagger jenkins gitlab-runner actions-runner watchtower renovate atlantis
+      tekton-(?:pipelines?|triggers|dashboard|chains|results|events) ^(?:docker|container)-registry$`,
     ),
   ],
   ["a backup tool", anyWord("velero backups?$ restic pgbackrest")],
-  ["an error page", anyWord("404 (?:error|maintenance)-?pages? (?:^|front-?end-|web-|ui-|site-)maintenance$")],
+  ["an error page", anyWord("404 (?:error|maintenance)-?pages? (?:front-?end|web|ui|site)-maintenance$")],
   ["a bastion host", anyWord("bastion jump-?(?:host|box)")],
   [
     "an operator or controller",

@@ -97,11 +97,18 @@ function dropLinks(service: Service): Service {
 /** nginx often gets the same variables as the application behind it, but only that uses the stores. */
 function dropStoresOfProxies(services: readonly Service[]): Service[] {
   const byName = new Map(services.map((service) => [service.name, service]));
+  const listNeeded = ({ dependsOn = [] }: Service): Service[] =>
+    dependsOn.flatMap(({ name, isSoft }) => (!isSoft && byName.get(name)) || []);
   return services.map((service) => {
     if (!/(?:^|-)nginx$/.test(toWords(service.name))) return service;
-    const behind = (service.dependsOn ?? []).flatMap(({ name, isSoft }) => (!isSoft && byName.get(name)) || []);
+    const behind = listNeeded(service);
     const stores = new Set(behind.filter((one) => !isApplication(one)).map(({ name }) => name));
-    const theirs = new Set(behind.filter(isApplication).flatMap(listCalledServices));
+    const theirs = new Set(
+      behind
+        .filter(isApplication)
+        .flatMap(listNeeded)
+        .map(({ name }) => name),
+    );
     const isCopied = (edge: ImportedDependency): boolean =>
       stores.has(edge.name) && theirs.has(edge.name) && !isMount(edge) && edge.origin !== "depends_on";
     return { ...service, dependsOn: service.dependsOn?.filter((edge) => !isCopied(edge)) };
@@ -160,7 +167,7 @@ function addRoleOfSideFeatures(services: readonly Service[]): Service[] {
 function keepRolesIfNotAlone(services: readonly Service[]): readonly Service[] {
   const modeled = services.filter((service) => !service.stub?.isUnmodeled && !isInfrastructure(service));
   const tools = modeled.filter(
-    ({ name, auxiliaryRole }) => /monitoring|logging|analytics/.test(auxiliaryRole ?? "") && !/exporter/.test(name),
+    ({ name, auxiliaryRole }) => /monitoring|logging/.test(auxiliaryRole ?? "") && !/exporter/.test(name),
   );
   const usedByTools = new Set(tools.flatMap(listCalledServices));
   const isPartOfTools = (service: Service) =>

@@ -261,7 +261,7 @@ function resolveCallsOfService(
     if (guess) add([guess.store.name], `${origin}; matched because ${guess.reason}`);
     else if (
       isUncertain ||
-      // There, a name without a domain resolves only if a service registers it, so this one is likely a leftover.
+      // On a cloud's container service, a name without a domain that no service registers is likely a leftover.
       (kind && host && !host.includes(".") && runsOnContainerService(caller)) ||
       (kind?.family === "cloud API" && !/SQS|storage/.test(kind.name) && !isInternalHost(host ?? "."))
     )

@@ -1,7 +1,6 @@
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
-import { ANALYTICS } from "../../graph/auxiliaryRoles.js";
 import { MOUNTS } from "../../graph/serviceTraits.js";
 import { findStoreKind } from "../../graph/storeKinds.js";
 import { anyWord, listDistinctiveWords, toWords } from "../../graph/words.js";
@@ -179,6 +178,9 @@ const hasNoWeight = ({ from, path }: ResourceLink): boolean =>
     .slice(0, -1)
     .reduce((node, key) => node.items[Number(key)] ?? node.get(key), from.values)
     .get("weight").text === "0";
+
+/** Products to which browsers report page views. */
+const ANALYTICS = anyWord("matomo plausible umami posthog");
 
 function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
   const { at, key } =
