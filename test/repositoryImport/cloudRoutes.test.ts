@@ -325,3 +325,8 @@ it("says that it found no database for a function", async () => {
   const folder = writeRepository({ "main.tf": 'resource "aws_lambda_function" "api" {}' });
   expect((await checkAsJson(folder)).review.endToEnd.lacksDatabase).toBe(true);
 });
+
+it("does not take the database of an analytics product for optional", () => {
+  const text = DATABASE + writeEcsService("stats", { MATOMO_DATABASE_HOST: "aws_db_instance.orders.address" });
+  expect(importTexts(text).edges).toContain("stats -> orders");
+});

@@ -199,3 +199,12 @@ it("links a container to the database whose socket it mounts", () => {
     expect.objectContaining({ name: "db", origin: "a volume with its socket" }),
   );
 });
+
+it("serves an HTTPRoute of the class nginx through NGINX Gateway Fabric, and not through ingress-nginx", () => {
+  const { edges } = importManifests(
+    ...["web", "ingress-nginx", "nginx-gateway-fabric"].map((name) => writeApp(name)),
+    writeObject("Gateway", "main", "spec: {gatewayClassName: nginx}"),
+    writeObject("HTTPRoute", "web", "spec: {parentRefs: [{name: main}], rules: [{backendRefs: [{name: web}]}]}"),
+  );
+  expect(edges).toEqual(["web -> nginx-gateway-fabric"]);
+});

@@ -114,7 +114,8 @@ export function classifyFolderRole(folder: string): string | undefined {
 }
 
 const INGRESS_CONTROLLERS: readonly (readonly [kind: string, pattern: RegExp])[] = [
-  ["nginx", /ingress-nginx(?:-controller|$)|nginx-ingress(?:-controller|$)|nginx-gateway-fabric/],
+  ["nginx", /ingress-nginx(?:-controller|$)|nginx-ingress(?:-controller|$)/],
+  ["nginx-gateway", /nginx-gateway-fabric/],
   ["traefik", /(?:^|-)traefik(?:-ingress(?:-controller)?)?$/],
   ["haproxy", /haproxy-ingress|haproxytech-kubernetes-ingress/],
   ["istio", /istio-?ingress(?:gateway)?$/],

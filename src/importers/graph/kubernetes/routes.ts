@@ -43,7 +43,9 @@ const ROUTE_KINDS: readonly RouteKind[] = [
     kind: /^(?:HTTP|GRPC|TCP|TLS|UDP)Route$/,
     backends: [["rules.*.backendRefs.*", "name"]],
     isExternal: (spec) => select(spec, "parentRefs.*.kind").every(({ text }) => text !== "Service"),
-    getClass: ({ spec }, classes) => classes.get(select(spec, "parentRefs.*.name")[0]?.text ?? "") ?? "unknown",
+    // ingress-nginx does not implement the Gateway API.
+    getClass: ({ spec }, classes) =>
+      classes.get(select(spec, "parentRefs.*.name")[0]?.text ?? "")?.replace(/.*nginx.*/, "nginx-gateway") ?? "unknown",
   },
   {
     kind: /^VirtualService$/,
@@ -93,7 +95,7 @@ export function listExternalRoutes(manifests: readonly KubernetesManifest[]): Ex
     const route = ROUTE_KINDS.find(({ kind }) => kind.test(manifest.kind));
     if (!route || route.isExternal?.(manifest.spec) === false) return [];
     const className = route.getClass(manifest, gatewayClasses);
-    const product = /nginx|traefik|haproxy|istio|kong|contour|ambassador/.exec(className)?.[0];
+    const product = /nginx-gateway|nginx|traefik|haproxy|istio|kong|contour|ambassador/.exec(className)?.[0];
     const controller = product || className === "" ? formatIngressHost(product) : undefined;
     return route.backends.flatMap(([path, key]) =>
       select(manifest.spec, path)

@@ -199,7 +199,7 @@ function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
     to,
     at,
     origin: path.includes("volume") && !isVariable ? `${MOUNTS} it as a volume` : origin,
-    isSoft: to.kind === "topic" || isReadAtBoot || ANALYTICS.test(toWords(key)),
+    isSoft: to.kind === "topic" || isReadAtBoot || (callsOthers(to.kind) && ANALYTICS.test(toWords(key))),
     isVariable: links.some((link) => link.isVariable),
     hostLabel: links.flatMap(
       ({ to }) => (to.type === "aws_route53_record" && to.values.get("name").text?.split(".")[0]) || [],

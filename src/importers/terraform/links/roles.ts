@@ -24,7 +24,7 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
     ACCESS_HOST,
     ["application"],
     anyWord(
-      "bastion\\w* ssh jump(?:host|box|server)? (?:open)?vpn wireguard tailscale pritunl ssm db-(?:management|mgmt|admin|client)",
+      "bastion\\w* ssh jump(?:host|box|server)? (?:open)?vpn wireguard tailscale pritunl ssm db-(?:management|mgmt|admin|client|access(?:or)?)",
     ),
   ],
   [ONE_OFF, ["application"], /(?:^|-)(?:installer|initiali[sz](?:er|ation)|migrat(?:e|or|ions?)|seeder)-?$/],
