@@ -330,3 +330,12 @@ it("does not take the database of an analytics product for optional", () => {
   const text = DATABASE + writeEcsService("stats", { MATOMO_DATABASE_HOST: "aws_db_instance.orders.address" });
   expect(importTexts(text).edges).toContain("stats -> orders");
 });
+
+it("does not take a remote load balancer to need its log bucket, or an account's settings for a gateway", () => {
+  const source = "git::https://example.org/acme/modules.git//";
+  const { entries, edges } = importTexts(
+    `aws_s3_bucket.bin { }\n${writeModule("front", `${source}alb`, "alb_log_bucket = aws_s3_bucket.bin.id")}` +
+      writeModule("settings", `${source}api_gateway_account`),
+  );
+  expect({ entries, edges }).toEqual({ entries: ["front"], edges: [] });
+});

@@ -266,7 +266,7 @@ function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
   const doubt = isUdp
     ? "It serves UDP"
     : manifest.spec.get("strategy", "type").text === "Recreate" && "Its strategy is Recreate";
-  if (doubt && service.fields.state?.value === "stateless")
+  if (doubt && !workload.localState && service.fields.state?.value === "stateless")
     return report(
       `${doubt}, so check first that it can run as several pods. Then set \`${replicas.origin}: 2\`.`,
       withPods(workload, 2),

@@ -16,7 +16,7 @@ const NO_SERVICE =
   anyWord(`iam irsa roles? polic(?:y|ies) labels? security sg kms acm alarms? auth addons? karpenter controller
   identity logs? monitoring definition autoscaling ecs-cluster pipeline codepipeline backup layer subnets?
   alerts? dashboards? forwarder notify schedule[rd]? cron oidc secrets? key-?vault ecr registry waf dns certificates?
-  responses? compute-environment batch fargate-cluster alias baseline workspacer? tfe`);
+  responses? gateway-account ssm compute-environment batch fargate-cluster alias baseline workspacer? tfe`);
 
 /** The first match wins. */
 const KINDS: readonly (readonly [kind: ServiceKind, words: RegExp, managed?: string])[] = [
