@@ -1,5 +1,3 @@
-import { encodeBase64 } from "../input/base64.js";
-
 /** A fault in the form of a scenario's `experiment.faults`. */
 export interface ScheduledFault {
   readonly at: string;
@@ -45,7 +43,7 @@ export async function encodeShareLink(state: ShareLinkState): Promise<string> {
   const packed = new Uint8Array(
     await pipeThrough(JSON.stringify(state), new CompressionStream("deflate")).arrayBuffer(),
   );
-  const base64 = encodeBase64(packed);
+  const base64 = btoa(Array.from(packed, (byte) => String.fromCharCode(byte)).join(""));
   return `#v${VERSION}.${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
 }
 

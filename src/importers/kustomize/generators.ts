@@ -1,4 +1,3 @@
-import { encodeBase64 } from "../../input/base64.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import {
   createYamlMapping,
@@ -14,8 +13,10 @@ import type { ObjectSet } from "./objectSet.js";
 
 const GENERATORS = { configMapGenerator: "ConfigMap", secretGenerator: "Secret" } as const;
 
-const encodeEntry = (entry: YamlConfigNode): YamlConfigNode =>
-  createYamlScalar(entry, encodeBase64(new TextEncoder().encode(entry.text)));
+function encodeBase64(entry: YamlConfigNode): YamlConfigNode {
+  const bytes = Array.from(new TextEncoder().encode(entry.text), (byte) => String.fromCharCode(byte));
+  return createYamlScalar(entry, btoa(bytes.join("")));
+}
 
 /** Adds or changes the ConfigMaps and Secrets that a kustomization generates. Names get no hash suffix. */
 export function runGenerators(objects: ObjectSet, kustomization: YamlConfigNode, folder: string): void {
@@ -35,7 +36,7 @@ export function runGenerators(objects: ObjectSet, kustomization: YamlConfigNode,
       const type = generator.get("type").text ?? tree.get("type").text ?? "Opaque";
       if (kind === "Secret") tree = withYamlEntries(tree, [createYamlScalar({ key: "type", at }, type)]);
       const data = readData(generator, folder, objects.context);
-      tree = addEntries(tree, ["data"], kind === "Secret" ? data.map(encodeEntry) : data);
+      tree = addEntries(tree, ["data"], kind === "Secret" ? data.map(encodeBase64) : data);
       const unread = listEnvFiles(generator).find(
         ({ text = "" }) => !objects.context.files.has(joinPath(folder, text)),
       );
