@@ -3,7 +3,7 @@ import { memoize } from "../kernel/memoize.js";
 import type { ConfigFinding, ImportedService } from "./shared/importedService.js";
 
 const FORBIDS_REPLICAS =
-  /\b(?:not? (?:be )?(?:horizontally )?scal(?:e|able|ed)|(?:can|do|does)(?:n't|not| not) (?:be )?(?:scale|increase|raise|support (?:more|multiple|ha))|must (?:always )?(?:be|stay|remain)(?: at)? (?:1|one)|(?:only|exactly) (?:run |be |have |supports? )?(?:1|one|once|a single)|singleton)\b/i;
+  /\b(?:not? (?:be )?(?:horizontally )?scal(?:e|able|ed)|(?:can|do|does)(?:n't|not| not) (?:be )?(?:scale|increase|raise|support (?:more|multiple|ha))|must (?:always )?(?:be|stay|remain)(?: at)? (?:1|one)|(?:only (?:run|supports?)|(?:can|may|must) only (?:be|have)|exactly) (?:1|one|once|a single)|singleton)\b/i;
 
 const CHANGE =
   "A comment there says that it can run only once. Remove that limit in the application first, or accept this downtime and keep its restart short.";

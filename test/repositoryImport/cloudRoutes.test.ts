@@ -339,3 +339,10 @@ it("does not take a remote load balancer to need its log bucket, or an account's
   );
   expect({ entries, edges }).toEqual({ entries: ["front"], edges: [] });
 });
+
+it("names a CloudFormation resource that has no type", () => {
+  const Resources = { Api: { Type: "AWS::Lambda::Function" }, Extra: { Properties: {} } };
+  expect(importTexts({ "template.yaml": { Resources } }).system.omissions.map(({ text }) => text)).toContain(
+    "Extra, because its `Type` is missing or is not text.",
+  );
+});

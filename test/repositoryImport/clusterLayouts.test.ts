@@ -151,6 +151,8 @@ it.each([
   ["replicas: 1 # Not scalable", /^A comment there says/],
   ["# Do not increase this.\n  replicas: 1", /^A comment there says/],
   ["replicas: 1 # Raise this for production", /^Set `replicas: 2`/],
+  ["replicas: 1 # Only one, to save money", /^Set `replicas: 2`/],
+  ["replicas: 1 # May only run once", /^A comment there says/],
   ["strategy: {type: Recreate}", /^Its strategy is Recreate, so check first/],
 ])("heeds %j in the advice for a single pod", (line, change) => {
   const { find } = importManifests(writeWeb().replace("  template:", `  ${line}\n  template:`));

@@ -36,6 +36,7 @@ export function translateStack(stack: Stack, notes: ImportDiagnostics): Terrafor
     const { key, at } = declaration;
     const condition = stack.checkCondition(declaration);
     if (key.startsWith("Fn::")) notes.omit(at, `The resources that ${key} adds, because hasim does not expand it.`);
+    else if (!declaration.get("Type").text) notes.omit(at, `${key}, because its \`Type\` is missing or is not text.`);
     if (!condition.holds || !declaration.get("Type").text || stack.children.has(key)) {
       if (!condition.holds && condition.assumptions[0] && MAIN_TYPE.test(declaration.get("Type").text ?? ""))
         assumedAway.push({ declaration, assumption: condition.assumptions[0] });

@@ -52,8 +52,8 @@ const rewriteTemplate = (text: string): string =>
 const SUBCHART_HELPER = /(?:include|template)\s+"(([\w-]+)\.[\w.-]+)"/g;
 
 /**
- * Defines the helpers that a chart calls in dependencies which are not in the repository. A name is that of the
- * dependency's Services, and anything else a placeholder.
+ * Defines the helpers that a chart calls in dependencies which are not in the repository. A helper for a name or a
+ * host returns the name of the dependency's Services. Any other returns a placeholder.
  * @param names the name of each missing dependency's Services, by its chart.
  */
 export function addMissingHelpers(

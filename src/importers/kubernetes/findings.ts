@@ -263,12 +263,12 @@ function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
     );
   if (software.needsQuorum) return report("Run 3 replicas.", withPods(workload, 3, 2));
   const isUdp = workload.container.get("ports").items.some((port) => port.get("protocol").text === "UDP");
-  const doubt = isUdp
+  const singletonSign = isUdp
     ? "It serves UDP"
     : manifest.spec.get("strategy", "type").text === "Recreate" && "Its strategy is Recreate";
-  if (doubt && !workload.localState && service.fields.state?.value === "stateless")
+  if (singletonSign && !workload.localState && service.fields.state?.value === "stateless")
     return report(
-      `${doubt}, so check first that it can run as several pods. Then set \`${replicas.origin}: 2\`.`,
+      `${singletonSign}, so check first that it can run as several pods. Then set \`${replicas.origin}: 2\`.`,
       withPods(workload, 2),
     );
   if (service.fields.state?.value === "stateless")

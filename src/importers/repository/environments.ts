@@ -215,7 +215,7 @@ function findGitOpsEnvironment(deployables: readonly Deployable[]): string | und
   return names.find((name) => names.every((other) => isPartOf(name, other)));
 }
 
-/** Lists the usual environments in a name. One with several, such as `prod-to-staging`, belongs to none of them. */
+/** Lists the words `prod` and `staging` in a name. A name with both, such as `prod-to-staging`, belongs to neither. */
 const listStages = (name: string): string[] => name.split("-").filter((word) => /^(?:prod|staging)$/.test(word));
 
 /** Whether all words of one name are in another: `prod` is part of `prod-eu`. */

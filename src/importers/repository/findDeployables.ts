@@ -97,8 +97,11 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
     if (claimed.has(file) || !(isConfigFileName(file) || isTemplate) || isSettingsFile(file)) continue;
     try {
       const source = createImportedTextFile(file, files.read(file)!);
-      if (source.text.slice(0, 12).includes("GITCRYPT")) unused.push({ file, reason: "encrypted with git-crypt" });
-      if (unused.at(-1)?.file === file || holdsOnlyComments(source.text)) continue;
+      if (source.text.startsWith("\0GITCRYPT")) {
+        unused.push({ file, reason: "encrypted with git-crypt" });
+        continue;
+      }
+      if (holdsOnlyComments(source.text)) continue;
       const format = recognizeFormat(source);
       if (isTemplate && (format !== kubernetesImporter.name || /\$‹|\{%|%\{/.test(source.text))) continue;
       if (format) {

@@ -143,10 +143,10 @@ function readEcsService(
   const provider = getAttribute(values, "capacity_provider_strategy", "capacity_provider").text;
   const launchType = provider ?? listKnownNames(values.get("launch_type"))[0];
   // Fargate accepts none of these.
-  const isPlaced = ["iam_role", "placement_strategy", "ordered_placement_strategy"].some(
+  const hasEc2OnlySettings = ["iam_role", "placement_strategy", "ordered_placement_strategy"].some(
     (key) => values.get(key).text || values.get(key).items[0],
   );
-  const isFargate = launchType?.startsWith("FARGATE") ?? !(isPlaced || mustRunOnInstances(task, inventory));
+  const isFargate = launchType?.startsWith("FARGATE") ?? !(hasEc2OnlySettings || mustRunOnInstances(task, inventory));
   const zones = findSubnetZones(inventory, resource, "network_configuration", "subnets");
   // CPU units and MiB, or "1 vCPU" and "2 GB".
   const readAmount = (key: string, { text = "" } = task!.values.get(key)): number =>

@@ -167,10 +167,10 @@ export class TerragruntUnit {
         const ofFolder = namesEnvironment && findEnvironmentFolder(loader, this.file);
         // A default for developers is not what a pipeline deploys with.
         const byDefault = namesEnvironment && typeof fallback?.data === "string" ? fallback.data : "";
-        const isForLaptops = isForDevelopers(inferEnvironment([byDefault]) ?? "");
-        if (fallback && !isForLaptops) return addAssumption(fallback, `The default is assumed for ${variable}`);
+        const isDevelopmentDefault = isForDevelopers(inferEnvironment([byDefault]) ?? "");
+        if (fallback && !isDevelopmentDefault) return addAssumption(fallback, `The default is assumed for ${variable}`);
         const production = byDefault === "development" ? "production" : "prod";
-        const environment = isForLaptops && !inferEnvironment([ofFolder || ""]) ? production : ofFolder;
+        const environment = isDevelopmentDefault && !inferEnvironment([ofFolder || ""]) ? production : ofFolder;
         return environment
           ? addAssumption(createValue(environment), `${variable} is assumed to be "${environment}"`)
           : createUnknown(`it comes from ${variable}`);
