@@ -17,6 +17,7 @@ import {
   openRepository,
   RepositoryLimitError,
 } from "../importers/repository/walkTree.js";
+import { IS_PLACEHOLDER } from "../importers/shared/configValueReader.js";
 import { isTerraformSourceFile } from "../importers/terraform/source/terraformFormat.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
 import type { InvalidInputResult, Problem } from "../input/diagnostics/inputProblem.js";
@@ -82,7 +83,11 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
       .map(({ file, reason }) => ({ file, path: "", message: `skipped: ${reason}` }));
   const causes = [
     ...listSkipped(IGNORED_VALUES_REASON),
-    ...unreadable,
+    ...unreadable.map((problem) =>
+      problem.message.startsWith(IS_PLACEHOLDER)
+        ? { ...problem, message: `${IS_PLACEHOLDER}; give it a value under variables in hasim.yaml` }
+        : problem,
+    ),
     ...[...groupBy(unsupported, ({ reason }) => reason)].map(([reason, [{ file }, ...alike]]) => ({
       file,
       path: "",

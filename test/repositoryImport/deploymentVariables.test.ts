@@ -75,6 +75,32 @@ Resources:
     expect(await describeServices(files, "web.replicas: 4", "--render")).toContain("4 pods");
   });
 
+  it("leave the arguments of a Terraform template alone", async () => {
+    const files = {
+      "main.tf": `variable "tasks" {}
+resource "aws_ecs_service" "web" {
+  launch_type   = "FARGATE"
+  desired_count = yamldecode(templatefile("size.yaml", { tasks = var.tasks * 2 })).count
+}`,
+      "size.yaml": "count: ${tasks}",
+    };
+    expect(await describeServices(files, "tasks: 3")).toContain("6 tasks");
+  });
+
+  it("leave the names in a CloudFormation Sub alone", async () => {
+    const template = `Parameters: {Tasks: {Type: Number}}
+Resources:
+  Web: {Type: AWS::ECS::Service, Properties: {LaunchType: FARGATE, DesiredCount: !Sub ["\${Tasks}", {Tasks: 6}]}}`;
+    expect(await describeServices({ "app.yaml": template }, "Tasks: 3")).toContain("6 tasks");
+  });
+
+  it("are suggested if the only workload has a placeholder", async () => {
+    const folder = writeRepository({ "api.yaml": workload("api", 1).replace("replicas: 1", "replicas: ${PODS}") });
+    const { stderr, code } = await runIn(folder, "check .");
+    expect(code).toBe(2);
+    expect(stderr).toMatch(/api\.yaml:5:.*under variables in hasim\.yaml/);
+  });
+
   it("are suggested for a placeholder", async () => {
     const folder = writeRepository({ "web.yaml": withReplicas("${PODS}"), "api.yaml": workload("api", 2) });
     expect((await runIn(folder, "check .")).stdout).toMatch(/under\s+`variables` in\s+hasim\.yaml/);

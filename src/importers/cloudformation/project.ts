@@ -38,7 +38,7 @@ export const cloudFormationProjectFormat: ProjectFormat = {
   find(files) {
     const texts = files.paths
       .filter((file) => /\.(json|ya?ml|template)$/.test(file) || isSamConfig(file))
-      .map((file) => ({ file, text: undefinedIfThrows(() => files.read(file)) ?? "" }));
+      .map((file) => ({ file, text: undefinedIfThrows(() => files.read(file, "verbatim")) ?? "" }));
     const parameterFiles = texts.flatMap(parseParameterFile);
     const parameterized = texts.filter(
       (source) =>
@@ -129,7 +129,7 @@ function listProjects(source: ImportedTextFile, variants: readonly ParameterFile
   const path = source.file;
   const render = (values?: ParameterFile, environment?: string) => (files: RepositoryFiles) => {
     for (const file of [path, values?.file ?? path]) files.read(file);
-    const included = listIncludedFiles(source, files).map((file) => ({ file, text: files.read(file)! }));
+    const included = listIncludedFiles(source, files).map((file) => ({ file, text: files.read(file, "verbatim")! }));
     const parameters = values ? withYamlEntries(values.parameters, files.variables?.entries ?? []) : files.variables;
     const rendered: ParameterizedTemplateFile = { ...source, parameters, environment, included };
     return [rendered];

@@ -9,6 +9,7 @@ import { readExampleSecrets } from "./exampleSecrets.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
 import { EMPTY_FOOTPRINT, type Footprint, measureCloudProject, measureManifests } from "./footprints.js";
 import { chooseInstallations, type InstallationChoice } from "./installations.js";
+import type { RepositoryFiles } from "./project.js";
 import type { Repository } from "./walkTree.js";
 
 /** Reads selections of a repository's projects and files. Each is rendered at most once. */
@@ -38,8 +39,8 @@ export function createDeployableReader(
   const render = memoize((deployable: RepositoryDeployable) => {
     const notes = new ImportDiagnostics();
     const paths = new Set<string>();
-    const read = (path: string): string | undefined => {
-      const text = files.read(path);
+    const read: RepositoryFiles["read"] = (path, mode) => {
+      const text = files.read(path, mode);
       if (text !== undefined) paths.add(path);
       return text;
     };

@@ -6,6 +6,7 @@ import { memoize } from "../../kernel/memoize.js";
 import { interpolate } from "../compose/variables.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
+import type { RepositoryFiles } from "./project.js";
 import type { Repository } from "./walkTree.js";
 
 /** Manifests, their templates, Compose files and env files. */
@@ -34,10 +35,11 @@ function fillInPlaceholders(file: string, text: string, variables: YamlConfigNod
 /** Gives the variables to the formats that take them as arguments, and fills in their placeholders for the others. */
 export function applyVariables(repository: Repository, { variables }: RepositorySettings): Repository {
   if (variables.entries.length === 0) return repository;
-  const read = memoize((path: string) => {
+  const readFilledIn = memoize((path: string) => {
     const text = repository.files.read(path);
     return text !== undefined && TEMPLATED_FILE.test(path) ? fillInPlaceholders(path, text, variables) : text;
   });
+  const read: RepositoryFiles["read"] = (path, mode) => (mode ? repository.files.read(path) : readFilledIn(path));
   return { ...repository, files: { ...repository.files, variables, read } };
 }
 

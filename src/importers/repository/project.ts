@@ -13,9 +13,10 @@ export interface RepositoryFiles {
   isMissing?(path: string): boolean;
   /**
    * Returns the decoded text with LF line endings and its templates intact, or undefined if there is no such file.
+   * @param mode "verbatim" leaves the placeholders of `variables` as they are, for a format that has its own `${…}`.
    * @throws UnparsableFileError if it cannot be read or is too large.
    */
-  read(path: string): string | undefined;
+  read(path: string, mode?: "verbatim"): string | undefined;
   /** Like `read`, for a file that is not text. */
   readBytes(path: string): Uint8Array | undefined;
 }

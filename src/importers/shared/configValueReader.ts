@@ -102,5 +102,5 @@ export const createImportedDuration = (
 
 const roundOff = (value: number): number => Number(value.toPrecision(12));
 
-/** The part of a problem's message by which a review recognizes an unfilled placeholder. */
+/** The part of a problem's message by which the check of a repository recognizes an unfilled placeholder. */
 export const IS_PLACEHOLDER = "is a template placeholder";

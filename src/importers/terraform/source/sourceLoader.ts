@@ -40,12 +40,12 @@ export class SourceLoader {
 
   /** Reads a file that an expression names. One that cannot be read only makes that expression unknown. */
   readText(file: string): ImportedTextFile | undefined {
-    const text = catchUnparsable(() => this.files.read(file));
+    const text = catchUnparsable(() => this.files.read(file, "verbatim"));
     return typeof text === "string" ? { file, text } : undefined;
   }
 
   parseFile(file: string): Body | undefined {
-    const text = catchUnparsable(() => this.files.read(file));
+    const text = catchUnparsable(() => this.files.read(file, "verbatim"));
     const result = typeof text === "string" ? this.parseText(file, text) : text;
     if (!(result instanceof UnparsableFileError)) return result;
     if (this.notes && !this.notes.problems.includes(result.problem)) this.notes.problems.push(result.problem);
