@@ -149,9 +149,10 @@ function importFiles(
   const checked = heedReplicaComments(linked, sources).map((service) =>
     applyDaemonSettingLimits(fillInPresetValues(service, catalog), catalog),
   );
-  if (settings) notes.problems.push(...validateSettingsInStack(checked, settings, catalog));
+  const misdescribed = settings ? validateSettingsInStack(checked, settings, catalog) : [];
+  notes.problems.push(...misdescribed);
   // A service of a named file with errors is incomplete, so more errors about it would only mislead.
-  const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, catalog, notes) : [];
+  const merged = isComplete || run !== runImporter ? replaceInvalidServices(checked, misdescribed, catalog, notes) : [];
   const unmodeled = merged.filter(({ stub }) => stub?.isUnmodeled);
   for (const { at, summary } of unmodeled)
     notes.omit(at, `Outages of ${summary}, which hasim cannot estimate from these files.`);
@@ -245,9 +246,11 @@ function runImporterOnReadableFiles(
 /**
  * Validates the services, and marks those with problems as unmodeled. Of those with the same values, only the first is
  * checked if it is valid.
+ * @param reported the problems in hasim.yaml. Their services are not validated a second time.
  */
 function replaceInvalidServices(
   services: readonly ServiceWithConfigFormat[],
+  reported: readonly Problem[],
   catalog: PresetCatalog,
   notes: ImportDiagnostics,
 ): ServiceWithConfigFormat[] {
@@ -256,6 +259,7 @@ function replaceInvalidServices(
     if (service.stub?.isUnmodeled && !service.design) return service;
     if (listImportedServiceFields(service).some(([, { isInvalid }]) => isInvalid))
       return toUnmodeled({ ...service, summary: `${service.name}, whose replica count is invalid` });
+    if (reported.some(({ path }) => `${path}.`.startsWith(`services.${service.name}.`))) return toUnmodeled(service);
     const values = JSON.stringify(serviceToScenarioValues(service));
     const problems = valid.has(values) ? [] : validateService(service, catalog);
     notes.problems.push(...problems);

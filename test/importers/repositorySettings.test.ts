@@ -133,6 +133,11 @@ pool: {hosts: 6, zones: 3}
     expect(await readErrors(settings)).toMatch(message);
   });
 
+  it("reports an unknown managed service once, at its line", async () => {
+    const errors = await readErrors("services:\n  orders-db:\n    managed: aws-rdss");
+    expect(errors.split("\n")).toEqual([expect.stringMatching(/^:3:\d+ services\.orders-db\.managed: unknown/)]);
+  });
+
   it("selects an environment, and accepts the services of the others", async () => {
     const files = { "prod/web.yaml": writeApp("web"), "staging/web.yaml": writeApp("web") + writeApp("mock") };
     const settings = "services: {mock: {ignore: true}}\n";
