@@ -51,6 +51,17 @@ describe("the dependency tree", () => {
     );
   });
 
+  it.each([
+    [1, /─ east or west +\d+m \d+s each /],
+    [3, /─ east or west +see below .*\n +├─ east +\d+m \d+s .*\n(?:.*\n)? +└─ west +<1s /],
+  ])("shows the figure of each alternative if the second has %i replicas", async (replicas, rows) => {
+    const folder = writeRepository({
+      "app.yaml": [workload("web", 2), workload("east", 1), workload("west", replicas)].join("---\n"),
+      "hasim.yaml": "services: {web: {dependsOn: [{anyOf: [east, west]}]}}",
+    });
+    expect((await runIn(folder, "check .")).stdout).toMatch(rows);
+  });
+
   it("names the common folder once if the paths are too long", async () => {
     const deep = "platform/clusters/europe/applications/storefront/manifests";
     const { stdout } = await runIn(writeShop(deep), "check .");

@@ -19,6 +19,8 @@ interface TreeNode {
   readonly name: string;
   readonly link: EndToEndReview["entryPoints"][number] | Edge;
   readonly isOptional: boolean;
+  /** What the downtime column shows. */
+  figure: string;
   /** The earlier node of the same service, which shows its figure and its dependencies. */
   readonly first: TreeNode | undefined;
   /** The number of later edges to the same service. */
@@ -56,7 +58,12 @@ function arrangeForReading({ entryPoints, dependencies }: EndToEndReview) {
 }
 
 /** Builds the tree below each entry point, and counts the nodes. */
-function buildTrees(endToEnd: EndToEndReview): { roots: TreeNode[]; size: number } {
+function buildTrees(endToEnd: EndToEndReview, modeled: ConfigReview["services"]): { roots: TreeNode[]; size: number } {
+  const downtimes = new Map(modeled.map(({ name, downtimePerYear }) => [name, downtimePerYear]));
+  const formatFigure = (name: string): string => {
+    const downtime = downtimes.get(name);
+    return downtime ? formatDowntime(downtime) : "unknown";
+  };
   const { fronts, edges, toHost } = arrangeForReading(endToEnd);
   const seen = new Map<string, TreeNode>();
   let size = 0;
@@ -64,17 +71,24 @@ function buildTrees(endToEnd: EndToEndReview): { roots: TreeNode[]; size: number
     const edge = "hard" in link ? link : undefined;
     const isOptional = edge?.hard === false;
     const key = JSON.stringify([name, isOptional, edge?.fallbacks ?? []]);
-    const node: TreeNode = { name, link, isOptional, first: seen.get(key), repeats: 0, children: [] };
+    const first = seen.get(key);
+    const figure = isOptional ? "optional" : first ? "see above" : formatFigure(name);
+    const node: TreeNode = { name, link, isOptional, figure, first, repeats: 0, children: [] };
     size++;
-    if (edge && node.first) node.first.repeats++;
-    if (node.first) return node;
+    if (edge && first) first.repeats++;
+    if (first) return node;
     seen.set(key, node);
     const alternatives = isOptional ? [] : [name, ...(edge?.fallbacks ?? [])];
     const needed = alternatives.flatMap((from) => edges.get(from) ?? []);
-    // A service and its fallbacks often need the same things. Otherwise, each has its own branch.
+    // A service and its fallbacks often have the same figure and needs. Otherwise, each has its own branch.
     const distinct = [...groupBy(needed, ({ to, hard, fallbacks }) => JSON.stringify([to, hard, fallbacks])).values()];
+    const isSplit =
+      distinct.some(({ length }) => length < alternatives.length) ||
+      alternatives.some((one) => formatFigure(one) !== figure);
+    if (isSplit) node.figure = "see below";
+    else if (alternatives.length > 1 && figure !== "unknown") node.figure = `${figure} each`;
     node.children.push(
-      ...(distinct.some(({ length }) => length < alternatives.length)
+      ...(isSplit
         ? alternatives.map((one) => visit(one, { ...edge!, fallbacks: [], evidence: "one of these is enough" }))
         : distinct.map(([child]) => visit(child.to, child))),
     );
@@ -107,22 +121,20 @@ const MIN_FOLDED_REPEATS = 3;
 const LONG_TREE_ROWS = 40;
 
 /** @param minFolded the number of repeats from which a service shares one row with the others that its caller repeats. */
-function listTreeRows(roots: readonly TreeNode[], modeled: ConfigReview["services"], minFolded: number): TreeRow[] {
-  const downtimes = new Map(modeled.map(({ name, downtimePerYear }) => [name, downtimePerYear]));
+function listTreeRows(roots: readonly TreeNode[], minFolded: number): TreeRow[] {
   const isFolded = ({ first }: TreeNode): boolean => first !== undefined && first.repeats >= minFolded;
   const listRows = (nodes: readonly TreeNode[], branch: string, inner: string): TreeRow[] => {
-    const [{ name, link, isOptional, first, children }, other] = nodes as [TreeNode, TreeNode?];
+    const [{ link, figure, children }, other] = nodes as [TreeNode, TreeNode?];
     const groups = [
       ...children.filter((child) => !isFolded(child)).map((child) => [child]),
       ...groupBy(children.filter(isFolded), (child) => child.isOptional).values(),
     ];
-    const downtime = downtimes.get(name);
     const row: TreeRow = {
       branch,
       continuation: inner + (groups.length > 0 ? "│" : ""),
       name: formatDistinctNames(nodes.map(formatAlternatives)),
       names: nodes.map((node) => node.name),
-      figure: isOptional ? "optional" : first ? "see above" : downtime ? formatDowntime(downtime) : "unknown",
+      figure,
       at: link,
       evidence: `(${link.evidence}${other ? `, and ${nodes.length - 1} more` : ""})`,
     };
@@ -302,9 +314,9 @@ export function buildDependencySections(
   services: ConfigReview["services"],
   isDetailed: boolean,
 ): Section[] {
-  const { roots, size } = buildTrees(endToEnd);
+  const { roots, size } = buildTrees(endToEnd, services);
   const minFolded = isDetailed ? Number.POSITIVE_INFINITY : size > LONG_TREE_ROWS ? 1 : MIN_FOLDED_REPEATS;
-  const rows = listTreeRows(roots, services, minFolded);
+  const rows = listTreeRows(roots, minFolded);
   const optional = new Set(rows.flatMap(({ names, figure }) => (figure === "optional" ? names : [])));
   const uncounted = describeUncounted(endToEnd, optional, isDetailed);
   const hasRegion = endToEnd.sharedCauses.some(({ kind }) => kind === "region");
