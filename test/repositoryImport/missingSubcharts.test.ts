@@ -106,8 +106,8 @@ describe.skipIf(!isInstalled("helm"))("a chart", () => {
   });
 
   it.each([
-    ["", "1 pod"],
-    ["variables: {site.stage: prod}", "3 pods"],
+    ["", "3 pods"],
+    ["variables: {site.stage: test}", "1 pod"],
   ])("that reads a value without a default is rendered with the settings %j", async (settings, pods) => {
     const template = writeWorkload("web", '{{ if contains "prod" .Values.site.stage }}3{{ else }}1{{ end }}');
     const folder = writeRepository({ ...CHART, "templates/web.yaml": template, "hasim.yaml": settings });

@@ -39,7 +39,10 @@ export function copyChart(root: Chart, files: RepositoryFiles): Map<string, Uint
     if (depth > MAX_SUBCHART_DEPTH)
       reject(`more than ${MAX_SUBCHART_DEPTH} levels of subcharts, or that depends on itself`);
     const missing = new Set(listMissingDependencies(chart).map((dependency) => dependency.get("name").text));
-    const paths = chart.paths.map((path) => ({ path, name: getPathInChart(chart, path) }));
+    const paths = chart.paths.map((path) => ({
+      path,
+      name: path === chart.defaults ? "values.yaml" : getPathInChart(chart, path),
+    }));
     const readsFiles = paths.some(
       ({ path, name }) => name.startsWith("templates/") && files.read(path)?.includes(".Files"),
     );

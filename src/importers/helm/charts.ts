@@ -9,6 +9,8 @@ export interface Chart {
   readonly file: string;
   readonly name: string;
   readonly isLibrary: boolean;
+  /** Its values.yaml or, if it has none, the example that users copy to that name. It may not exist. */
+  readonly defaults: string;
   /** The paths below its folder, without those of charts inside it. */
   readonly paths: string[];
   /** The entries of `dependencies`. */
@@ -63,6 +65,12 @@ export function findCharts(files: RepositoryFiles): Chart[] {
   return [...charts.values()];
 }
 
+/** What follows `values` in the name of a chart's defaults, or of an example of them. */
+const EXAMPLE_SUFFIXES = [
+  ".yaml",
+  ...["default", "example", "sample", "dist", "template"].flatMap((word) => [`.yaml.${word}`, `.${word}.yaml`]),
+];
+
 function readChart(files: RepositoryFiles, file: string): Chart {
   const folder = getFolder(file);
   const tree = readFirstDocument(files, file);
@@ -73,6 +81,9 @@ function readChart(files: RepositoryFiles, file: string): Chart {
     file,
     name: tree.get("name").text ?? getFileName(folder),
     isLibrary: tree.get("type").text === "library",
+    defaults:
+      EXAMPLE_SUFFIXES.map((suffix) => joinPath(folder, `values${suffix}`)).find((path) => files.has(path)) ??
+      joinPath(folder, "values.yaml"),
     paths: [],
     dependencies: [tree, requirements].flatMap((node) => node.get("dependencies").items),
     subcharts: [],

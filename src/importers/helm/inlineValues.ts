@@ -2,11 +2,11 @@ import { catchUnparsable, type LocatedConfigEntry } from "../../input/configFile
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import {
   createYamlMapping,
+  createYamlScalar,
   measureYamlTree,
   relocateYamlTree,
   setYamlPath,
 } from "../../input/configFiles/yamlTreeEdits.js";
-import { joinPath } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
 import { type Chart, readFirstDocument } from "./charts.js";
 
@@ -39,7 +39,10 @@ export function readInlineValues(helm: YamlConfigNode): YamlConfigNode {
 export function applyParameters(written: YamlConfigNode, parameters: YamlConfigNode): YamlConfigNode {
   return parameters.items.reduce((values, parameter) => {
     const name = parameter.get("name").text ?? "";
-    return /^[\w.-]{1,100}$/.test(name) ? setYamlPath(values, name.split("."), parameter.get("value")) : values;
+    // `--set` gives a value a type, however the manifest quotes it.
+    const given = parameter.get("value");
+    const value = given.isQuoted ? createYamlScalar(given, given.text) : given;
+    return /^[\w.-]{1,100}$/.test(name) ? setYamlPath(values, name.split("."), value) : values;
   }, written);
 }
 
@@ -51,7 +54,7 @@ export function addPassedValues(
 ): YamlConfigNode | undefined {
   const { variables } = files;
   if (!variables) return written;
-  const defaults = readFirstDocument(files, joinPath(chart.folder, "values.yaml"));
+  const defaults = readFirstDocument(files, chart.defaults);
   const sections = new Set([
     ...defaults.keyedEntries.map(([key]) => key),
     ...chart.dependencies.map((dependency) => dependency.get("alias").text ?? dependency.get("name").text),

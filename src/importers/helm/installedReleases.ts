@@ -3,7 +3,7 @@ import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
-import { countSharedParts, getFileName, getFolder, joinPath } from "../repository/paths.js";
+import { countSharedParts, getFileName, getFolder, isInFolder, joinPath } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
 import { createApplicationSetExpander } from "./applicationSets.js";
 import { type Chart, listFoldersAbove } from "./charts.js";
@@ -57,6 +57,18 @@ function findChart({ text, at: { file } }: YamlConfigNode, charts: ReadonlyMap<s
   return top === undefined ? undefined : { top, chart: charts.get(joinPath(top, text!))! };
 }
 
+/**
+ * Finds the source of a chart that is installed from a Helm repository. A local chart may have the same name by chance, or
+ * only wrap the published one, so the repository must be named after it too.
+ */
+function findPublishedChart(source: YamlConfigNode, charts: ReadonlyMap<string, Chart>) {
+  const name = source.get("chart").text ?? "";
+  const [chart, other] = [...charts.values()].filter((one) => one.name === name);
+  if (!chart || other || !source.get("sourceRef", "name").text?.includes(name)) return undefined;
+  if (chart.dependencies.some((dependency) => dependency.get("name").text === name)) return undefined;
+  return { top: listFoldersAbove(source.at.file).findLast((folder) => isInFolder(chart.file, folder))!, chart };
+}
+
 const listFolders = (file: string, top: string): string[] =>
   getFolder(file).split("/").slice(countSharedParts(file, top));
 const inferFromPath = (file: string, top: string) => inferEnvironment(listFolders(file, top), getFileName(file));
@@ -68,11 +80,10 @@ function readHelmReleases(
   charts: ReadonlyMap<string, Chart>,
   files: RepositoryFiles,
 ): InstalledRelease[] {
-  // A chart from a Helm repository has only a name, which a folder may have too.
   const locate = (tree: YamlConfigNode) => {
     const source = tree.get("spec", "chart", "spec");
     return source.get("sourceRef", "kind").text === "HelmRepository"
-      ? undefined
+      ? findPublishedChart(source, charts)
       : findChart(source.get("chart"), charts);
   };
   const top = versions.map(locate).find(Boolean)?.top;

@@ -5,8 +5,11 @@ const ACTION = /\{\{[^{}]{1,2000}\}\}/g;
 /** What stands for a value that is not set. The importers take it for a placeholder. */
 const UNSET = '"$UNSET"';
 
+const PRODUCTION_TEST = /(?<=[\s(])(?:contains|hasPrefix) ("prod(?:uction)?") (\$?\.Values[\w.]*)/g;
+
 /** Rewrites of an action that change nothing if its values are set. */
 const REWRITES: readonly (readonly [pattern: RegExp, replace: (whole: string, ...groups: string[]) => string])[] = [
+  [PRODUCTION_TEST, (whole, name, value) => whole.replace(value, () => `(${value} | default ${name})`)],
   [
     /(?<=[\s(])((?:contains|has(?:Pre|Suf)fix|trim(?:Pre|Suf)fix|splitList) "[^"]*"|b64enc|lower|upper|tpl) (\$?\.Values[\w.]*)/g,
     (_, call, value) => `${call} (${value} | default "")`,
@@ -34,7 +37,8 @@ const IMAGE_TAG = /^([ -]{0,40}image: .{0,300}:\{\{[^{}\n]{1,300}?)( ?-?\}\})$/g
 
 /**
  * Rewrites a chart's templates so that they render without the values that a pipeline passes at deployment, such as
- * image tags and passwords. Every line keeps its number.
+ * image tags and passwords. A test for the production environment succeeds if its value is not set. Every line keeps its
+ * number.
  */
 export const tolerateMissingValues = (files: HelmRenderRequest["files"]): HelmRenderRequest["files"] =>
   new Map(
@@ -43,6 +47,10 @@ export const tolerateMissingValues = (files: HelmRenderRequest["files"]): HelmRe
       typeof content === "string" && TEMPLATE_FILE.test(name) ? rewriteTemplate(content) : content,
     ]),
   );
+
+/** Whether a chart's templates test a value for the production environment. */
+export const testsForProduction = (files: HelmRenderRequest["files"]): boolean =>
+  [...files.values()].some((content) => typeof content === "string" && content.search(PRODUCTION_TEST) >= 0);
 
 const rewriteTemplate = (text: string): string =>
   text

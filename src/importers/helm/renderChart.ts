@@ -20,12 +20,13 @@ import {
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy } from "../../kernel/collections.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
+import { getFileName } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { copyChart } from "./chartCopy.js";
 import type { Chart } from "./charts.js";
 import { addPassedValues } from "./inlineValues.js";
-import { tolerateMissingValues } from "./lenientTemplates.js";
+import { testsForProduction, tolerateMissingValues } from "./lenientTemplates.js";
 import { addDependencyStandIns } from "./missingDependencies.js";
 import { explainHelmError, type HelmRenderer } from "./renderer.js";
 import { SourceLocator } from "./sourceLocator.js";
@@ -64,6 +65,11 @@ export function renderChart(
   const release = words?.join("-") ?? "release";
   if (unreadValues)
     notes.omit(unreadValues, `These values of the chart ${release}, which are not beside its HelmRelease.`);
+  if (getFileName(chart.defaults) !== "values.yaml")
+    notes.omit(
+      { file: chart.defaults, line: 1 },
+      `The real values.yaml of the chart ${release}. This example was read instead.`,
+    );
   const inlineValues = addPassedValues(written, chart, files);
   const request = {
     files: copyChart(chart, files),
@@ -95,7 +101,7 @@ export function renderChart(
     if ("output" in lenient) {
       notes.omit(
         { file: locator.findTemplate(source).file ?? chart.file, line },
-        `The values of the chart ${release} that are passed only at deployment${absent[0] ? ", or that its missing dependencies supply" : ""}. It fails here without them, so it was rendered with them empty.`,
+        `The values of the chart ${release} that are passed only at deployment${absent[0] ? ", or that its missing dependencies supply" : ""}. It fails here without them, so it was rendered with them empty${testsForProduction(request.files) ? ", and for production" : ""}.`,
       );
       result = lenient;
     }
@@ -166,11 +172,11 @@ const setNamespace = (tree: YamlConfigNode, namespace: string | undefined): Yaml
     return own.text === "default" ? withoutYamlKeys(metadata, "namespace") : metadata;
   });
 
-/** Writes values as JSON. A tree keeps no types, so a text that looks like a number or a boolean becomes one. */
+/** Writes values as JSON. A text that looks like a number or a boolean becomes one, unless it is in quotes. */
 function toJson(node: YamlConfigNode): string {
   if (node.isList) return `[${node.items.map(toJson).join()}]`;
   if (node.isMapping)
     return `{${node.entries.map((entry) => `${JSON.stringify(entry.key)}: ${toJson(entry)}`).join()}}`;
   const { text = "null" } = node;
-  return /^(true|false|null|0|[1-9]\d{0,8})$/.test(text) ? text : JSON.stringify(text);
+  return !node.isQuoted && /^(true|false|null|0|[1-9]\d{0,8})$/.test(text) ? text : JSON.stringify(text);
 }

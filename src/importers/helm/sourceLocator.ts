@@ -36,7 +36,7 @@ export class SourceLocator {
     inlineValues: YamlConfigNode | undefined,
     private readonly files: RepositoryFiles,
   ) {
-    const stored = [joinPath(chart.folder, "values.yaml"), ...valuesFiles].map((file) => this.readValues(file));
+    const stored = [chart.defaults, ...valuesFiles].map((file) => this.readValues(file));
     const values = [...stored, ...(inlineValues ? [inlineValues] : [])].reverse();
     this.root = { chart, values, at: { file: chart.file, line: 1 } };
   }
@@ -112,7 +112,7 @@ export class SourceLocator {
   private enter({ chart, values, at }: ChartScope, name: string): ChartScope {
     const dependency = chart?.dependencies.find((one) => getDependencyName(one) === name);
     const subchart = chart?.subcharts.find((one) => one.name === (dependency?.get("name").text ?? name));
-    const own = subchart ? [this.readValues(joinPath(subchart.folder, "values.yaml"))] : [];
+    const own = subchart ? [this.readValues(subchart.defaults)] : [];
     return { chart: subchart, values: [...values.map((node) => node.get(name)), ...own], at: dependency?.at ?? at };
   }
 }

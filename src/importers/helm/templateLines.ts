@@ -59,10 +59,10 @@ export class TemplateLines {
       const parent = open.at(-1)!;
       const { blocks = [], lines = [] } = this.byKey.get(key) ?? {};
       const next = countSortedValuesAtMost(lines, parent.matchedUpTo);
-      // A condition may leave out list items, so look ahead for one with exactly this text.
+      // A condition may leave out list items or choose among values, so look ahead for a line with exactly this text.
       const identicalItem = blocks
         .slice(next, next + MAX_SKIPPED_ITEMS)
-        .find((block) => this.lines[block.line - 1] === text && key.includes("-"));
+        .find((block) => this.lines[block.line - 1] === text && (key.includes("-") || key.endsWith(" replicas:")));
       // In a loop, the line that was matched before produces the next item too.
       const match = [identicalItem, blocks[next], blocks[next - 1]].find(
         (block) => block && block.line <= parent.end && block.line >= parent.line,

@@ -2,7 +2,7 @@ import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
-import { countSharedParts, getFileName, getFolder, joinPath } from "../repository/paths.js";
+import { countSharedParts, getFileName, getFolder } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
 import { type Chart, getPathInChart } from "./charts.js";
 
@@ -70,7 +70,7 @@ function findOutsideValuesFiles(
     const shared = countSharedParts(file, chart.folder);
     const index = parts.findLastIndex((part, i) => i >= shared && inferEnvironment([part]));
     if (index < 0 || findSideFolder(parts.slice(shared, index))) return [];
-    const [keys, defaults] = [[...listKeys(file)], listKeys(joinPath(chart.folder, "values.yaml"))];
+    const [keys, defaults] = [[...listKeys(file)], listKeys(chart.defaults)];
     const known = keys.filter((key) => defaults.has(key)).length;
     const isFitting = getFolder(file) === chart.folder ? known > 0 : 2 * known > keys.length;
     if (keys.includes("apiVersion") || !isFitting) return [];

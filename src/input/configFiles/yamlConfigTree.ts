@@ -25,6 +25,8 @@ export class YamlConfigNode implements LocatedConfigEntry {
     readonly key: string,
     readonly at: SourceLocation,
     private readonly content: Content,
+    /** Whether it is a scalar that a YAML file has in quotes, and so a string even if it reads `true` or `3`. */
+    readonly isQuoted = false,
   ) {}
 
   /** False for a missing node and for null. */
@@ -69,7 +71,7 @@ export class YamlConfigNode implements LocatedConfigEntry {
 
   /** Returns the same content under another key. */
   withKey(key: string): YamlConfigNode {
-    return key === this.key ? this : new YamlConfigNode(key, this.at, this.content);
+    return key === this.key ? this : new YamlConfigNode(key, this.at, this.content, this.isQuoted);
   }
 }
 
@@ -184,6 +186,8 @@ function describeYamlError({ code, pos: [offset] }: YAMLError, text: string): st
   return "a character here has a special meaning in YAML; put the value in quotes";
 }
 
+const isQuoted = (node: unknown): boolean => isScalar(node) && node.type?.startsWith("QUOTE") === true;
+
 /** Converts a YAML node to a tree. An alias shares its anchor's content, so nested aliases use no extra memory. */
 function buildTree(root: unknown, locate: (offset: number) => SourceLocation, expandTag?: TagExpander): YamlConfigNode {
   const anchors = new Map<string, Content>();
@@ -192,10 +196,11 @@ function buildTree(root: unknown, locate: (offset: number) => SourceLocation, ex
     if (isAlias(node)) return anchors.get(node.source);
     let content: Content;
     if (isScalar(node)) content = node.value === null ? undefined : (node.source ?? String(node.value));
-    else if (isSeq(node)) content = node.items.map((item) => new YamlConfigNode("", at(item), toContent(item)));
+    else if (isSeq(node))
+      content = node.items.map((item) => new YamlConfigNode("", at(item), toContent(item), isQuoted(item)));
     else if (isMap(node)) {
       const own = node.items.map(
-        ({ key, value }) => new YamlConfigNode(String(toContent(key)), at(key), toContent(value)),
+        ({ key, value }) => new YamlConfigNode(String(toContent(key)), at(key), toContent(value), isQuoted(value)),
       );
       const merged = own.filter(({ key }) => key === "<<").flatMap((tree) => [tree, ...tree.items].reverse());
       const all = [...merged.flatMap(({ entries }) => entries), ...own.filter(({ key }) => key !== "<<")];

@@ -70,7 +70,7 @@ export function relocateYamlTree(node: YamlConfigNode, move: (at: SourceLocation
   if (node.isList) return createYamlList(position, node.items.map(relocate));
   return node.isMapping
     ? createYamlMapping(position, node.entries.map(relocate))
-    : createYamlScalar(position, node.text);
+    : new YamlConfigNode(position.key, position.at, node.text, node.isQuoted);
 }
 
 const MAX_TREE_DEPTH = 200;

@@ -1,0 +1,64 @@
+import { describe, expect, it } from "vitest";
+import { isInstalled } from "../importers/kustomizeHelpers.js";
+import { runIn, workload, writeRepository } from "./repositoryHelpers.js";
+
+const writeChart = (replicas: string, values: Record<string, string>) => ({
+  "shop/Chart.yaml": "apiVersion: v2\nname: shop\nversion: 1.0.0",
+  "shop/templates/web.yaml": workload("web", 1).replace("  replicas: 1", replicas),
+  ...values,
+});
+const check = async (files: Record<string, string>) =>
+  (await runIn(writeRepository(files), "check . --render")).stdout.replace(/\s+/g, " ");
+const writeRelease = (repository: string, values: string) => `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: shop}
+spec:
+  chart: {spec: {chart: shop, sourceRef: {kind: HelmRepository, name: ${repository}}}}
+  values: ${values}`;
+const COUNT = "  replicas: {{ .Values.count }}";
+
+describe.skipIf(!isInstalled("helm"))("the values of a chart", () => {
+  it.each(["values.yaml.example", "values.sample.yaml"])("come from %s if there is no values.yaml", async (name) => {
+    const output = await check(writeChart(COUNT, { [`shop/${name}`]: "\ncount: 1" }));
+    expect(output).toContain(`single-replica shop/${name}:2`);
+    expect(output).toContain("This example was read instead.");
+  });
+
+  it.each([
+    ["shop-charts", false],
+    ["bitnami", true],
+  ])("come from a HelmRelease only if its repository, %s, is named after the chart", async (repository, isSingle) => {
+    const output = await check(
+      writeChart(COUNT, { "shop/values.yaml": "count: 1", "flux/shop.yaml": writeRelease(repository, "{count: 3}") }),
+    );
+    expect(output.includes("single-replica")).toBe(isSingle);
+  });
+
+  it("stay strings if a release has them in quotes", async () => {
+    const output = await check(
+      writeChart('  replicas: {{ if eq .Values.isLarge "true" }}3{{ else }}1{{ end }}', {
+        "shop/values.yaml": 'isLarge: "false"',
+        "flux/shop.yaml": writeRelease("shop", '{isLarge: "true"}'),
+      }),
+    );
+    expect(output).toContain("Deployment with 3 pods");
+  });
+
+  it("are for production if the template tests an environment that is not set", async () => {
+    const output = await check(
+      writeChart(
+        '  {{- if contains "prod" .Values.env }}\n  replicas: 1\n  {{- else }}\n  replicas: 2\n  {{- end }}',
+        {},
+      ),
+    );
+    expect(output).toContain("single-replica shop/templates/web.yaml:6");
+    expect(output).toContain("and for production.");
+  });
+
+  it("lead to the branch of the template that was rendered", async () => {
+    const output = await check(
+      writeChart("  {{- if .Values.isLarge }}\n  replicas: 3\n  {{- else }}\n  replicas: 1\n  {{- end }}", {}),
+    );
+    expect(output).toContain("single-replica shop/templates/web.yaml:8");
+  });
+});
