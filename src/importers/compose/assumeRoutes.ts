@@ -33,7 +33,9 @@ export function assumeProxyRoutes(services: readonly ImportedService[]): Importe
   const proxy = findFrontDoor(services);
   if (!proxy || listTargets(proxy).some((name) => names.has(name))) return [...services];
   const called = new Set(
-    applications.filter((service) => !listTargets(service).includes(proxy.name)).flatMap(listTargets),
+    applications
+      .filter((service) => !isWorker(service) && !listTargets(service).includes(proxy.name))
+      .flatMap(listTargets),
   );
   const uncalled = applications
     .filter((service) => service !== proxy && !called.has(service.name.toLowerCase()))

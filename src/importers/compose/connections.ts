@@ -87,6 +87,14 @@ const listUnreadRoutes = ({ get, configFiles }: ComposeContainer): ImportEvidenc
     .filter(({ path }) => !configFiles.some(({ file }) => `${file}/`.startsWith(`${path}/`)))
     .map(({ path, at }) => ({ at, origin: `its routes in ${getFileName(path)}, which hasim did not read` }));
 
+/** Lists the stores outside the project to which a container's `extra_hosts` give a name, such as `db`. */
+const listOutsideStores = ({ get }: ComposeContainer): CalledAddress[] =>
+  [...get("extra_hosts").items, ...get("extra_hosts").entries].flatMap(({ key, text = "", at }) => {
+    const [host] = /^[a-z][\w-]{0,62}(?=[:=]|$)/.exec(get("extra_hosts").isList ? text : key) ?? [];
+    const store = findStoreKind(host)?.name;
+    return store ? { host, store, at, origin: "extra_hosts" } : [];
+  });
+
 /** Lists the volumes that a service mounts where a database keeps its Unix socket. */
 const listSockets = ({ members }: ComposeReplicaGroup): YamlConfigNode[] =>
   members[0]
@@ -162,6 +170,7 @@ export function connectComposeGroups(
         }),
         ...findAddressesInCommand([...listWords(get("entrypoint")), ...listWords(get("command"))]),
       ])
+      .concat(listOutsideStores(group.members[0]))
       .concat(listConfigCalls(group).map(({ backend: _, ...call }) => call))
       .flatMap((call) => {
         const callee = findCallee(call);

@@ -21,6 +21,8 @@ export interface ComposeFolder {
    * @throws UnparsableFileError
    */
   open(path: string): ImportedTextFile | undefined;
+  /** Like `open`, for a file that is not listed as read because it rarely matters. */
+  peek?(path: string): string | undefined;
   /** Lists the files directly in a folder. */
   list(folder: string): readonly string[];
 }

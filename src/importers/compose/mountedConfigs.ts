@@ -62,7 +62,17 @@ export const listNginxMounts = (volumes: YamlConfigNode): { path: string; at: So
     text.includes("/") && NGINX_FOLDER.test(key) && !NOT_ROUTES.test(key) ? { path: joinPath(".", text), at } : [],
   );
 
-/** Lists the config files of each service: its bind mounts and `configs`, and those beside its Dockerfile. */
+/** Lists the files that a Dockerfile copies into nginx's configuration. */
+function listCopiedNginxFiles(context: string, dockerfile: string, folder: ComposeFolder): string[] {
+  const text = ignoreUnparsable(() => folder.peek?.(dockerfile)) ?? "";
+  return [...text.matchAll(/^(?:COPY|ADD) +(?:--(?!from)\S+ +)*([\w./-]+) +(\S+)/gm)]
+    .filter(([, , target]) => NGINX_FOLDER.test(target!) && !NOT_ROUTES.test(target!))
+    .map(([, source]) => joinPath(context, source!))
+    .flatMap((path) => [path, ...["", "/conf.d", "/includes"].flatMap((inner) => folder.list(path + inner))])
+    .filter((file) => !NOT_ROUTES.test(getFileName(file)) && !/\.sh$|Dockerfile/.test(file));
+}
+
+/** Lists the config files of each service: its bind mounts and `configs`, and those beside or in its Dockerfile. */
 export function listMountedConfigs(
   { services, documents }: ComposeApplication,
   folder: ComposeFolder,
@@ -93,6 +103,7 @@ export function listMountedConfigs(
         CONFIG_FILE.test(path) || CONFIG_FILE.test(target) ? path : [],
       ),
       ...folders.flatMap(listIn),
+      ...(context ? listCopiedNginxFiles(context, joinPath(context, dockerfile), folder) : []),
       // A folder that has no file with the usual ending may be `sites-enabled`.
       ...listNginxMounts(service.get("volumes")).flatMap(({ path }) =>
         listIn(path)[0] || path === getFolder(service.at.file)

@@ -136,13 +136,24 @@ function areParts(paths: readonly string[], listServices: ServiceLister): boolea
   return paths.length > 1 && started.every(([name]) => name) && unique(started.flat()).length === started.flat().length;
 }
 
-/** Whether a variant is complete: it can start all its services, needs no others, and is more than an addition. */
+/**
+ * Whether a variant is complete: it can start all its services, needs no others, and is more than an addition. A merge
+ * keeps the base's volumes, so a variant is also taken alone if it redefines several services that mount the source code.
+ */
 function standsAlone(services: readonly YamlConfigNode[], base: readonly YamlConfigNode[]): boolean {
   const names = new Set(services.filter(canStart).map(({ key }) => key));
   const isComplete = (service: YamlConfigNode) =>
     [service, ...service.get("depends_on").entries].every(({ key }) => names.has(key));
-  return services.every(isComplete) && countShared(services, base) > 0 && 2 * names.size > base.length;
+  const isLarge = countShared(services, base) > 0 && 2 * names.size > base.length;
+  return services.every(isComplete) && (isLarge || countShared(services, base.filter(mountsSource)) > 1);
 }
+
+const mountsSource = (service: YamlConfigNode): boolean =>
+  service
+    .get("volumes")
+    .entries.some(
+      ({ text = "" }) => text.includes("/") && joinPath(".", text) === service.get("build", "context").text,
+    );
 
 /** Makes files that define mostly the same services variants of one: that for production, or else the largest. */
 function planWithoutBase(paths: readonly string[], listServices: ServiceLister): ProjectPlan[] {

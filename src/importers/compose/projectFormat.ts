@@ -87,7 +87,7 @@ const isComposeFile = (source: ImportedTextFile | undefined): boolean =>
   source !== undefined && composeImporter.recognizes(source) && !recognizeUnsupportedFile(source);
 
 /** Returns a function that opens a repository's files through a reader. Each file is still parsed only once. */
-function createFolderOpener({ paths }: RepositoryFiles): (reader: RepositoryFiles) => ComposeFolder {
+function createFolderOpener({ paths, read }: RepositoryFiles): (reader: RepositoryFiles) => ComposeFolder {
   const sources = new Map<string, ImportedTextFile>();
   const byFolder = groupBy(paths, getFolder);
   return (reader) => ({
@@ -95,6 +95,7 @@ function createFolderOpener({ paths }: RepositoryFiles): (reader: RepositoryFile
       const text = reader.read(path);
       return text === undefined ? undefined : getOrCompute(sources, path, () => createImportedTextFile(path, text));
     },
+    peek: read,
     list: (folder) => byFolder.get(folder) ?? [],
   });
 }

@@ -77,6 +77,7 @@ export function parseEndpoints(value: string): Endpoint[] {
     if (host) return parseHostAndPort(host, scheme);
   }
   if (value.includes("://")) return parseUrls(value);
+  if (/^[\w-]+\/$/.test(value)) return []; // A relative path.
   const [, driver, address] = ADDRESS_WITH_QUERY.exec(value) ?? [];
   if (address) return parseHostAndPort(address, findStoreKind(driver) && driver);
   const items = value

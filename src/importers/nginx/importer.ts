@@ -40,14 +40,14 @@ export const hasBalancedUpstream = (text: string): boolean =>
 export function listNginxTargets(sources: readonly ImportedTextFile[]): CalledAddress[] {
   const { upstreams, routes } = collectNginxBlocks(sources.map(parseNginxConfig));
   const byName = new Map(upstreams.map((upstream) => [upstream.text, upstream]));
-  return routes.flatMap((route) => {
-    const upstream = byName.get(route.target);
-    return upstream
-      ? listNginxServers(upstream)
-          .flatMap((line) => toAddress({ line, target: line.text }))
-          .map((call) => ({ ...call, backend: upstream.text }))
-      : toAddress(route);
-  });
+  const listServers = (upstream: ConfigFileDirective): CalledAddress[] =>
+    listNginxServers(upstream)
+      .flatMap((line) => toAddress({ line, target: line.text }))
+      .map((call) => ({ ...call, backend: upstream.text }));
+  // Without any route, the locations are in a file that these include.
+  return routes.length === 0
+    ? upstreams.flatMap(listServers)
+    : routes.flatMap((route) => (byName.has(route.target) ? listServers(byName.get(route.target)!) : toAddress(route)));
 }
 
 function toAddress({ line, target }: Pick<NginxRoute, "line" | "target">): CalledAddress[] {

@@ -33,7 +33,7 @@ const SHARED_FOLDER =
 
 /** Words in the name of a variant's file that say what kind of file it is. */
 const FILE_KIND_WORD =
-  /^(values|docker|compose|stack|terraform|tfvars|auto|vars|params|parameters|ya?ml|json|env|example|sample)$/;
+  /^(values|docker|compose|override|stack|terraform|tfvars|auto|vars|params|parameters|ya?ml|json|env|example|sample)$/;
 
 const splitWords = (name: string): string[] =>
   name

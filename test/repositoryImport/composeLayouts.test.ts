@@ -1,0 +1,83 @@
+import { describe, expect, it } from "vitest";
+import { importTexts } from "./systemHelpers.js";
+
+describe("the routes of a proxy", () => {
+  const compose = (more = "") => `services:
+  nginx: {build: ./proxy, ports: ['80:80']}
+  shop: {image: acme/shop}
+  blog: {image: acme/blog}
+${more}`;
+
+  it.each([
+    ["a location", "server { location / { proxy_pass http://shop:80; } }"],
+    ["only an upstream", "upstream app { server shop:80; }\nserver { include locations/*; }"],
+  ])("come from the file with %s that its Dockerfile copies", (_, site) => {
+    const { edges } = importTexts({
+      "compose.yaml": compose(),
+      "proxy/Dockerfile": "FROM nginx\nCOPY --chown=nginx templates/site /etc/nginx/conf.d/default.conf\n",
+      "proxy/templates/site": site,
+    });
+    expect(edges).toContain("nginx -> shop");
+    expect(edges).not.toContain("nginx -> blog");
+  });
+
+  it("are assumed to lead to an application that only a worker calls", () => {
+    const { edges } = importTexts({
+      "compose.yaml": compose("  worker: {image: acme/worker, depends_on: [shop]}"),
+    });
+    expect(edges).toContain("nginx -> shop");
+  });
+});
+
+it.each(["['db:10.0.0.5', 'docs:10.0.0.6']", "['db=10.0.0.5']", "{db: 10.0.0.5}"])(
+  "needs the outside database in extra_hosts: %s",
+  (hosts) => {
+    const { unknown } = importTexts({
+      "compose.yaml": `services:\n  web: {image: shop, ports: ['80:80'], extra_hosts: ${hosts}}`,
+    });
+    expect(unknown).toEqual(["db"]);
+  },
+);
+
+it("reads a production file alone if it redefines the services that mount their source", () => {
+  const { needed, system } = importTexts({
+    "compose.yaml": `services:
+  web: {build: ./web, volumes: ['./web:/app'], ports: ['80:80'], depends_on: [api]}
+  api: {build: ./api, volumes: ['./api:/app'], depends_on: [db, cache, queue]}
+  db: {image: postgres}
+  cache: {image: redis}
+  queue: {image: rabbitmq}`,
+    "compose.prod.yaml": `services:
+  web: {image: acme/web, ports: ['80:80'], depends_on: [api]}
+  api: {image: acme/api}`,
+  });
+  expect(system.repository.environment).toMatchObject({ name: "prod" });
+  expect(needed).toEqual(["Docker host", "api", "web"]);
+});
+
+it("selects compose.override.prod.yaml as prod", () => {
+  const { system } = importTexts({
+    "compose.yaml": "services:\n  web: {image: shop, ports: ['80:80']}",
+    "compose.override.prod.yaml": "services:\n  web: {restart: always}",
+  });
+  expect(system.repository.environment).toMatchObject({ name: "prod" });
+});
+
+it.each(["celeryworker", "rqworker", "shop-tasks", "shop-monitor"])("counts %s as background work", (name) => {
+  const { background } = importTexts({
+    "compose.yaml": `services:
+  web: {image: acme/shop, ports: ['80:80'], depends_on: [db]}
+  ${name}: {image: acme/shop, depends_on: [db]}
+  db: {image: postgres}`,
+  });
+  expect(background).toEqual([name]);
+});
+
+it("takes a relative path for no host", () => {
+  const { edges } = importTexts({
+    "compose.yaml": `services:
+  web: {image: acme/shop, ports: ['80:80'], environment: {DJANGO_ADMIN_URL: admin/}}
+  admin: {image: acme/admin, ports: ['81:80']}`,
+  });
+  expect(edges).toEqual([]);
+});
