@@ -373,3 +373,27 @@ it("skips Terraform files that git-crypt has locked", async () => {
     skipped: [{ file: "secrets.tf", reason: "encrypted with git-crypt" }],
   });
 });
+
+it("does not need the module that holds a service's image", () => {
+  const { needed } = importTexts(`module "registry" { source = "git::https://example.org/registry.git" }
+aws_s3_bucket.images { }
+google_cloud_run_v2_service.web { template { containers { image = "\${module.registry.url}/\${aws_s3_bucket.images.id}"; }; }; }`);
+  expect(needed).toEqual(["web"]);
+});
+
+it("needs an unknown store if its address is the output of a remote module", () => {
+  const { unknown } = importTexts(
+    `module "platform" { source = "git::https://example.org/platform.git" }\n${writeEcsService("web", { REDIS_HOST: "module.platform.cache" })}`,
+  );
+  expect(unknown).toEqual(["Redis"]);
+});
+
+it("does not take the user in a URL for a host", () => {
+  const { edges } = importTexts(`aws_sqs_queue.orders { name = "shop-orders" }
+${writeEcsService("web", { DATABASE_URL: '"postgres://shop-orders:secret@db.example.org/main"' })}`);
+  expect(edges).toEqual(["web -> db.example.org", "web_lb -> web"]);
+});
+
+it("takes the services in a folder named config for the application", () => {
+  expect(importTexts({ "config/main.tf": writeEcsService("web") }).needed).toEqual(["web", "web_lb"]);
+});

@@ -109,7 +109,7 @@ export function classifyAuxiliaryRole({ name, image = "", namespace = "" }: Role
 export function classifyFolderRole(folder: string): string | undefined {
   const [tool, other] = toWords(folder)
     .split("-")
-    .filter((word) => !/^(?:tf|terraform|server|host|ec2|vm|infra|setup|\d+)$/.test(word));
+    .filter((word) => !/^(?:tf|terraform|server|host|ec2|vm|infra|setup|config|\d+)$/.test(word));
   return tool && !other ? classifyAuxiliaryRole({ name: tool }) : undefined;
 }
 

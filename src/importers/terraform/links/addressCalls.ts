@@ -46,9 +46,11 @@ export function listCalls(component: CloudComponent, graph: ServiceGraph, edges:
   const linked = new Set(
     [component, ...targets].flatMap((to) => (to.kind === "application" && to.service.aliases) || []),
   );
-  // The files do not hold the value of a secret that leads to no service.
+  // The files hold neither the value of a secret that leads to no service, nor the outputs of a module that is none.
   const isOpaque = (target: TerraformResource): boolean =>
-    SECRET_TYPE.test(target.type) && graph.findRoutes([target], [CONNECTORS]).length === 0;
+    target.type === "module"
+      ? !graph.findOwner(target)
+      : SECRET_TYPE.test(target.type) && graph.findRoutes([target], [CONNECTORS]).length === 0;
   const members = graph.listMembersWith(component, LAUNCH_SETTINGS);
   const inCommands = members
     .flatMap((resource) =>

@@ -203,7 +203,8 @@ export class ResourceLinks {
           isVariable,
           at,
         }))
-        .filter(({ to }) => to !== from)
+        // The registry of an image is needed to start a container, not to keep it running.
+        .filter(({ to, key, isVariable }) => to !== from && (isVariable || !/^image$/i.test(key)))
         .sort((a, b) => Number(b.isVariable) - Number(a.isVariable));
       return [...groupBy(links, ({ to }) => to).values()].flatMap((same) =>
         same.sort((a, b) => Number(holdsAddress(b)) - Number(holdsAddress(a))),
@@ -250,9 +251,10 @@ export class ResourceLinks {
     from: TerraformResource,
   ): TerraformResource[] {
     if (path.length === 1 && (key === "name" || ID_KEYS.includes(key)) && key !== "uri") return [];
-    // An unknown part, such as the account in an ARN, must not split a word.
+    // An unknown part, such as the account in an ARN, must not split a word. The user in a URL is not its host.
     const words = text
       .replace(/⟦\|[^⟦⟧]*⟧/g, "⟦⟧")
+      .replace(/:\/\/[^\s"'/@]{1,300}@/g, "://")
       .split(/[\s"',;=@?&()]+/)
       .flatMap((word) => {
         const host = word.replace(/^\w{1,20}:\/\/|^tcp:/, "");
