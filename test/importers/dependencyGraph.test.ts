@@ -260,6 +260,17 @@ describe("edges across formats", () => {
 });
 
 describe("breaking cycles", () => {
+  it("drops the edge that leads back toward users, whatever the names", () => {
+    const calls = { proxy: ["cache", "admin"], admin: ["web"], cache: ["app"], web: ["app"], app: ["cache"] };
+    const graph = Object.entries(calls).map(([name, targets]) =>
+      create("", name, { dependsOn: targets.map((target) => edgeTo(target, false)) }),
+    );
+    const broken = breakCycles(graph, ["proxy"], new ImportDiagnostics());
+    expect(
+      Object.fromEntries(broken.map(({ name, dependsOn }) => [name, dependsOn!.map((edge) => edge.name)])),
+    ).toEqual({ ...calls, app: [] });
+  });
+
   it("leaves no cycle, and keeps what the roots need, in every graph of three services", () => {
     const names = ["a", "b", "c"];
     for (const code of range(729)) {

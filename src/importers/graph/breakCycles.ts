@@ -1,6 +1,6 @@
 import { getOrCompute } from "../../kernel/memoize.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
-import type { ImportedDependency, ImportedService } from "../shared/importedService.js";
+import type { ImportedService } from "../shared/importedService.js";
 import { compareNames, listTargets } from "./serviceTraits.js";
 
 /** Lists what a depth-first search reaches, each node after those it leads to. It skips and extends `seen`. */
@@ -22,6 +22,17 @@ function listPostorder(
   return order.slice(0, -1);
 }
 
+/** Maps each node to one that stands for its strongly connected component (Kosaraju's algorithm). */
+function findComponents(starts: readonly string[], listNext: (name: string) => readonly string[]): Map<string, string> {
+  const order = listPostorder(starts, listNext);
+  const callers = new Map<string, string[]>();
+  for (const name of order) for (const target of listNext(name)) getOrCompute(callers, target, () => []).push(name);
+  const [seen, components] = [new Set<string>(), new Map<string, string>()];
+  for (const root of order.reverse())
+    for (const name of listPostorder([root], (target) => callers.get(target) ?? [], seen)) components.set(name, root);
+  return components;
+}
+
 /**
  * Removes edges until no cycle is left, because a stack allows none. It removes those that lead back toward the roots,
  * so the roots together still need the same services.
@@ -32,45 +43,43 @@ export function breakCycles<Service extends ImportedService>(
   notes: ImportDiagnostics,
 ): Service[] {
   const edges = new Map(services.map(({ name, dependsOn = [] }) => [name, dependsOn]));
-  const follow = (isFollowed: (edge: ImportedDependency) => boolean) => (name: string) =>
-    (edges.get(name) ?? []).filter(isFollowed).flatMap(listTargets).sort();
+  const listAll = (name: string): string[] => (edges.get(name) ?? []).flatMap(listTargets).sort();
+  const listNeeded = (name: string): string[] =>
+    (edges.get(name) ?? []).flatMap((edge) => (edge.isSoft ? [] : listTargets(edge))).sort();
   const starts = [...roots, ...services.toSorted(compareNames).map(({ name }) => name)];
-  const finished = new Map(
-    listPostorder(
-      starts,
-      follow(({ isSoft }) => !isSoft),
-    ).map((name, i) => [name, i]),
-  );
-  for (const [name, own] of edges) {
-    const leadsBack = (edge: ImportedDependency): boolean =>
-      !edge.isSoft && listTargets(edge).some((target) => finished.get(target)! >= finished.get(name)!);
-    for (const { at, name: target } of own.filter(leadsBack))
-      notes.omit(
-        at,
-        `The dependency of ${name} on ${target}, because they depend on each other and only one direction can be modeled. The dependency of ${target} on ${name} is kept.`,
+  const dropHardEdges = (leadsBack: (name: string, target: string) => boolean): void => {
+    for (const [name, own] of edges) {
+      const dropped = own.filter((edge) => !edge.isSoft && listTargets(edge).some((target) => leadsBack(name, target)));
+      for (const { at, name: target } of dropped)
+        notes.omit(
+          at,
+          `The dependency of ${name} on ${target}, because they depend on each other and only one direction can be modeled. The dependency of ${target} on ${name} is kept.`,
+        );
+      edges.set(
+        name,
+        own.filter((edge) => !dropped.includes(edge)),
       );
-    edges.set(
-      name,
-      own.filter((edge) => !leadsBack(edge)),
-    );
-  }
-  // Every remaining cycle has a soft edge. Kosaraju's algorithm finds the strongly connected components.
-  const callers = new Map<string, string[]>();
-  for (const [name, own] of edges)
-    for (const target of own.flatMap(listTargets)) getOrCompute(callers, target, () => []).push(name);
-  const [seen, component] = [new Set<string>(), new Map<string, string>()];
-  for (const root of listPostorder(
-    starts,
-    follow(() => true),
-  ).reverse())
-    for (const name of listPostorder([root], (target) => callers.get(target) ?? [], seen)) component.set(name, root);
+    }
+  };
+  // First the edges of a cycle that lead to a service nearer to users, as from an application to the cache in front of it.
+  const distances = new Map(roots.map((name) => [name, 0]));
+  for (const [name, distance] of distances)
+    for (const target of listNeeded(name)) if (!distances.has(target)) distances.set(target, distance + 1);
+  const cycles = findComponents(starts, listNeeded);
+  dropHardEdges(
+    (name, target) => cycles.get(name) === cycles.get(target) && distances.get(target)! < distances.get(name)!,
+  );
+  const finished = new Map(listPostorder(starts, listNeeded).map((name, i) => [name, i]));
+  dropHardEdges((name, target) => finished.get(target)! >= finished.get(name)!);
+  // Every remaining cycle has a soft edge.
+  const components = findComponents(starts, listAll);
   return services.map((service) => ({
     ...service,
     dependsOn: edges
       .get(service.name)!
       .filter(
         (edge) =>
-          !edge.isSoft || listTargets(edge).every((target) => component.get(target) !== component.get(service.name)),
+          !edge.isSoft || listTargets(edge).every((target) => components.get(target) !== components.get(service.name)),
       ),
   }));
 }
