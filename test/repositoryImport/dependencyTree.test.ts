@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { abridgeNameLists } from "../../src/report/configReview/nameLists.js";
 import { checkAsJson, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const CALLERS = ["cart", "orders", "prices", "search"];
@@ -68,4 +69,9 @@ describe("the dependency tree", () => {
     expect(stdout).toContain(`Files are in ${deep}/\n`);
     expect(stdout).toMatch(/─ cart +\S+ +web\.yaml:14 \(CART_URL\)/);
   });
+});
+
+it("shortens a long list of names without the reason that follows it", () => {
+  const names = [..."abcdefghijklmno"].join(", ");
+  expect(abridgeNameLists(`${names}, because they are tools.`)).toMatch(/^a, b, .* more, because they are tools\.$/);
 });

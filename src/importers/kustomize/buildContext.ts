@@ -166,7 +166,8 @@ function describeMissingReference(reference: string): string {
   const word = reference.trim().split(/\s/)[0]!;
   const isRemote = REMOTE.test(word);
   const address = word.split(/[?#]/)[0]!.replace(/^(git::)?(\w+:\/\/)?(.*@)?/, "");
-  const name = (isRemote ? address : word).slice(0, MAX_QUOTED_PATH_LENGTH);
+  const [path, half] = [isRemote ? address : word, MAX_QUOTED_PATH_LENGTH / 2];
+  const name = path.length > MAX_QUOTED_PATH_LENGTH ? `${path.slice(0, half)}…${path.slice(-half)}` : path;
   return isRemote
     ? `The remote resource ${name}, because hasim fetches nothing.`
     : `${name}, which is missing, ignored by git or outside this folder (if it is outside, run hasim on a parent folder that includes it).`;

@@ -6,6 +6,6 @@ export const formatNames = (names: readonly string[], isDetailed: boolean): stri
 
 /** Shortens each list of more than twelve names in a text. */
 export const abridgeNameLists = (text: string): string =>
-  text.replace(/(?<!\S)(?:(?:the \S+ )?[^\s,]+, ){12,}(?:the \S+ )?[^\s,]*[^\s,.]/g, (names) =>
+  text.replace(/(?<!\S)(?:(?:the \S+ )?[^\s,]+, ){12,}(?!because |which )(?:the \S+ )?[^\s,]*[^\s,.]/g, (names) =>
     formatDistinctNames(names.split(", ")),
   );
