@@ -89,6 +89,12 @@ describe("addresses in files", () => {
     expect(format(findAddressesInFile({ key: "nginx.conf", text, at }))).toBe("api");
   });
 
+  it("ignores the addresses of clients in a Keycloak realm", () => {
+    const text = '{\n  "url": "http://web:8080"\n}';
+    expect(format(findAddressesInFile({ key: "settings.json", text, at }))).toBe("web?");
+    expect(findAddressesInFile({ key: "realm-export.json", text, at })).toEqual([]);
+  });
+
   it("finds no address in long repetitive values", () => {
     for (const unit of ["a", "://", "a:", "host ", "-", ",", "@tcp(", "user ", " "]) {
       const line = unit.repeat(4000 / unit.length);

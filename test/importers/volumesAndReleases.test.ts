@@ -32,6 +32,12 @@ describe("where a store keeps its data", () => {
     expect(findings.some(({ code }) => code === "one-host")).toBe(isOnOneNode);
   });
 
+  it.each([true, false])("does not tie a pod to a disk that it only reads (readOnly: %s)", (readOnly) => {
+    const pod = `volumes: [{name: data, gcePersistentDisk: {pdName: maps, readOnly: ${readOnly}}}]`;
+    const { findings } = find({ "all.yaml": writeApp("web", { pod }) }, "web")!;
+    expect(findings!.some(({ code }) => code === "stays-on-lost-node")).toBe(!readOnly);
+  });
+
   it("is not lost from a hostPath if the pod is pinned to its node", () => {
     const pod = "nodeName: a, volumes: [{name: data, hostPath: {path: /srv/db}}]";
     const { findings } = find({ "all.yaml": writeApp("db", { image: "postgres", pod }) }, "db")!;

@@ -398,3 +398,30 @@ it("does not take a Compose worker for the server whose settings it inherits", (
   expect(edges).toEqual(["web -> app"]);
   expect(entries).not.toContain("worker");
 });
+
+describe("a Knative Service", () => {
+  const write = (annotations: string) => `apiVersion: serving.knative.dev/v1
+kind: Service
+metadata: {name: site}
+spec:
+  template:
+    metadata: {annotations: {${annotations}}}
+    spec: {containers: [{image: acme/site}]}`;
+
+  it("runs on Cloud Run if an annotation says so, and scales by itself", () => {
+    const { find, codes, entries } = importTexts({ "run.yaml": write("run.googleapis.com/cpu-throttling: 'false'") });
+    expect(find("site").fields.managed).toMatchObject({ value: "gcp-cloud-run" });
+    expect({ codes, entries }).toEqual({ codes: [], entries: ["site"] });
+  });
+
+  it("has no redundancy on Cloud Run with a maximum of one instance", () => {
+    const annotations = "run.googleapis.com/cpu-throttling: 'false', autoscaling.knative.dev/maxScale: '1'";
+    expect(importTexts({ "run.yaml": write(annotations) }).codes).toEqual(["single-replica"]);
+  });
+
+  it("is no background work, although no Service selects it", () => {
+    const { background, find } = importTexts({ "site.yaml": write(""), "api.yaml": writeApp("api") });
+    expect(background).toEqual([]);
+    expect(find("site").fields.managed).toBeUndefined();
+  });
+});

@@ -189,8 +189,8 @@ const PROXY_DIRECTIVE = /(?:^|[\s{;])((?:proxy|grpc|fastcgi|uwsgi)_pass|reverse_
 const SERVER_DIRECTIVE = /(?:^|[{;] ?)(server(?:-template)?) +(?:[\w.-]+ +){0,2}?([\w.-]+:\d+)/;
 const BACKEND_START = /^(?:upstream|backend|listen) +([a-z][\w.-]{0,100})/i;
 const ASSIGNMENT = /^(?:- |export )?["']?([\w.-]{1,100})["']?\s*(?:=|:(?=\s|$|["'[{]))\s*(.*)$/;
-/** Files whose addresses are not calls: pages, queries, keys and documents. */
-const NOT_CONFIGURATION = /\.(?:html?|css|sql|md|txt|csv|pem|crt|key|svg|py|lua)$/;
+/** Files whose addresses are not calls: pages, queries, keys, documents and Keycloak's realms. */
+const NOT_CONFIGURATION = /\.(?:html?|css|sql|md|txt|csv|pem|crt|key|svg|py|lua)$|realm[\w-]{0,60}\.json$/;
 /** The number of enclosing keys that are taken as part of a key's name. */
 const KEY_DEPTH = 3;
 

@@ -13,6 +13,7 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "../shared/importerInterface.js";
 import { assignZonesRoundRobin, formatDistinctNames, joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
+import { cloudRunToService, runsOnCloudRun } from "./cloudRun.js";
 import { findClusterNodes, withConfiguredNodes } from "./clusterNodes.js";
 import { listKubernetesWorkloadFindings } from "./findings.js";
 import { type KubernetesManifest, parseKubernetesManifests } from "./manifests.js";
@@ -79,15 +80,12 @@ function parseServices(
     manifests,
     notes,
   );
-  const services = buildServices(
-    workloads,
-    filterServingWorkloads(workloads, unread, notes),
-    nodes,
-    manifests,
-    earlier,
-    configured,
-    notes,
-  );
+  const onCluster = workloads.filter((workload) => !runsOnCloudRun(workload));
+  const serving = filterServingWorkloads(onCluster, unread, notes);
+  const services = [
+    ...buildServices(onCluster, serving, nodes, manifests, earlier, configured, notes),
+    ...workloads.filter(runsOnCloudRun).map(cloudRunToService),
+  ];
   const releases = gitOpsReleasesToServices(withoutRenderedReleases(manifests, workloads), notes);
   if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
   const [first = buildWorkerNodesService(nodes), ...others] = services;

@@ -79,6 +79,8 @@ export function findVolume(
     if (claim) return claimed(claim, name.at, true);
     // Several pods that use a claim missing from the files, or a folder of their node, are not tied to one node.
     if (replicas !== 1 || manifest.kind === "DaemonSet") return [];
+    // Many nodes can attach such a disk for reading.
+    if (volume.get("gcePersistentDisk", "readOnly").text === "true") return [];
     if (hostPath.exists) return [{ at: hostPath.at, isShared: false, isLocal: true, hostPath: hostPath.at }];
     const isDisk = (name.exists && !findFileStorage(name.text ?? "")) || DISKS.some((key) => volume.get(key).exists);
     return isDisk ? [{ at: volume.at, isShared: false, isLocal: false }] : [];

@@ -44,7 +44,7 @@ interface DisruptionBudget extends ImportedValueWithOrigin<number> {
 
 const KINDS = /^(Deployment(Config)?|StatefulSet|ReplicaSet|ReplicationController|Rollout|DaemonSet|Pod)$/;
 
-const getPodTemplate = (manifest: KubernetesManifest) =>
+export const getPodTemplate = (manifest: KubernetesManifest) =>
   manifest.kind === "Pod"
     ? manifest
     : { spec: manifest.spec.get("template", "spec"), metadata: manifest.spec.get("template", "metadata") };
@@ -52,7 +52,7 @@ const getPodTemplate = (manifest: KubernetesManifest) =>
 export const isOwnedByController = ({ kind, metadata }: KubernetesManifest): boolean =>
   /^(Pod|Replica\w+)$/.test(kind) && metadata.get("ownerReferences").items.length > 0;
 
-const isKnativeService = ({ kind, tree }: KubernetesManifest): boolean =>
+export const isKnativeService = ({ kind, tree }: KubernetesManifest): boolean =>
   kind === "Service" && (tree.get("apiVersion").text ?? "").startsWith("serving.knative.dev/");
 
 export const isWorkloadKind = (manifest: KubernetesManifest): boolean =>

@@ -212,7 +212,7 @@ export function connectKubernetesServices(
         service.engine ??
         (mounted.has(service.name) ? "NFS server" : auxiliaryRole ? undefined : inferEngine(workload)),
       network: copies.has(service.name) ? undefined : `namespace ${workload.manifest.namespace ?? "default"}`,
-      isBackground: selected.size > 0 && !selected.has(service.name),
+      isBackground: selected.size > 0 && !selected.has(service.name) && workload.manifest.kind !== "Service",
     };
   };
   const missing = [...exposures]
