@@ -62,3 +62,31 @@ describe.skipIf(!isInstalled("helm"))("the values of a chart", () => {
     expect(output).toContain("single-replica shop/templates/web.yaml:8");
   });
 });
+
+describe.skipIf(!isInstalled("helm"))("a Helmfile", () => {
+  const files = {
+    ...writeChart(COUNT, { "shop/values.yaml": "count: 3" }),
+    "old/Chart.yaml": "apiVersion: v2\nname: old\nversion: 1.0.0",
+    "old/templates/all.yaml": workload("leftover", 1),
+    "helmfile.yaml": `environments: {staging: {}, production: {}}
+---
+releases:
+  - {name: shop, chart: ./shop, values: [shop.yaml.gotmpl]}`,
+    "shop.yaml.gotmpl": `token: {{ requiredEnv "TOKEN" }}
+{{ if eq .Environment.Name "production" }}
+count: 1
+{{ else }}
+count: 2
+{{ end }}`,
+  };
+
+  it("passes the values of a template that apply to the environment", async () => {
+    const output = await check(files);
+    expect(output).toContain("single-replica shop.yaml.gotmpl:3");
+    expect(output).toContain("Not read helmfile.yaml");
+  });
+
+  it("deploys only the charts that it releases", async () => {
+    expect(await check(files)).not.toContain("leftover");
+  });
+});

@@ -1,5 +1,5 @@
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
-import { countSharedParts } from "../repository/paths.js";
+import { countSharedParts, getFolder } from "../repository/paths.js";
 import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
 import { type Chart, findCharts, getPathInChart } from "./charts.js";
 import { readHelmfiles } from "./helmfiles.js";
@@ -31,7 +31,14 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
   // Charts that depend on each other stay, so that the cycle is reported.
   const isTop = (chart: Chart): boolean =>
     !subcharts.has(chart) || chart.subcharts.some((one) => one.subcharts.includes(chart));
-  const charts = all.filter((chart) => isTop(chart) && !chart.isLibrary);
+  const released = new Set(helmfiles.flatMap(({ local }) => local.map(({ chart }) => chart)));
+  // Beside the charts that a Helmfile releases, one that it does not release is not deployed.
+  const parents = new Set(
+    helmfiles.every(({ hasAllReleases }) => hasAllReleases) ? [...released].map(({ folder }) => getFolder(folder)) : [],
+  );
+  const tops = all.filter((chart) => isTop(chart) && !chart.isLibrary);
+  const unreleased = tops.filter((chart) => !released.has(chart) && parents.has(getFolder(chart.folder)));
+  const charts = tops.filter((chart) => !unreleased.includes(chart));
   const own = all.flatMap((chart) =>
     chart.paths.filter((path) => CHART_FILE.test(getPathInChart(chart, path)) || isOwnValuesFile(chart, path)),
   );
@@ -88,5 +95,8 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
   const unused = valuesFiles
     .filter((values) => isCovered(values) && !used.has(values.file))
     .map(({ file }) => ({ file, reason: "a values file that no Application or HelmRelease of its chart names" }));
-  return { projects, claimed, unused };
+  const idle = unreleased
+    .filter((chart) => !managed.has(chart))
+    .map(({ file }) => ({ file, reason: "a chart that the Helmfile does not release" }));
+  return { projects, claimed, unused: [...unused, ...idle] };
 }

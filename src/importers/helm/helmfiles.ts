@@ -4,9 +4,10 @@ import { createYamlMapping } from "../../input/configFiles/yamlTreeEdits.js";
 import { memoize } from "../../kernel/memoize.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import { inferEnvironment } from "../repository/environments.js";
-import { getFolder, joinPath } from "../repository/paths.js";
+import { getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
 import type { Chart } from "./charts.js";
+import { resolveForEnvironment } from "./helmfileTemplates.js";
 import { applyParameters, parseDocuments } from "./inlineValues.js";
 import type { ChartRelease } from "./renderChart.js";
 import { createHelmRelease, mergeValues } from "./unmodeledRelease.js";
@@ -16,10 +17,12 @@ export interface HelmfileDeployment {
   readonly file: string;
   readonly environment: string | undefined;
   readonly valuesFiles: readonly string[];
-  /** The releases of the repository's own charts, if their values need no template engine. */
+  /** The releases of the repository's own charts. */
   readonly local: readonly ChartRelease[];
   /** The releases of charts from elsewhere, as Flux HelmReleases. */
   readonly remote: RenderedYamlFile;
+  /** Whether no template hides a release or its chart. */
+  readonly hasAllReleases: boolean;
   /** Whether some values are templates, encrypted or missing. */
   readonly isPartial: boolean;
 }
@@ -29,98 +32,122 @@ const MAX_ENVIRONMENTS = 20;
 const MAX_RELEASES = 200;
 const MAX_VALUES_FILES = 20;
 
-/** Reads the Helmfiles that have no template loops or conditions. Of their templates, only names are filled in. */
+/** A Helmfile or one of its values files, as far as it can be read for one environment. */
+interface ResolvedFile {
+  readonly documents: readonly YamlConfigNode[];
+  /** False if it is missing, or if a loop or a condition is left out. */
+  readonly isComplete: boolean;
+}
+
+type FileResolver = (path: string) => ResolvedFile;
+
+function createFileResolver(environment: string, files: RepositoryFiles): FileResolver {
+  return memoize((path: string) => {
+    const read = catchUnparsable(() => files.read(path));
+    if (typeof read !== "string") return { documents: [], isComplete: false };
+    // Helmfile renders `{{`…`}}` in a second pass.
+    const template = read.replace(/\{\{`(\{\{[^`{}]{0,100}\}\})`\}\}/g, "$1");
+    const { text, isComplete } =
+      path.endsWith(".gotmpl") || HELMFILE.test(path)
+        ? resolveForEnvironment(template, environment)
+        : { text: template, isComplete: true };
+    // An expression on a line of its own defines a variable or inserts YAML.
+    const plain = createImportedTextFile(path, text).text.replace(/^[ \t]*\$‹\w*›[ \t]*$/gm, "");
+    const documents = parseDocuments(path, plain);
+    return {
+      documents,
+      isComplete: isComplete && !/^[ \t]*\{\{/m.test(text) && (!!documents[0] || !/^\w/m.test(plain)),
+    };
+  });
+}
+
+/** Reads the Helmfiles, once for each of their environments. */
 export function readHelmfiles(charts: readonly Chart[], files: RepositoryFiles): HelmfileDeployment[] {
   const byFolder = new Map(charts.map((chart) => [chart.folder, chart]));
-  const readText = memoize((path: string): string | undefined => {
-    const text = catchUnparsable(() => files.read(path));
-    // Helmfile renders `{{`…`}}` in a second pass.
-    return typeof text === "string" ? text.replace(/\{\{`(\{\{[^`{}]{0,100}\}\})`\}\}/g, "$1") : undefined;
-  });
-  const parse = memoize((path: string) => {
-    const { text } = createImportedTextFile(path, readText(path) ?? "");
-    return /\$‹(if|range|with)_/.test(text) ? [] : parseDocuments(path, text);
-  });
+  const getResolver = memoize((environment: string) => createFileResolver(environment, files));
   return files.paths
     .filter((file) => HELMFILE.test(file))
     .flatMap((file) => {
-      const documents = parse(file);
-      const releases = documents.flatMap((tree) => tree.get("releases").items);
-      if (!releases[0] || releases.length > MAX_RELEASES) return [];
-      const named = documents.flatMap((tree) => tree.get("environments").entries.map(({ key }) => key));
-      const names = named.filter((name) => name !== "default").slice(0, MAX_ENVIRONMENTS);
-      const urls = new Map(
-        documents
-          .flatMap((tree) => tree.get("repositories").items)
-          .map((one) => [one.get("name").text, one.get("url").text]),
-      );
-      return (names[0] ? names : ["default"]).map((environment): HelmfileDeployment => {
+      const names = getResolver("default")(file)
+        .documents.flatMap((tree) => tree.get("environments").entries.map(({ key }) => key))
+        .filter((name) => name !== "default")
+        .slice(0, MAX_ENVIRONMENTS);
+      return (names[0] ? names : ["default"]).flatMap((environment): HelmfileDeployment[] => {
+        const resolve = getResolver(environment);
+        const { documents, isComplete } = resolve(file);
+        const releases = documents.flatMap((tree) => tree.get("releases").items);
+        if (!releases[0] || releases.length > MAX_RELEASES) return [];
+        const repositories = documents.flatMap((tree) => tree.get("repositories").items);
         const read = releases
-          .filter((release) => isInstalled(release, environment) !== false)
-          .map((release) => {
-            const [name, namespace, reference = ""] = ["name", "namespace", "chart"].map(
-              (key) => release.get(key).text,
-            );
-            const { items } = release.get("values");
-            const paths = items.slice(0, MAX_VALUES_FILES).flatMap(({ text }) =>
-              text === undefined
-                ? []
-                : joinPath(
-                    getFolder(file),
-                    text
-                      .replaceAll("$‹Environment_Name›", () => environment)
-                      .replaceAll("$‹Release_Name›", () => name ?? ""),
-                  ),
-            );
-            const inline = readInlineValues(release);
-            const isTemplate = (path: string): boolean => path.endsWith(".gotmpl") && readText(path)!.includes("{{");
-            const isPartial =
-              release.get("inherit").exists ||
-              release.get("condition").exists ||
-              isInstalled(release, environment) === undefined ||
-              hasPlaceholder(inline) ||
-              paths.some((path) => readText(path) === undefined || isTemplate(path));
-            const valuesFiles = paths.filter((path) => files.has(path));
-            const chart = byFolder.get(joinPath(getFolder(file), reference));
-            const remote =
-              !chart &&
-              createHelmRelease(release.at, {
-                chart: reference
-                  .split("/")
-                  .at(-1)!
-                  .replace(/-v?\d[\w.]*\.tgz$/, ""),
-                repository: urls.get(reference.split("/")[0]) ?? reference,
-                hasUnreadValues: isPartial,
-                ...{ name, release: name, namespace, installer: "Helmfile" },
-                values: [inline, ...valuesFiles.toReversed().flatMap((path) => parse(path).slice(0, 1))],
-              });
-            const local = chart &&
-              !isPartial && { chart, valuesFiles, inlineValues: inline, namespace, releaseName: name };
-            return { valuesFiles, isPartial, remote, local };
-          });
-        return {
-          file,
-          environment: names[0] && inferEnvironment([], "", environment),
-          valuesFiles: read.flatMap(({ valuesFiles }) => valuesFiles),
-          local: read.flatMap(({ local }) => local || []),
-          remote: {
+          .filter((release) => release.get("installed").text !== "false")
+          .map((release) => readRelease(release, repositories, byFolder, resolve, files));
+        return [
+          {
             file,
-            text: "",
-            importer: kubernetesImporter.name,
-            documents: read.flatMap(({ remote }) => remote || []),
+            environment: names[0] && inferEnvironment([], "", environment),
+            valuesFiles: read.flatMap(({ valuesFiles }) => valuesFiles),
+            local: read.flatMap(({ local }) => local ?? []),
+            remote: {
+              file,
+              text: "",
+              importer: kubernetesImporter.name,
+              documents: read.flatMap(({ remote }) => remote ?? []),
+            },
+            hasAllReleases: isComplete && !releases.some((release) => hasPlaceholder(release.get("chart"))),
+            isPartial: !isComplete || read.some(({ isPartial }) => isPartial),
           },
-          isPartial: read.some(({ isPartial }) => isPartial),
-        };
+        ];
       });
     });
 }
 
-/** Reads `installed`, which may compare the environment's name. Returns undefined for any other template. */
-function isInstalled(release: YamlConfigNode, environment: string): boolean | undefined {
-  const text = release.get("installed").text ?? "";
-  const [, operator, name] = /^\$‹(eq|ne)_Environment_Name_(\w{1,60}?)(?:_toYaml)?›$/.exec(text) ?? [];
-  if (operator) return (name === environment.replace(/\W+/g, "_")) === (operator === "eq");
-  return text.includes("$‹") ? undefined : text !== "false";
+/** Reads a release of a chart of the repository, or of one from elsewhere. */
+function readRelease(
+  release: YamlConfigNode,
+  repositories: readonly YamlConfigNode[],
+  charts: ReadonlyMap<string, Chart>,
+  resolve: FileResolver,
+  files: RepositoryFiles,
+): { valuesFiles: string[]; isPartial: boolean; local?: ChartRelease; remote?: YamlConfigNode } {
+  const folder = getFolder(release.at.file);
+  const [name, namespace, reference = ""] = ["name", "namespace", "chart"].map((key) => release.get(key).text);
+  const paths = release
+    .get("values")
+    .items.slice(0, MAX_VALUES_FILES)
+    .flatMap(({ text }) =>
+      text
+        ? joinPath(
+            folder,
+            text.replaceAll("$‹Release_Name›", () => name ?? ""),
+          )
+        : [],
+    );
+  const valuesFiles = paths.filter((path) => files.has(path));
+  const inline = readInlineValues(release);
+  const listValues = (list: readonly string[]) => list.flatMap((path) => resolve(path).documents.slice(0, 1));
+  const templates = valuesFiles.filter((path) => path.endsWith(".gotmpl"));
+  const isPartial =
+    release.get("inherit").exists ||
+    release.get("condition").exists ||
+    [release.get("installed"), inline, ...listValues(templates)].some(hasPlaceholder) ||
+    paths.some((path) => !resolve(path).isComplete);
+  const chart = charts.get(joinPath(folder, reference));
+  if (chart) {
+    // Helm cannot read a template, so that and the files after it are passed as one tree.
+    const count = templates[0] ? valuesFiles.indexOf(templates[0]) : valuesFiles.length;
+    const inlineValues = [...listValues(valuesFiles.slice(count)), inline].reduce(mergeValues);
+    const local = { chart, valuesFiles: valuesFiles.slice(0, count), inlineValues, namespace, releaseName: name };
+    return { valuesFiles, isPartial, local };
+  }
+  const repository = repositories.findLast((one) => one.get("name").text === reference.split("/")[0]);
+  const remote = createHelmRelease(release.at, {
+    chart: getFileName(reference).replace(/-v?\d[\w.]*\.tgz$/, ""),
+    repository: repository?.get("url").text ?? reference,
+    hasUnreadValues: isPartial,
+    ...{ name, release: name, namespace, installer: "Helmfile" },
+    values: [inline, ...listValues(valuesFiles.toReversed())],
+  });
+  return { valuesFiles, isPartial, remote };
 }
 
 const hasPlaceholder = ({ text, items, entries }: YamlConfigNode): boolean =>
