@@ -397,3 +397,46 @@ ${writeEcsService("web", { DATABASE_URL: '"postgres://shop-orders:secret@db.exam
 it("takes the services in a folder named config for the application", () => {
   expect(importTexts({ "config/main.tf": writeEcsService("web") }).needed).toEqual(["web", "web_lb"]);
 });
+
+it("finds a task definition of another root module by its family", () => {
+  const { edges } = importTexts({
+    "service/main.tf": 'aws_ecs_service.web { desired_count = 2; launch_type = "FARGATE"; task_definition = "shop"; }',
+    "task/main.tf": `aws_sqs_queue.orders { }
+aws_ecs_task_definition.web { family = "shop"; container_definitions = jsonencode([{image = "shop", environment = [{name = "QUEUE_URL", value = aws_sqs_queue.orders.url}]}]) }`,
+  });
+  expect(edges).toEqual([expect.stringMatching(/^web .> orders$/)]);
+});
+
+describe("a SAM function", () => {
+  const write = (action: string) => `Transform: AWS::Serverless-2016-10-31
+Resources:
+  Search:
+    Type: AWS::Serverless::Function
+    Properties:
+      FunctionUrlConfig: {AuthType: NONE}
+      Policies: [{Statement: [{Effect: Allow, Action: ["${action}"], Resource: "*"}]}]`;
+
+  it.each([
+    ["es:ESHttpGet", ["Elasticsearch"]],
+    ["rds-db:connect", ["database"]],
+    ["es:DescribeDomain", []],
+  ])("with the permission %s needs the unknown stores %j", (action, stores) => {
+    expect(importTexts({ "template.yaml": write(action) }).unknown).toEqual(stores);
+  });
+
+  it("is read in a folder named docs if a stack nests it", () => {
+    const { entries } = importTexts({
+      "template.yaml": `${write("s3:GetObject").replace("Search", "Main")}
+  Docs: {Type: AWS::Serverless::Application, Properties: {Location: ./docs/template.yaml}}`,
+      "docs/template.yaml": write("s3:GetObject"),
+    });
+    expect(entries).toEqual(["Main", "Search"]);
+  });
+});
+
+it("takes the workspace pro for production if the code has that key", () => {
+  const { find } = importTexts(
+    `locals { counts = { dev = 1, pro = 4 } }\n${writeEcsService("web").replace("desired_count = 2", "desired_count = local.counts[terraform.workspace]")}`,
+  );
+  expect(find("web").fields.nodes).toMatchObject({ value: 4 });
+});

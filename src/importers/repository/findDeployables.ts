@@ -23,7 +23,7 @@ import {
   isForDevelopers,
   stripEnvironmentFromPath,
 } from "./environments.js";
-import { getFileName, getFolder, isInFolder } from "./paths.js";
+import { getFileName, getFolder, isInFolder, joinPath } from "./paths.js";
 import {
   GIT_CRYPT_HEADER,
   GIT_CRYPT_REASON,
@@ -111,6 +111,10 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
       if (holdsOnlyComments(source.text)) continue;
       const format = recognizeFormat(source);
       if (isTemplate && (format !== kubernetesImporter.name || /\$‹|\{%|%\{/.test(source.text))) continue;
+      if (format === kubernetesImporter.name && isSkeleton(source)) {
+        unused.push({ file, reason: "a skeleton for new manifests" });
+        continue;
+      }
       if (format) {
         // A manifest for one environment may be a patch, so it does not replace the file of the same name.
         const origin = format === kubernetesImporter.name ? file : stripEnvironmentFromPath(file);
@@ -134,7 +138,7 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
   for (const [file, rendered] of templates) unused.push({ file, reason: `a template, rendered as ${rendered}` });
   const deployed = assignCloudFolders(
     dropAccidentalEnvironments(
-      deployables.filter(({ file }) => !templates.has(file)),
+      includeNestedStacks(deployables, files).filter(({ file }) => !templates.has(file)),
       toRelative,
     ),
   );
@@ -204,6 +208,27 @@ function createAddOnFolderFinder(files: RepositoryFiles): (path: string, depth: 
 
 /** Files that are read if they are manifests in which a pipeline only substitutes words, as with `envsubst`. */
 const MANIFEST_TEMPLATE = /\.(tmpl|tpl|envsubst)$/;
+
+/** Whether a manifest is there to be copied: it is called a template, and even its objects' names are left blank. */
+const isSkeleton = ({ file, text }: ImportedTextFile): boolean =>
+  /template|skeleton|scaffold/i.test(getFileName(file)) && /^ {1,4}name: *["']?<[\w -]+>["']?$/m.test(text);
+
+/** Takes the templates that another one deploys as nested stacks out of their side folders, such as `docs/`. */
+function includeNestedStacks(
+  deployables: readonly RepositoryDeployable[],
+  files: RepositoryFiles,
+): RepositoryDeployable[] {
+  const nested = new Set(
+    deployables
+      .filter(({ format, sideFolder }) => format === cloudFormationImporter.name && !sideFolder)
+      .flatMap(({ origin }) =>
+        [...(files.read(origin) ?? "").matchAll(/\b(?:Location|TemplateURL)"?: *["']?([\w./-]{1,200})/g)].map(
+          ([, path]) => joinPath(getFolder(origin), path!),
+        ),
+      ),
+  );
+  return deployables.map((item) => (nested.has(item.origin) ? { ...item, sideFolder: undefined } : item));
+}
 
 const SCENARIO_KEY = /^(architecture|stack|needs|drill|experiment):/m;
 

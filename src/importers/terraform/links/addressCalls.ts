@@ -9,6 +9,7 @@ import type { TerraformResource } from "../parseResources.js";
 import { callsOthers } from "../serviceTypes.js";
 import { explainUnknownValue } from "../valueMarkers.js";
 import type { Dependencies } from "./dependencies.js";
+import { listGrantedStores } from "./grants.js";
 import { CONNECTORS, LAUNCH_SETTINGS } from "./linkRules.js";
 import { isLinkedStore, isObjectStorage } from "./referencedEdges.js";
 import type { ServiceGraph } from "./serviceGraph.js";
@@ -81,6 +82,6 @@ export function listCalls(component: CloudComponent, graph: ServiceGraph, edges:
         ({ host = "" }) => !(isInternalHost(host) && linked.has(getServiceLabel(host))),
       );
     })
-    .concat(inCommands)
+    .concat(inCommands, targets.some(({ kind }) => kind === "database") ? [] : listGrantedStores(component, graph))
     .filter(({ store }) => store !== "object storage" || !targets.some(isObjectStorage));
 }

@@ -1,4 +1,5 @@
 import { groupBy } from "../../../kernel/collections.js";
+import type { CalledAddress } from "../../shared/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
@@ -63,6 +64,19 @@ export function listGrants(
 /** Permissions to read or write data, as opposed to those that manage a database. */
 const DATA_ACCESS =
   /^roles\/(?:cloudsql\.(?:client|instanceUser)|datastore\.user|spanner\.database(?:User|Reader))$|^rds-(?:db|data):|^dynamodb:(?:\*|\w*Item|Query|Scan)|DynamoDBFullAccess/;
+
+/** The stores that a permission shows to be in use even if no file defines them. */
+const GRANTED_STORES: readonly (readonly [action: RegExp, store: string])[] = [
+  [/^es:ESHttp|^aoss:APIAccessAll/, "Elasticsearch"],
+  [/^rds-(?:db|data):/, "database"],
+];
+
+/** Lists the stores whose data a service may access, as addresses that the files do not hold. */
+export const listGrantedStores = (component: CloudComponent, graph: ServiceGraph): CalledAddress[] =>
+  listGrants(component, graph).flatMap(({ product, setting: { text, at } }) => {
+    const [, store] = GRANTED_STORES.find(([action]) => action.test(text)) ?? [];
+    return store ? { store, at, origin: `its permission to use ${product.title}` } : [];
+  });
 
 /** Links a service to the only database of a product whose data it may access, if the permission names no database. */
 export function addGrantedDatabases(

@@ -26,7 +26,7 @@ const ID_KEYS = `id arn invoke_arn self_link url uri address endpoint reader_end
 
 /** The attributes that hold the name that its owner chose, by which data sources and other roots find a resource. */
 const NAME_KEYS = `identifier db_instance_identifier cluster_identifier replication_group_id cluster_id bucket
-  function_name secret_id name`.split(/\s+/);
+  function_name secret_id name family task_definition`.split(/\s+/);
 
 /** The types that applications find by name, each with what a setting must mention for a name to count. */
 const NAMED_TYPES: ReadonlyMap<string, RegExp> = new Map(
@@ -47,6 +47,7 @@ const NAMED_TYPES: ReadonlyMap<string, RegExp> = new Map(
     "azurerm_mysql_flexible_server azurerm_mysql_server": /\.mysql\.database\.azure\.com/,
     "azurerm_linux_web_app azurerm_windows_web_app azurerm_app_service azurerm_linux_function_app azurerm_windows_function_app":
       /\.azurewebsites\.net/,
+    aws_ecs_task_definition: /^task_definition /,
     aws_ssm_parameter: /param|ssm|^\S+ \//i,
     aws_secretsmanager_secret: /secret/i,
     azurerm_key_vault_secret: /@Microsoft\.KeyVault/,

@@ -165,5 +165,5 @@ const padIndexes = (address: string): string =>
 function guessProductionName(loader: SourceLoader, { files }: ModuleDefinition): string {
   const texts = files.map((file) => loader.readText(file)?.text ?? "");
   const isUsed = (name: string): boolean => texts.some((text) => new RegExp(`"${name}"|\\b${name} *=`).test(text));
-  return ["prod", "production", "prd", "Prod", "Production", "PROD", "PRD"].find(isUsed) ?? "prod";
+  return ["prod", "production", "prd", "Prod", "Production", "PROD", "PRD", "pro"].find(isUsed) ?? "prod";
 }
