@@ -425,3 +425,38 @@ spec:
     expect(find("site").fields.managed).toBeUndefined();
   });
 });
+
+it("reads one of two editions of a product", () => {
+  const { entries, skipped } = importTexts({
+    "shop-ce/all.yaml": writeApp("ce-web") + writeIngress("ce-web"),
+    "shop-enterprise/all.yaml": writeApp("ee-web") + writeIngress("ee-web") + writeApp("ee-audit"),
+  });
+  expect({ entries, skipped }).toEqual({ entries: ["ee-web"], skipped: ["shop-ce/all.yaml"] });
+});
+
+it.each(["payments-mock", "falco", "xray-daemon", "shop-deployer"])("does not count %s", (name) => {
+  expect(importManifests(writeWeb(), writeApp(name), writeIngress(name)).needed).toEqual(["web"]);
+});
+
+it("finds a store of the cluster by its public address", () => {
+  const { edges, unknown } = importManifests(
+    writeWeb({ container: writeEnv({ MINIO_URL: "https://files.example.org" }) }),
+    writeApp("minio", { image: "minio/minio" }),
+    writeIngress("minio").replace("{http:", "{host: files.example.org, http:"),
+  );
+  expect({ edges, unknown }).toEqual({ edges: ["web -> minio"], unknown: [] });
+});
+
+it("skips a skeleton for new manifests", () => {
+  const skeleton = "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: <NAME>\nspec: {replicas: <COUNT>}";
+  const { system, skipped } = importTexts({ "web.yaml": writeWeb(), "template.yml": skeleton });
+  expect(skipped).toEqual(["template.yml"]);
+  expect(system.repository.unreadable).toEqual([]);
+});
+
+it("names a mistyped document separator", () => {
+  const { system } = importTexts({ "web.yaml": writeWeb(), "api.yaml": writeApp("api").replace("\n---", "\n----") });
+  expect(system.repository.unreadable).toMatchObject([
+    { message: expect.stringContaining("line 9 should have three dashes") },
+  ]);
+});

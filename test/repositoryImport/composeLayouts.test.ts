@@ -21,6 +21,17 @@ ${more}`;
     expect(edges).not.toContain("nginx -> blog");
   });
 
+  it("are not assumed to lead to a tool that is run by hand, or to the certificate companion", () => {
+    const { needed } = importTexts({
+      "compose.yaml": `services:
+  nginx: {image: nginx, ports: ['80:80'], restart: always}
+  letsencrypt: {image: jrcs/letsencrypt-nginx-proxy-companion, restart: always}
+  shop: {image: acme/shop, restart: always}
+  rosie: {image: acme/rosie}`,
+    });
+    expect(needed).toEqual(["Docker host", "nginx", "shop"]);
+  });
+
   it("are assumed to lead to an application that only a worker calls", () => {
     const { edges } = importTexts({
       "compose.yaml": compose("  worker: {image: acme/worker, depends_on: [shop]}"),

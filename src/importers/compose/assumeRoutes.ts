@@ -40,9 +40,12 @@ export function assumeProxyRoutes(services: readonly ImportedService[]): Importe
   const uncalled = applications
     .filter((service) => service !== proxy && !called.has(service.name.toLowerCase()))
     .filter((service) => !isWorker(service) && !listTargets(service).includes(proxy.name));
+  // Beside services that restart, one that does not is a tool that is run by hand.
+  const lasting = uncalled.filter(({ findings = [] }) => findings.every(({ code }) => code !== "no-restart"));
+  const servers = uncalled.filter((one) => !lasting[0] || lasting.includes(one) || WEB_SERVER.test(toWords(one.name)));
   const named = uncalled.filter(({ name }) => WEB_SERVER.test(toWords(name)));
   const isVague = uncalled.length > MAX_UNNAMED_ROUTES && named.length > 0 && !API_GATEWAY.test(toWords(proxy.name));
-  const routes = (isVague ? named : uncalled).map(({ name, at }) => ({
+  const routes = (isVague ? named : servers).map(({ name, at }) => ({
     name,
     at,
     origin: `assumed: no file shows where ${proxy.name} sends requests`,

@@ -21,7 +21,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
       kube-state-metrics metrics-server cadvisor jaeger(?:tracing)? zipkin tempo pyroscope otel(?:col|collector)?(?!-demo)
       opentelemetry-?collector (?:dog)?statsd telegraf datadog newrelic netdata zabbix nagios uptime-kuma gatus kiali
       apm-server wavefront grafana-alloy glitchtip signoz chronograf metricbeat goldilocks kubecost opencost
-      ^monitoring$ kminion ^burrow$ turbine-stream hystrix-dashboard`),
+      ^monitoring$ kminion ^burrow$ turbine-stream hystrix-dashboard falco(?:sidekick)? xray-daemon c(?:loud)?w(?:atch)?-?agent`),
   ],
   [
     "logging",
@@ -44,12 +44,13 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
       "^config$ config-?server eureka(?:server)? discovery-?server service-?(?:registry|discovery) naming-?server",
     ),
   ],
-  ["a certificate tool", anyWord("certbot acme-companion")],
+  ["a certificate tool", anyWord("certbot acme-companion letsencrypt")],
+  ["a mock", anyWord("mocks?$ mock-?server wiremock ^dummy$")],
   ["a test mail server", anyWord("mailhog mailpit maildev mailcatcher smtp4dev inbucket")],
   [
     "a deployment tool",
     anyWord(
-      `argo-?cd argo-(?:rollouts|server) fluxcd flagger jenkins gitlab-runner actions-runner watchtower renovate atlantis
+      `argo-?cd argo-(?:rollouts|server) fluxcd flagger jenkins gitlab-runner actions-runner watchtower renovate atlantis deployer$
       ^(?:terraform|terragrunt|(?:open)?tofu)$ tekton-(?:pipelines?|triggers|dashboard|chains|results|events) ^(?:docker|container)-registry$`,
     ),
   ],

@@ -218,6 +218,14 @@ const PLATFORM = /^(?:ec2|vms?|ecs|fargate|lambda|serverless|beanstalk|app-?runn
 /** Folders named after the tool that deploys them. */
 const TOOL = /^(?:terraform|tofu|cfn|cloudformation|sam)$/i;
 
+const EDITION = /[-_](?:ce|ee|oss|community|enterprise|lite|ha|standalone|distributed|minimal)$/;
+
+/** Whether two candidates are editions of one product, such as `shop-ce` and `shop-enterprise`. */
+const areEditions = (a: Candidate, b: Candidate): boolean =>
+  a.name !== b.name &&
+  a.name.replace(EDITION, "") === b.name.replace(EDITION, "") &&
+  [a, b].every((one) => hasOnlyManifests(one) && one.services.some(({ isApplication }) => isApplication));
+
 /** Whether two candidates define mostly the same services, and are not parts of one installation. */
 function areAlternatives(a: Candidate, b: Candidate): boolean {
   const names = [a.name, b.name].sort();
@@ -228,6 +236,7 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
   if (areRegions || names.some((name) => SHARED_PART.test(name))) return false;
   if (isInCloud && names.every((name) => CLOUD.test(name))) return true;
   if (a.isExposed && b.isExposed && names.every((name) => TOOL.test(name))) return true;
+  if (areEditions(a, b)) return true;
   if (isClusterFor(a, b) || isClusterFor(b, a)) return false;
   if (areOtherPlatforms(a, b) || areOtherPlatforms(b, a)) return true;
   const byKey = groupBy(a.services, ({ key }) => key);

@@ -181,6 +181,8 @@ function describeYamlError({ code, pos: [offset] }: YAMLError, text: string): st
   const tab = text.search(/^ *\t+[^\s#]/m);
   if (tab >= 0)
     return `line ${lineAtOffset(text, tab)} is indented with a tab and other lines with spaces; use only spaces`;
+  const separator = text.search(/^(?:--|-{4,80}) *$/m);
+  if (separator >= 0) return `line ${lineAtOffset(text, separator)} should have three dashes to separate documents`;
   if (code === "MISSING_CHAR") return "a colon, comma, dash, quote or bracket is missing here";
   if (/INDENT|IMPLICIT_KEY/.test(code)) return "this line or the next has the wrong indentation or lacks a colon";
   return "a character here has a special meaning in YAML; put the value in quotes";

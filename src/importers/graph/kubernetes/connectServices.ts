@@ -129,7 +129,7 @@ export function connectKubernetesServices(
       const isCallees =
         name && (reference?.label.includes(` ${name}`) || call.at.file === workloads.get(name)?.at.file);
       const { at } = (isCallees && reference) || call;
-      const published = caller && !name && !call.store ? findByPublicAddress(call, caller.name) : undefined;
+      const published = caller && !name ? findByPublicAddress(call, caller.name) : undefined;
       if (name) edges.push({ name, at, origin, isSoft, importedFrom, ...(fallbacks[0] && { fallbacks }) });
       else if (published)
         edges.push({ name: published, at, origin: `${origin}, by its public address`, isSoft, importedFrom });

@@ -1,5 +1,6 @@
 import { groupBy, unique } from "../../../kernel/collections.js";
 import type { CalledAddress } from "../../shared/importedService.js";
+import { findStoreKind } from "../storeKinds.js";
 import { API_WORD, anyWord, toWords } from "../words.js";
 import type { ExternalRoute } from "./routes.js";
 import type { ServiceDirectory } from "./serviceDirectory.js";
@@ -8,7 +9,7 @@ const LOGIN_WORD = anyWord("keycloak oidc issuer");
 
 /**
  * Creates a function that finds the service that a workload, or the page that it serves, calls at a public address of
- * the cluster. Only the address of an API or an identity provider counts, because most others are links.
+ * the cluster. Only the address of an API, an identity provider or a store counts, because most others are links.
  * @param services the names of the services that an edge can lead to.
  */
 export function createPublicAddressResolver(
@@ -20,9 +21,11 @@ export function createPublicAddressResolver(
     routes.flatMap((route) => route.domains.map((domain) => ({ domain, route }))),
     ({ domain }) => domain,
   );
-  return ({ host = "", origin }, caller) => {
+  return ({ host = "", origin, store }, caller) => {
+    const kind = findStoreKind(store)?.pattern;
     const role =
-      byDomain.has(host) && [API_WORD, LOGIN_WORD].find((words) => words.test(toWords(origin.split(" ")[0]!)));
+      byDomain.has(host) &&
+      (kind ?? [API_WORD, LOGIN_WORD].find((words) => words.test(toWords(origin.split(" ")[0]!))));
     if (!role) return undefined;
     const served = unique(
       byDomain
@@ -31,7 +34,7 @@ export function createPublicAddressResolver(
           ({ route }) => directory.resolve(route.host, route.namespace).names.find((name) => services.has(name)) ?? [],
         ),
     );
-    const [found, other] = served.length > 1 ? served.filter((name) => role.test(toWords(name))) : served;
+    const [found, other] = kind || served.length > 1 ? served.filter((name) => role.test(toWords(name))) : served;
     return other || found === caller ? undefined : found;
   };
 }
