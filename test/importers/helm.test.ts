@@ -58,6 +58,7 @@ it.each([
   ["shop/values/eu.yaml", "eu"],
   ["shop/environments/production/values.yaml", "prod"],
   ["environments/prod/values.yaml", "prod"],
+  [".github/environments/values.prod.yaml", "prod"],
   ["deploy/staging/shop.yaml", "staging"],
   ["config/shop-prod.yaml", "prod"],
   ["shop/values-secrets.yaml", undefined],

@@ -69,7 +69,8 @@ function findOutsideValuesFiles(
     if (!chart) return [];
     const shared = countSharedParts(file, chart.folder);
     const index = parts.findLastIndex((part, i) => i >= shared && inferEnvironment([part]));
-    if (index < 0 || findSideFolder(parts.slice(shared, index))) return [];
+    // Pipelines keep the values that they deploy with beside their workflows.
+    if (index < 0 || findSideFolder(parts.slice(shared, index), (folder) => folder === ".github")) return [];
     const [keys, defaults] = [[...listKeys(file)], listKeys(chart.defaults)];
     const known = keys.filter((key) => defaults.has(key)).length;
     const isFitting = getFolder(file) === chart.folder ? known > 0 : 2 * known > keys.length;

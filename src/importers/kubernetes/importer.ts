@@ -73,6 +73,7 @@ function parseServices(
   for (const source of sources) assertApiObjects(source);
   const manifests = expandKnownCharts(
     expandAppTemplates(resolveReleaseValues(parseKubernetesManifests(sources, notes))),
+    notes,
   );
   const nodes = manifests.filter(({ kind }) => kind === "Node").map((manifest) => parseKubernetesNode(manifest, notes));
   const { workloads, unmodeled, unread } = resolveDataStores(
@@ -137,7 +138,10 @@ function buildServices(
       workload.replicas.origin === "replicas"
     )
       return createUnmodeledService(service.name, service.at, `${service.name}, whose replica count is a placeholder`);
-    const findings = listKubernetesWorkloadFindings({ ...workload, ...placement, service });
+    // Notes are about probes, budgets and spread rules, which an unread template may well have.
+    const findings = listKubernetesWorkloadFindings({ ...workload, ...placement, service }).filter(
+      ({ severity }) => severity !== "note" || !workload.manifest.isInferred,
+    );
     return {
       ...service,
       whyDown: explainDown(workload, placement),

@@ -21,6 +21,8 @@ export interface KubernetesManifest {
   readonly status: YamlConfigNode;
   /** The whole object, for its other keys: `apiVersion`, a ConfigMap's `data`. */
   readonly tree: YamlConfigNode;
+  /** Set if it is inferred from the values of a chart whose templates are not among the files. */
+  readonly isInferred?: boolean;
 }
 
 /** The key that marks a generated ConfigMap or Secret whose env file is missing, so that its keys are unknown. */

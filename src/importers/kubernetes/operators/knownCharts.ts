@@ -1,22 +1,28 @@
-import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { createYamlScalar } from "../../../input/configFiles/yamlTreeEdits.js";
 import { type ChartInstallation, readChartInstallation } from "../../recognized/gitOpsReleases.js";
+import type { ImportDiagnostics } from "../../shared/configValueReader.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { isKnownBitnamiChart } from "./bitnami.js";
+import { expandGenericChart } from "./genericCharts.js";
 import { buildScheduling } from "./operatedPods.js";
-import { createManifest, isTrue } from "./operator.js";
+import { createDeployment, createManifest, isTrue } from "./operator.js";
 
 /**
- * Replaces the releases of widespread charts by what they create. A release stays unmodeled if some of its values are
+ * Replaces the releases of widespread and of generic charts by what they create. A release stays unmodeled if some of its values are
  * not among the files, because these could change the number of pods.
  */
-export const expandKnownCharts = (manifests: readonly KubernetesManifest[]): KubernetesManifest[] =>
+export const expandKnownCharts = (
+  manifests: readonly KubernetesManifest[],
+  notes: ImportDiagnostics,
+): KubernetesManifest[] =>
   manifests.flatMap((manifest) => {
     const { name, spec, metadata } = manifest;
     const installation = readChartInstallation(manifest);
     if (!installation || spec.get("valuesFrom").items[0] || spec.get("hasUnreadValues").exists) return manifest;
     const { chart = "", repository, serviceNames, namespace } = installation;
-    if (!repository.includes("bitnami")) return expandIngressController(manifest, installation) ?? manifest;
+    if (!repository.includes("bitnami"))
+      return (
+        expandIngressController(manifest, installation) ?? expandGenericChart(manifest, installation, notes) ?? manifest
+      );
     if (!isKnownBitnamiChart(chart)) return manifest;
     const id = { apiVersion: "charts.bitnami.com/v1", kind: "Chart", name, namespace };
     return createManifest(id, { chart, serviceNames, values: spec.get("values") }, metadata.at);
@@ -44,9 +50,6 @@ function expandIngressController(
     spec: { ...scheduling, containers: [{ image: chart, resources: pod.get("resources") }] },
   };
   const kind = workload.get("kind").text === "DaemonSet" ? "DaemonSet" : "Deployment";
-  const controller = createManifest({ kind, name, namespace }, { template }, at);
-  // The count keeps its key, so that a fix names the chart's value.
-  const entries = new Map([...controller.spec.keyedEntries, ["replicas", createYamlScalar(count, count.text ?? "1")]]);
   const budget = pod.get("podDisruptionBudget");
   const hasBudget = isTraefik ? isTrue(budget.get("enabled")) : Number(count.text) > 1;
   const [minAvailable, maxUnavailable] = ["minAvailable", "maxUnavailable"].map((key) =>
@@ -56,7 +59,7 @@ function expandIngressController(
     ? { maxUnavailable }
     : { minAvailable: minAvailable!.exists ? minAvailable : "1" };
   return [
-    { ...controller, spec: new YamlConfigNode("spec", at, entries) },
+    createDeployment({ kind, name, namespace }, count, template, at),
     ...(hasBudget
       ? [
           createManifest(

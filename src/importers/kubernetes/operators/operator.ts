@@ -110,6 +110,21 @@ export function createManifest(
   return { ...id, tree, metadata: tree.get("metadata"), spec: tree.get("spec"), status: tree.get("status") };
 }
 
+/** Creates the workload of a chart. Its count keeps its key, so that a fix names the chart's value. */
+export function createDeployment(
+  id: Parameters<typeof createManifest>[0],
+  count: YamlConfigNode,
+  template: NodeSource,
+  at: SourceLocation,
+): KubernetesManifest {
+  const manifest = createManifest(id, { template }, at);
+  const replicas = new YamlConfigNode(count.key, count.at, count.text ?? "1");
+  return {
+    ...manifest,
+    spec: new YamlConfigNode("spec", at, new Map([...manifest.spec.keyedEntries, ["replicas", replicas]])),
+  };
+}
+
 /** Picks children of a node under new names, given as `{newName: "oldName"}`. */
 export const pickKeys = (node: YamlConfigNode, names: Readonly<Record<string, string>>): YamlConfigNode =>
   createNode(Object.fromEntries(Object.entries(names).map(([name, key]) => [name, node.get(key)])), node.at);
