@@ -92,3 +92,27 @@ it("takes a relative path for no host", () => {
   });
   expect(edges).toEqual([]);
 });
+
+it.each([".env_sample", ".env-example", "env.example", "sample.env"])("reads %s in place of .env", (name) => {
+  const { edges } = importTexts({
+    "compose.yaml": "services:\n  web: {image: shop, ports: ['80:80'], env_file: .env}",
+    [name]: "DB_HOST=db.example.org",
+  });
+  expect(edges).toEqual(["web -> db.example.org"]);
+});
+
+it("finds a service by the name of one of its containers", () => {
+  const { edges } = importTexts({
+    "compose.yaml": `services:
+  web: {image: shop, ports: ['80:80'], environment: {COVERS_URL: "http://library-covers-2:7075"}}
+  covers: {image: covers, scale: 2}`,
+  });
+  expect(edges).toEqual(["web -> covers"]);
+});
+
+it("leaves out a service whose profile disables it, even if all have profiles", () => {
+  const { system } = importTexts({
+    "compose.yaml": "services:\n  web: {image: shop, profiles: [host1]}\n  old: {image: old, profiles: [never]}",
+  });
+  expect(system.services.map(({ name }) => name)).not.toContain("old");
+});

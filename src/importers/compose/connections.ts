@@ -148,7 +148,9 @@ export function connectComposeGroups(
       .flatMap((group) => listSockets(group).map(({ text }) => [text, group])),
   );
 
-  const findCallee = ({ host = "" }: CalledAddress) => byHost.get(host.replace(/^tasks\./, ""));
+  const findCallee = ({ host = "" }: CalledAddress) =>
+    // Compose names the containers of a service PROJECT-SERVICE-NUMBER.
+    byHost.get(host.replace(/^tasks\./, "")) ?? byHost.get(/^[a-z\d]+[-_]([\w-]+)[-_]\d$/.exec(host)?.[1] ?? "");
 
   /** Lists an edge for each backend of a proxy whose servers are different services. One of them is enough. */
   const listBalancedEdges = (group: ComposeReplicaGroup): ImportedDependency[] =>

@@ -196,7 +196,8 @@ function sortByLifetime(
   const findSkipReason = (container: ComposeContainer): string | undefined => {
     const { name, get, replicas, software } = container;
     if (replicas.value === 0) return "scaled to 0";
-    if (hasDefault && lacksProfile(container)) return "started only with a profile";
+    const isDisabled = get("profiles").items.some(({ text = "" }) => /never|disabled|donotstart/i.test(text));
+    if ((hasDefault || isDisabled) && lacksProfile(container)) return "started only with a profile";
     if (get("deploy", "restart_policy", "delay").text?.includes("h")) return "periodic job";
     if (awaited.has(name) || get("deploy", "mode").text?.endsWith("-job")) return "one-off job";
     const keepsRunning =

@@ -23,7 +23,7 @@ export function listComposeFindings(group: ComposeReplicaGroup, isSwarm: boolean
       noFailoverFinding(
         at,
         `Nothing in these files promotes a replica of ${name} when the primary fails.`,
-        "Add a failover manager, such as Patroni or Redis Sentinel.",
+        `Add a failover manager${/postgres/.test(software.name) ? ", such as Patroni" : software.isCache ? ", such as Sentinel" : ""}.`,
       ),
   );
   return flattenAndDropFalsy<ConfigFinding>(

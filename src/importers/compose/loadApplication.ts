@@ -76,9 +76,13 @@ export function readEnvFile(
   outer: ComposeVariables,
   notes: ImportDiagnostics,
 ): LocatedConfigEntry[] | undefined {
-  for (const suffix of ["", ".example", ".sample", ".template", ".dist"]) {
-    const source = folder.open(path + suffix);
-    if (source && suffix)
+  const examples = ["example", "sample", "template", "dist"].flatMap((word) => [
+    ...[".", "_", "-"].map((separator) => path + separator + word),
+    ...[`env.${word}`, `env-${word}`, `${word}.env`].map((name) => path.replace(/(?<=^|\/)\.env$/, name)),
+  ]);
+  for (const candidate of new Set([path, ...examples])) {
+    const source = folder.open(candidate);
+    if (source && candidate !== path)
       notes.omit(
         { file: source.file, line: 1 },
         `The values in ${getFileName(path)}, which is not in the repository. The values in this file are used instead.`,
