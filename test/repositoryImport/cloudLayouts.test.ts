@@ -440,3 +440,55 @@ it("takes the workspace pro for production if the code has that key", () => {
   );
   expect(find("web").fields.nodes).toMatchObject({ value: 4 });
 });
+
+it("finds the routes of an included file beside other keys", () => {
+  const { edges } = importTexts({
+    "template.yaml": `Transform: AWS::Serverless-2016-10-31
+Resources:
+  Orders: {Type: AWS::Serverless::Function, Properties: {}}
+  Api:
+    Type: AWS::Serverless::Api
+    Properties:
+      DefinitionBody:
+        paths: {/placeholder: {options: {}}}
+        Fn::Transform: {Name: AWS::Include, Parameters: {Location: ./api.yaml}}`,
+    "api.yaml": `paths:
+  /orders: {get: {x-amazon-apigateway-integration: {uri: {"Fn::Sub": "arn:aws:apigateway:x:lambda:path/functions/\${Orders.Arn}:live/invocations"}}}}`,
+  });
+  expect(edges).toEqual(["Api -> Orders"]);
+});
+
+it.each([
+  ["s3:GetObject", "SOURCE_BUCKET: !Ref Name", ["object storage"]],
+  ["dynamodb:GetItem", "SESSION_TABLE: !Ref Name", ["DynamoDB"]],
+  ["s3:GetObject", "MODE: fast", []],
+  ["s3:GetObject", "SOURCE_BUCKET: !Ref Name, DB_HOST: !Ref Name", ["database"]],
+])("needs a store of another stack, given %s and %s", (action, variables, stores) => {
+  const { unknown } = importTexts({
+    "template.yaml": `Transform: AWS::Serverless-2016-10-31
+Parameters: {Name: {Type: String}}
+Resources:
+  Main:
+    Type: AWS::Serverless::Function
+    Properties:
+      FunctionUrlConfig: {AuthType: NONE}
+      Environment: {Variables: {${variables}}}
+      Policies: [{Statement: [{Effect: Allow, Action: ["${action}"], Resource: "*"}]}]`,
+  });
+  expect(unknown).toEqual(stores);
+});
+
+it("links a service to the function that lets its role invoke it", () => {
+  const { edges } = importTexts(`aws_iam_role.web { }
+aws_lambda_function.submit { }
+aws_lambda_permission.web { action = "lambda:InvokeFunction"; function_name = aws_lambda_function.submit.function_name; principal = aws_iam_role.web.arn; }
+${writeEcsService("web").replace("container_definitions", "task_role_arn = aws_iam_role.web.arn; container_definitions")}`);
+  expect(edges).toContain("web ~> submit");
+});
+
+it("draws a remote gateway module, and the database that a remote module creates", () => {
+  const { edges } =
+    importTexts(`module "hosting" { source = "github.com/acme/terraform-azurerm-container-apps-hosting"; image = "shop"; enable_mssql_database = true; enable_redis_cache = false; }
+module "edge" { source = "github.com/acme/terraform-azurerm-front-door-app-gateway-waf"; domain = module.hosting.fqdn; }`);
+  expect(edges).toEqual(["edge -> hosting", "hosting -> SQL Server"]);
+});

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { writeApp, writeEnv, writeIngress, writeObject } from "../importers/graphHelpers.js";
-import { checkAsJson, writeRepository } from "./repositoryHelpers.js";
+import { checkAsJson, runIn, writeRepository } from "./repositoryHelpers.js";
 import { importTexts } from "./systemHelpers.js";
 
 const importManifests = (...texts: string[]) => importTexts({ "app.yaml": texts.join("") });
@@ -459,4 +459,64 @@ it("names a mistyped document separator", () => {
   expect(system.repository.unreadable).toMatchObject([
     { message: expect.stringContaining("line 9 should have three dashes") },
   ]);
+});
+
+describe("a release of a chart from elsewhere", () => {
+  const importRelease = (chart: string, values: string, others = "") =>
+    importManifests(
+      others,
+      writeObject(
+        "HelmRelease",
+        "shop",
+        `spec: {chart: {spec: {chart: ${chart}}}, values: {fullnameOverride: shop, ingress: {enabled: true}, ${values}}}`,
+      ),
+    );
+
+  it("is one Deployment if its values name an image and a count", () => {
+    const { entries, edges, codes, find, system } = importRelease(
+      "generic-service",
+      "image: {repository: acme/shop}, replicaCount: 1, env: {DB_HOST: db.example.org}, secrets: {cache: {REDIS_HOST: endpoint}}",
+    );
+    expect({ entries, edges, codes }).toEqual({
+      entries: ["shop"],
+      edges: ["shop -> Redis", "shop -> db.example.org"],
+      codes: ["single-replica"],
+    });
+    expect(find("shop").findings![0].change).toContain("replicaCount: 2");
+    expect(system.omissions[0].text).toContain("Judging by its values");
+  });
+
+  it.each([
+    ["keycloak", "image: {repository: mirror/keycloak}, replicaCount: 2"],
+    ["generic-service", "image: {repository: acme/shop}"],
+    ["generic-service", "image: acme/shop, replicaCount: 1, persistence: {enabled: true}"],
+  ])("stays unknown as %s with %s", (chart, values) => {
+    expect(importRelease(chart, values, writeWeb()).unknown).toEqual(["shop"]);
+  });
+});
+
+it("takes a pooler for the only database of the namespace", () => {
+  const { edges } = importManifests(
+    writeWeb({ container: writeEnv({ DB_HOST: "main-pgbouncer" }) }),
+    writeApp("store", { image: "postgres" }),
+  );
+  expect(edges).toEqual(["web -> store"]);
+});
+
+it("ignores a tool's settings that have a kind but no metadata", () => {
+  const spec = "apiVersion: cli.example.org/v1\nkind: Template\nsteps:\n{{ if .x }}\n- a\n{{ end }}";
+  expect(importTexts({ "web.yaml": writeWeb(), "spec.yaml": spec }).system.repository.unreadable).toEqual([]);
+});
+
+it("skips a broken kustomization beside those that Flux deploys", async () => {
+  const folder = writeRepository({
+    "flux/apps.yaml":
+      "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: apps}\nspec: {path: ./apps}",
+    "apps/kustomization.yaml": "resources: [web.yaml]",
+    "apps/web.yaml": writeWeb(),
+    "scanner/kustomization.yaml": "resources: [gone.yaml]",
+  });
+  const { stdout } = await runIn(folder, "check .");
+  expect(stdout).toContain("scanner: lists a file that does not exist");
+  expect(stdout).not.toContain("cannot-be-built");
 });

@@ -1,6 +1,12 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { createYamlList, createYamlMapping, createYamlScalar } from "../../input/configFiles/yamlTreeEdits.js";
+import {
+  createYamlList,
+  createYamlMapping,
+  createYamlScalar,
+  withoutYamlKeys,
+  withYamlEntries,
+} from "../../input/configFiles/yamlTreeEdits.js";
 import { inferEnvironment } from "../repository/environments.js";
 import { getFileName } from "../repository/paths.js";
 import { namesBuildArtifact } from "../terraform/buildArtifacts.js";
@@ -254,10 +260,14 @@ function evaluateNode(node: YamlConfigNode, scope: EvaluationScope): YamlConfigN
   const [call] = entries.length === 1 ? entries : [];
   // An IAM statement has a `Condition` too, but that is a mapping.
   const isCall = call && (/^(Ref$|Fn::)/.test(call.key) || (call.key === "Condition" && call.text !== undefined));
-  if (!isCall) return createYamlMapping(node, evaluateAll(entries));
-  const location = call.key === "Fn::Transform" ? scope.evaluate(call.get("Parameters", "Location")).text : undefined;
+  const location = scope.evaluate(node.get("Fn::Transform", "Parameters", "Location")).text;
   const included = location && scope.includes?.get(getFileName(location));
-  if (included) return scope.evaluate(included);
+  // The keys of an included file replace those beside the transform.
+  if (included)
+    return isCall
+      ? scope.evaluate(included)
+      : withYamlEntries(scope.evaluate(withoutYamlKeys(node, "Fn::Transform")), scope.evaluate(included).entries);
+  if (!isCall) return createYamlMapping(node, evaluateAll(entries));
   const result =
     INTRINSIC_FUNCTIONS.get(call.key)?.(call, scope) ?? createUnknownNode(node, `hasim does not evaluate ${call.key}`);
   if (typeof result === "boolean") return createYamlScalar(node, String(result));

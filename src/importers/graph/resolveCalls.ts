@@ -113,12 +113,13 @@ class ServiceIndex {
 
   /** Finds the store that a call must mean: the only one of its kind, or the only one that shares a word with it. */
   findByKind(call: CalledAddress, kind: StoreKind, caller: Service): { store: Service; reason: string } | undefined {
-    // Kustomize's `namePrefix` renames a store, but not the variable that holds its address.
+    // Kustomize's `namePrefix` renames a store, but not the variable that holds its address. A pooler is named after
+    // its database, which a pipeline may name.
     const [renamed, rival] = this.stores.filter(
       ({ name, network }) =>
         network &&
         network === caller.network &&
-        name.endsWith(`-${call.host}`) &&
+        (name.endsWith(`-${call.host}`) || /^[\w-]+-(?:pgbouncer|pooler)$/.test(call.host ?? "")) &&
         areCompatibleKinds(kind, this.kinds.get(name)!),
     );
     if (renamed && !rival) return { store: renamed, reason: `${renamed.name} has a similar name` };
@@ -265,7 +266,7 @@ function resolveCallsOfService(
       isUncertain ||
       // On a cloud's container service, a name without a domain that no service registers is likely a leftover.
       (kind && host && !host.includes(".") && runsOnContainerService(caller)) ||
-      (kind?.family === "cloud API" && !/SQS|storage/.test(kind.name) && !isInternalHost(host ?? "."))
+      (kind?.family === "cloud API" && !/SQS|storage|DynamoDB/.test(kind.name) && !isInternalHost(host ?? "."))
     )
       continue;
     else if (kind || isInternalHost(host!) || origin.includes("ExternalName")) add([addUnknown(call, kind)]);

@@ -3,6 +3,7 @@ import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { importReadableFiles, type PartialImport } from "../importSystem.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
+import { BUILD_FAILURE } from "../kustomize/buildContext.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { ImportDiagnostics } from "../shared/configValueReader.js";
 import { readExampleSecrets } from "./exampleSecrets.js";
@@ -18,6 +19,8 @@ interface DeployableReader {
   read(deployables: readonly RepositoryDeployable[], composeProject?: RepositoryDeployable): PartialImport;
   /** @param requested the names of the installations to prefer. */
   choose(deployables: readonly RepositoryDeployable[], requested: readonly string[]): readonly InstallationChoice[];
+  /** Whether a kustomization lists a file that does not exist. */
+  isBroken(deployable: RepositoryDeployable): boolean;
   /** Lists what a cloud project or manifests deploy. */
   measure(deployable: RepositoryDeployable): Footprint;
 }
@@ -94,6 +97,7 @@ export function createDeployableReader(
   );
   return {
     measure,
+    isBroken: (item) => render(item).notes.problems.some(({ message }) => message.endsWith(BUILD_FAILURE)),
     read: (deployables, composeProject) => importAll(deployables, otherFiles, settings, composeProject),
     choose(deployables, requested) {
       const [manifests, cloud] = [deployables.filter(rendersManifests), deployables.filter(isCloudProject)];

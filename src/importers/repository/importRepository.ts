@@ -30,7 +30,7 @@ import {
 } from "./leftovers.js";
 import { getFileName, getFolder } from "./paths.js";
 import type { ProjectFormat } from "./project.js";
-import { findLocalManifests, findRepeatedManifests } from "./undeployedManifests.js";
+import { findBrokenLeftovers, findLocalManifests, findRepeatedManifests } from "./undeployedManifests.js";
 import { listUnknownApplications } from "./unknownApplications.js";
 import type { Repository, SkippedFile } from "./walkTree.js";
 
@@ -133,7 +133,11 @@ export function importRepository(
       return addInstallations(named as EnvironmentError, choices);
     const replaced = new Set(choices.flatMap(({ skipped }) => skipped));
     const preferred = deployed.filter((item) => !replaced.has(item));
-    const undeployed = new Map([...local, ...findRepeatedManifests(preferred, repository.files, reader.measure)]);
+    const undeployed = new Map([
+      ...local,
+      ...findRepeatedManifests(preferred, repository.files, reader.measure),
+      ...findBrokenLeftovers(preferred, reader.isBroken),
+    ]);
     const selected = new Set(preferred.filter((item) => !undeployed.has(item)));
     const { system, problems } = reader.read([...selected], composeProject);
     // Shared files that create nothing in the cloud, such as a state bucket's, only support the one environment that does.

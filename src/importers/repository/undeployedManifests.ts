@@ -123,3 +123,15 @@ export function findRepeatedManifests(
       : undefined;
   });
 }
+
+/** Beside what Flux or Argo CD deploys, finds the other kustomizations that cannot be built, which nothing can deploy. */
+export const findBrokenLeftovers = (
+  deployables: readonly RepositoryDeployable[],
+  isBroken: (item: RepositoryDeployable) => boolean,
+): Map<RepositoryDeployable, string> =>
+  new Map(
+    deployables
+      .filter((item) => item.format === "Kustomize" && !item.isGitOps && !item.environment && isBroken(item))
+      .filter(() => deployables.some(({ isGitOps }) => isGitOps))
+      .map((item) => [item, "lists a file that does not exist, and neither Flux nor Argo CD deploys it"]),
+  );

@@ -15,7 +15,7 @@ interface ModuleGuess {
 const NO_SERVICE =
   anyWord(`iam irsa roles? polic(?:y|ies) labels? security sg kms acm alarms? auth addons? karpenter controller
   identity logs? monitoring definition autoscaling ecs-cluster pipeline codepipeline backup layer subnets?
-  alerts? dashboards? forwarder notify schedule[rd]? cron oidc secrets? key-?vault ecr registry waf dns certificates?
+  alerts? dashboards? forwarder notify schedule[rd]? cron oidc secrets? key-?vault ecr registry (?<!(?:gateway|door)-)waf dns certificates?
   responses? gateway-account ssm compute-environment batch fargate-cluster alias baseline workspacer? tfe`);
 
 /** The first match wins. */
@@ -30,7 +30,7 @@ const KINDS: readonly (readonly [kind: ServiceKind, words: RegExp, managed?: str
       elasticsearch`),
   ],
   ["queue", anyWord("msk kafka rabbitmq mq")],
-  ["front", anyWord("applicationgateway front-?door alb nlb elb lb load-?balancer cloudfront cdn api-?gateway")],
+  ["front", anyWord("applicationgateway front-?door alb nlb elb gclb lb load-?balancer cloudfront cdn api-?gateway")],
   ["storage", anyWord("s3"), "aws-s3"],
   ["storage", /(?:^|-)efs(?!-csi)(?:-|$)/, "aws-efs"],
   ["function", anyWord("function-?app cloud-?functions?")],

@@ -40,6 +40,21 @@ const DATABASE_SECRET = /^(?:DB|DATABASE|POSTGRES|MYSQL|RDS)_(?:\w{1,40}_)?(?:SE
 /** Variables for notifications to a team's chat, which requests do not need. */
 const CHAT_KEY = /(?:slack|teams|discord).{0,20}hook/i;
 
+const STORE_SWITCH =
+  /^(?:enable|create)_(mssql|postgres(?:ql)?|mysql|mariadb|redis)(?:_(?:database|db|cache|server))?$/;
+
+/** Lists the stores that a remote module creates for its application, judging by inputs such as `enable_mysql_database`. */
+const listEnabledStores = (
+  { resources: [module] }: CloudComponent,
+  linked: readonly CloudComponent[],
+): CalledAddress[] =>
+  (module?.type === "module" ? module.values.keyedEntries : [])
+    .flatMap(([key, { text, at }]) => {
+      const store = text === "true" && findStoreKind(STORE_SWITCH.exec(key)?.[1])?.name;
+      return store ? { store, at, origin: key } : [];
+    })
+    .filter((call) => !isLinkedStore(call, linked));
+
 /** Lists the addresses in a service's variables and commands that are no references, so that they can be linked across formats. */
 export function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Dependencies): CalledAddress[] {
   if (!callsOthers(component.kind)) return [];
@@ -82,6 +97,10 @@ export function listCalls(component: CloudComponent, graph: ServiceGraph, edges:
         ({ host = "" }) => !(isInternalHost(host) && linked.has(getServiceLabel(host))),
       );
     })
-    .concat(inCommands, targets.some(({ kind }) => kind === "database") ? [] : listGrantedStores(component, graph))
+    .concat(
+      inCommands,
+      listEnabledStores(component, targets),
+      targets.some(({ kind }) => kind === "database") ? [] : listGrantedStores(component, graph),
+    )
     .filter(({ store }) => store !== "object storage" || !targets.some(isObjectStorage));
 }

@@ -1,4 +1,5 @@
 import { groupBy } from "../../../kernel/collections.js";
+import { findStoreKind } from "../../graph/storeKinds.js";
 import type { CalledAddress } from "../../shared/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
@@ -65,18 +66,29 @@ export function listGrants(
 const DATA_ACCESS =
   /^roles\/(?:cloudsql\.(?:client|instanceUser)|datastore\.user|spanner\.database(?:User|Reader))$|^rds-(?:db|data):|^dynamodb:(?:\*|\w*Item|Query|Scan)|DynamoDBFullAccess/;
 
-/** The stores that a permission shows to be in use even if no file defines them. */
-const GRANTED_STORES: readonly (readonly [action: RegExp, store: string])[] = [
+/** The stores that a permission shows to be in use even if no file defines them, some only along with a variable. */
+const GRANTED_STORES: readonly (readonly [action: RegExp, store: string, variable?: RegExp])[] = [
   [/^es:ESHttp|^aoss:APIAccessAll/, "Elasticsearch"],
   [/^rds-(?:db|data):/, "database"],
+  [/^dynamodb:(?:GetItem|Query)$/, "DynamoDB", /table/i],
+  [/^s3:GetObject$/, "object storage", /bucket/i],
 ];
 
 /** Lists the stores whose data a service may access, as addresses that the files do not hold. */
-export const listGrantedStores = (component: CloudComponent, graph: ServiceGraph): CalledAddress[] =>
-  listGrants(component, graph).flatMap(({ product, setting: { text, at } }) => {
-    const [, store] = GRANTED_STORES.find(([action]) => action.test(text)) ?? [];
-    return store ? { store, at, origin: `its permission to use ${product.title}` } : [];
+export function listGrantedStores(component: CloudComponent, graph: ServiceGraph): CalledAddress[] {
+  const variables = graph
+    .listMembersWith(component, LAUNCH_SETTINGS)
+    .flatMap((member) => graph.links.listSettings(member))
+    .filter(({ isVariable }) => isVariable);
+  return listGrants(component, graph).flatMap(({ product, setting: { text, at } }) => {
+    const [, store, variable] = GRANTED_STORES.find(([action]) => action.test(text)) ?? [];
+    const isNamed = !variable || variables.some(({ key }) => variable.test(key));
+    // Beside a database, a bucket mostly holds uploads.
+    const isMain =
+      store !== "object storage" || !variables.some(({ key }) => findStoreKind(key)?.family === "database");
+    return store && isNamed && isMain ? { store, at, origin: `its permission to use ${product.title}` } : [];
   });
+}
 
 /** Links a service to the only database of a product whose data it may access, if the permission names no database. */
 export function addGrantedDatabases(

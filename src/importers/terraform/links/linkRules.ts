@@ -68,7 +68,7 @@ export const REVERSED: readonly ReferencePattern[] = [
     "service_registries service_discovery_service_arn",
     "aws_service_discovery_service",
   ),
-  reference("aws_lambda_permission", "source_arn", "aws_api_?gateway\\w+"),
+  reference("aws_lambda_permission", "source_arn principal", "aws_api_?gateway\\w+ aws_iam_role"),
   reference("aws_api_?gateway\\w+_mapping", "domain_name", "aws_api_?gateway\\w*_domain_name"),
   reference("aws_db_proxy_(?:target|default_target_group)", "db_proxy_name", "aws_db_proxy"),
   reference("\\w+_secret_version", "secret_id secret", "aws_secretsmanager_secret google_secret_manager_secret"),
