@@ -520,3 +520,26 @@ it("skips a broken kustomization beside those that Flux deploys", async () => {
   expect(stdout).toContain("scanner: lists a file that does not exist");
   expect(stdout).not.toContain("cannot-be-built");
 });
+
+it("takes no word that all applications share for the name of a tool", () => {
+  const names = ["docs-frontend", "docs-backend-api", "docs-sync"];
+  expect(importManifests(...names.map((name) => writeApp(name) + writeIngress(name))).entries).toEqual(names.sort());
+});
+
+it("finds a migration Job by its container, whatever the tag of its image", () => {
+  const job = "spec: {template: {spec: {containers: [{name: db-migrate, image: 'acme/app:2'}]}}}";
+  expect(importManifests(writeWeb(), writeObject("Job", "release", job)).edges).toEqual(["web -> database"]);
+});
+
+it("enters a cycle at its proxy if nothing is exposed", () => {
+  const { entries } = importManifests(
+    writeApp("app", { container: writeEnv({ KEYS_URL: "http://router:80/keys" }) }),
+    writeApp("router", {
+      image: "nginx",
+      pod: "volumes: [{name: site, configMap: {name: site}}]",
+      container: "volumeMounts: [{name: site, mountPath: /etc/nginx/conf.d}]",
+    }),
+    writeObject("ConfigMap", "site", "data: {site.conf: 'location / { proxy_pass http://app:80; }'}"),
+  );
+  expect(entries).toEqual(["router"]);
+});

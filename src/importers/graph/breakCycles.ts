@@ -3,6 +3,8 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedService } from "../shared/importedService.js";
 import { compareNames, listTargets } from "./serviceTraits.js";
 
+const PROXY_ROUTE = /^(?:\w+_pass|reverse_proxy|server)\b/;
+
 /** Lists what a depth-first search reaches, each node after those it leads to. It skips and extends `seen`. */
 function listPostorder(
   roots: readonly string[],
@@ -46,7 +48,10 @@ export function breakCycles<Service extends ImportedService>(
   const listAll = (name: string): string[] => (edges.get(name) ?? []).flatMap(listTargets).sort();
   const listNeeded = (name: string): string[] =>
     (edges.get(name) ?? []).flatMap((edge) => (edge.isSoft ? [] : listTargets(edge))).sort();
-  const starts = [...roots, ...services.toSorted(compareNames).map(({ name }) => name)];
+  // In a cycle that no root leads to, requests begin at the proxy.
+  const sorted = services.toSorted(compareNames);
+  const proxies = sorted.filter(({ dependsOn = [] }) => dependsOn.some(({ origin }) => PROXY_ROUTE.test(origin)));
+  const starts = [...roots, ...[...proxies, ...sorted].map(({ name }) => name)];
   const dropHardEdges = (leadsBack: (name: string, target: string) => boolean): void => {
     for (const [name, own] of edges) {
       const dropped = own.filter((edge) => !edge.isSoft && listTargets(edge).some((target) => leadsBack(name, target)));

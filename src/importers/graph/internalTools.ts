@@ -19,8 +19,17 @@ const INTERNAL_TOOL =
  * and to the load balancers that serve only those. A tool that the application calls keeps counting.
  */
 export function addRoleOfInternalTools(services: readonly Service[]): Service[] {
-  const isNamedAsTool = ({ name }: Service): boolean => INTERNAL_TOOL.test(toWords(name));
   const serving = services.filter(({ auxiliaryRole }) => !auxiliaryRole);
+  // A word that all applications have in their names is the name of the product.
+  const [first = [], ...rest] = serving.filter(isApplication).map(({ name }) => toWords(name).split("-"));
+  const common = rest[0] ? first.filter((word) => rest.every((words) => words.includes(word))) : [];
+  const isNamedAsTool = ({ name }: Service): boolean =>
+    INTERNAL_TOOL.test(
+      toWords(name)
+        .split("-")
+        .filter((word) => !common.includes(word))
+        .join("-"),
+    );
   const balancers = serving.filter(isInfrastructure);
   const routed = new Set(balancers.flatMap(listCalledServices));
   const isPublished = ({ name, exposedBy }: Service): boolean => exposedBy !== undefined || routed.has(name);

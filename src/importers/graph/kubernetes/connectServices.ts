@@ -154,7 +154,7 @@ export function connectKubernetesServices(
   const hasRoutes = [...exposures.values()].some(({ controller }) => controller);
   const hasGateway = [...exposures.keys()].some(isGateway);
   const selectorFindings = checkServiceSelectors(manifests, directory);
-  const migrations = indexMigrations(manifests);
+  const findMigration = indexMigrations(manifests);
   const connect = (service: ImportedService, workload: ResolvedWorkload): ImportedService => {
     const clues = { ...workload.manifest, image: workload.container.get("image").text };
     const controller = findIngressControllerKind(clues);
@@ -183,7 +183,10 @@ export function connectKubernetesServices(
       gaps.push({ at: service.at, origin: "its routes, which hasim did not find" });
     const exposure = exposures.get(service.name);
     const hostPort = inferEngine(workload) ? undefined : findHostPort(workload);
-    const migration = migrations.get(clues.image);
+    const migration = findMigration(clues.image);
+    const hasDatabaseAddress = found.some(({ calls }) =>
+      calls.some(({ host, store }) => host && findStoreKind(store)?.family === "database"),
+    );
     const auxiliaryRole = mounted.has(service.name)
       ? undefined
       : (service.auxiliaryRole ?? classifyAuxiliaryRole(clues));
@@ -198,7 +201,7 @@ export function connectKubernetesServices(
       calls: [
         ...calls,
         ...references.flatMap((reference) => inferStoreFromName(reference, stems)),
-        ...(migration && !inferEngine(workload) ? [migration] : []),
+        ...(migration && !inferEngine(workload) && !hasDatabaseAddress ? [migration] : []),
         // A store's route is for its administrators. Applications reach it directly.
         ...(workload.software.hasData ? [] : callIngressController(exposure)),
       ],

@@ -4,24 +4,28 @@ import { anyWord, toWords } from "../words.js";
 
 const MIGRATION = anyWord("migrat(?:e|ions?) flyway liquibase alembic");
 
+const withoutTag = (image: string): string => image.replace(/[:@][^/]*$/, "");
+
 /**
- * Indexes the Jobs that migrate a schema by their image. A workload with that image has a database, even if the files
- * do not show its address.
+ * Creates a function that finds the Job which migrates a schema with a given image. A workload with that image has a
+ * database, even if the files do not show its address.
  */
-export const indexMigrations = (manifests: readonly KubernetesManifest[]): Map<string | undefined, CalledAddress> =>
-  new Map(
+export function indexMigrations(
+  manifests: readonly KubernetesManifest[],
+): (image: string | undefined) => CalledAddress | undefined {
+  const byImage = new Map(
     manifests
-      .filter(({ kind, name }) => kind === "Job" && MIGRATION.test(toWords(name)))
+      .filter(({ kind }) => kind === "Job")
       .flatMap(({ name, metadata, spec }) =>
         spec
           .get("template", "spec", "containers")
-          .items.flatMap((container) => container.get("image").text ?? [])
-          .map(
-            (image) =>
-              [
-                image,
-                { store: "database", at: metadata.at, origin: `the Job ${name}, which has the same image` },
-              ] as const,
-          ),
+          .items.filter((container) => MIGRATION.test(toWords(`${name} ${container.get("name").text}`)))
+          .flatMap((container) => container.get("image").text ?? [])
+          .map((image) => [withoutTag(image), metadata.at] as const),
       ),
   );
+  return (image = "") => {
+    const at = byImage.get(withoutTag(image));
+    return at && { store: "database", at, origin: "a migration Job with the same image" };
+  };
+}
