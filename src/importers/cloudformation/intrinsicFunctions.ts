@@ -1,5 +1,6 @@
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { createYamlList, createYamlScalar } from "../../input/configFiles/yamlTreeEdits.js";
+import { minBy } from "../../kernel/collections.js";
 import { PLACEHOLDER_ZONES } from "../shared/replicaZonesAndFindings.js";
 import { explainUnknownValue, formatUnknownValue, listResourceReferences } from "../terraform/valueMarkers.js";
 
@@ -92,12 +93,20 @@ function select(argument: YamlConfigNode, scope: EvaluationScope): YamlConfigNod
   return createUnknownNode(list, /^\d{1,4}$/.test(index.text ?? "") ? `${cause} (entry ${index.text})` : cause);
 }
 
-/** Looks up a value. If a key is unknown, the value is known only if all candidates agree. */
+const isProductionRow = ({ entries }: YamlConfigNode): boolean =>
+  entries.some(({ key, text = "" }) => /^(?:env|stage)/i.test(key) && /^prod(?:uction)?$/i.test(text));
+
+/** Looks up a value. If a key is unknown, the candidates must agree, unless one is for production or all are counts above 1. */
 function findInMap(argument: YamlConfigNode, scope: EvaluationScope): YamlConfigNode {
   const { items } = scope.evaluate(argument);
   const keys = items.slice(0, 3).map(toText);
   let candidates = [scope.mappings];
   for (const key of keys) {
+    const production = candidates.length > 1 ? candidates.filter(isProductionRow) : [];
+    if (production.length === 1) {
+      scope.assume(`The mapping ${keys[0]} is read for production`);
+      candidates = production;
+    }
     candidates = candidates.flatMap((node) => (explainUnknownValue(key) ? node.entries : [node.get(key)]));
     scope.charge(argument, candidates.length);
   }
@@ -106,6 +115,10 @@ function findInMap(argument: YamlConfigNode, scope: EvaluationScope): YamlConfig
   if (first?.exists && found.every((node) => toText(node) === toText(first))) return first;
   const inRegion = scope.mappings.get(...keys.map((key) => assumeRegion(key, scope)));
   if (inRegion.exists) return scope.evaluate(inRegion);
+  if (/count|capacity/i.test(keys[2] ?? "") && found[0] && found.every(({ text }) => Number(text) > 1)) {
+    scope.assume(`${keys[2]} has the lowest of its values in the mapping ${keys[0]}`);
+    return minBy(found, ({ text }) => Number(text));
+  }
   return createUnknownNode(argument, explainUnknownValue(keys.join()) ?? "the mapping has no such key");
 }
 

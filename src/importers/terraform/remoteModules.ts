@@ -13,7 +13,7 @@ interface ModuleGuess {
 }
 
 const NO_SERVICE =
-  anyWord(`iam irsa roles? polic(?:y|ies) labels? security sg kms acm alarms? auth addons? karpenter controller
+  anyWord(`iam irsa roles? polic(?:y|ies) labels? security sg kms acm alarms? auth(?:orize)? addons? karpenter controller
   identity logs? monitoring definition autoscaling ecs-cluster pipeline codepipeline backup layer subnets?
   alerts? dashboards? forwarder notify schedule[rd]? cron oidc secrets? key-?vault ecr registry (?<!(?:gateway|door)-)waf dns certificates?
   responses? gateway-account ssm compute-environment batch fargate-cluster alias baseline workspacer? tfe`);
@@ -46,7 +46,7 @@ const KINDS_BY_INPUT: readonly (readonly [ServiceKind, RegExp])[] = [
   ["database", /^(?:db_)?(?:instance_class|allocated_storage)$/],
   [
     "application",
-    /^(?:(?:container|docker|app)_image|image(?:_uri|_url|_tag)?|container_(?:definitions?|port)|desired_count|replicas)$/,
+    /^(?:(?:container|docker|app)_image|image(?:_uri|_url|_tag)?|containers|container_(?:definitions?|port)|desired_count|replicas)$/,
   ],
 ];
 

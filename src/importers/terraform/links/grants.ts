@@ -70,7 +70,8 @@ const DATA_ACCESS =
 const GRANTED_STORES: readonly (readonly [action: RegExp, store: string, variable?: RegExp])[] = [
   [/^es:ESHttp|^aoss:APIAccessAll/, "Elasticsearch"],
   [/^rds-(?:db|data):/, "database"],
-  [/^dynamodb:(?:GetItem|Query)$/, "DynamoDB", /table/i],
+  [/^dynamodb:Query$/, "DynamoDB"],
+  [/^dynamodb:GetItem$/, "DynamoDB", /table/i],
   [/^s3:GetObject$/, "object storage", /bucket/i],
 ];
 

@@ -147,7 +147,7 @@ const IGNORED_ATTRIBUTES =
 export const isIgnoredPath = (path: readonly string[]): boolean =>
   IGNORED_ATTRIBUTES.test(path[0] ?? "") ||
   /^conditions?$/.test(path[0] ?? "") ||
-  path.some((key) => /^(?:redirect(?:_config)?|responses|response_parameters)$/.test(key));
+  path.some((key) => /^(?:redirect(?:_config)?|responses|response_parameters|custom_error_configuration)$/.test(key));
 
 /** Attributes that other resources copy without using the resource that they come from. */
 export const INCIDENTAL_ATTRIBUTES = anyType(

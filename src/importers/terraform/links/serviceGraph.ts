@@ -21,6 +21,15 @@ const matches = (patterns: readonly ReferencePattern[], { from, to, path }: Reso
 const isForOtherCaller = ({ type, values }: TerraformResource): boolean =>
   type === "aws_lambda_permission" && /^(?!apigateway)\w+\./.test(values.get("principal").text ?? "");
 
+/** Whether a remote module is given a load balancer but does not register with it. */
+const hasNoListener = ({ type, values }: TerraformResource, { path }: ResourceLink): boolean =>
+  type === "module" &&
+  !/discovery|registries/.test(path[0]!) &&
+  values.entries.some(
+    ({ key, text }) =>
+      text === "false" && /^(?:create|enable|attach)_(?:listener|a?lb|load_balancer|target_group)$/.test(key),
+  );
+
 /** The resources of a system as a graph whose links point from a caller to what it calls. */
 export class ServiceGraph {
   private readonly owners = new Map<TerraformResource, CloudComponent>();
@@ -46,7 +55,7 @@ export class ServiceGraph {
       if (!rules.some(({ from }) => from.test(resource.type))) continue;
       for (const link of links.listLinks(resource)) {
         if (matches(PART_OF, link)) getOrCompute(parts, link.to, () => []).push(resource);
-        else if (matches(REVERSED, link) && !isForOtherCaller(resource))
+        else if (matches(REVERSED, link) && !isForOtherCaller(resource) && !hasNoListener(resource, link))
           getOrCompute(this.reversed, link.to, () => []).push({ ...link, from: link.to, to: resource });
       }
     }

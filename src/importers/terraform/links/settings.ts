@@ -51,7 +51,7 @@ export function locateReference({ text, at, isVariable }: ResourceSetting, addre
   return index < 0 ? at : { ...at, line: text.slice(0, index).split("\n").length };
 }
 
-/** Lists the strings in a resource's values, with those inside JSON documents and the variables that scripts set. */
+/** Lists the strings in a resource's values, with those inside JSON documents and the variables that scripts set. Policy statements that deny access are left out. */
 export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] {
   const settings: ResourceSetting[] = [];
   const enter = (outer: Context, key: string, name: unknown): Pick<Context, "key" | "isVariable" | "isSecretName"> => {
@@ -69,7 +69,8 @@ export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] 
   const addJson = (value: unknown, context: Context, depth: number): void => {
     if (typeof value === "string") settings.push({ ...context, text: value });
     if (!isObject(value) || depth > MAX_SETTING_DEPTH) return;
-    const { Name, name = Name } = value as Record<string, unknown>;
+    const { Name, name = Name, Effect } = value as Record<string, unknown>;
+    if (Effect === "Deny") return;
     for (const [key, item] of Object.entries(value))
       addJson(item, Array.isArray(value) ? context : { ...context, ...enter(context, key, name) }, depth + 1);
   };
@@ -96,7 +97,7 @@ export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] 
       if (node.at.file !== values.at.file && isTemplateFile(node.at))
         settings.push(...locateInTemplate(settings.splice(start), node.text));
     }
-    if (path.length > MAX_SETTING_DEPTH) return;
+    if (path.length > MAX_SETTING_DEPTH || ["effect", "Effect"].some((name) => node.get(name).text === "Deny")) return;
     for (const [i, item] of node.items.entries()) add(item, { ...context, path: [...path, String(i)] });
     for (const [key, child] of node.keyedEntries)
       add(child, { ...context, ...enter(context, key, node.get("name").text), path: [...path, key] });

@@ -1,0 +1,155 @@
+import { describe, expect, it } from "vitest";
+import { importTexts, writeEcsService } from "./systemHelpers.js";
+
+it("does not need the module that holds a service's image", () => {
+  const { needed } = importTexts(`module "registry" { source = "git::https://example.org/registry.git" }
+aws_s3_bucket.images { }
+google_cloud_run_v2_service.web { template { containers { image = "\${module.registry.url}/\${aws_s3_bucket.images.id}"; }; }; }`);
+  expect(needed).toEqual(["web"]);
+});
+
+it("needs an unknown store if its address is the output of a remote module", () => {
+  const { unknown } = importTexts(
+    `module "platform" { source = "git::https://example.org/platform.git" }\n${writeEcsService("web", { REDIS_HOST: "module.platform.cache" })}`,
+  );
+  expect(unknown).toEqual(["Redis"]);
+});
+
+it("does not take the user in a URL for a host", () => {
+  const { edges } = importTexts(`aws_sqs_queue.orders { name = "shop-orders" }
+${writeEcsService("web", { DATABASE_URL: '"postgres://shop-orders:secret@db.example.org/main"' })}`);
+  expect(edges).toEqual(["web -> db.example.org", "web_lb -> web"]);
+});
+
+it("takes the services in a folder named config for the application", () => {
+  expect(importTexts({ "config/main.tf": writeEcsService("web") }).needed).toEqual(["web", "web_lb"]);
+});
+
+it("finds a task definition of another root module by its family", () => {
+  const { edges } = importTexts({
+    "service/main.tf": 'aws_ecs_service.web { desired_count = 2; launch_type = "FARGATE"; task_definition = "shop"; }',
+    "task/main.tf": `aws_sqs_queue.orders { }
+aws_ecs_task_definition.web { family = "shop"; container_definitions = jsonencode([{image = "shop", environment = [{name = "QUEUE_URL", value = aws_sqs_queue.orders.url}]}]) }`,
+  });
+  expect(edges).toEqual([expect.stringMatching(/^web .> orders$/)]);
+});
+
+describe("a SAM function", () => {
+  const write = (action: string) => `Transform: AWS::Serverless-2016-10-31
+Resources:
+  Search:
+    Type: AWS::Serverless::Function
+    Properties:
+      FunctionUrlConfig: {AuthType: NONE}
+      Policies: [{Statement: [{Effect: Allow, Action: ["${action}"], Resource: "*"}]}]`;
+
+  it.each([
+    ["es:ESHttpGet", ["Elasticsearch"]],
+    ["rds-db:connect", ["database"]],
+    ["es:DescribeDomain", []],
+  ])("with the permission %s needs the unknown stores %j", (action, stores) => {
+    expect(importTexts({ "template.yaml": write(action) }).unknown).toEqual(stores);
+  });
+
+  it("is read in a folder named docs if a stack nests it", () => {
+    const { entries } = importTexts({
+      "template.yaml": `${write("s3:GetObject").replace("Search", "Main")}
+  Docs: {Type: AWS::Serverless::Application, Properties: {Location: ./docs/template.yaml}}`,
+      "docs/template.yaml": write("s3:GetObject"),
+    });
+    expect(entries).toEqual(["Main", "Search"]);
+  });
+});
+
+it("takes the workspace pro for production if the code has that key", () => {
+  const { find } = importTexts(
+    `locals { counts = { dev = 1, pro = 4 } }\n${writeEcsService("web").replace("desired_count = 2", "desired_count = local.counts[terraform.workspace]")}`,
+  );
+  expect(find("web").fields.nodes).toMatchObject({ value: 4 });
+});
+
+it("finds the routes of an included file beside other keys", () => {
+  const { edges } = importTexts({
+    "template.yaml": `Transform: AWS::Serverless-2016-10-31
+Resources:
+  Orders: {Type: AWS::Serverless::Function, Properties: {}}
+  Api:
+    Type: AWS::Serverless::Api
+    Properties:
+      DefinitionBody:
+        paths: {/placeholder: {options: {}}}
+        Fn::Transform: {Name: AWS::Include, Parameters: {Location: ./api.yaml}}`,
+    "api.yaml": `paths:
+  /orders: {get: {x-amazon-apigateway-integration: {uri: {"Fn::Sub": "arn:aws:apigateway:x:lambda:path/functions/\${Orders.Arn}:live/invocations"}}}}`,
+  });
+  expect(edges).toEqual(["Api -> Orders"]);
+});
+
+it.each([
+  ["s3:GetObject", "SOURCE_BUCKET: !Ref Name", ["object storage"]],
+  ["dynamodb:GetItem", "SESSION_TABLE: !Ref Name", ["DynamoDB"]],
+  ["s3:GetObject", "MODE: fast", []],
+  ["s3:GetObject", "SOURCE_BUCKET: !Ref Name, DB_HOST: !Ref Name", ["database"]],
+])("needs a store of another stack, given %s and %s", (action, variables, stores) => {
+  const { unknown } = importTexts({
+    "template.yaml": `Transform: AWS::Serverless-2016-10-31
+Parameters: {Name: {Type: String}}
+Resources:
+  Main:
+    Type: AWS::Serverless::Function
+    Properties:
+      FunctionUrlConfig: {AuthType: NONE}
+      Environment: {Variables: {${variables}}}
+      Policies: [{Statement: [{Effect: Allow, Action: ["${action}"], Resource: "*"}]}]`,
+  });
+  expect(unknown).toEqual(stores);
+});
+
+it("links a service to the function that lets its role invoke it", () => {
+  const { edges } = importTexts(`aws_iam_role.web { }
+aws_lambda_function.submit { }
+aws_lambda_permission.web { action = "lambda:InvokeFunction"; function_name = aws_lambda_function.submit.function_name; principal = aws_iam_role.web.arn; }
+${writeEcsService("web").replace("container_definitions", "task_role_arn = aws_iam_role.web.arn; container_definitions")}`);
+  expect(edges).toContain("web ~> submit");
+});
+
+it("draws a remote gateway module, and the database that a remote module creates", () => {
+  const { edges } =
+    importTexts(`module "hosting" { source = "github.com/acme/terraform-azurerm-container-apps-hosting"; image = "shop"; enable_mssql_database = true; enable_redis_cache = false; }
+module "edge" { source = "github.com/acme/terraform-azurerm-front-door-app-gateway-waf"; domain = module.hosting.fqdn; }`);
+  expect(edges).toEqual(["edge -> hosting", "hosting -> SQL Server"]);
+});
+
+it.each([
+  ["Allow", ["DynamoDB"]],
+  ["Deny", []],
+])("counts a table only if a policy's effect is to allow queries: %s", (effect, stores) => {
+  const { unknown } = importTexts(`aws_iam_role.web { }
+aws_iam_role_policy.web { role = aws_iam_role.web.id; policy = jsonencode({Statement = [{Effect = "${effect}", Action = ["dynamodb:Query"]}]}); }
+${writeEcsService("web").replace("container_definitions", "task_role_arn = aws_iam_role.web.arn; container_definitions")}`);
+  expect(unknown).toEqual(stores);
+});
+
+it.each([
+  ["{Count: 1, environment: dev}", "{Count: 6, environment: production}", 6],
+  ["{Count: 4}", "{Count: 6}", 4],
+  ["{Count: 1}", "{Count: 6}", 2],
+])("reads a mapping by account with the rows %s and %s as %d tasks", (first, second, count) => {
+  const { find } = importTexts({
+    "template.yaml": `Mappings: {Accounts: {"111": ${first}, "222": ${second}}}
+Resources:
+  Web:
+    Type: AWS::ECS::Service
+    Properties: {LaunchType: FARGATE, DesiredCount: !FindInMap [Accounts, !Ref AWS::AccountId, Count]}`,
+  });
+  expect(find("Web").fields.nodes).toMatchObject({ value: count });
+});
+
+it("routes only to the remote modules that have a listener", () => {
+  const writeModule = (name: string, listens: boolean) =>
+    `module "${name}" { source = "github.com/acme/modules//service"; containers = [{image = "shop"}]; aws_lb_arn = module.alb.arn; create_listener = ${listens}; }`;
+  const { edges } = importTexts(
+    `module "alb" { source = "github.com/acme/modules//alb"; }\n${writeModule("shop", true)}\n${writeModule("mailer", false)}`,
+  );
+  expect(edges).toEqual(["alb -> shop"]);
+});
