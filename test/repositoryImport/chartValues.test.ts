@@ -55,6 +55,29 @@ describe.skipIf(!isInstalled("helm"))("the values of a chart", () => {
     expect(output).toContain("and for production.");
   });
 
+  it("are cited for a variable that a loop or a helper writes", async () => {
+    const output = await check({
+      ...writeChart("  replicas: 2", { "shop/values.yaml": "env:\n  MODE: fast\n  DB_HOST: db.example.org" }),
+      "shop/templates/_env.tpl": '{{- define "env" }}\n- name: REDIS_HOST\n  value: cache.example.org\n{{- end }}',
+      "shop/templates/web.yaml": workload("web", 2).replace(
+        "env:\n",
+        `env:
+            {{- include "env" . | nindent 12 }}
+            {{- range $name, $value := .Values.env }}
+            - name: {{ $name }}
+              value: {{ $value }}
+            {{- end }}\n`,
+      ),
+    });
+    expect(output).toContain("values.yaml:3 (DB_HOST)");
+    expect(output).toContain("_env.tpl:2 (REDIS_HOST)");
+  });
+
+  it("do not put their chart among the skipped files", async () => {
+    const files = writeChart(COUNT, { "shop/values.yaml": "count: 1", "shop/values-prod.yaml": "count: 2" });
+    expect(await check(files)).not.toContain("Skipped");
+  });
+
   it("lead to the branch of the template that was rendered", async () => {
     const output = await check(
       writeChart("  {{- if .Values.isLarge }}\n  replicas: 3\n  {{- else }}\n  replicas: 1\n  {{- end }}", {}),

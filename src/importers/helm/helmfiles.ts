@@ -110,7 +110,8 @@ function readRelease(
   files: RepositoryFiles,
 ): { valuesFiles: string[]; isPartial: boolean; local?: ChartRelease; remote?: YamlConfigNode } {
   const folder = getFolder(release.at.file);
-  const [name, namespace, reference = ""] = ["name", "namespace", "chart"].map((key) => release.get(key).text);
+  const [name, reference = ""] = ["name", "chart"].map((key) => release.get(key).text);
+  const namespace = hasPlaceholder(release.get("namespace")) ? undefined : release.get("namespace").text;
   const paths = release
     .get("values")
     .items.slice(0, MAX_VALUES_FILES)

@@ -1,13 +1,14 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { updateYamlPath } from "../../input/configFiles/yamlTreeEdits.js";
-import { memoize } from "../../kernel/memoize.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { joinPath } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import { listMissingDependencies } from "./chartCopy.js";
 import { type Chart, readFirstDocument } from "./charts.js";
 import { TemplateLines } from "./templateLines.js";
+import { indexVariables, listVariablesByLine } from "./variableLines.js";
 
 /** A chart or subchart of a release, and its values: the outermost, which win, come first. */
 interface ChartScope {
@@ -29,6 +30,7 @@ export class SourceLocator {
   private readonly settingKeys = new Map<SourceLocation, string>();
   private readonly readValues = memoize((file: string) => readFirstDocument(this.files, file));
   private readonly readTemplate = memoize((file: string) => new TemplateLines(this.files.read(file) ?? ""));
+  private readonly variables = new Map<Chart | undefined, ReturnType<typeof indexVariables>>();
 
   constructor(
     chart: Chart,
@@ -78,6 +80,7 @@ export class SourceLocator {
     const { scope, file } = this.findTemplate(source);
     const template = file ? this.readTemplate(file) : undefined;
     const aligned = template?.align(rendered) ?? [];
+    const variables = listVariablesByLine(rendered);
     return ({ line }) => {
       const text = rendered[line - 1] ?? "";
       const value = text
@@ -92,7 +95,10 @@ export class SourceLocator {
       const key = paths.find((one) => findValue(scope.values, one)?.text === value);
       const setting = key === undefined ? undefined : findValue(scope.values, key);
       if (setting) this.settingKeys.set(setting.at, key!);
-      return setting?.at ?? (file ? { file, line: templateLine } : scope.at);
+      const variable = variables[line - 1];
+      const isSpelledOut = variable && template?.lines.some((one) => one.includes(variable));
+      const definition = variable && !isSpelledOut ? this.findVariables(scope).get(variable) : undefined;
+      return definition ?? setting?.at ?? (file ? { file, line: templateLine } : scope.at);
     };
   }
 
@@ -107,6 +113,16 @@ export class SourceLocator {
         ? new YamlConfigNode(spec.key, spec.at, new Map(spec.entries.map((entry) => [entry.key, rename(entry)])))
         : spec,
     );
+  }
+
+  private findVariables({ chart, values }: ChartScope): ReturnType<typeof indexVariables> {
+    return getOrCompute(this.variables, chart, () => {
+      const helpers = (chart?.paths ?? []).filter((path) => /(?:^|\/)templates\/(?:.*\/)?_[^/]*$/.test(path));
+      return indexVariables(
+        chart ? values : [],
+        helpers.map((file) => ({ file, text: this.files.read(file) ?? "" })),
+      );
+    });
   }
 
   private enter({ chart, values, at }: ChartScope, name: string): ChartScope {
