@@ -153,3 +153,49 @@ it("routes only to the remote modules that have a listener", () => {
   );
   expect(edges).toEqual(["alb -> shop"]);
 });
+
+it("cites the line that sets a variable, and not its parameter", () => {
+  const { find } = importTexts({
+    "template.yaml": `Parameters: {Host: {Type: String}}
+Resources:
+  Main:
+    Type: AWS::Serverless::Function
+    Properties:
+      Environment:
+        Variables: {DB_HOST: !Ref Host}`,
+  });
+  expect(find("Main").dependsOn).toMatchObject([{ name: "database", at: { line: 7 } }]);
+});
+
+it("finds a nested template that is uploaded as .template, and reads one of two roots that nest it", () => {
+  const root =
+    "Resources: {Web: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: https://example.org/web.template}}}";
+  const { system } = importTexts({
+    "shop.yaml": root,
+    "shop-existing-vpc.yaml": root,
+    "web.yaml":
+      "Resources: {Site: {Type: AWS::Serverless::Function, Properties: {FunctionUrlConfig: {AuthType: NONE}}}}",
+  });
+  expect(system.services).toHaveLength(1);
+  expect(system.omissions).toMatchObject([{ at: { file: "shop-existing-vpc.yaml" } }]);
+});
+
+it.each([
+  ["min_instances = 3", 3, []],
+  ["max_instances = 1", 1, ["single-replica"]],
+])("reads a remote Cloud Run module with %s", (input, count, findings) => {
+  const { find, codes } = importTexts(
+    `module "api" { source = "github.com/acme/modules//cloud_run"; image = "shop"; ${input}; }`,
+  );
+  expect(find("api").fields).toMatchObject({ managed: { value: "gcp-cloud-run" }, nodes: { value: count } });
+  expect(codes).toEqual(findings);
+});
+
+it("finds a container app by its name in the domain of its environment", () => {
+  const write = (name: string, env = "") =>
+    `azurerm_container_app.${name} { name = "${name}"; ingress { external_enabled = ${env !== ""}; }; template { container { image = "shop"; ${env} }; }; }`;
+  const { find } = importTexts(`azurerm_container_app_environment.main { }
+${write("parser")}
+${write("web", 'env { name = "PARSER_URL"; value = "http://parser.internal.${azurerm_container_app_environment.main.default_domain}"; };')}`);
+  expect(find("web").dependsOn).toMatchObject([{ origin: "PARSER_URL" }]);
+});

@@ -34,7 +34,14 @@ function describeTree(stacks: readonly Stack[]): StackTree {
 
 /** The templates of several services often have the same logical IDs too, but they share one network. */
 const mayBeAlternatives = (a: StackTree, b: StackTree): boolean =>
-  (a.hasNetwork && b.hasNetwork) || a.isCopy || getStem(a.file) === getStem(b.file);
+  (a.hasNetwork && b.hasNetwork) || a.isCopy || getStem(a.file) === getStem(b.file) || extendsName(a, b);
+
+/** Whether a root is named after another, and both nest stacks, as `shop-existing-vpc.yaml` and `shop.yaml` may. */
+const extendsName = (a: StackTree, b: StackTree): boolean =>
+  a.stacks.length > 1 &&
+  b.stacks.length > 1 &&
+  !SITE.test(toWords(getStem(a.file))) &&
+  getStem(a.file).startsWith(`${getStem(b.file)}-`);
 
 /** Of several alternatives, the one to read is no copy, has a parameter file, and has the most resources. */
 const compareTrees = (a: StackTree, b: StackTree): number =>
@@ -55,7 +62,8 @@ export function dropAlternativeStacks(trees: readonly (readonly Stack[])[], note
     const kept = new Map<string, StackTree[]>();
     const stems = groupBy(siblings, ({ file }) => getStem(file));
     for (const tree of siblings.toSorted(compareTrees)) {
-      const isCandidate = tree.hasNetwork || tree.isCopy || stems.get(getStem(tree.file))!.length > 1;
+      const isCandidate =
+        tree.hasNetwork || tree.isCopy || tree.stacks.length > 1 || stems.get(getStem(tree.file))!.length > 1;
       const shared = isCandidate ? [...tree.resources].flatMap((resource) => kept.get(resource) ?? []) : [];
       const [twin] =
         [...groupBy(shared, (other) => other)].find(

@@ -97,6 +97,9 @@ type TemplateFinder = (parent: Stack, resource: YamlConfigNode) => Template | un
 function indexTemplates(templates: readonly Template[]): TemplateFinder {
   const byPath = new Map(templates.map((template) => [joinPath(".", template.file), template]));
   const byName = groupBy(templates, ({ file }) => getFileName(file));
+  // A build often uploads `web.yaml` as `web.template`.
+  const toStem = (name: string): string => name.replace(/\.(?:ya?ml|json|template)$/, "");
+  const byStem = groupBy(templates, ({ file }) => toStem(getFileName(file)));
   return (parent, resource) => {
     const location = [
       ["Metadata", "aws:asset:path"],
@@ -110,7 +113,9 @@ function indexTemplates(templates: readonly Template[]): TemplateFinder {
     // A prefix that is a parameter may end in the slash.
     const name = getFileName(url).split("⟧").at(-1)!;
     const relative = byPath.get(joinPath(folder, url));
-    const others = (relative ? [relative] : (byName.get(name) ?? [])).filter((other) => other !== parent.template);
+    const others = (
+      relative ? [relative] : (byName.get(name) ?? (name.endsWith(".template") ? byStem.get(toStem(name)) : []) ?? [])
+    ).filter((other) => other !== parent.template);
     const score = ({ file }: Template): number =>
       2 * countCommonParts(file, url) + Number(folder === "." || file.startsWith(`${folder}/`));
     return others.length > 0 ? maxBy(others, score) : undefined;

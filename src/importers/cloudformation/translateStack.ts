@@ -1,3 +1,4 @@
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { createYamlList, createYamlMapping, createYamlScalar } from "../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, unique } from "../../kernel/collections.js";
@@ -67,7 +68,8 @@ function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: r
   const type = declaration.get("Type").text?.replace(/^AWS::/, "") ?? "";
   const name = getReadableName(declaration);
   const common = { address: stack.getAddress(id), at, name, syntax: "yaml" } as const;
-  const evaluated = listProperties(stack, declaration, type).map((property) => stack.evaluate(property));
+  const written = listProperties(stack, declaration, type);
+  const evaluated = written.map((property) => stack.evaluate(property));
   const byKey = new Map(evaluated.map((value) => [value.node.key, value]));
   const properties = createYamlMapping(
     declaration,
@@ -88,6 +90,7 @@ function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: r
   const entry = RESOURCE_TYPES.get(type);
   const { type: terraformType, ...attributes } = typeof entry === "function" ? entry(get) : { type: entry };
   const refer = (other: string): string => formatResourceReference(stack.getAddress(other), "id");
+  const variableLines = locateVariables(written);
   const ownType = terraformType ?? toTerraformType(type);
   const kept = properties.entries
     .filter(({ key }) => key === "Tags" || !(translated.has(key) || INCIDENTAL_PROPERTY.test(key)))
@@ -108,7 +111,18 @@ function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: r
     ...listImpliedResources(id, type, properties, refer).map(({ id: impliedId, ...implied }) =>
       createTranslatedResource({ ...common, ...implied, address: stack.getAddress(impliedId), name: impliedId }),
     ),
-  ].map((resource) => ({ ...resource, values: normalizeValues(resource.values) }));
+  ].map((resource) => ({ ...resource, values: normalizeValues(resource.values), variableLines }));
+}
+
+/** Finds the lines that set the variables of a function or a task. A value has the line of the parameter that it comes from. */
+function locateVariables(properties: readonly YamlConfigNode[]): Map<string, SourceLocation> {
+  const inContainers = properties
+    .flatMap(({ items }) => items)
+    .flatMap((container) => [...container.get("Environment").items, ...container.get("Secrets").items]);
+  return new Map([
+    ...properties.flatMap((property) => property.get("Variables").entries).map(({ key, at }) => [key, at] as const),
+    ...inContainers.map((item) => [item.get("Name").text ?? "", item.at] as const),
+  ]);
 }
 
 /** CDK appends a hash to each logical ID, and keeps the construct's path: `Shop/Api/Service/Resource` is `Api.Service`. */

@@ -62,11 +62,13 @@ export function listCalls(component: CloudComponent, graph: ServiceGraph, edges:
   const linked = new Set(
     [component, ...targets].flatMap((to) => (to.kind === "application" && to.service.aliases) || []),
   );
-  // The files hold neither the value of a secret that leads to no service, nor the outputs of a module that is none.
+  // The files hold neither the value of a secret that leads to no service, nor the outputs of a module that is none,
+  // nor the domain of an environment.
   const isOpaque = (target: TerraformResource): boolean =>
     target.type === "module"
       ? !graph.findOwner(target)
-      : SECRET_TYPE.test(target.type) && graph.findRoutes([target], [CONNECTORS]).length === 0;
+      : target.type === "azurerm_container_app_environment" ||
+        (SECRET_TYPE.test(target.type) && graph.findRoutes([target], [CONNECTORS]).length === 0);
   const members = graph.listMembersWith(component, LAUNCH_SETTINGS);
   const inCommands = members
     .flatMap((resource) =>
@@ -84,7 +86,9 @@ export function listCalls(component: CloudComponent, graph: ServiceGraph, edges:
         .listSettings(resource)
         .filter((setting) => setting.isVariable && graph.links.findTargets(setting, resource).every(isOpaque)),
     )
-    .flatMap(({ key, text, at, isSecretName }) => {
+    .flatMap(({ key, text: written, at, isSecretName }) => {
+      // A container app is reached under its name in the domain of its environment.
+      const text = written.replace(/(?:\.internal)?\.⟦[^⟦⟧|]*\|default_domain⟧/g, "");
       if (CHAT_KEY.test(key)) return [];
       const isKnown = !isSecretName && explainUnknownValue(text) === undefined && !/^arn:|^\/|\$/.test(text);
       // A secret that holds a database's credentials usually holds its address too.

@@ -204,7 +204,8 @@ export function connectComponents(
   const eventDriven = findTriggered(components, graph);
   const kept = components
     .filter((component) => !leftOut.has(component))
-    .map((component) => ({
+    .map((component) => ({ component, calls: added.includes(component) ? [] : listCalls(component, graph, edges) }))
+    .map(({ component, calls }) => ({
       ...component,
       service: {
         ...component.service,
@@ -223,8 +224,8 @@ export function connectComponents(
             ? [OPTIONAL_STORAGE]
             : []),
         ],
-        calls: added.includes(component) ? [] : listCalls(component, graph, edges),
-        otherUses: added.includes(component) ? [] : listOtherUses(component, graph, edges),
+        calls,
+        otherUses: added.includes(component) ? [] : listOtherUses(component, graph, edges, calls),
         exposedBy: locateEntry(component),
         auxiliaryRole: roles.get(component),
         ...(component.kind === "application" &&

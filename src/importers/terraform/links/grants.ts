@@ -81,13 +81,13 @@ export function listGrantedStores(component: CloudComponent, graph: ServiceGraph
     .listMembersWith(component, LAUNCH_SETTINGS)
     .flatMap((member) => graph.links.listSettings(member))
     .filter(({ isVariable }) => isVariable);
-  return listGrants(component, graph).flatMap(({ product, setting: { text, at } }) => {
+  return listGrants(component, graph).flatMap(({ setting: { text, at } }) => {
     const [, store, variable] = GRANTED_STORES.find(([action]) => action.test(text)) ?? [];
     const isNamed = !variable || variables.some(({ key }) => variable.test(key));
     // Beside a database, a bucket mostly holds uploads.
     const isMain =
       store !== "object storage" || !variables.some(({ key }) => findStoreKind(key)?.family === "database");
-    return store && isNamed && isMain ? { store, at, origin: `its permission to use ${product.title}` } : [];
+    return store && isNamed && isMain ? { store, at, origin: "an IAM permission" } : [];
   });
 }
 

@@ -93,8 +93,14 @@ function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: De
 /**
  * Lists what the variables and permissions of a service name, apart from the services of the system. Each is named by
  * its variable or its product, and never by a value.
+ * @param calls the addresses and permissions that count as dependencies.
  */
-export function listOtherUses(component: CloudComponent, graph: ServiceGraph, edges: Dependencies): ImportEvidence[] {
+export function listOtherUses(
+  component: CloudComponent,
+  graph: ServiceGraph,
+  edges: Dependencies,
+  calls: readonly ImportEvidence[],
+): ImportEvidence[] {
   if (component.kind === "front") return dropRepeats(listOtherBackends(component, graph, edges));
   if (component.kind !== "application" && component.kind !== "function") return [];
   const members = graph.listMembersWith(component, LAUNCH_SETTINGS);
@@ -136,7 +142,13 @@ export function listOtherUses(component: CloudComponent, graph: ServiceGraph, ed
       ];
     }),
   );
-  const granted = listGrants(component, graph).flatMap(({ product, setting }) => describe(product, setting));
+  const grants = listGrants(component, graph);
+  const called = grants
+    .filter(({ setting }) => calls.some(({ at }) => at === setting.at))
+    .map(({ product }) => product);
+  const granted = grants.flatMap(({ product, setting }) =>
+    called.includes(product) ? [] : describe(product, setting),
+  );
   const [balancer] = ["load_balancer", "target_group_arns"].flatMap((key) => members[0]!.values.get(key).items);
   const isBehindOther = balancer && !edges.listCallers(component).some(({ kind }) => kind === "front");
   const fronts = isBehindOther ? [{ at: balancer.at, origin: "a load balancer that is defined elsewhere" }] : [];
