@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { writeApp } from "../importers/graphHelpers.js";
 import { importTexts } from "./systemHelpers.js";
 
 describe("the routes of a proxy", () => {
@@ -115,4 +116,30 @@ it("leaves out a service whose profile disables it, even if all have profiles", 
     "compose.yaml": "services:\n  web: {image: shop, profiles: [host1]}\n  old: {image: old, profiles: [never]}",
   });
   expect(system.services.map(({ name }) => name)).not.toContain("old");
+});
+
+it("takes a file with external secrets for a swarm, and resolves the names of its tasks", () => {
+  const { edges, codes } = importTexts({
+    "compose.yaml": `services:
+  web: {image: shop, ports: ['80:80'], environment: {DB_HOST: tasks.production_db}}
+  db: {image: postgres}
+secrets: {password: {external: true}}`,
+  });
+  expect(edges).toEqual(["web -> db"]);
+  expect(codes).not.toContain("no-restart");
+});
+
+it.each(["x", "changeme", "REPLACE_ME"])("takes the example value %s for an unknown address", (value) => {
+  const { unknown } = importTexts({
+    "compose.yaml": `services:\n  web: {image: shop, ports: ['80:80'], environment: {DB_HOST: ${value}, SES_ENDPOINT: ${value}}}`,
+  });
+  expect(unknown).toEqual(["database"]);
+});
+
+it("needs the database that only the Compose file beside the manifests runs", () => {
+  const { edges, unknown } = importTexts({
+    "compose.yaml": "services:\n  web: {build: ., depends_on: [db]}\n  db: {image: postgres}\n  cache: {image: redis}",
+    "k8s/web.yaml": writeApp("web"),
+  });
+  expect({ edges, unknown }).toEqual({ edges: ["web -> PostgreSQL"], unknown: ["PostgreSQL"] });
 });

@@ -148,9 +148,11 @@ export function connectComposeGroups(
       .flatMap((group) => listSockets(group).map(({ text }) => [text, group])),
   );
 
+  // Compose names a container PROJECT-SERVICE-NUMBER, and a swarm names a service STACK_SERVICE.
   const findCallee = ({ host = "" }: CalledAddress) =>
-    // Compose names the containers of a service PROJECT-SERVICE-NUMBER.
-    byHost.get(host.replace(/^tasks\./, "")) ?? byHost.get(/^[a-z\d]+[-_]([\w-]+)[-_]\d$/.exec(host)?.[1] ?? "");
+    [/^(?:tasks\.)?(.*)/, /^[a-z\d]+[-_]([\w-]+)[-_]\d$/, /^tasks\.[a-z\d-]+_(.*)/]
+      .map((pattern) => byHost.get(pattern.exec(host)?.[1] ?? ""))
+      .find(Boolean);
 
   /** Lists an edge for each backend of a proxy whose servers are different services. One of them is enough. */
   const listBalancedEdges = (group: ComposeReplicaGroup): ImportedDependency[] =>

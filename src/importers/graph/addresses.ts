@@ -36,6 +36,9 @@ const TELEMETRY_OR_MAIL =
   prometheus pushgateway apm datadog dd newrelic loki logstash fluentd? syslog logging collector smtps? e?mail mailer`);
 const TELEMETRY_OR_MAIL_PORTS = [25, 465, 587, 1025, 4317, 4318, 6831, 8125, 8126, 9411, 14250, 14268];
 
+/** What an example file has in place of a value. */
+const EXAMPLE_VALUE = /^(?:x+|todo|placeholder|(?:change|replace)[-_]?(?:me|this))$/i;
+
 /** An "address" that is a hash or a blockchain's account. */
 const IDENTIFIER = /^(?:0x[a-f\d]+|[a-z\d]{32,})$/;
 
@@ -49,7 +52,7 @@ const PLATFORM_HOST =
  */
 export function findAddressesInVariable({ key, text, at }: LocatedConfigEntry): CalledAddress[] {
   const words = toWords(key);
-  const value = text?.trim();
+  const value = EXAMPLE_VALUE.test(text ?? "") ? undefined : text?.trim();
   if (value === "" || Number(value?.length) > MAX_ADDRESS_VALUE_LENGTH) return [];
   if (value !== undefined && /^-[-D\w]/.test(value)) return findAddressesInCommand([{ text: value, at }]);
   if (NOT_CALLED_KEY.test(words.replace(BROWSER_KEY, ""))) return [];

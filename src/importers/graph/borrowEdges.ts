@@ -1,5 +1,6 @@
 import { groupBy } from "../../kernel/collections.js";
-import type { ImportedDependency, ImportedService } from "../shared/importedService.js";
+import { getOrCompute } from "../../kernel/memoize.js";
+import { createUnmodeledService, type ImportedDependency, type ImportedService } from "../shared/importedService.js";
 import {
   getStoreKind,
   isApplication,
@@ -23,6 +24,7 @@ function listKeys(service: Service): string[] {
 /**
  * Adds the edges that a Compose file for development shows between the same services, where the manifests show none
  * from the caller or none to the target. Addresses are often built into the images, but `depends_on` names them.
+ * A store that only the Compose file has runs elsewhere in production, and is added as not modeled.
  */
 export function borrowComposeEdges(services: readonly Service[], composed: readonly ImportedService[]): Service[] {
   const keyed = services.flatMap((service) =>
@@ -37,7 +39,23 @@ export function borrowComposeEdges(services: readonly Service[], composed: reado
   );
   const called = new Set(services.filter(isApplication).flatMap(listCalledServices));
   const originals = new Map(composed.map((one) => [twins.get(one.name), one]));
-  return services.map((service) => {
+  const kinds = new Map(services.map((service) => [service.name, getStoreKind(service)]));
+  const families = new Set([...kinds.values()].map((kind) => kind?.family));
+  const outside = new Map<string, Service>();
+  for (const one of composed) {
+    const kind = getStoreKind({ ...one, format: "Compose" });
+    if (!kind || !/database|cache/.test(kind.family) || families.has(kind.family) || one.stub?.isUnmodeled) continue;
+    const stub = createUnmodeledService(
+      kind.name,
+      one.at,
+      `the ${kind.name} that the Compose file runs for development`,
+    );
+    twins.set(
+      one.name,
+      getOrCompute(outside, kind.name, () => ({ ...stub, engine: kind.name, format: "" })),
+    );
+  }
+  const connected = services.map((service) => {
     const own = service.dependsOn ?? [];
     const shown = isApplication(service) ? (originals.get(service)?.dependsOn ?? []) : [];
     const borrowed = shown.flatMap(({ name, at, origin, isSoft }): ImportedDependency[] => {
@@ -47,4 +65,6 @@ export function borrowComposeEdges(services: readonly Service[], composed: reado
     });
     return borrowed.length > 0 ? { ...service, dependsOn: [...own, ...borrowed] } : service;
   });
+  const used = new Set(connected.flatMap(listCalledServices));
+  return [...connected, ...[...outside.values()].filter(({ name }) => used.has(name) && !kinds.has(name))];
 }

@@ -29,8 +29,8 @@ import { isService, SECONDARY_TRACK, ServiceDirectory } from "./serviceDirectory
 /** Begins the entry in `otherUses` for a ConfigMap or Secret whose keys are not in the files. */
 export const UNKNOWN_SETTINGS = "unknown settings in";
 
-/** A mounted ConfigMap that holds neither certificates nor dashboards. */
-const MOUNTED_SETTINGS = /^ConfigMap (?!.*\b(?:ca|certs?|dashboards?)\b)/;
+/** A mounted ConfigMap that holds neither certificates nor dashboards, or a Secret that is named like settings. */
+const MOUNTED_SETTINGS = /^ConfigMap (?!.*\b(?:ca|certs?|dashboards?)\b)|^Secret .*\b(?:conf|config|settings|env)\b/;
 
 type Exposure = ImportEvidence &
   Partial<Pick<ExternalRoute, "controller">> & {
