@@ -3,6 +3,7 @@ import {
   type ImportedRepository,
   type RepositoryImportOptions,
   SECONDARY_COMPOSE_REASON,
+  SIDE_FOLDER_REASON,
 } from "../importers/repository/importRepository.js";
 import { listProjectFormats } from "../importers/repository/projectFormats.js";
 import {
@@ -78,7 +79,7 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
     return [{ ...folder, message: "is a folder of scenarios; pass one of them", suggestion: scenarios[0] }];
   const listSkipped = (cause: string): Problem[] =>
     skipped
-      .filter(({ reason }) => reason === cause)
+      .filter(({ reason }) => reason.startsWith(cause))
       .slice(0, 1)
       .map(({ file, reason }) => ({ file, path: "", message: `skipped: ${reason}` }));
   const causes = [
@@ -95,6 +96,7 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
         alike.length > 0 ? `${reason} The same applies to ${formatCountWithNoun(alike.length, "other file")}.` : reason,
     })),
     ...listSkipped(SECONDARY_COMPOSE_REASON),
+    ...listSkipped(SIDE_FOLDER_REASON),
     ...omissions.map(({ at, text }) => ({ ...at, path: "", message: `not modeled: ${text}` })),
   ].slice(0, MAX_LISTED_FILES);
   const where = environment?.others[0]

@@ -11,6 +11,7 @@ import {
   type TestFiles,
   writeTemporaryFolder,
 } from "../importers/kustomizeHelpers.js";
+import { runIn, writeRepository } from "./repositoryHelpers.js";
 
 const formats = listProjectFormats({ hclParser: await loadHclParser() });
 
@@ -188,4 +189,12 @@ it("tells findings without a service apart by their files", async () => {
   };
   const { stdout } = await runHasim(["check", "."], {}, writeTemporaryFolder(files));
   for (const folder of ["a", "b"]) expect(stdout).toContain(`cannot be built: ${folder}/kustomization.yaml`);
+});
+
+it("names --render if only charts hold the environments to choose from", async () => {
+  const folder = writeRepository({
+    "shop/Chart.yaml": "apiVersion: v2\nname: shop\nversion: 1.0.0",
+    "helmfile.yaml": "environments: {dev-a: {}, dev-b: {}}\n---\nreleases: [{name: mq, chart: acme/queue}]",
+  });
+  expect((await runIn(folder, "check .")).stderr).toContain("select one with --env, and add --render");
 });

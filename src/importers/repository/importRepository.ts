@@ -107,8 +107,11 @@ export function importRepository(
     const request = named && "message" in named ? options.environment : undefined;
     const requested = options.environment?.name.split("/") ?? [];
     const environment = request ? selectEnvironment(deployables) : named;
-    if (environment && "message" in environment)
-      return suggestEnvironmentWithServices(named as EnvironmentError, readOther);
+    if (environment && "message" in environment) {
+      const error = suggestEnvironmentWithServices(named as EnvironmentError, readOther);
+      const advice = hasUnreadChart && !error.suggestion ? " with --env, and add --render to read its Helm charts" : "";
+      return { ...error, message: error.message.replace(/select one$/, `$&${advice}`) };
+    }
     const findOwner = (item: RepositoryDeployable): string | undefined =>
       item.environment ?? (environment && findRivalEnvironment(item.file, environment, repository.files.paths));
     const applicable = filterByEnvironment(deployables, environment?.name).filter(
@@ -157,7 +160,7 @@ export function importRepository(
     const isRead = ({ file }: RepositoryDeployable): boolean => read.has(file) || overlays.has(file);
     const considered = new Set(deployables);
     const explain = (item: RepositoryDeployable): string => {
-      if (!isDeployed(item)) return `in a folder named ${item.sideFolder}; pass that folder to check it`;
+      if (!isDeployed(item)) return `${SIDE_FOLDER_REASON} ${item.sideFolder}; pass that folder to check it`;
       if (item.isAddOn && item.environment)
         return `adds optional services; to include them, pass --env ${item.environment}`;
       if (!considered.has(item)) return SECONDARY_COMPOSE_REASON;
@@ -170,11 +173,13 @@ export function importRepository(
         ? `belongs to the environment ${findOwner(item)}`
         : `replaced by its variant for the environment ${environment?.name}`;
     };
-    // A root module is not skipped if it was read with other variables.
-    const rootModules = new Set([...selected].flatMap(({ format, origin }) => (format === "Terraform" ? origin : [])));
+    // A root module, a chart or a Helmfile is not skipped if it was read with other values.
+    const evaluated = new Set(
+      [...selected].flatMap(({ format, origin }) => (/Terraform|Helm/.test(format) ? `${format} ${origin}` : [])),
+    );
     const skipped = contents.deployables
       .filter((item) => !selected.has(item) && !isRead(item))
-      .filter(({ format, file }) => format !== "Terraform" || !rootModules.has(file))
+      .filter(({ format, file }) => !evaluated.has(`${format} ${file}`))
       .map((item) => ({ file: item.file, reason: explain(item) }));
     // Skaffold only deploys the manifests and charts that are read anyway.
     const unread = filterByEnvironment(
@@ -260,6 +265,8 @@ function generalizeReasons(files: readonly SkippedFile[]): SkippedFile[] {
     reason: groups.get(generalize(item))!.length > 1 ? generalize(item) : item.reason,
   }));
 }
+
+export const SIDE_FOLDER_REASON = "in a folder named";
 
 export const SECONDARY_COMPOSE_REASON =
   "another way to run the system (Compose), and not in the estimates; pass the file to check it";

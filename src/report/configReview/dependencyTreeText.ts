@@ -161,14 +161,16 @@ const wrapPlain = (text: string, width: number): string[] =>
 
 /** Returns the deepest folder that holds all these files, with a final slash, or else an empty string. */
 function findCommonFolder(files: readonly string[]): string {
-  for (let folder = getFolder(files[0]!); folder.replace(/^[./]$/, "") !== ""; folder = getFolder(folder))
+  for (let folder = getFolder(files[0]!); !/^(?:[./]?|\/dev)$/.test(folder); folder = getFolder(folder))
     if (files.every((file) => file.startsWith(`${folder}/`))) return `${folder}/`;
   return "";
 }
 
+const MAX_REPEATED_FOLDER_WIDTH = 24;
+
 /**
  * Draws the rows with the evidence in a third column or, if that does not fit, on lines of its own. If whole paths do
- * not fit, the header names their common folder.
+ * not fit, or their common folder is long, the header names that folder.
  */
 function drawTree(body: readonly TreeRow[], width: number): string[] {
   const widest = (title: string, getText: (row: TreeRow) => string): number =>
@@ -180,7 +182,8 @@ function drawTree(body: readonly TreeRow[], width: number): string[] {
   );
   const margin = nameWidth + figureWidth + 4;
   const excess = margin + widest("Found at", ({ at }) => formatSourceLocation(at)) - (width - 2);
-  const folder = excess > 0 ? findCommonFolder(body.map(({ at }) => at.file)) : "";
+  const common = findCommonFolder(body.map(({ at }) => at.file));
+  const folder = excess > 0 || measure(common) > MAX_REPEATED_FOLDER_WIDTH ? common : "";
   const isBeside = excess <= measure(folder);
   const drawRow = (
     { branch, continuation, name, figure }: Omit<TreeRow, "at" | "evidence" | "names">,
