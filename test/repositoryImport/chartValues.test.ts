@@ -107,6 +107,7 @@ count: 2
     const output = await check(files);
     expect(output).toContain("single-replica shop.yaml.gotmpl:3");
     expect(output).toContain("Not read helmfile.yaml");
+    expect(output).toContain("Read - Helm: 4 files");
   });
 
   it("deploys only the charts that it releases", async () => {

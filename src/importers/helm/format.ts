@@ -77,7 +77,10 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
     path: release.chart.folder,
     variant: values?.file,
     environment: values?.environment,
-    render: (tracked, notes) => renderChart(release, renderer, tracked, notes),
+    render(tracked, notes) {
+      for (const file of release.inlinedFiles ?? []) tracked.read(file);
+      return renderChart(release, renderer, tracked, notes);
+    },
   });
   // Where Argo CD, Flux or Helmfile says how a chart is installed, nothing is inferred from the names of files.
   const managed = new Set(installed.map(({ chart }) => chart));

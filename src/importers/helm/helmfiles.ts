@@ -137,7 +137,15 @@ function readRelease(
     // Helm cannot read a template, so that and the files after it are passed as one tree.
     const count = templates[0] ? valuesFiles.indexOf(templates[0]) : valuesFiles.length;
     const inlineValues = [...listValues(valuesFiles.slice(count)), inline].reduce(mergeValues);
-    const local = { chart, valuesFiles: valuesFiles.slice(0, count), inlineValues, namespace, releaseName: name };
+    const inlinedFiles = valuesFiles.slice(count);
+    const local = {
+      chart,
+      valuesFiles: valuesFiles.slice(0, count),
+      inlineValues,
+      inlinedFiles,
+      namespace,
+      releaseName: name,
+    };
     return { valuesFiles, isPartial, local };
   }
   const repository = repositories.findLast((one) => one.get("name").text === reference.split("/")[0]);

@@ -39,6 +39,8 @@ export interface ChartRelease {
   readonly valuesFiles?: readonly string[];
   /** Values that override those files. */
   readonly inlineValues?: YamlConfigNode;
+  /** The values files that are part of `inlineValues`, so that they are listed as read. */
+  readonly inlinedFiles?: readonly string[];
   /** Where it is given further values that are not among the files. */
   readonly unreadValues?: SourceLocation | undefined;
   readonly namespace?: string | undefined;
