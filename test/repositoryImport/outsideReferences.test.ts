@@ -199,3 +199,24 @@ ${write("parser")}
 ${write("web", 'env { name = "PARSER_URL"; value = "http://parser.internal.${azurerm_container_app_environment.main.default_domain}"; };')}`);
   expect(find("web").dependsOn).toMatchObject([{ origin: "PARSER_URL" }]);
 });
+
+it.each(["__environment__", "#{Environment}#"])("takes the pipeline's token %s for production", (token) => {
+  const { find } = importTexts({
+    "terraform.tfvars": `environment = "${token}"`,
+    "main.tf": `variable "environment" {}
+locals { label = "prod"; sizes = { test = { count = 1 }, production = { count = 5 } }; }
+${writeEcsService("web").replace("desired_count = 2", "desired_count = local.sizes[var.environment].count")}`,
+  });
+  expect(find("web").fields.nodes).toMatchObject({ value: 5 });
+});
+
+it("connects the API and the handler of a template that Chalice merges", () => {
+  const { edges } = importTexts({
+    "cloudformation.yaml": `Transform: AWS::Serverless-2016-10-31
+Resources:
+  Site: {Type: AWS::S3::Bucket}
+  APIHandler: {Properties: {MemorySize: 512}}
+  RestAPI: {Properties: {DefinitionBody: {info: {title: shop}}}}`,
+  });
+  expect(edges).toEqual(["RestAPI -> APIHandler"]);
+});

@@ -1,6 +1,6 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { parseTaggedYamlDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-
+import { createYamlScalar, setYamlPath } from "../../input/configFiles/yamlTreeEdits.js";
 import { stripJsonComments } from "../../input/yaml/cleanPastedText.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { getFileName } from "../repository/paths.js";
@@ -45,6 +45,25 @@ function hasResourcesKey(json: string): boolean {
 
 const expandShortTag = (name: string): string => (name === "Ref" || name === "Condition" ? name : `Fn::${name}`);
 
+const ROUTE_KEYS = ["DefinitionBody.paths", "DefinitionBody.Fn::Transform", "DefinitionUri", "Body"];
+
+/** Chalice merges a template into its own, which defines `RestAPI` and routes it to `APIHandler`. */
+function completeChaliceApi(root: YamlConfigNode): YamlConfigNode {
+  const [api, handler] = [root.get("Resources", "RestAPI"), root.get("Resources", "APIHandler")];
+  if (!api.exists || !handler.exists || handler.get("Properties", "Events").exists) return root;
+  if (ROUTE_KEYS.some((path) => api.get("Properties", ...path.split(".")).exists)) return root;
+  const event = "APIHandler.Properties.Events.Chalice";
+  return Object.entries({
+    "RestAPI.Type": api.get("Type").text ?? "AWS::Serverless::Api",
+    "APIHandler.Type": handler.get("Type").text ?? "AWS::Serverless::Function",
+    [`${event}.Type`]: "Api",
+    [`${event}.Properties.RestApiId`]: "RestAPI",
+  }).reduce(
+    (tree, [path, text]) => setYamlPath(tree, ["Resources", ...path.split(".")], createYamlScalar(handler, text)),
+    root,
+  );
+}
+
 /** @throws UnparsableFileError */
 export function parseTemplate(source: ImportedTextFile): Template {
   const root = parseTaggedYamlDocuments(source, expandShortTag).find((tree) => tree.get("Resources").isMapping);
@@ -59,5 +78,5 @@ export function parseTemplate(source: ImportedTextFile): Template {
       (tree) => [getFileName(file.file), tree] as const,
     ),
   );
-  return { file: source.file, root, parameters, environment, includes: new Map(includes) };
+  return { file: source.file, root: completeChaliceApi(root), parameters, environment, includes: new Map(includes) };
 }

@@ -70,6 +70,8 @@ export function listCalls(component: CloudComponent, graph: ServiceGraph, edges:
       : target.type === "azurerm_container_app_environment" ||
         (SECRET_TYPE.test(target.type) && graph.findRoutes([target], [CONNECTORS]).length === 0);
   const members = graph.listMembersWith(component, LAUNCH_SETTINGS);
+  // The role of an Amplify app is for its builds.
+  const isBuilder = component.resources[0]!.type === "aws_amplify_app";
   const inCommands = members
     .flatMap((resource) =>
       findAddressesInCommand(
@@ -104,7 +106,7 @@ export function listCalls(component: CloudComponent, graph: ServiceGraph, edges:
     .concat(
       inCommands,
       listEnabledStores(component, targets),
-      targets.some(({ kind }) => kind === "database") ? [] : listGrantedStores(component, graph),
+      isBuilder || targets.some(({ kind }) => kind === "database") ? [] : listGrantedStores(component, graph),
     )
     .filter(({ store }) => store !== "object storage" || !targets.some(isObjectStorage));
 }

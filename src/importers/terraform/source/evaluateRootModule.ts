@@ -11,7 +11,7 @@ import { ModuleInstance } from "./moduleInstance.js";
 import type { EvaluatedInstance, ProviderReader } from "./resourceInstance.js";
 import type { ModuleDefinition, SourceLoader } from "./sourceLoader.js";
 import { getStaticText } from "./syntax/ast.js";
-import { addAssumption, createValue, type Value } from "./values.js";
+import { addAssumption, createUnknown, createValue, type Value } from "./values.js";
 
 /** A root module, and what it is applied with. */
 interface RootModuleInputs {
@@ -67,6 +67,13 @@ export function instantiateRootModule(
     );
     return !attributes.has("default") || Boolean(byDefault && selected && byDefault !== selected);
   };
+  const readUnlessToken = (variable: string): Value | undefined => {
+    const value = readVariable(variable);
+    if (typeof value?.data !== "string" || !PIPELINE_TOKEN.test(value.data)) return value;
+    return ENVIRONMENT_VARIABLE.test(variable)
+      ? assumeName(`var.${variable}`)
+      : createUnknown(`a pipeline fills in var.${variable}`, value.at);
+  };
   return new ModuleInstance(
     {
       loader,
@@ -87,12 +94,15 @@ export function instantiateRootModule(
       assumptions,
       readVariable: (variable) =>
         readPassedVariable(loader, variable) ??
-        readVariable(variable) ??
+        readUnlessToken(variable) ??
         (isUnsetEnvironment(variable) ? assumeName(`var.${variable}`) : undefined),
       readProvider: readProvider ?? (() => undefined),
     },
   );
 }
+
+/** What a pipeline replaces in a variable file before it runs Terraform: `__name__` or `#{name}#`. */
+const PIPELINE_TOKEN = /^(?:__[\w-]{1,80}__|#\{[\w.-]{1,80}\}#?)$/;
 
 const WORKSPACE = "terraform.workspace";
 
@@ -165,5 +175,8 @@ const padIndexes = (address: string): string =>
 function guessProductionName(loader: SourceLoader, { files }: ModuleDefinition): string {
   const texts = files.map((file) => loader.readText(file)?.text ?? "");
   const isUsed = (name: string): boolean => texts.some((text) => new RegExp(`"${name}"|\\b${name} *=`).test(text));
-  return ["prod", "production", "prd", "Prod", "Production", "PROD", "PRD", "pro"].find(isUsed) ?? "prod";
+  // The key of a map of settings must match exactly, while a string may be a part of some name.
+  const isKey = (name: string): boolean => texts.some((text) => new RegExp(`\\b${name}"? *= *\\{`).test(text));
+  const names = ["prod", "production", "prd", "Prod", "Production", "PROD", "PRD", "pro"];
+  return names.find(isKey) ?? names.find(isUsed) ?? "prod";
 }
