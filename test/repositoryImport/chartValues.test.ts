@@ -34,6 +34,11 @@ describe.skipIf(!isInstalled("helm"))("the values of a chart", () => {
     expect(output.includes("single-replica")).toBe(isSingle);
   });
 
+  it("come from a file beside the only chart, even if that has mostly other keys", async () => {
+    const files = writeChart(COUNT, { "shop/values.yaml": "count: 3", "values-prod.yaml": "a: 1\nb: 2\ncount: 1" });
+    expect(await check(files)).toContain("single-replica values-prod.yaml:3");
+  });
+
   it("stay strings if a release has them in quotes", async () => {
     const output = await check(
       writeChart('  replicas: {{ if eq .Values.isLarge "true" }}3{{ else }}1{{ end }}', {

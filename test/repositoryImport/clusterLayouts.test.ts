@@ -543,3 +543,25 @@ it("enters a cycle at its proxy if nothing is exposed", () => {
   );
   expect(entries).toEqual(["router"]);
 });
+
+it.each([
+  ["http://scanner:8081", ["web"]],
+  ["http://other.example.org", ["scanner", "web"]],
+])("assumes no user of a server that a CronJob calls: %s", (url, needed) => {
+  const pod = `{containers: [{image: acme/scan, ${writeEnv({ SCANNER_URL: url })}}]}`;
+  const job = writeObject("CronJob", "scan", `spec: {jobTemplate: {spec: {template: {spec: ${pod}}}}}`);
+  expect(importManifests(writeWeb(), writeApp("scanner", { image: "acme/scanner" }), job).needed).toEqual(needed);
+});
+
+it("keeps no data in a hostPath that is mounted at /tmp", () => {
+  const web = writeWeb({
+    pod: "volumes: [{name: scratch, hostPath: {path: /mnt/web}}]",
+    container: "volumeMounts: [{name: scratch, mountPath: /tmp}]",
+  });
+  expect(importManifests(web).codes).not.toContain("one-host");
+});
+
+it("skips stubs and fixtures", () => {
+  const files = { "web.yaml": writeWeb(), "pay-stub/a.yaml": writeApp("a"), "src/__fixtures__/b.yaml": writeApp("b") };
+  expect(importTexts(files).skipped).toEqual(["pay-stub/a.yaml", "src/__fixtures__/b.yaml"]);
+});

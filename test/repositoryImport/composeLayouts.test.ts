@@ -136,9 +136,9 @@ it.each(["x", "changeme", "REPLACE_ME"])("takes the example value %s for an unkn
   expect(unknown).toEqual(["database"]);
 });
 
-it("needs the database that only the Compose file beside the manifests runs", () => {
+it.each(["web", "app"])("needs the database that only the Compose file runs, for its service %s", (name) => {
   const { edges, unknown } = importTexts({
-    "compose.yaml": "services:\n  web: {build: ., depends_on: [db]}\n  db: {image: postgres}\n  cache: {image: redis}",
+    "compose.yaml": `services:\n  ${name}: {build: ., depends_on: [db]}\n  db: {image: postgres}\n  cache: {image: redis}`,
     "k8s/web.yaml": writeApp("web"),
   });
   expect({ edges, unknown }).toEqual({ edges: ["web -> PostgreSQL"], unknown: ["PostgreSQL"] });

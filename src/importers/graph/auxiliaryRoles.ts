@@ -35,7 +35,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
       kafka-(?:ui|manager) cruise-control kowl redpanda(?:data)?-console control-center opensearch-dashboards cerebro flower$ portainer
       kubernetes-dashboard dashboard-metrics-scraper headlamp swagger-ui (?:docker|swarm)-visualizer dockersamples-visualizer
       temporal(?:io)?-(?:ui|admin-tools) netshoot dnsutils spring-boot-admin kube-ops-view kubeview structurizr redoc
-      pghero dbgate bull-?board schema-registry-ui`),
+      elasticvue prisma-studio pghero dbgate bull-?board schema-registry-ui`),
   ],
   // Spring Cloud's clients keep what they have fetched, and need these only to start.
   [
@@ -54,7 +54,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
       ^(?:terraform|terragrunt|(?:open)?tofu)$ tekton-(?:pipelines?|triggers|dashboard|chains|results|events) ^(?:docker|container)-registry$`,
     ),
   ],
-  ["a backup tool", anyWord("velero backups?$ restic pgbackrest")],
+  ["a backup tool", anyWord("velero backups?$ restic pgbackrest (?:pg|mysql|mongo|db)-?dump")],
   ["an error page", anyWord("404 (?:error|maintenance)-?pages? (?:front-?end|web|ui|site)-maintenance$")],
   ["a bastion host", anyWord("bastion jump-?(?:host|box)")],
   [

@@ -5,6 +5,7 @@ import {
   getStoreKind,
   isApplication,
   isMount,
+  isWorker,
   listCalledServices,
   type ServiceWithConfigFormat,
 } from "./serviceTraits.js";
@@ -37,6 +38,12 @@ export function borrowComposeEdges(services: readonly Service[], composed: reado
       return [one.name, matches.find((same) => same?.length === 1)?.[0].service];
     }),
   );
+  // One application on each side is the same, whatever it is called.
+  const [pods, containers] = [
+    services.filter(({ format }) => format === "Kubernetes"),
+    composed.map((one) => ({ ...one, format: "Compose" })),
+  ].map((all) => all.filter((one) => isApplication(one) && !isWorker(one)));
+  if (pods!.length === 1 && containers!.length === 1) twins.set(containers![0]!.name, pods![0]);
   const called = new Set(services.filter(isApplication).flatMap(listCalledServices));
   const originals = new Map(composed.map((one) => [twins.get(one.name), one]));
   const kinds = new Map(services.map((service) => [service.name, getStoreKind(service)]));

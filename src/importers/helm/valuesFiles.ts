@@ -73,7 +73,10 @@ function findOutsideValuesFiles(
     if (index < 0 || findSideFolder(parts.slice(shared, index), (folder) => folder === ".github")) return [];
     const [keys, defaults] = [[...listKeys(file)], listKeys(chart.defaults)];
     const known = keys.filter((key) => defaults.has(key)).length;
-    const isFitting = getFolder(file) === chart.folder ? known > 0 : 2 * known > keys.length;
+    const isBeside = [chart.folder, ...(charts.length === 1 ? [getFolder(chart.folder)] : [])].includes(
+      getFolder(file),
+    );
+    const isFitting = isBeside ? known > 0 : 2 * known > keys.length;
     if (keys.includes("apiVersion") || !isFitting) return [];
     // `web-prod.yaml` names an application and an environment, but `prod-eu.yaml` only an environment.
     const environment = byName.has(stems[index]!)

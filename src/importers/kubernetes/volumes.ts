@@ -36,14 +36,16 @@ export const findFileStorage = (clue: string): string | undefined =>
 /** Lists the volumes of a pod in which data outlives it. */
 export function listDataVolumes(pod: YamlConfigNode): YamlConfigNode[] {
   const mounts = pod.get("containers").items.flatMap((container) => container.get("volumeMounts").items);
-  const readOnly = new Set(
-    mounts.flatMap((mount) => (mount.get("readOnly").text === "true" && mount.get("name").text) || []),
+  const withoutData = new Set(
+    mounts
+      .filter((mount) => mount.get("readOnly").text === "true" || /\/tmp\/?$/.test(mount.get("mountPath").text ?? ""))
+      .map((mount) => mount.get("name").text),
   );
   return pod.get("volumes").items.filter((volume) => {
     const path = volume.get("hostPath", "path").text?.slice(0, 200);
     return path === undefined
       ? !EPHEMERAL_VOLUMES.some((key) => volume.get(key).exists)
-      : !SYSTEM_PATH.test(path) && !SCRATCH_FOLDER.test(path) && !readOnly.has(volume.get("name").text ?? "");
+      : !SYSTEM_PATH.test(path) && !SCRATCH_FOLDER.test(path) && !withoutData.has(volume.get("name").text ?? "");
   });
 }
 

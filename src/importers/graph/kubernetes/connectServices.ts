@@ -151,6 +151,17 @@ export function connectKubernetesServices(
       (edge) => edge.name !== workload.name && leadsToApplication(edge),
     );
   };
+  // A server that a batch job calls has a known user, so no neighbor is assumed to need it.
+  const usedByJobs = new Set(
+    manifests
+      .filter(({ kind }) => kind === "CronJob")
+      .flatMap((manifest) => {
+        const pod = manifest.spec.get("jobTemplate", "spec", "template", "spec");
+        const { calls } = reader.read({ manifest, pod, container: pod.get("containers").items[0] ?? pod });
+        return resolve(calls, [], manifest.namespace).edges;
+      })
+      .flatMap((edge) => (leadsToApplication(edge) ? edge.name : [])),
+  );
   const hasRoutes = [...exposures.values()].some(({ controller }) => controller);
   const hasGateway = [...exposures.keys()].some(isGateway);
   const selectorFindings = checkServiceSelectors(manifests, directory);
@@ -214,7 +225,10 @@ export function connectKubernetesServices(
       engine:
         service.engine ??
         (mounted.has(service.name) ? "NFS server" : auxiliaryRole ? undefined : inferEngine(workload)),
-      network: copies.has(service.name) ? undefined : `namespace ${workload.manifest.namespace ?? "default"}`,
+      network:
+        copies.has(service.name) || (usedByJobs.has(service.name) && !exposure)
+          ? undefined
+          : `namespace ${workload.manifest.namespace ?? "default"}`,
       isBackground: selected.size > 0 && !selected.has(service.name) && workload.manifest.kind !== "Service",
     };
   };

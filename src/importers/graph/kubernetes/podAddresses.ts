@@ -81,7 +81,7 @@ export class PodAddressReader {
 
   constructor(private readonly sources: NamespacedIndex<ConfigSource>) {}
 
-  read({ pod, manifest, container: main }: KubernetesWorkload): {
+  read({ pod, manifest, container: main }: Pick<KubernetesWorkload, "pod" | "manifest" | "container">): {
     calls: PodAddress[];
     references: ConfigReference[];
   } {
