@@ -96,8 +96,8 @@ export class SourceLocator {
       const setting = key === undefined ? undefined : findValue(scope.values, key);
       if (setting) this.settingKeys.set(setting.at, key!);
       const variable = variables[line - 1];
-      const isSpelledOut = variable && template?.lines.some((one) => one.includes(variable));
-      const definition = variable && !isSpelledOut ? this.findVariables(scope).get(variable) : undefined;
+      const definition =
+        variable && !template?.words.has(variable) ? this.findVariables(scope).get(variable) : undefined;
       return definition ?? setting?.at ?? (file ? { file, line: templateLine } : scope.at);
     };
   }

@@ -19,6 +19,7 @@ interface Block {
 /** Finds the lines of a template that produced the lines of its output. */
 export class TemplateLines {
   readonly lines: readonly string[];
+  readonly words: ReadonlySet<string>;
   /** The blocks that each key opens, and their line numbers in ascending order. */
   private readonly byKey = new Map<string, { readonly blocks: Block[]; readonly lines: number[] }>();
   /** The lines after which the documents of each kind begin. */
@@ -26,6 +27,7 @@ export class TemplateLines {
 
   constructor(text: string) {
     this.lines = text.split("\n");
+    this.words = new Set(text.match(/\w+/g));
     const open: Block[] = [];
     let start: number | undefined = 0;
     for (const [i, line] of this.lines.entries()) {

@@ -27,8 +27,10 @@ interface Definition {
 
 function listInValues(values: YamlConfigNode): Definition[] {
   const nodes = [values];
-  for (const { entries, items } of nodes)
-    nodes.push(...[...entries, ...items].slice(0, MAX_SEARCHED_VALUES - nodes.length));
+  for (const node of nodes) {
+    if (nodes.length >= MAX_SEARCHED_VALUES) break;
+    nodes.push(...[...node.entries, ...node.items].slice(0, MAX_SEARCHED_VALUES - nodes.length));
+  }
   return nodes.map(({ key, text, at }) => ({ name: findVariable(key === "name" ? `name: ${text}` : `${key}:`), at }));
 }
 

@@ -130,8 +130,7 @@ export const findBrokenLeftovers = (
   isBroken: (item: RepositoryDeployable) => boolean,
 ): Map<RepositoryDeployable, string> =>
   new Map(
-    deployables
+    (deployables.some(({ isGitOps }) => isGitOps) ? deployables : [])
       .filter((item) => item.format === "Kustomize" && !item.isGitOps && !item.environment && isBroken(item))
-      .filter(() => deployables.some(({ isGitOps }) => isGitOps))
       .map((item) => [item, "lists a file that does not exist, and neither Flux nor Argo CD deploys it"]),
   );
