@@ -1,4 +1,4 @@
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { createUnmodeledService, type ImportedDependency, type ImportedService } from "../shared/importedService.js";
 import {
@@ -22,46 +22,51 @@ function listKeys(service: Service): string[] {
   ];
 }
 
-/**
- * Adds the edges that a Compose file for development shows between the same services, where the manifests show none
- * from the caller or none to the target. Addresses are often built into the images, but `depends_on` names them.
- * A store that only the Compose file has runs elsewhere in production, and is added as not modeled.
- */
-export function borrowComposeEdges(services: readonly Service[], composed: readonly ImportedService[]): Service[] {
-  const keyed = services.flatMap((service) =>
-    service.format === "Kubernetes" ? listKeys(service).map((key) => ({ key, service })) : [],
-  );
+const listServers = (services: readonly Service[]): Service[] =>
+  services.filter((service) => isApplication(service) && !isWorker(service));
+
+/** Maps the name of each Compose service to the workload that is the same service. */
+function findTwins(workloads: readonly Service[], composed: readonly Service[]): Map<string, Service | undefined> {
+  const keyed = workloads.flatMap((service) => listKeys(service).map((key) => ({ key, service })));
   const byKey = groupBy(keyed, ({ key }) => key);
   const twins = new Map(
     composed.map((one) => {
-      const matches = listKeys({ ...one, format: "Compose" }).map((key) => byKey.get(key));
+      const matches = listKeys(one).map((key) => byKey.get(key));
       return [one.name, matches.find((same) => same?.length === 1)?.[0].service];
     }),
   );
   // One application on each side is the same, whatever it is called.
-  const [pods, containers] = [
-    services.filter(({ format }) => format === "Kubernetes"),
-    composed.map((one) => ({ ...one, format: "Compose" })),
-  ].map((all) => all.filter((one) => isApplication(one) && !isWorker(one)));
-  if (pods!.length === 1 && containers!.length === 1) twins.set(containers![0]!.name, pods![0]);
+  const [pods, containers] = [listServers(workloads), listServers(composed)];
+  if (pods.length === 1 && containers.length === 1) twins.set(containers[0]!.name, pods[0]);
+  return twins;
+}
+
+/** Maps each database and cache that only the Compose file has to a service that is not modeled. In production it runs elsewhere. */
+function createOutsideStores(services: readonly Service[], composed: readonly Service[]): Map<string, Service> {
+  const families = new Set(services.map((service) => getStoreKind(service)?.family));
+  const byKind = new Map<string, Service>();
+  return new Map(
+    composed.flatMap((one) => {
+      const kind = getStoreKind(one);
+      if (!kind || !/database|cache/.test(kind.family) || families.has(kind.family) || one.stub?.isUnmodeled) return [];
+      const summary = `the ${kind.name} that the Compose file runs for development`;
+      const create = () => ({ ...createUnmodeledService(kind.name, one.at, summary), engine: kind.name, format: "" });
+      return [[one.name, getOrCompute(byKind, kind.name, create)] as const];
+    }),
+  );
+}
+
+/**
+ * Adds the edges that a Compose file for development shows between the same services, where the manifests show none
+ * from the caller or none to the target. Addresses are often built into the images, but `depends_on` names them.
+ */
+export function borrowComposeEdges(services: readonly Service[], imported: readonly ImportedService[]): Service[] {
+  const composed = imported.map((one) => ({ ...one, format: "Compose" }));
+  const workloads = services.filter(({ format }) => format === "Kubernetes");
+  const outside = createOutsideStores(services, composed);
+  const twins = new Map([...findTwins(workloads, composed), ...outside]);
   const called = new Set(services.filter(isApplication).flatMap(listCalledServices));
   const originals = new Map(composed.map((one) => [twins.get(one.name), one]));
-  const kinds = new Map(services.map((service) => [service.name, getStoreKind(service)]));
-  const families = new Set([...kinds.values()].map((kind) => kind?.family));
-  const outside = new Map<string, Service>();
-  for (const one of composed) {
-    const kind = getStoreKind({ ...one, format: "Compose" });
-    if (!kind || !/database|cache/.test(kind.family) || families.has(kind.family) || one.stub?.isUnmodeled) continue;
-    const stub = createUnmodeledService(
-      kind.name,
-      one.at,
-      `the ${kind.name} that the Compose file runs for development`,
-    );
-    twins.set(
-      one.name,
-      getOrCompute(outside, kind.name, () => ({ ...stub, engine: kind.name, format: "" })),
-    );
-  }
   const connected = services.map((service) => {
     const own = service.dependsOn ?? [];
     const shown = isApplication(service) ? (originals.get(service)?.dependsOn ?? []) : [];
@@ -73,5 +78,6 @@ export function borrowComposeEdges(services: readonly Service[], composed: reado
     return borrowed.length > 0 ? { ...service, dependsOn: [...own, ...borrowed] } : service;
   });
   const used = new Set(connected.flatMap(listCalledServices));
-  return [...connected, ...[...outside.values()].filter(({ name }) => used.has(name) && !kinds.has(name))];
+  for (const { name } of services) used.delete(name);
+  return [...connected, ...unique([...outside.values()]).filter(({ name }) => used.has(name))];
 }

@@ -249,7 +249,8 @@ function recognizeFormat(source: ImportedTextFile): string | undefined {
   if (importer === terraformImporter && source.file.endsWith(".hcl")) return undefined;
   // Other JSON files list services with images too.
   if (importer === composeImporter && /^(?!.*compose).*\.json$/.test(getFileName(source.file))) return undefined;
-  // A message, an API response or a tool's settings may have an `apiVersion` and a `kind` too, but a Kubernetes object also has metadata.
+  // A message, an API response or a tool's settings may have an `apiVersion` and a `kind` too, but a Kubernetes
+  // object also has metadata.
   const mayBeOther =
     source.file.endsWith(".json") || /^apiVersion: *["']?[\w-]+\.[\w.-]+(?<!k8s\.io)\//m.test(source.text);
   if (importer === kubernetesImporter && mayBeOther && !/\bmetadata["']? *:|ubeletVersion"/.test(source.text))
