@@ -118,15 +118,13 @@ it("leaves out a service whose profile disables it, even if all have profiles", 
   expect(system.services.map(({ name }) => name)).not.toContain("old");
 });
 
-it("takes a file with external secrets for a swarm, and resolves the names of its tasks", () => {
-  const { edges, codes } = importTexts({
+it("resolves the name of a stack's tasks", () => {
+  const { edges } = importTexts({
     "compose.yaml": `services:
   web: {image: shop, ports: ['80:80'], environment: {DB_HOST: tasks.production_db}}
-  db: {image: postgres}
-secrets: {password: {external: true}}`,
+  db: {image: postgres}`,
   });
   expect(edges).toEqual(["web -> db"]);
-  expect(codes).not.toContain("no-restart");
 });
 
 it.each(["x", "changeme", "REPLACE_ME"])("takes the example value %s for an unknown address", (value) => {

@@ -220,3 +220,15 @@ Resources:
   });
   expect(edges).toEqual(["RestAPI -> APIHandler"]);
 });
+
+it("does not give a Cloud Run service the permissions of those that may call it", () => {
+  const write = (name: string) => `google_service_account.${name} { }
+google_cloud_run_v2_service.${name} { template { service_account = google_service_account.${name}.email; containers { image = "shop"; }; }; }`;
+  const { edges } = importTexts(`${write("web")}
+${write("cache")}
+${write("search")}
+google_firestore_database.db { }
+google_project_iam_member.db { role = "roles/datastore.user"; member = google_service_account.web.member; }
+google_cloud_run_v2_service_iam_member.call { name = google_cloud_run_v2_service.cache.name; role = "roles/run.invoker"; member = google_service_account.web.member; }`);
+  expect(edges.filter((edge) => edge.endsWith("db"))).toEqual(["web -> db"]);
+});

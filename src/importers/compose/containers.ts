@@ -142,11 +142,9 @@ export function listVariables(
 }
 
 function isForSwarm({ sources, documents }: ComposeApplication, containers: readonly ComposeContainer[]): boolean {
-  // Only a swarm has overlay networks and external secrets.
-  const hasSwarmObjects = documents.some(
-    (file) =>
-      file.get("networks").entries.some((tree) => tree.get("driver").text === "overlay") ||
-      file.get("secrets").entries.some((tree) => tree.get("external").text === "true"),
+  // External secrets need a swarm too, but often one of a single host.
+  const hasOverlay = documents.some((file) =>
+    file.get("networks").entries.some((tree) => tree.get("driver").text === "overlay"),
   );
   const hasSwarmFileName = sources.some(({ file }) => /\b(stack|swarm)[^/\\]*$/.test(file));
   const hasSwarmSettings = ({ get }: ComposeContainer) =>
@@ -154,7 +152,7 @@ function isForSwarm({ sources, documents }: ComposeApplication, containers: read
     get("deploy", "mode").text === "global" ||
     ["placement", "update_config"].some((key) => get("deploy", key).exists);
   const named = containers.filter(({ get }) => get("container_name").exists);
-  return hasSwarmObjects || containers.filter(hasSwarmSettings).length > named.length;
+  return hasOverlay || containers.filter(hasSwarmSettings).length > named.length;
 }
 
 /** Lists the profiles that COMPOSE_PROFILES selects, or else those named for production. */

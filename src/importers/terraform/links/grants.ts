@@ -14,6 +14,9 @@ import type { ResourceSetting } from "./settings.js";
 const mayInvoke = (policy: TerraformResource, graph: ServiceGraph): boolean =>
   graph.links.listSettings(policy).some(({ text }) => text === "lambda:InvokeFunction");
 
+/** A binding on a service names the accounts of its callers, and not its own. */
+const isOwnSetting = ({ type }: TerraformResource): boolean => !/^google_\w+_iam_/.test(type);
+
 /** Adds the edges that IAM policies allow. A permission alone does not show that requests need a bucket or a queue. */
 export function addPermittedEdges(
   components: readonly CloudComponent[],
@@ -23,17 +26,20 @@ export function addPermittedEdges(
   const found = components
     .filter(({ kind, resources }) => kind === "application" || kind === "function" || API_TYPE.test(resources[0]!.type))
     .flatMap((from) =>
-      graph.findRoutes(graph.listMembers(from), [PERMISSIONS, LAUNCH_SETTINGS, CONNECTORS]).flatMap(({ to, links }) => {
-        // A remote module creates its own role from the policy that it is given.
-        const policy = links[0]!.from.type === "module" && PERMISSIONS.test(links[0]!.to.type) ? links[0] : undefined;
-        const identity = (links.find((link) => IDENTITIES.test(link.to.type)) ?? policy)?.to;
-        // A service does not run as an account that one of its variables names.
-        const isNamed = links.some((link) => link.isVariable && link.to.type === "google_service_account");
-        const isInvoked = to.kind === "function" && from.kind === "application" && mayInvoke(links.at(-1)!.from, graph);
-        return identity && !isNamed && (isInvoked || !callsOthers(to.kind))
-          ? [{ from, to, identity, at: links.at(-1)!.at }]
-          : [];
-      }),
+      graph
+        .findRoutes(graph.listMembers(from).filter(isOwnSetting), [PERMISSIONS, LAUNCH_SETTINGS, CONNECTORS])
+        .flatMap(({ to, links }) => {
+          // A remote module creates its own role from the policy that it is given.
+          const policy = links[0]!.from.type === "module" && PERMISSIONS.test(links[0]!.to.type) ? links[0] : undefined;
+          const identity = (links.find((link) => IDENTITIES.test(link.to.type)) ?? policy)?.to;
+          // A service does not run as an account that one of its variables names.
+          const isNamed = links.some((link) => link.isVariable && link.to.type === "google_service_account");
+          const isInvoked =
+            to.kind === "function" && from.kind === "application" && mayInvoke(links.at(-1)!.from, graph);
+          return identity && !isNamed && (isInvoked || !callsOthers(to.kind))
+            ? [{ from, to, identity, at: links.at(-1)!.at }]
+            : [];
+        }),
     );
   for (const ofIdentity of groupBy(found, ({ identity }) => identity).values())
     for (const [to, routes] of groupBy(ofIdentity, (route) => route.to)) {
@@ -50,7 +56,7 @@ export function listGrants(
   component: CloudComponent,
   graph: ServiceGraph,
 ): { product: CloudProduct; setting: ResourceSetting }[] {
-  const found = new Set(graph.listMembersWith(component, LAUNCH_SETTINGS));
+  const found = new Set(graph.listMembersWith(component, LAUNCH_SETTINGS).filter(isOwnSetting));
   for (const resource of found)
     for (const { to } of graph.listOutgoing(resource))
       if (PERMISSIONS.test(to.type) || /^google_\w+_iam_/.test(to.type)) found.add(to);
