@@ -562,6 +562,21 @@ it("keeps no data in a hostPath that is mounted at /tmp", () => {
 });
 
 it("skips stubs and fixtures", () => {
-  const files = { "web.yaml": writeWeb(), "pay-stub/a.yaml": writeApp("a"), "src/__fixtures__/b.yaml": writeApp("b") };
-  expect(importTexts(files).skipped).toEqual(["pay-stub/a.yaml", "src/__fixtures__/b.yaml"]);
+  const files = {
+    "web.yaml": writeWeb(),
+    "pay-stub/a.yaml": writeApp("a"),
+    "src/__fixtures__/b.yaml": writeApp("b"),
+    "unittests/c.yaml": writeApp("c"),
+  };
+  expect(importTexts(files).skipped).toEqual(["pay-stub/a.yaml", "src/__fixtures__/b.yaml", "unittests/c.yaml"]);
+});
+
+it.each([
+  ["shop-memcached", ["web -> ml-memcached"]],
+  ["shop-redis", ["web -> ml-memcached", "web -> shop-redis"]],
+])("takes the unresolved host %s for the only store of its product, if there is one", (host, edges) => {
+  const web = writeWeb({
+    container: writeEnv({ CACHE_URL: host.endsWith("redis") ? `redis://${host}` : `${host}:11211` }),
+  });
+  expect(importManifests(web, writeApp("ml-memcached", { image: "memcached" })).edges).toEqual(edges);
 });

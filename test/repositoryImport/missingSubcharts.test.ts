@@ -114,3 +114,13 @@ describe.skipIf(!isInstalled("helm"))("a chart", () => {
     expect((await checkAsJson(folder, "--render")).review.services[0].understood).toContain(pods);
   });
 });
+
+it.skipIf(!isInstalled("helm"))("names the key of a dependency in the fix for its values", async () => {
+  const folder = writeRepository({
+    "Chart.yaml":
+      "apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: rabbitmq, version: 1.0.0, repository: https://charts.bitnami.com/bitnami}]",
+    "templates/web.yaml": workload("web", 2, { AMQP_URL: "amqp://shop-rabbitmq" }),
+  });
+  const { findings } = (await checkAsJson(folder, "--render")).review;
+  expect(findings[0].change).toBe("Under `rabbitmq` in the chart's values, set `replicaCount: 3`.");
+});

@@ -113,14 +113,16 @@ class ServiceIndex {
 
   /** Finds the store that a call must mean: the only one of its kind, or the only one that shares a word with it. */
   findByKind(call: CalledAddress, kind: StoreKind, caller: Service): { store: Service; reason: string } | undefined {
-    // Kustomize's `namePrefix` renames a store, but not the variable that holds its address. A pooler is named after
-    // its database, which a pipeline may name.
+    // Kustomize's `namePrefix` and a release's name rename a store, but not the variable that holds its address.
+    // A pooler is named after its database, which a pipeline may name.
+    const [, product] = /^[\w-]+(-[a-z\d]+)$/.exec(call.host ?? "") ?? [];
+    const isRenamed = (name: string): boolean =>
+      name.endsWith(`-${call.host}`) ||
+      /^-(?:pgbouncer|pooler)$/.test(product ?? "") ||
+      (product !== undefined && isProduct(kind) && findStoreKind(product) === kind && name.endsWith(product));
     const [renamed, rival] = this.stores.filter(
       ({ name, network }) =>
-        network &&
-        network === caller.network &&
-        (name.endsWith(`-${call.host}`) || /^[\w-]+-(?:pgbouncer|pooler)$/.test(call.host ?? "")) &&
-        areCompatibleKinds(kind, this.kinds.get(name)!),
+        network && network === caller.network && isRenamed(name) && areCompatibleKinds(kind, this.kinds.get(name)!),
     );
     if (renamed && !rival) return { store: renamed, reason: `${renamed.name} has a similar name` };
     // The full name of a Service is not that of a cloud's store.

@@ -145,10 +145,17 @@ function buildServices(
     return {
       ...service,
       whyDown: explainDown(workload, placement),
-      findings: addDataStoreFindings(findings, workload),
+      findings: addDataStoreFindings(findings, workload).map((finding) =>
+        nameValuesSection(finding, workload.manifest),
+      ),
     };
   });
 }
+
+const nameValuesSection = (finding: ConfigFinding, { valuesSection }: KubernetesManifest): ConfigFinding =>
+  valuesSection && finding.change.startsWith("Set `")
+    ? { ...finding, change: `Under \`${valuesSection}\` in the chart's values, s${finding.change.slice(1)}` }
+    : finding;
 
 /** Says why a workload cannot serve, if too few of its pods can be scheduled. */
 function explainDown(

@@ -23,6 +23,8 @@ export interface KubernetesManifest {
   readonly tree: YamlConfigNode;
   /** Set if it is inferred from the values of a chart whose templates are not among the files. */
   readonly isInferred?: boolean;
+  /** For an object of a chart's missing dependency: the key of the dependency in the chart's values. */
+  readonly valuesSection?: string | undefined;
 }
 
 /** The key that marks a generated ConfigMap or Secret whose env file is missing, so that its keys are unknown. */

@@ -15,18 +15,24 @@ export const expandKnownCharts = (
   notes: ImportDiagnostics,
 ): KubernetesManifest[] =>
   manifests.flatMap((manifest) => {
-    const { name, spec, metadata } = manifest;
+    const { spec } = manifest;
     const installation = readChartInstallation(manifest);
     if (!installation || spec.get("valuesFrom").items[0] || spec.get("hasUnreadValues").exists) return manifest;
-    const { chart = "", repository, serviceNames, namespace } = installation;
-    if (!repository.includes("bitnami"))
-      return (
-        expandIngressController(manifest, installation) ?? expandGenericChart(manifest, installation, notes) ?? manifest
-      );
-    if (!isKnownBitnamiChart(chart)) return manifest;
-    const id = { apiVersion: "charts.bitnami.com/v1", kind: "Chart", name, namespace };
-    return createManifest(id, { chart, serviceNames, values: spec.get("values") }, metadata.at);
+    const valuesSection = spec.get("installer").text === "Helm" ? installation.chart : undefined;
+    const objects = installation.repository.includes("bitnami")
+      ? expandBitnamiChart(manifest, installation)
+      : (expandIngressController(manifest, installation) ?? expandGenericChart(manifest, installation, notes));
+    return objects?.map((object) => ({ ...object, valuesSection })) ?? manifest;
   });
+
+function expandBitnamiChart(
+  { name, spec, metadata }: KubernetesManifest,
+  { chart = "", serviceNames, namespace }: ChartInstallation,
+): KubernetesManifest[] | undefined {
+  if (!isKnownBitnamiChart(chart)) return undefined;
+  const id = { apiVersion: "charts.bitnami.com/v1", kind: "Chart", name, namespace };
+  return [createManifest(id, { chart, serviceNames, values: spec.get("values") }, metadata.at)];
+}
 
 /** Source: values.yaml of traefik/traefik-helm-chart, and of charts/ingress-nginx in kubernetes/ingress-nginx. */
 function expandIngressController(
