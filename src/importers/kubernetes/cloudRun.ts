@@ -2,7 +2,8 @@ import { DEFAULT_REGION } from "../../scenario/managed/defaultZones.js";
 import type { ImportedService } from "../shared/importedService.js";
 import { CLOUD_VM_SCENARIO_FIELDS, singleReplicaFinding } from "../shared/replicaZonesAndFindings.js";
 import { countAutoscaledInstances } from "../terraform/machineGroup.js";
-import { placeInRegion } from "../terraform/regions.js";
+import { findCommonestRegion, placeInRegion } from "../terraform/regions.js";
+import type { KubernetesManifest } from "./manifests.js";
 import { getPodTemplate, isKnativeService, type KubernetesWorkload } from "./workloads.js";
 
 /** Whether a workload is a Knative Service for `gcloud run services replace`, and so runs on no cluster. */
@@ -12,8 +13,26 @@ export const runsOnCloudRun = ({ manifest }: KubernetesWorkload): boolean =>
     .flatMap((metadata) => [...metadata.get("annotations").entries, ...metadata.get("labels").entries])
     .some(({ key }) => /^(?:run|cloud)\.googleapis\.com\//.test(key));
 
-/** Builds the managed service, with as many instances as one that Terraform creates. */
-export function cloudRunToService({ name, at, replicas, maxReplicas }: KubernetesWorkload): ImportedService {
+/** Returns the region in a manifest's label if other services are in named regions too, or else the commonest of theirs. */
+function findRegion({ metadata }: KubernetesManifest, others: readonly ImportedService[]): string {
+  const home = findCommonestRegion(
+    others.flatMap(({ domains = [] }) => domains.map(({ name, kind, region }) => (kind === "region" ? name : region))),
+  );
+  if (!home || home === DEFAULT_REGION.name) return DEFAULT_REGION.name;
+  return (
+    /^[a-z]{2,15}-[a-z]{4,9}\d{1,2}$/.exec(metadata.get("labels", "cloud.googleapis.com/location").text ?? "")?.[0] ??
+    home
+  );
+}
+
+/**
+ * Builds the managed service, with the same number of instances as a Cloud Run service in Terraform would get.
+ * @param others the services of other formats.
+ */
+export function cloudRunToService(
+  { name, at, replicas, maxReplicas, manifest }: KubernetesWorkload,
+  others: readonly ImportedService[],
+): ImportedService {
   const isSingle = maxReplicas === 1;
   const nodes = countAutoscaledInstances(replicas, isSingle ? { value: 1, origin: "maxScale", at } : undefined);
   const text = `${name} runs a single container. Whenever that fails, the service is down until a replacement has started.`;
@@ -27,7 +46,7 @@ export function cloudRunToService({ name, at, replicas, maxReplicas }: Kubernete
       nodes,
       prices: CLOUD_VM_SCENARIO_FIELDS.prices,
     },
-    domains: placeInRegion({ name: DEFAULT_REGION.name, defaultZones: [] }),
+    domains: placeInRegion({ name: findRegion(manifest, others), defaultZones: [] }),
     findings: isSingle ? [singleReplicaFinding(at, text, change, { fields: { nodes: 2 } })] : [],
   };
 }

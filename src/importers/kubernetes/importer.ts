@@ -85,7 +85,7 @@ function parseServices(
   const serving = filterServingWorkloads(onCluster, unread, notes);
   const services = [
     ...buildServices(onCluster, serving, nodes, manifests, earlier, configured, notes),
-    ...workloads.filter(runsOnCloudRun).map(cloudRunToService),
+    ...workloads.filter(runsOnCloudRun).map((workload) => cloudRunToService(workload, earlier)),
   ];
   const releases = gitOpsReleasesToServices(withoutRenderedReleases(manifests, workloads), notes);
   if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
