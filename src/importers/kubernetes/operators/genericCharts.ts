@@ -7,16 +7,14 @@ import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/con
 import { measureYamlTree } from "../../../input/configFiles/yamlTreeEdits.js";
 import { findStoreKind } from "../../graph/storeKinds.js";
 import { toWords } from "../../graph/words.js";
+import { MAX_APPLICATION_VALUES } from "../../helm/inlineValues.js";
 import type { ChartInstallation } from "../../recognized/gitOpsReleases.js";
 import type { ImportDiagnostics } from "../../shared/configValueReader.js";
 import type { KubernetesManifest } from "../manifests.js";
-import { createDeployment, createManifest, createNode, isTrue } from "./operator.js";
+import { createDeployment, createManifest, createNode, getChartValue, isTrue } from "./operator.js";
 
-/** Larger values are not read. Aliases can make a small file describe a vast tree. */
-const MAX_VALUES = 5000;
-
-/** Whether values give a chart the image of another product than its own, and no volume. */
-function runsOwnImage(chart: string, image: string, values: YamlConfigNode): boolean {
+/** Whether a release is stateless and runs the user's own image, and not the product that its chart is named after. */
+function isGenericRelease(chart: string, image: string, values: YamlConfigNode): boolean {
   const words = toWords(image.split("/").at(-1)!.split(":")[0]!).split("-");
   const isProduct = toWords(chart)
     .split("-")
@@ -50,10 +48,10 @@ export function expandGenericChart(
   const values = spec.get("values");
   const image = [values.get("image", "repository"), values.get("image")].find(({ text }) => text);
   const count = isTrue(values.get("autoscaling", "enabled"))
-    ? values.get("autoscaling", "minReplicas")
+    ? getChartValue(values, "autoscaling.minReplicas")
     : firstExistingConfigNode(values.get("replicaCount"), values.get("replicas"));
-  if (!image || !/^\d+$/.test(count.text ?? "") || !runsOwnImage(chart, image.text!, values)) return undefined;
-  if (measureYamlTree(values, MAX_VALUES) > MAX_VALUES) return undefined;
+  if (!image || !/^\d+$/.test(count.text ?? "") || !isGenericRelease(chart, image.text!, values)) return undefined;
+  if (measureYamlTree(values, MAX_APPLICATION_VALUES) > MAX_APPLICATION_VALUES) return undefined;
   notes.omit(at, `The templates of the chart ${chart}. Judging by its values, ${name} is one Deployment.`);
   const labels = { "app.kubernetes.io/instance": name };
   const container = {

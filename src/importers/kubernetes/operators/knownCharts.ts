@@ -4,11 +4,11 @@ import type { KubernetesManifest } from "../manifests.js";
 import { isKnownBitnamiChart } from "./bitnami.js";
 import { expandGenericChart } from "./genericCharts.js";
 import { buildScheduling } from "./operatedPods.js";
-import { createDeployment, createManifest, isTrue } from "./operator.js";
+import { createDeployment, createManifest, getChartValue, isTrue } from "./operator.js";
 
 /**
- * Replaces the releases of widespread and of generic charts by what they create. A release stays unmodeled if some of its values are
- * not among the files, because these could change the number of pods.
+ * Replaces the releases of widespread charts and generic charts by what they create. A release stays unmodeled if some of
+ * its values are not among the files, because these could change the number of pods.
  */
 export const expandKnownCharts = (
   manifests: readonly KubernetesManifest[],
@@ -43,10 +43,9 @@ function expandIngressController(
   if (!isTraefik && chart !== "ingress-nginx") return undefined;
   const pod = isTraefik ? spec.get("values") : spec.get("values", "controller");
   const workload = isTraefik ? pod.get("deployment") : pod;
-  const scaler = pod.get("autoscaling");
-  const count = isTrue(scaler.get("enabled"))
-    ? scaler.get("minReplicas")
-    : workload.get(isTraefik ? "replicas" : "replicaCount");
+  const fixedKey = isTraefik ? "deployment.replicas" : "replicaCount";
+  const countKey = isTrue(pod.get("autoscaling", "enabled")) ? "autoscaling.minReplicas" : fixedKey;
+  const count = getChartValue(spec.get("values"), isTraefik ? countKey : `controller.${countKey}`);
   if (!/^\d*$/.test(count.text ?? "")) return undefined;
   const labels = { "app.kubernetes.io/name": chart, "app.kubernetes.io/instance": name };
   // The rules are taken to select the pods, because they are often templates.

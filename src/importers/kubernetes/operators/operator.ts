@@ -110,6 +110,10 @@ export function createManifest(
   return { ...id, tree, metadata: tree.get("metadata"), spec: tree.get("spec"), status: tree.get("status") };
 }
 
+/** Returns a chart's value under its whole dotted key, which is how a fix must name it. */
+export const getChartValue = (values: YamlConfigNode, key: string): YamlConfigNode =>
+  values.get(...key.split(".")).withKey(key);
+
 /** Creates the workload of a chart. Its count keeps its key, so that a fix names the chart's value. */
 export function createDeployment(
   id: Parameters<typeof createManifest>[0],
