@@ -60,6 +60,13 @@ describe.skipIf(!isInstalled("helm"))("the values of a chart", () => {
     expect(output).toContain("and for production.");
   });
 
+  it("are not for production if another environment is selected", async () => {
+    const count = '  replicas: {{ if contains "prod" .Values.env }}3{{ else }}2{{ end }}';
+    const folder = writeRepository(writeChart(count, { "shop/values-staging.yaml": "debug: true" }));
+    const { stdout } = await runIn(folder, "check . --render --env staging");
+    expect(stdout).toContain("Deployment with 2 pods");
+  });
+
   it("are cited for a variable that a loop or a helper writes", async () => {
     const output = await check({
       ...writeChart("  replicas: 2", { "shop/values.yaml": "env:\n  MODE: fast\n  DB_HOST: db.example.org" }),

@@ -232,3 +232,17 @@ google_project_iam_member.db { role = "roles/datastore.user"; member = google_se
 google_cloud_run_v2_service_iam_member.call { name = google_cloud_run_v2_service.cache.name; role = "roles/run.invoker"; member = google_service_account.web.member; }`);
   expect(edges.filter((edge) => edge.endsWith("db"))).toEqual(["web -> db"]);
 });
+
+it("does not read production's row of a mapping for another environment", () => {
+  const files = {
+    "params/dev.json": '[{"ParameterKey": "Name", "ParameterValue": "a"}]',
+    "params/prod.json": '[{"ParameterKey": "Name", "ParameterValue": "b"}]',
+    "template.yaml": `Parameters: {Name: {Type: String}}
+Mappings: {Accounts: {"111": {Count: 3, environment: dev}, "222": {Count: 6, environment: production}}}
+Resources:
+  Web:
+    Type: AWS::ECS::Service
+    Properties: {LaunchType: FARGATE, DesiredCount: !FindInMap [Accounts, !Ref AWS::AccountId, Count]}`,
+  };
+  expect(["prod", "dev"].map((name) => importTexts(files, name).find("Web").fields.nodes!.value)).toEqual([6, 3]);
+});

@@ -7,6 +7,8 @@ import { explainUnknownValue, formatUnknownValue, listResourceReferences } from 
 /** What an intrinsic function can ask of the stack in which it is evaluated. */
 export interface EvaluationScope {
   readonly mappings: YamlConfigNode;
+  /** False if the stack is read with the parameters of another environment. */
+  readonly isProduction: boolean;
   readonly includes: ReadonlyMap<string, YamlConfigNode> | undefined;
   evaluate(node: YamlConfigNode): YamlConfigNode;
   /** Evaluates `Ref`, or `Fn::GetAtt` if an attribute is given. The result is at `use` unless it has its own line. */
@@ -93,16 +95,21 @@ function select(argument: YamlConfigNode, scope: EvaluationScope): YamlConfigNod
   return createUnknownNode(list, /^\d{1,4}$/.test(index.text ?? "") ? `${cause} (entry ${index.text})` : cause);
 }
 
-const isProductionRow = ({ entries }: YamlConfigNode): boolean =>
-  entries.some(({ key, text = "" }) => /^(?:env|stage)/i.test(key) && /^prod(?:uction)?$/i.test(text));
+export const PRODUCTION_NAME = /^(prod|production|prd)$/i;
 
-/** Looks up a value. If a key is unknown, the candidates must agree, unless one is for production or all are counts above 1. */
+const isProductionRow = ({ entries }: YamlConfigNode): boolean =>
+  entries.some(({ key, text = "" }) => /^(?:env|stage)/i.test(key) && PRODUCTION_NAME.test(text));
+
+/**
+ * Looks up a value. If a key is unknown and the candidates differ, it takes the row for production, or else the lowest
+ * count if every row is redundant. Otherwise the value is unknown.
+ */
 function findInMap(argument: YamlConfigNode, scope: EvaluationScope): YamlConfigNode {
   const { items } = scope.evaluate(argument);
   const keys = items.slice(0, 3).map(toText);
   let candidates = [scope.mappings];
   for (const key of keys) {
-    const production = candidates.length > 1 ? candidates.filter(isProductionRow) : [];
+    const production = scope.isProduction && candidates.length > 1 ? candidates.filter(isProductionRow) : [];
     if (production.length === 1) {
       scope.assume(`The mapping ${keys[0]} is read for production`);
       candidates = production;

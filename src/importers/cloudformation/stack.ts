@@ -15,6 +15,7 @@ import {
   createUnknownNode,
   type EvaluationScope,
   INTRINSIC_FUNCTIONS,
+  PRODUCTION_NAME,
   splitText,
   toText,
   UNKNOWN_REGION,
@@ -52,7 +53,6 @@ const STORED_PARAMETER = /^⟦[^⟧]*⟧ssm:([^:]+)(?::\d+)?\}\}$/;
 /** What `createImportedTextFile` leaves of one that has no variable. */
 const STORED_PLACEHOLDER = /^\$‹resolve_ssm_(?!secure_)(\w+?)(?:_\d+)?›$/;
 export const ENVIRONMENT_PARAMETER = /(?:env|environment|stage)(?:name|type)?$/i;
-const PRODUCTION_NAME = /^(prod|production|prd)$/i;
 
 /** A template with values for its parameters. Evaluates each of its values on demand. */
 export class Stack {
@@ -192,6 +192,10 @@ export class Stack {
       : formatUnknownValue(name.startsWith("AWS::") ? `${name} is known only at deployment` : "it is not defined");
   }
 
+  private get isProduction(): boolean {
+    return this.parent?.stack.isProduction ?? (this.template.environment ?? "prod") === "prod";
+  }
+
   private createScope(assumptions: Set<string>, unknownComparisons: string[] = []): EvaluationScope {
     const use = ({ node, assumptions: made }: EvaluatedValue): YamlConfigNode => {
       scope.charge(node, made.length, node.text?.length);
@@ -200,6 +204,7 @@ export class Stack {
     };
     const scope: EvaluationScope = {
       mappings: this.template.root.get("Mappings"),
+      isProduction: this.isProduction,
       includes: this.template.includes,
       evaluate: (node) => {
         scope.charge(node, 1, node.text?.length);

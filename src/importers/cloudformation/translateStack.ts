@@ -114,7 +114,7 @@ function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: r
   ].map((resource) => ({ ...resource, values: normalizeValues(resource.values), variableLines }));
 }
 
-/** Finds the lines that set the variables of a function or a task. A value has the line of the parameter that it comes from. */
+/** Finds the lines that set the variables of a function or a task. Their evaluated values point to parameters instead. */
 function locateVariables(properties: readonly YamlConfigNode[]): Map<string, SourceLocation> {
   const inContainers = properties
     .flatMap(({ items }) => items)

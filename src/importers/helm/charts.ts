@@ -66,7 +66,7 @@ export function findCharts(files: RepositoryFiles): Chart[] {
 }
 
 /** What follows `values` in the name of a chart's defaults, or of an example of them. */
-const EXAMPLE_SUFFIXES = [
+const DEFAULTS_SUFFIXES = [
   ".yaml",
   ...["default", "example", "sample", "dist", "template"].flatMap((word) => [`.yaml.${word}`, `.${word}.yaml`]),
 ];
@@ -82,7 +82,7 @@ function readChart(files: RepositoryFiles, file: string): Chart {
     name: tree.get("name").text ?? getFileName(folder),
     isLibrary: tree.get("type").text === "library",
     defaults:
-      EXAMPLE_SUFFIXES.map((suffix) => joinPath(folder, `values${suffix}`)).find((path) => files.has(path)) ??
+      DEFAULTS_SUFFIXES.map((suffix) => joinPath(folder, `values${suffix}`)).find((path) => files.has(path)) ??
       joinPath(folder, "values.yaml"),
     paths: [],
     dependencies: [tree, requirements].flatMap((node) => node.get("dependencies").items),

@@ -85,14 +85,17 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
   // Where Argo CD, Flux or Helmfile says how a chart is installed, nothing is inferred from the names of files.
   const managed = new Set(installed.map(({ chart }) => chart));
   const covered = new Set(installed.map(({ chart, environment = "" }) => `${chart.folder} ${environment}`));
-  const isCovered = ({ chart, file, environment = inferEnvironment([], "", file) }: ValuesFile): boolean =>
-    used.has(file) || [environment, ""].some((name) => covered.has(`${chart.folder} ${name}`));
+  const getEnvironment = ({ file, environment }: ValuesFile) => environment ?? inferEnvironment([], "", file);
+  const isCovered = (values: ValuesFile): boolean =>
+    used.has(values.file) || [getEnvironment(values), ""].some((name) => covered.has(`${values.chart.folder} ${name}`));
   const projects = [
     ...remote,
     ...charts.filter((chart) => !managed.has(chart)).map((chart) => toProject({ chart })),
     ...valuesFiles
       .filter((values) => !isCovered(values))
-      .map((values) => toProject({ ...values, valuesFiles: [values.file] }, values)),
+      .map((values) =>
+        toProject({ ...values, environment: getEnvironment(values), valuesFiles: [values.file] }, values),
+      ),
     ...installed.map((release) => ({ ...toProject(release), path: release.file, environment: release.environment })),
   ];
   const unused = valuesFiles

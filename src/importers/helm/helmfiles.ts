@@ -35,7 +35,7 @@ const MAX_VALUES_FILES = 20;
 /** A Helmfile or one of its values files, as far as it can be read for one environment. */
 interface ResolvedFile {
   readonly documents: readonly YamlConfigNode[];
-  /** False if it is missing, or if a loop or a condition is left out. */
+  /** False if it is missing or invalid, or if a part of its template is left out. */
   readonly isComplete: boolean;
 }
 
@@ -54,10 +54,9 @@ function createFileResolver(environment: string, files: RepositoryFiles): FileRe
     // An expression on a line of its own defines a variable or inserts YAML.
     const plain = createImportedTextFile(path, text).text.replace(/^[ \t]*\$‹\w*›[ \t]*$/gm, "");
     const documents = parseDocuments(path, plain);
-    return {
-      documents,
-      isComplete: isComplete && !/^[ \t]*\{\{/m.test(text) && (!!documents[0] || !/^\w/m.test(plain)),
-    };
+    const insertsYaml = /^[ \t]*\{\{/m.test(text);
+    const isUnparsable = documents.length === 0 && /^\w/m.test(plain);
+    return { documents, isComplete: isComplete && !insertsYaml && !isUnparsable };
   });
 }
 

@@ -9,7 +9,6 @@ const PRODUCTION_TEST = /(?<=[\s(])(?:contains|hasPrefix) ("prod(?:uction)?") (\
 
 /** Rewrites of an action that change nothing if its values are set. */
 const REWRITES: readonly (readonly [pattern: RegExp, replace: (whole: string, ...groups: string[]) => string])[] = [
-  [PRODUCTION_TEST, (whole, name, value) => whole.replace(value, () => `(${value} | default ${name})`)],
   [
     /(?<=[\s(])((?:contains|has(?:Pre|Suf)fix|trim(?:Pre|Suf)fix|splitList) "[^"]*"|b64enc|lower|upper|tpl) (\$?\.Values[\w.]*)/g,
     (_, call, value) => `${call} (${value} | default "")`,
@@ -37,20 +36,30 @@ const IMAGE_TAG = /^([ -]{0,40}image: .{0,300}:\{\{[^{}\n]{1,300}?)( ?-?\}\})$/g
 
 /**
  * Rewrites a chart's templates so that they render without the values that a pipeline passes at deployment, such as
- * image tags and passwords. A test for the production environment succeeds if its value is not set. Every line keeps its
- * number.
+ * image tags and passwords. Every line keeps its number.
+ * @param isProduction whether a test for the production environment succeeds if its value is not set.
  */
-export const tolerateMissingValues = (files: HelmRenderRequest["files"]): HelmRenderRequest["files"] =>
+export const tolerateMissingValues = (
+  files: HelmRenderRequest["files"],
+  isProduction: boolean,
+): HelmRenderRequest["files"] =>
   new Map(
     [...files].map(([name, content]) => [
       name,
-      typeof content === "string" && TEMPLATE_FILE.test(name) ? rewriteTemplate(content) : content,
+      typeof content === "string" && TEMPLATE_FILE.test(name)
+        ? rewriteTemplate(isProduction ? assumeProduction(content) : content)
+        : content,
     ]),
   );
 
 /** Whether a chart's templates test a value for the production environment. */
 export const testsForProduction = (files: HelmRenderRequest["files"]): boolean =>
   [...files.values()].some((content) => typeof content === "string" && content.search(PRODUCTION_TEST) >= 0);
+
+const assumeProduction = (text: string): string =>
+  text.replace(PRODUCTION_TEST, (whole, name: string, value: string) =>
+    whole.replace(value, () => `(${value} | default ${name})`),
+  );
 
 const rewriteTemplate = (text: string): string =>
   text

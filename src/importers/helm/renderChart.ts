@@ -43,6 +43,8 @@ export interface ChartRelease {
   readonly inlinedFiles?: readonly string[];
   /** Where it is given further values that are not among the files. */
   readonly unreadValues?: SourceLocation | undefined;
+  /** Undefined if it is installed in the same way everywhere. */
+  readonly environment?: string | undefined;
   readonly namespace?: string | undefined;
   readonly releaseName?: string | undefined;
 }
@@ -55,7 +57,15 @@ const MAX_RELEASE_NAME_LENGTH = 53;
  * @throws UnparsableFileError
  */
 export function renderChart(
-  { chart, valuesFiles = [], inlineValues: written, unreadValues, namespace, releaseName = chart.name }: ChartRelease,
+  {
+    chart,
+    valuesFiles = [],
+    inlineValues: written,
+    unreadValues,
+    environment = "prod",
+    namespace,
+    releaseName = chart.name,
+  }: ChartRelease,
   renderer: HelmRenderer,
   files: RepositoryFiles,
   notes: ImportDiagnostics,
@@ -96,14 +106,15 @@ export function renderChart(
   }
   if ("helmError" in result) {
     const { source = "", line } = explainHelmError(result.helmError);
+    const assumesProduction = /\bprod\b/.test(environment) && testsForProduction(request.files);
     const lenient = renderer({
       ...request,
-      files: addDependencyStandIns(tolerateMissingValues(request.files), serviceNames),
+      files: addDependencyStandIns(tolerateMissingValues(request.files, assumesProduction), serviceNames),
     });
     if ("output" in lenient) {
       notes.omit(
         { file: locator.findTemplate(source).file ?? chart.file, line },
-        `The values of the chart ${release} that are passed only at deployment${absent[0] ? ", or that its missing dependencies supply" : ""}. It fails here without them, so it was rendered with them empty${testsForProduction(request.files) ? ", and for production" : ""}.`,
+        `The values of the chart ${release} that are passed only at deployment${absent[0] ? ", or that its missing dependencies supply" : ""}. It fails here without them, so it was rendered with them empty${assumesProduction ? ", and for production" : ""}.`,
       );
       result = lenient;
     }
