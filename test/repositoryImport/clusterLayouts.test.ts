@@ -419,6 +419,17 @@ spec:
     expect(importTexts({ "run.yaml": write(annotations) }).codes).toEqual(["single-replica"]);
   });
 
+  it.each([
+    ["", "europe-west1"],
+    [", labels: {cloud.googleapis.com/location: us-east1}", "us-east1"],
+  ])("is in the region of the cloud resources, unless its label names another%s", (labels, region) => {
+    const { find } = importTexts({
+      "main.tf": 'google_sql_database_instance.db { region = "europe-west1"; database_version = "POSTGRES_15"; }',
+      "run.yaml": write("run.googleapis.com/cpu-throttling: 'false'").replace("name: site", `name: site${labels}`),
+    });
+    expect(find("site").domains).toMatchObject([{ name: region, kind: "region" }]);
+  });
+
   it("is no background work, although no Service selects it", () => {
     const { background, find } = importTexts({ "site.yaml": write(""), "api.yaml": writeApp("api") });
     expect(background).toEqual([]);
@@ -572,11 +583,18 @@ it("skips stubs and fixtures", () => {
 });
 
 it.each([
-  ["shop-memcached", ["web -> ml-memcached"]],
-  ["shop-redis", ["web -> ml-memcached", "web -> shop-redis"]],
-])("takes the unresolved host %s for the only store of its product, if there is one", (host, edges) => {
-  const web = writeWeb({
-    container: writeEnv({ CACHE_URL: host.endsWith("redis") ? `redis://${host}` : `${host}:11211` }),
-  });
-  expect(importManifests(web, writeApp("ml-memcached", { image: "memcached" })).edges).toEqual(edges);
+  ["shop-memcached", "ml-memcached", []],
+  ["shop-memcached", "users-memcached", ["shop-memcached"]],
+])("takes the unresolved host %s for %s only if that was renamed with its caller", (host, store, unknown) => {
+  const web = writeApp("ml-web", { container: writeEnv({ CACHE_URL: `${host}:11211` }) });
+  expect(importManifests(web, writeApp(store, { image: "memcached" })).unknown).toEqual(unknown);
+});
+
+it.each([
+  ["ingress-nginx", "{}", "controller.replicaCount: 2"],
+  ["traefik", "{}", "deployment.replicas: 2"],
+  ["generic-service", "{image: acme/shop, autoscaling: {enabled: true, minReplicas: 1}}", "autoscaling.minReplicas: 2"],
+])("names the whole key of the count in the fix for %s", (chart, values, fix) => {
+  const release = writeObject("HelmRelease", chart, `spec: {chart: {spec: {chart: ${chart}}}, values: ${values}}`);
+  expect(importManifests(release).find(chart).findings![0].change).toContain(`\`${fix}\``);
 });

@@ -141,3 +141,9 @@ it.each(["web", "app"])("needs the database that only the Compose file runs, for
   });
   expect({ edges, unknown }).toEqual({ edges: ["web -> PostgreSQL"], unknown: ["PostgreSQL"] });
 });
+
+it("reads a file whose only service has a disabling profile", () => {
+  expect(importTexts({ "compose.yaml": "services:\n  web: {image: shop, profiles: [disabled]}" }).entries).toEqual([
+    "web",
+  ]);
+});

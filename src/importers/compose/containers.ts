@@ -194,11 +194,14 @@ function sortByLifetime(
     get("profiles").items.length > 0 &&
     !get("profiles").items.some(({ text = "" }) => profiles.includes(text) || profiles[0] === "*");
   const hasDefault = !containers.every(lacksProfile);
+  const isDisabled = ({ get }: ComposeContainer): boolean =>
+    get("profiles").items.some(({ text = "" }) => /never|disabled|donotstart/i.test(text));
+  const hasEnabled = !containers.every(isDisabled);
   const findSkipReason = (container: ComposeContainer): string | undefined => {
     const { name, get, replicas, software } = container;
     if (replicas.value === 0) return "scaled to 0";
-    const isDisabled = get("profiles").items.some(({ text = "" }) => /never|disabled|donotstart/i.test(text));
-    if ((hasDefault || isDisabled) && lacksProfile(container)) return "started only with a profile";
+    if ((hasDefault || (hasEnabled && isDisabled(container))) && lacksProfile(container))
+      return "started only with a profile";
     if (get("deploy", "restart_policy", "delay").text?.includes("h")) return "periodic job";
     if (awaited.has(name) || get("deploy", "mode").text?.endsWith("-job")) return "one-off job";
     const keepsRunning =

@@ -109,8 +109,10 @@ export function importRepository(
     const environment = request ? selectEnvironment(deployables) : named;
     if (environment && "message" in environment) {
       const error = suggestEnvironmentWithServices(named as EnvironmentError, readOther);
-      const advice = hasUnreadChart && !error.suggestion ? " with --env, and add --render to read its Helm charts" : "";
-      return { ...error, message: error.message.replace(/select one$/, `$&${advice}`) };
+      const needsRender = hasUnreadChart && (named as EnvironmentError).candidates && !error.suggestion;
+      return needsRender
+        ? { ...error, message: `${error.message} with --env, and add --render to read its Helm charts` }
+        : error;
     }
     const findOwner = (item: RepositoryDeployable): string | undefined =>
       item.environment ?? (environment && findRivalEnvironment(item.file, environment, repository.files.paths));

@@ -62,8 +62,8 @@ export function listCalls(component: CloudComponent, graph: ServiceGraph, edges:
   const linked = new Set(
     [component, ...targets].flatMap((to) => (to.kind === "application" && to.service.aliases) || []),
   );
-  // The files hold neither the value of a secret that leads to no service, nor the outputs of a module that is none,
-  // nor the domain of an environment.
+  // A reference to one of these does not show which service is called: a module that is not a service, a Container Apps
+  // environment, or a secret whose value is not in the files.
   const isOpaque = (target: TerraformResource): boolean =>
     target.type === "module"
       ? !graph.findOwner(target)

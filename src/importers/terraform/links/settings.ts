@@ -51,7 +51,10 @@ export function locateReference({ text, at, isVariable }: ResourceSetting, addre
   return index < 0 ? at : { ...at, line: text.slice(0, index).split("\n").length };
 }
 
-/** Lists the strings in a resource's values, with those inside JSON documents and the variables that scripts set. Policy statements that deny access are left out. */
+/**
+ * Lists the strings in a resource's values, with those inside JSON documents and the variables that scripts set. Policy
+ * statements that deny access are left out.
+ */
 export function listResourceSettings(values: YamlConfigNode): ResourceSetting[] {
   const settings: ResourceSetting[] = [];
   const enter = (outer: Context, key: string, name: unknown): Pick<Context, "key" | "isVariable" | "isSecretName"> => {
