@@ -126,3 +126,24 @@ count: 2
     expect(await check(files)).not.toContain("leftover");
   });
 });
+
+describe.skipIf(!isInstalled("helm"))("a chart", () => {
+  const chart = writeChart(COUNT, { "shop/values.yaml": "count: 1" });
+  const store = workload("postgres", 1, {}, "postgres");
+
+  it.each([
+    ["the same workload", `${workload("web", 1, {}, "other/web")}---\n${store}`, true],
+    ["its image and a database", `${workload("site", 1, {}, "shop/web")}---\n${store}`, true],
+    ["only its image", workload("site", 1, {}, "shop/web"), false],
+    ["another application", `${workload("blog", 1)}---\n${store}`, false],
+  ])("is an alternative to manifests with %s", async (_, manifests, isAlternative) => {
+    const output = await check({ ...chart, "manifests/all.yaml": manifests });
+    expect(output.includes("another installation of the same services")).toBe(isAlternative);
+  });
+
+  it("gives the same names in every run", async () => {
+    const name = 'web-{{ now | date "2006" }}-{{ randAlphaNum 3 | lower }}-{{ uuidv4 | trunc 2 }}-{{ "now" }}';
+    const template = workload("web", 1).replace("metadata: {name: web}", `metadata:\n  name: ${name}`);
+    expect(await check({ ...chart, "shop/templates/web.yaml": template })).toContain("web-2000-aaa-00-now");
+  });
+});

@@ -4,6 +4,7 @@ import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import type { RepositoryFiles } from "../repository/project.js";
 import { type Chart, getPathInChart } from "./charts.js";
+import { makeTemplateRepeatable } from "./repeatableTemplates.js";
 
 const MAX_CHART_FILES = 5000;
 const MAX_CHART_BYTES = 32 * 1024 * 1024;
@@ -52,7 +53,10 @@ export function copyChart(root: Chart, files: RepositoryFiles): Map<string, Uint
       const content = /^(Chart|requirements)\.yaml$/.test(name)
         ? removeDependencies(files.read(path) ?? "", missing)
         : ((/^(values\.yaml|templates\/.*\.(ya?ml|tpl))$/.test(name) ? files.read(path) : files.readBytes(path)) ?? "");
-      copy.set(prefix + name, content);
+      copy.set(
+        prefix + name,
+        typeof content === "string" && name.startsWith("templates/") ? makeTemplateRepeatable(content) : content,
+      );
       bytes += content.length;
       if (copy.size > MAX_CHART_FILES || bytes > MAX_CHART_BYTES) reject("more than 5,000 files or 32 MiB");
     }

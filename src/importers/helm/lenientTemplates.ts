@@ -1,7 +1,7 @@
 import type { HelmRenderRequest } from "./renderer.js";
 
 export const TEMPLATE_FILE = /(?:^|\/)templates\/.*\.(?:ya?ml|tpl)$/;
-const ACTION = /\{\{[^{}]{1,2000}\}\}/g;
+export const ACTION = /\{\{[^{}]{1,2000}\}\}/g;
 /** What stands for a value that is not set. The importers take it for a placeholder. */
 const UNSET = '"$UNSET"';
 

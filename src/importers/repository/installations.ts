@@ -208,6 +208,26 @@ function isSameApplication(named: Candidate, other: Candidate): boolean {
   return shared.length > 0 && 2 * shared.length >= others.length;
 }
 
+const hasChart = ({ members }: Candidate): boolean => members.some(({ format }) => format === "Helm");
+
+/**
+ * Whether a chart installs the application of plain manifests again. Most applications of one side are then on the other
+ * too: under the same name or, if the manifests bring their own data store, with the same image.
+ */
+function isChartOf(chart: Candidate, manifests: Candidate): boolean {
+  if (!hasChart(chart) || hasChart(manifests) || !hasOnlyManifests(manifests)) return false;
+  if (isGitOps(chart) && isGitOps(manifests)) return false;
+  const [own, others] = [chart, manifests].map(({ services }) => services.filter((one) => one.isApplication));
+  const hasStore = manifests.services.some(({ key }) => key.startsWith("store "));
+  const images = hasStore ? listApplicationImages(chart).filter((image) => !WEB_SERVER_IMAGE.test(image)) : [];
+  const shared = others!.filter(
+    ({ key, namespace, images: [image = ""] = [] }) =>
+      images.includes(image) ||
+      own!.some((one) => one.key === key && (!namespace || !one.namespace || namespace === one.namespace)),
+  );
+  return shared.length > 0 && 2 * shared.length >= Math.min(own!.length, others!.length);
+}
+
 /** Images that unrelated applications share. */
 export const WEB_SERVER_IMAGE =
   /(?:^|\/)(?:nginx[\w-]*|httpd|caddy|envoy|haproxy|node|python|php|busybox|alpine|ubuntu|oauth2-proxy)$/;
@@ -253,7 +273,7 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
   );
   const count = unique(shared.map(({ key }) => key)).length;
   if (count > 1 && (isOnMachines(a, b) || isOnMachines(b, a))) return true;
-  if (isSameApplication(a, b) || isSameApplication(b, a)) return true;
+  if (isSameApplication(a, b) || isSameApplication(b, a) || isChartOf(a, b) || isChartOf(b, a)) return true;
   const smaller = Math.min(countServices(a), countServices(b));
   if (2 * count < smaller || count === 0) return false;
   if (isInCloud) return count > 1 || smaller === 1;
