@@ -246,3 +246,65 @@ Resources:
   };
   expect(["prod", "dev"].map((name) => importTexts(files, name).find("Web").fields.nodes!.value)).toEqual([6, 3]);
 });
+
+describe("a remote module", () => {
+  const importModule = (source: string, inputs = "") =>
+    importTexts(`${writeEcsService("api")}\nmodule.site { source = "acme/${source}/aws"; ${inputs} }`);
+
+  it.each([
+    ["fargate-service", "public = true;", true],
+    ["open-next", 'custom_domain = { domain_name = "shop.example.org" };', true],
+    ["fargate-service", 'domain = "shop.example.org"; public = false;', false],
+    ["fargate-service", 'domain = "shop.example.org"; internal = true;', false],
+  ])("%s with %s is an entry point: %s", (source, inputs, isEntry) => {
+    expect(importModule(source, inputs).entries.includes("site")).toBe(isEntry);
+  });
+
+  it("that creates Terraform's backend is no application", () => {
+    const { entries } = importTexts(`aws_db_instance.main { }
+module.backend { source = "github.com/acme/tofu-modules-aws-backend"; }`);
+    expect(entries).toEqual(["main"]);
+  });
+});
+
+it("does not take the type of a connection string for a host", () => {
+  const { unknown } = importTexts(
+    'azurerm_linux_web_app.web { connection_string { name = "SqlConnectionString"; type = "SQLAzure"; value = ""; }; }',
+  );
+  expect(unknown).toEqual([]);
+});
+
+describe("an azurerm_app_service_plan", () => {
+  const importPlan = (settings: string) =>
+    importTexts(`azurerm_app_service_plan.plan { ${settings}; }
+azurerm_app_service.web { app_service_plan_id = azurerm_app_service_plan.plan.id; }`);
+
+  it("gets a fix with its own arguments", () => {
+    expect(importPlan('sku { size = "P1v2"; capacity = 1; }').find("web").findings?.[0].change).toBe(
+      "Set `sku.capacity = 2` and `zone_redundant = true` on its plan.",
+    );
+  });
+
+  it("is spread over zones by zone_redundant", () => {
+    expect(importPlan('sku { size = "P1v2"; capacity = 3; }').codes).toEqual(["one-zone"]);
+    expect(importPlan('zone_redundant = true; sku { size = "P1v2"; capacity = 3; }').codes).toEqual([]);
+  });
+});
+
+it("recognizes a database whose image is copied to the user's registry", () => {
+  const { find } = importTexts(`aws_ecr_repository.clickhouse { }
+${writeEcsService("events").replace("desired_count = 2", "desired_count = 1").replace('"shop"', '"${aws_ecr_repository.clickhouse.repository_url}:25"')}`);
+  expect(find("events").findings?.at(-1)?.change).toContain("would not share the data of clickhouse");
+});
+
+it("follows a Sceptre stack's output to another template", () => {
+  const { edges } = importTexts({
+    "config/prod/api.yaml":
+      "template:\n  path: api.yaml\nparameters:\n  Table: !stack_output prod/data.yaml::TableName",
+    "templates/data.yaml":
+      "Resources:\n  Orders: {Type: AWS::DynamoDB::Table}\n  Users: {Type: AWS::DynamoDB::Table}\nOutputs:\n  TableName: {Value: !Ref Orders}",
+    "templates/api.yaml": `Parameters:\n  Table: {Type: String}
+Resources:\n  Api: {Type: AWS::Lambda::Function, Properties: {Environment: {Variables: {TABLE: !Ref Table}}}}`,
+  });
+  expect(edges).toEqual(["Api -> Orders"]);
+});

@@ -34,7 +34,11 @@ function describeTree(stacks: readonly Stack[]): StackTree {
 
 /** The templates of several services often have the same logical IDs too, but they share one network. */
 const mayBeAlternatives = (a: StackTree, b: StackTree): boolean =>
-  (a.hasNetwork && b.hasNetwork) || a.isCopy || getStem(a.file) === getStem(b.file) || extendsName(a, b);
+  (a.hasNetwork && b.hasNetwork) ||
+  a.isCopy ||
+  getStem(a.file) === getStem(b.file) ||
+  extendsName(a, b) ||
+  extendsName(b, a);
 
 /** Whether a root is named after another, and both nest stacks, as `shop-existing-vpc.yaml` and `shop.yaml` may. */
 const extendsName = (a: StackTree, b: StackTree): boolean =>
@@ -72,7 +76,10 @@ export function dropAlternativeStacks(trees: readonly (readonly Stack[])[], note
         ) ?? [];
       if (twin) {
         dropped.add(tree);
-        const text = `This template, which looks like another version of ${twin.file}. To check it, pass it without that one.`;
+        const text =
+          twin.file === tree.file
+            ? "Further stacks of this template, which have other parameters. Only one is counted."
+            : `This template, which looks like another version of ${twin.file}. To check it, pass it without that one.`;
         notes.omit({ file: tree.file, line: 1 }, text);
       } else for (const resource of tree.resources) getOrCompute(kept, resource, () => []).push(tree);
     }

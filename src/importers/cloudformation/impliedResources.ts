@@ -71,7 +71,12 @@ function listEventResources(functionId: string, event: YamlConfigNode, refer: Re
     return [{ id, type: "aws_lambda_request_event", at, attributes: { function_name, event: `${type} event` } }];
   const source_arn = [properties.get("Topic"), properties.get("Bucket")].find(({ exists }) => exists);
   // Any other event, even of an unknown type, makes its function background work, as EventBridge does.
-  const attributes = { function_name, source_arn, principal: "events.amazonaws.com" };
+  const attributes = {
+    function_name,
+    source_arn,
+    principal: "events.amazonaws.com",
+    schedule_expression: properties.get("Schedule"),
+  };
   return [{ id, type: "aws_lambda_permission", at, attributes }];
 }
 

@@ -73,6 +73,13 @@ export function linkStacks(templates: readonly Template[], notes: ImportDiagnost
       })),
   );
   for (const entry of exported) getOrCompute(exports, toText(entry.name), () => []).push(entry);
+  // Sceptre refers to any output as STACK.yaml::NAME.
+  for (const stack of stacks)
+    for (const { key } of stack.parent ? [] : stack.template.root.get("Outputs").entries)
+      getOrCompute(exports, `${UNKNOWN_STACK_NAME}::${key}`, () => []).push({
+        stack,
+        evaluate: () => stack.evaluateOutput(key),
+      });
   const stored = stacks.flatMap((stack) =>
     stack.template.root
       .get("Resources")

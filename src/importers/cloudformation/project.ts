@@ -86,10 +86,17 @@ function parseParameterFile({ file, text }: ImportedTextFile): ParameterFile[] {
 
 const SCEPTRE_TEMPLATE = /^template(?:_path:|: *\n(?: +type:.*\n)? +path:)/m;
 
-/** Parses the plain values of a Sceptre stack, whose environment is its folder below `config`. */
+/** Sceptre's `!stack_output STACK.yaml::NAME` is resolved like an import. */
+const expandSceptreTag = (name: string): string => (name === "stack_output" ? "Fn::ImportValue" : name);
+
+/** Parses the plain values and the outputs that a Sceptre stack is given. Its environment is its folder below `config`. */
 function parseSceptreConfig({ file, text }: ImportedTextFile): ParameterFile[] {
-  const [root] = undefinedIfThrows(() => parseTaggedYamlDocuments(createImportedTextFile(file, text), String)) ?? [];
-  const entries = root?.get("parameters").entries.filter((entry) => entry.text !== undefined) ?? [];
+  const [root] =
+    undefinedIfThrows(() => parseTaggedYamlDocuments(createImportedTextFile(file, text), expandSceptreTag)) ?? [];
+  const entries =
+    root
+      ?.get("parameters")
+      .entries.filter((entry) => entry.text !== undefined || entry.get("Fn::ImportValue").exists) ?? [];
   const section = /(?:^|\/)config\/([^/]+)\//.exec(file)?.[1] ?? "default";
   return entries[0] ? [{ file, section, parameters: createYamlMapping(root!, entries) }] : [];
 }

@@ -210,15 +210,21 @@ export function readWebApp(resource: TerraformResource, inventory: TerraformInve
     findReferencedResources(inventory, resource, /^azurerm_(app_)?service_plan$/, key).filter(({ isData }) => !isData),
   );
   const minimums = plan ? listAutoscaleMinimums(plan, inventory) : [];
-  const isPremium = /^[PI]/.test(plan?.values.get("sku_name").text ?? "");
-  const onPlan = `\`zone_balancing_enabled = true\` on its plan${isPremium ? "" : ", which must be a Premium one"}.`;
+  // The plan of provider versions before 3.0 has other arguments.
+  const [countKey, zoneKey] =
+    plan?.type === "azurerm_app_service_plan"
+      ? ["sku.capacity", "zone_redundant"]
+      : ["worker_count", "zone_balancing_enabled"];
+  const sku = plan && firstExistingConfigNode(plan.values.get("sku_name"), getAttribute(plan.values, "sku", "size"));
+  const isPremium = /^[PI]/.test(sku?.text ?? "");
+  const onPlan = `\`${zoneKey} = true\` on its plan${isPremium ? "" : ", which must be a Premium one"}.`;
   const base = {
     label: "App Service",
     role: "containers",
     managed: { zonal: "azure-app-service" },
     assumed: ["App Service itself is down as often as its SLA allows, which more instances do not change"],
     isReplaced: true,
-    fix: `Set ${formatScaleFix(minimums, "worker_count")} and ${onPlan}`,
+    fix: `Set ${formatScaleFix(minimums, countKey)} and ${onPlan}`,
   } as const;
   if (!plan)
     return { ...base, nodes: createAssumedValue(2, "2 instances, because its plan is not in the files"), zones: [] };
@@ -233,17 +239,14 @@ export function readWebApp(resource: TerraformResource, inventory: TerraformInve
   const ownCount = isAttributeTrue(plan.values.get("per_site_scaling_enabled")) ? readCount(2, own) : undefined;
   return {
     ...base,
-    ...readZoneRedundancy(plan.values.get("zone_balancing_enabled")),
+    ...readZoneRedundancy(plan.values.get(zoneKey)),
     spreadFix: `Set ${onPlan}`,
     ...(ownCount && { fix: "Set `worker_count = 2` on the app, because its plan scales each app separately." }),
     nodes:
       ownCount ??
       readCount(2, ...minimums, workers, getAttribute(plan.values, "sku", "capacity")) ??
       createProviderDefault(workers, 1),
-    size: readPlanSize(
-      firstExistingConfigNode(plan.values.get("sku_name"), getAttribute(plan.values, "sku", "size")),
-      apps.length,
-    ),
+    size: readPlanSize(sku!, apps.length),
   };
 }
 

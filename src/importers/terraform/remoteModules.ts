@@ -16,7 +16,8 @@ const NO_SERVICE =
   anyWord(`iam irsa roles? polic(?:y|ies) labels? security sg kms acm alarms? auth(?:orize)? addons? karpenter controller
   identity logs? monitoring definition autoscaling ecs-cluster pipeline codepipeline backup layer subnets?
   alerts? dashboards? forwarder notify schedule[rd]? cron oidc secrets? key-?vault ecr registry (?<!(?:gateway|door)-)waf dns certificates?
-  responses? gateway-account ssm compute-environment batch fargate-cluster alias baseline workspacer? tfe`);
+  responses? gateway-account ssm compute-environment batch fargate-cluster alias baseline workspacer? tfe
+  (?:aws|s3|gcs|state|remote)-backend$ tf-?state remote-state`);
 
 /** The first match wins. */
 const KINDS: readonly (readonly [kind: ServiceKind, words: RegExp, managed?: string])[] = [
@@ -37,7 +38,7 @@ const KINDS: readonly (readonly [kind: ServiceKind, words: RegExp, managed?: str
   [
     "application",
     anyWord(`ecs fargate eks gke aks kubernetes cloud-run ec2 vm virtual-?machine web-?app app-service web-site
-      container-?app virtualmachinescaleset`),
+      container-?app virtualmachinescaleset open-?next next-?js`),
   ],
 ];
 
@@ -97,6 +98,22 @@ export function guessModuleKind(module: TerraformResource, inventory: TerraformI
   const isApplication = APPLICATION_NAME.test(source) || APPLICATION_NAME.test(name);
   return isApplication || addressed.has(address) ? { kind: "application", words: name } : undefined;
 }
+
+/** Returns the input that makes the application in a remote module public: a switch, or a domain of its own. */
+export function findPublicInput({ type, values }: TerraformResource): YamlConfigNode | undefined {
+  const inputs = type === "module" ? values.entries : [];
+  if (
+    inputs.some(({ key, text }) =>
+      PUBLIC_SWITCH.test(key) ? text === "false" : /internal|private/.test(key) && text === "true",
+    )
+  )
+    return undefined;
+  return inputs.find(({ key, text, entries }) =>
+    PUBLIC_SWITCH.test(key) ? text === "true" : /^(?:custom_)?domain(?:_name)?$/.test(key) && (text || entries[0]),
+  );
+}
+
+const PUBLIC_SWITCH = /^(?:is_)?public$|^allow_unauthenticated$/;
 
 /** Returns the input that sets the number of tasks, if a remote module is named after ECS and has one. */
 export function findTaskCount(module: TerraformResource, inventory: TerraformInventory): YamlConfigNode | undefined {

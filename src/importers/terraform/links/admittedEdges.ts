@@ -1,3 +1,4 @@
+import { isWorker } from "../../graph/serviceTraits.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import { callsOthers } from "../serviceTypes.js";
@@ -28,6 +29,8 @@ export function addAdmittedEdges(
     ofTarget.flatMap(({ group, at, isForAdmins, sources, members }) => {
       const peers = members.filter(({ kind }) => callsOthers(kind));
       if (isForAdmins || to.kind === "function" || (callsOthers(to.kind) && peers.length > 1)) return [];
+      if (to.kind === "application" && isWorker(to.service) && sources.flat().every(({ kind }) => kind !== "front"))
+        return [];
       // A read replica shares the group of its primary.
       if (to.kind === "database" && to.isOptional && members.some(({ isOptional }) => !isOptional)) return [];
       const edge = { to, at, origin: `${formatLocalName(group)} lets it connect` };

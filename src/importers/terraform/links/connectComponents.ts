@@ -17,7 +17,7 @@ import { findDeadLetterQueues } from "./deadLetterQueues.js";
 import { type ComponentEdge, Dependencies } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
 import { addGrantedDatabases, addPermittedEdges } from "./grants.js";
-import { findTriggered } from "./jobs.js";
+import { findScheduledOrSteps, findTriggered } from "./jobs.js";
 import { addMissingTargets } from "./missingTargets.js";
 import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
 import { listOtherUses } from "./otherUses.js";
@@ -112,6 +112,7 @@ export function connectComponents(
   const exposures = new Map<CloudComponent, ImportEvidence>(
     dns.map((component) => [component, { at: component.service.at, origin: "a public DNS name" }]),
   );
+  const hasApplications = own.some((one) => one.kind === "application" && isServing(one));
   const privateServices = findPrivateServices(graph);
   for (const component of own.filter(({ kind }) => kind === "front")) {
     const ends = [...edges.findReachable([component], (one) => one.kind === "front" && isServing(one))].filter(
@@ -126,12 +127,12 @@ export function connectComponents(
     const targets = edges.listFrom(component);
     const isUnused = component.kind === "front" && component.isOptional && targets.length === 0;
     const mayBePublic = isServing(component) && !isUnused && !privateServices.has(component);
-    const exposure = mayBePublic && findExposure(component, graph, rules.get(component));
+    const exposure = mayBePublic && findExposure(component, graph, hasApplications, rules.get(component));
     if (exposure) exposures.set(component, exposure);
     else if (mayBePublic && isRestApi(component) && edges.listCallers(component).length === 0)
       exposures.set(component, { at: component.service.at, origin: "a private API, whose callers are elsewhere" });
   }
-  markBackgroundFunctions(components, [...exposures.keys()], edges, roles);
+  markBackgroundFunctions(components, [...exposures.keys()], graph, edges, roles);
   for (const { from: to, edge } of hosted)
     for (const front of isServing(to) && !isRouted(to) && listensOnHost(to, graph) ? edges.listCallers(edge.to) : [])
       if (front.kind === "front")
@@ -316,17 +317,24 @@ function assignRoles(
   return roles;
 }
 
-/** Marks the functions that no request reaches, unless the system consists of nothing else. */
+/**
+ * Marks the functions that no request reaches. If the system consists of nothing else, those that messages start are
+ * what it is for, and only scheduled functions and the steps of workflows are marked.
+ */
 function markBackgroundFunctions(
   components: readonly CloudComponent[],
   exposed: readonly CloudComponent[],
+  graph: ServiceGraph,
   edges: Dependencies,
   roles: Map<CloudComponent, string>,
 ): void {
   const applications = components.filter((other) => other.kind === "application" && !roles.has(other));
   const hasLinkedEntry = exposed.some((other) => other.kind === "function" || edges.listFrom(other).length > 0);
-  if (applications.length === 0 && !hasLinkedEntry) return;
-  const reached = edges.findReachable([...exposed, ...applications]);
+  const isEventDriven = applications.length === 0 && !hasLinkedEntry;
+  const jobs = findScheduledOrSteps(components, graph);
+  const handlers = components.filter((one) => isEventDriven && one.kind === "function" && !jobs.has(one));
+  if (isEventDriven && handlers.length === 0) return;
+  const reached = edges.findReachable([...exposed, ...applications, ...handlers]);
   for (const component of components)
     if (component.kind === "function" && !reached.has(component)) roles.set(component, "a background function");
 }

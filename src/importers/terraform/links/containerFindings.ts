@@ -8,6 +8,9 @@ import type { ServiceGraph } from "./serviceGraph.js";
 
 const CONTAINER_SERVICE = /^(?:aws_ecs_service|google_cloud_run_(?:v2_)?service|azurerm_container_app)$/;
 
+/** An image in the user's own registry, whose resource has the name of the product. */
+const MIRRORED_IMAGE = /^⟦[^⟦⟧|]*\b(\w+)(?:"\])?\|repository_url⟧/;
+
 /**
  * Lists a component's findings. For a container service, they take into account what its containers run: a second
  * container does not help a database or an application on SQLite.
@@ -23,7 +26,7 @@ export function listContainerFindings(
     ? graph.listMembersWith(component, LAUNCH_SETTINGS).flatMap((member) => graph.links.listSettings(member))
     : [];
   const [image, otherImage] = settings.filter(({ key, isVariable }) => key === "image" && !isVariable);
-  const software = classifyContainerImage(otherImage ? "" : image?.text);
+  const software = classifyContainerImage(otherImage ? "" : image?.text.replace(MIRRORED_IMAGE, "$1"));
   const sqlite = findSqliteSetting(settings.filter(({ isVariable }) => isVariable));
   const advise = ({ change }: ConfigFinding): string => {
     if (software.hasData)

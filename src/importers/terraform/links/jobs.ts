@@ -19,17 +19,34 @@ const SUBSCRIPTION =
 const EVENT_PRINCIPAL = /^(?:events|scheduler|s3|sns|logs)\./;
 
 /** Finds those of these components that a queue, a stream, an event, a schedule or a workflow runs. */
-export function findTriggered(components: readonly CloudComponent[], graph: ServiceGraph): Set<CloudComponent> {
+export const findTriggered = (components: readonly CloudComponent[], graph: ServiceGraph): Set<CloudComponent> =>
+  findTargets(
+    components,
+    graph,
+    ({ type, values }) =>
+      TRIGGER.test(type) ||
+      SUBSCRIPTION.test(type) ||
+      WORKFLOWS.test(type) ||
+      values.get("event_trigger").items.length > 0 ||
+      (type === "aws_lambda_permission" && EVENT_PRINCIPAL.test(values.get("principal").text ?? "")),
+  );
+
+/** Finds those of these components that a schedule or a workflow runs. */
+export const findScheduledOrSteps = (components: readonly CloudComponent[], graph: ServiceGraph): Set<CloudComponent> =>
+  findTargets(
+    components,
+    graph,
+    ({ type, values }) => WORKFLOWS.test(type) || /_scheduler_/.test(type) || values.get("schedule_expression").exists,
+  );
+
+function findTargets(
+  components: readonly CloudComponent[],
+  graph: ServiceGraph,
+  isTrigger: (resource: TerraformResource) => boolean,
+): Set<CloudComponent> {
   const targets = new Set(
     graph.links.resources
-      .filter(
-        ({ type, values }) =>
-          TRIGGER.test(type) ||
-          SUBSCRIPTION.test(type) ||
-          WORKFLOWS.test(type) ||
-          values.get("event_trigger").items.length > 0 ||
-          (type === "aws_lambda_permission" && EVENT_PRINCIPAL.test(values.get("principal").text ?? "")),
-      )
+      .filter(isTrigger)
       .flatMap((trigger) => [trigger, ...graph.links.listLinks(trigger).map(({ to }) => to)])
       .map((resource) => graph.findOwner(resource)),
   );

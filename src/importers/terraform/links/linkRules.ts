@@ -147,6 +147,7 @@ const IGNORED_ATTRIBUTES =
 export const isIgnoredPath = (path: readonly string[]): boolean =>
   IGNORED_ATTRIBUTES.test(path[0] ?? "") ||
   /^conditions?$/.test(path[0] ?? "") ||
+  (path[0] === "connection_string" && path[2] === "type") ||
   path.some((key) => /^(?:redirect(?:_config)?|responses|response_parameters|custom_error_configuration)$/.test(key));
 
 /** Attributes that other resources copy without using the resource that they come from. */

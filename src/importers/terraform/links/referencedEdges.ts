@@ -140,6 +140,9 @@ const hasNoWeight = ({ from, path }: ResourceLink): boolean =>
 /** Products to which browsers report page views. */
 const ANALYTICS = anyWord("matomo plausible umami posthog");
 
+/** The address to which a task queue delivers what a service has enqueued. */
+const TASK_TARGET = anyWord("cloud-?tasks? cloudtasker tasks?-(?:handler|processor|target|worker)");
+
 /** Browsers connect to such an API. A service only gives them its address, or pushes messages. */
 export const isWebSocketApi = ({ resources }: CloudComponent): boolean =>
   resources[0]!.values.get("protocol_type").text === "WEBSOCKET";
@@ -165,7 +168,7 @@ function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
       to.kind === "topic" ||
       isReadAtBoot ||
       isWebSocketApi(to) ||
-      (callsOthers(to.kind) && ANALYTICS.test(toWords(key))),
+      (callsOthers(to.kind) && [ANALYTICS, TASK_TARGET].some((words) => words.test(toWords(key)))),
     isVariable: links.some((link) => link.isVariable),
     hostLabel: links.flatMap(
       ({ to }) => (to.type === "aws_route53_record" && to.values.get("name").text?.split(".")[0]) || [],

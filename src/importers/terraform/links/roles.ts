@@ -6,6 +6,7 @@ import { formatLocalName, getAttribute, getResourceName, isAttributeTrue } from 
 import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import type { TerraformResource } from "../parseResources.js";
+import { findPublicInput } from "../remoteModules.js";
 import type { ServiceKind } from "../serviceKind.js";
 import { callsOthers, isPublicResource } from "../serviceTypes.js";
 import type { Dependencies } from "./dependencies.js";
@@ -195,10 +196,14 @@ export const findPrivateServices = (graph: ServiceGraph): Set<CloudComponent> =>
 /** Parts that publish their service. */
 const PUBLISHING_PARTS = /^aws_(?:lambda_(?:function_url|request_event)|s3_bucket_website_configuration)$/;
 
-/** Finds what shows that a component can be reached from the internet. */
+/**
+ * Finds what shows that a component can be reached from the internet.
+ * @param hasApplications whether the system has servers. A function URL that needs a signature is then for those.
+ */
 export function findExposure(
   component: CloudComponent,
   graph: ServiceGraph,
+  hasApplications: boolean,
   rules: readonly IngressRule[] = [],
 ): ImportEvidence | undefined {
   const { resources, kind, service } = component;
@@ -219,9 +224,16 @@ export function findExposure(
       (resource) =>
         resource.type.includes("_iam_") && graph.links.listSettings(resource).some(({ text }) => text === "allUsers"),
     );
-  const part = members.find((member) => PUBLISHING_PARTS.test(member.type) || grantsToAll(member));
+  const part = members.find(
+    (member) =>
+      (PUBLISHING_PARTS.test(member.type) &&
+        !(hasApplications && member.values.get("authorization_type").text === "AWS_IAM")) ||
+      grantsToAll(member),
+  );
   if (part) return { at: part.at, origin: part.values.get("event").text ?? formatLocalName(part) };
   if (kind !== "application" || service.kubernetesNodes || isWorker(service)) return undefined;
+  const input = findPublicInput(resources[0]!);
+  if (input) return { at: input.at, origin: `its input ${input.key}` };
   const isTask = service.design === undefined;
   const hasAddress = (resource: TerraformResource): boolean => {
     const { values } = resource;
