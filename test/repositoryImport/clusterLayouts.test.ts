@@ -598,3 +598,61 @@ it.each([
   const release = writeObject("HelmRelease", chart, `spec: {chart: {spec: {chart: ${chart}}}, values: ${values}}`);
   expect(importManifests(release).find(chart).findings![0].change).toContain(`\`${fix}\``);
 });
+
+it.each([
+  ["OBJECT_STORE_URI", ["object storage"]],
+  ["BACKUP_STORAGE_URI", []],
+])("a bucket's URL in %s makes %j needed", (name, unknown) => {
+  expect(importManifests(writeWeb({ container: writeEnv({ [name]: "s3://shop" }) })).unknown).toEqual(unknown);
+});
+
+it("takes the address of a database from the Job that migrates it", () => {
+  const container = `{name: main, image: acme/app, ${writeEnv({ DSN: "postgres://db.example.org/shop" })}}`;
+  const job = writeObject("Job", "migrate", `spec: {template: {spec: {containers: [${container}]}}}`);
+  expect(importManifests(writeWeb(), job).unknown).toEqual(["db.example.org"]);
+});
+
+it.each([
+  ["-Dcache=/etc/cache-single.yaml", ["one.example.org"]],
+  ["-Xmx1g", ["many.example.org", "one.example.org"]],
+])("with the option %s, the mounted variants of a file give %j", (option, hosts) => {
+  const data = `data: {cache-single.yaml: "url: redis://one.example.org", cache-cluster.yaml: "url: redis://many.example.org"}`;
+  const web = writeWeb({
+    container: `${writeEnv({ JAVA_OPTIONS: option })}, volumeMounts: [{name: a, mountPath: /etc}]`,
+    pod: "volumes: [{name: a, configMap: {name: cache}}]",
+  });
+  expect(importManifests(web, writeObject("ConfigMap", "cache", data)).unknown).toEqual(hosts);
+});
+
+it.each([
+  ["/data", false],
+  ["/uploads", true],
+])("beside a database server, an emptyDir at %s holds data: %s", (path, isData) => {
+  const web = writeWeb({
+    container: `${writeEnv({ DB_HOST: "db.example.org" })}, volumeMounts: [{name: a, mountPath: ${path}}]`,
+    pod: "volumes: [{name: a, emptyDir: {}}]",
+  });
+  expect(importManifests(web).codes.includes("data-not-kept")).toBe(isData);
+});
+
+it("finds a Secret whose namespace is a placeholder", () => {
+  const secret = writeObject("Secret", "web, namespace: your-namespace", "stringData: {POSTGRES_HOST: ''}");
+  const web = writeApp("web", { namespace: "shop", container: "envFrom: [{secretRef: {name: web}}]" });
+  expect(importManifests(web, secret).unknown).toEqual(["PostgreSQL"]);
+});
+
+it.each([
+  ["scripts/db.yaml", false],
+  ["deploy/second.yaml", true],
+])("assumes that a second database in %s is needed: %s", (file, isNeeded) => {
+  const { needed } = importTexts({
+    "deploy/app.yaml": writeWeb({ container: writeEnv({ DB_HOST: "db" }) }) + writeApp("db", { image: "postgres" }),
+    [file]: writeApp("second", { image: "postgres" }),
+  });
+  expect(needed.includes("second")).toBe(isNeeded);
+});
+
+it("skips a maintenance page among the tools", () => {
+  const files = { "app.yaml": writeWeb(), "tools/maintenance/prod/page.yaml": writeApp("page") + writeIngress("page") };
+  expect(importTexts(files).entries).toEqual(["web"]);
+});

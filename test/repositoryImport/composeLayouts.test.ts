@@ -147,3 +147,13 @@ it("reads a file whose only service has a disabling profile", () => {
     "web",
   ]);
 });
+
+it("does not take SFTP or rsync beside a site for its entry point", () => {
+  const { entries } = importTexts({
+    "compose.yaml": `services:
+  web: {image: acme/shop}
+  sftp: {image: atmoz/sftp, ports: ["2222:22"]}
+  rsync: {image: acme/rsync, ports: ["873:873"]}`,
+  });
+  expect(entries).toEqual(["web"]);
+});

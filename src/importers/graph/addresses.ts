@@ -39,6 +39,9 @@ const TELEMETRY_OR_MAIL_PORTS = [25, 465, 587, 1025, 4317, 4318, 6831, 8125, 812
 /** What an example file has in place of a value. */
 const EXAMPLE_VALUE = /^(?:x+|todo|placeholder|(?:change|replace)[-_]?(?:me|this))$/i;
 
+const BUCKET_URL = /^(?:s3a?|gs|az|abfss?):\/\//;
+const SIDE_DATA = anyWord("backups? archives? logs? wal exports? snapshots?");
+
 /** An "address" that is a hash or a blockchain's account. */
 const IDENTIFIER = /^(?:0x[a-f\d]+|[a-z\d]{32,})$/;
 
@@ -56,6 +59,8 @@ export function findAddressesInVariable({ key, text, at }: LocatedConfigEntry): 
   if (value === "" || Number(value?.length) > MAX_ADDRESS_VALUE_LENGTH) return [];
   if (value !== undefined && /^-[-D\w]/.test(value)) return findAddressesInCommand([{ text: value, at }]);
   if (NOT_CALLED_KEY.test(words.replace(BROWSER_KEY, ""))) return [];
+  if (BUCKET_URL.test(value ?? "") && /stor(?:e|age)/.test(words) && !SIDE_DATA.test(words))
+    return [{ store: "object storage", at, origin: key.slice(0, 100) }];
   const endpoints = value === undefined ? [{ host: undefined }] : parseEndpoints(value);
   return endpoints.flatMap((endpoint) => classifyEndpoint(endpoint, words, at, key.slice(0, 100)));
 }

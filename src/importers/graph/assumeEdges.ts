@@ -1,5 +1,6 @@
 import { groupBy } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
+import { countSharedParts } from "../repository/paths.js";
 import type { ImportedDependency } from "../shared/importedService.js";
 import { findEntryPoints, listNeededServices } from "./entryPoints.js";
 import { listNamePrefixes } from "./hostNames.js";
@@ -178,10 +179,14 @@ function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
     const where = isCompose ? "Compose project" : "namespace";
     const isServer = (service: Service): boolean =>
       isApplication(service) && !isWorker(service) && !listCalledServices(service).some((name) => entries.has(name));
-    // If the files name the broker that is used, a second one of that kind is more likely a leftover.
+    // If the files name the store that is used, a second broker of that kind is more likely a leftover. So is any second
+    // store in another part of the repository.
     const used = neighbors.filter(({ name }) => called.has(name)).map(getStoreKind);
     const isSpare = (store: Service): boolean =>
-      getStoreKind(store)?.family === "message broker" && used.includes(getStoreKind(store));
+      used.includes(getStoreKind(store)) &&
+      (getStoreKind(store)?.family === "message broker" ||
+        (getStoreKind(store) !== undefined &&
+          fronts.every(({ at }) => countSharedParts(at.file, store.at.file) === 0 && at.file.includes("/"))));
     return neighbors
       .filter((service) => !isSpare(service))
       .filter(({ name, auxiliaryRole }) => !entries.has(name) && !called.has(name) && !auxiliaryRole)

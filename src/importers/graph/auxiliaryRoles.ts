@@ -54,9 +54,10 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
       ^(?:terraform|terragrunt|(?:open)?tofu)$ tekton-(?:pipelines?|triggers|dashboard|chains|results|events) ^(?:docker|container)-registry$`,
     ),
   ],
-  ["a backup tool", anyWord("velero backups?$ restic pgbackrest (?:pg|mysql|mongo|db)-?dump")],
+  ["a backup tool", anyWord("velero backups?$ restic pgbackrest (?:pg|mysql|mongo|db)-?dump rsyncd?$ btsync")],
   ["an error page", anyWord("404 (?:error|maintenance)-?pages? (?:front-?end|web|ui|site)-maintenance$")],
   ["a bastion host", anyWord("bastion jump-?(?:host|box)")],
+  ["a file transfer server", anyWord("^sftp$")],
   [
     "an operator or controller",
     anyWord(`operator$ operator-controller controller-manager cert-manager external-dns external-secrets sealed-secrets

@@ -11,6 +11,7 @@ export interface LocalState {
 
 /** Keycloak keeps only temporary files in its data folder. */
 const DATA_FOLDER = /(?<!keycloak)\/(?:data|uploads?|storage|media)\/?$/;
+const DATABASE_HOST = /(?:^|_)(?:DB|DATABASE|POSTGRES(?:QL)?|MYSQL)_(?:HOST(?:NAME)?|URL)$/;
 export const SCRATCH_FOLDER = /(?:\b|_)(?:te?mp|cache|scratch|static|assets)(?:\b|_)/;
 
 /** Finds a SQLite database in the variables of a pod's main container, or else a data folder on an emptyDir. */
@@ -32,8 +33,11 @@ export function findLocalState(
   // What another container mounts too is handed over between them, and is filled again at every start.
   const listMounts = (container: YamlConfigNode) => container.get("volumeMounts").items;
   const shared = new Set(others.flatMap(listMounts).map((mount) => mount.get("name").text));
+  // Beside a database server, a folder that is only called `data` is a working folder.
+  const hasDatabase = variables.some(({ key, text }) => text && DATABASE_HOST.test(key));
   const names = listMounts(main!).flatMap((mount) => {
     const [name, path = ""] = [mount.get("name").text, mount.get("mountPath").text];
+    if (hasDatabase && /\/data\/?$/.test(path)) return [];
     return DATA_FOLDER.test(path) && !SCRATCH_FOLDER.test(`${name} ${path}`) && !shared.has(name) ? [name] : [];
   });
   const volume = pod

@@ -56,6 +56,9 @@ export function parseKubernetesManifests(
   );
 }
 
+/** What an example has in place of the namespace that it will be applied to. */
+const NAMESPACE_PLACEHOLDER = /^(?:your[-_]\w*namespace[\w-]*|namespace[-_]here|(?:change|replace)[-_]?me)$/i;
+
 function flattenList(tree: YamlConfigNode, itemKind: string): KubernetesManifest[] {
   const status = getManifestField(tree, "status");
   const kind =
@@ -65,7 +68,8 @@ function flattenList(tree: YamlConfigNode, itemKind: string): KubernetesManifest
   if (items.length > 0 || kind.endsWith("List"))
     return items.flatMap((item) => flattenList(item, kind.replace(/List$/, "")));
   const metadata = firstExistingConfigNode(tree.get("metadata"), tree);
-  const [name = kind, namespace] = ["name", "namespace"].map((key) => extractLeadingIdentifier(metadata.get(key).text));
+  const [name = kind, written] = ["name", "namespace"].map((key) => extractLeadingIdentifier(metadata.get(key).text));
+  const namespace = NAMESPACE_PLACEHOLDER.test(written ?? "") ? undefined : written;
   return kind === "" ? [] : [{ kind, name, namespace, metadata, spec: getManifestField(tree, "spec"), status, tree }];
 }
 

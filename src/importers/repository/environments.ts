@@ -66,7 +66,7 @@ export const isEnvironmentPath = (folder: string): boolean => isEnvironmentFolde
 
 /** Folders whose contents are not what the repository deploys. */
 const SIDE_FOLDER =
-  /^(\..+|_?(([\w-]*[-_])?(examples|samples)|(example|sample)([-_]manifests)?|docs?|([\w-]*[-_])?tests?|unittests?|__tests__|testdata|fixtures?|__fixtures__|([\w-]*[-_])?stubs?|cassettes|e2e|hack|extras|contrib|experimental|vendor|third[-_]party|archived?|deprecated|obsolete|unused|disabled|mock(s|[-_]?(api|server|service)[\w-]*)?|maintenance[-_]?pages?|old|backups?|templates?|tutorials?))$/i;
+  /^(\..+|_?(([\w-]*[-_])?(examples|samples)|(example|sample)([-_]manifests)?|docs?|([\w-]*[-_])?tests?|unittests?|__tests__|testdata|fixtures?|__fixtures__|([\w-]*[-_])?stubs?|cassettes|e2e|hack|extras|contrib|experimental|vendor|third[-_]party|archived?|deprecated|obsolete|unused|disabled|mock(s|[-_]?(api|server|service)[\w-]*)?|maintenance[-_]?(pages?|mode)|old|backups?|templates?|tutorials?))$/i;
 
 /**
  * Returns the first folder of examples, tests, docs or a maintenance page among the folders from the repository's root down.
@@ -78,7 +78,8 @@ export const findSideFolder = (
 ): string | undefined =>
   folders.find(
     (folder, i) =>
-      SIDE_FOLDER.test(folder) &&
+      (SIDE_FOLDER.test(folder) ||
+        (folder === "maintenance" && /^(?:tools|scripts|ops)$/.test(folders[i - 1] ?? ""))) &&
       !/^\.(k8s|kube\w*|helm|deploy\w*|infra\w*)$/.test(folder) &&
       !isEnvironmentFolder(folders, i) &&
       !isDeployed?.(folder, i),

@@ -18,7 +18,7 @@ import { checkServiceSelectors } from "./checkSelectors.js";
 import { indexConfigSources } from "./configSources.js";
 import { listFileMounts, listNfsProvisioners } from "./fileServers.js";
 import { listRouteConfigMaps } from "./gatewayRoutes.js";
-import { indexMigrations } from "./migrationJobs.js";
+import { indexMigrations, isDatabaseAddress } from "./migrationJobs.js";
 import { NamespacedIndex } from "./namespacedIndex.js";
 import { type ConfigReference, hasUnknownVariables, type PodAddress, PodAddressReader } from "./podAddresses.js";
 import { createPublicAddressResolver } from "./publicAddresses.js";
@@ -165,7 +165,7 @@ export function connectKubernetesServices(
   const hasRoutes = [...exposures.values()].some(({ controller }) => controller);
   const hasGateway = [...exposures.keys()].some(isGateway);
   const selectorFindings = checkServiceSelectors(manifests, directory);
-  const findMigration = indexMigrations(manifests);
+  const findMigration = indexMigrations(manifests, reader);
   const connect = (service: ImportedService, workload: ResolvedWorkload): ImportedService => {
     const clues = { ...workload.manifest, image: workload.container.get("image").text };
     const controller = findIngressControllerKind(clues);
@@ -174,8 +174,10 @@ export function connectKubernetesServices(
       return { ...service, aliases: [formatIngressHost(controller), formatIngressHost()] };
     const found = unique([workload, ...(workload.store?.members ?? [])]).map((part) => reader.read(part));
     const references = found.flatMap(({ references }) => references);
+    const own = found.flatMap(({ calls }) => calls);
+    const migration = inferEngine(workload) || own.some(isDatabaseAddress) ? undefined : findMigration(clues.image);
     const { edges, calls } = resolve(
-      found.flatMap(({ calls }) => calls),
+      migration ? [...own, migration] : own,
       references,
       workload.manifest.namespace,
       workload.manifest,
@@ -194,10 +196,6 @@ export function connectKubernetesServices(
       gaps.push({ at: service.at, origin: "its routes, which hasim did not find" });
     const exposure = exposures.get(service.name);
     const hostPort = inferEngine(workload) ? undefined : findHostPort(workload);
-    const migration = findMigration(clues.image);
-    const hasDatabaseAddress = found.some(({ calls }) =>
-      calls.some(({ host, store }) => host && findStoreKind(store)?.family === "database"),
-    );
     const auxiliaryRole = mounted.has(service.name)
       ? undefined
       : (service.auxiliaryRole ?? classifyAuxiliaryRole(clues));
@@ -212,7 +210,6 @@ export function connectKubernetesServices(
       calls: [
         ...calls,
         ...references.flatMap((reference) => inferStoreFromName(reference, stems)),
-        ...(migration && !inferEngine(workload) && !hasDatabaseAddress ? [migration] : []),
         // A store's route is for its administrators. Applications reach it directly.
         ...(workload.software.hasData ? [] : callIngressController(exposure)),
       ],
