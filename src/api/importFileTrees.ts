@@ -106,5 +106,9 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
     causes.length + files.length > 0
       ? `has no service that hasim can model${where}`
       : "has no Terraform, Kubernetes, CloudFormation, Compose or cluster config files";
-  return [{ ...folder, message }, ...causes];
+  const others = [
+    ...files.map(({ file }) => ({ file, path: "", message: "defines nothing that runs" })).slice(0, MAX_LISTED_FILES),
+    ...listSkipped(""),
+  ];
+  return [{ ...folder, message }, ...(causes[0] || !files[0] ? causes : others)];
 }

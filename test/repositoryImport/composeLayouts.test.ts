@@ -157,3 +157,44 @@ it("does not take SFTP or rsync beside a site for its entry point", () => {
   });
   expect(entries).toEqual(["web"]);
 });
+
+it("reads the other projects beside one that only overrides services", () => {
+  const { entries, system } = importTexts({
+    "shop/compose.yaml": "services:\n  web: {image: acme/shop}",
+    "mail/compose.yaml": "services:\n  relay: {restart: always}",
+  });
+  expect(entries).toEqual(["web"]);
+  expect(system.omissions).toMatchObject([{ at: { file: "mail/compose.yaml" } }, {}]);
+});
+
+it("takes a stack file beside one for staging for production", () => {
+  const write = (name: string) =>
+    `services:\n  ${name}: {image: acme/shop}\n  api: {image: acme/api}\n  db: {image: postgres}`;
+  const { needed } = importTexts({
+    "docker-stack.yml": write("live"),
+    "docker-stack-staging.yml": write("trial"),
+    "docker-compose.dev.yml": "services:\n  laptop: {image: acme/dev}",
+  });
+  expect(needed).toContain("live");
+});
+
+it.each([
+  ["8816:8816", ["app", "bot"]],
+  ["443:443", ["bot"]],
+])("beside the published port %s, an application on localhost gives the entry points %j", (port, entries) => {
+  const text = `services:
+  app: {image: acme/shop, ports: ["127.0.0.1:8814:8814"]}
+  bot: {image: acme/bot, ports: ["${port}"]}
+  queue: {image: acme/shop}`;
+  expect(importTexts({ "compose.yaml": text })).toMatchObject({ entries, background: ["queue"] });
+});
+
+it("needs the store whose address is a secret", () => {
+  const text = "services:\n  web: {image: acme/shop, secrets: [JWT_SECRET, MONGODB_URI]}";
+  expect(importTexts({ "compose.yaml": text }).unknown).toEqual(["MongoDB"]);
+});
+
+it("does not take a workflow's services for a Compose file", () => {
+  const { entries } = importTexts({ ".github/workflows/ci.yml": "services:\n  db:\n    image: postgres" });
+  expect(entries).toEqual([]);
+});

@@ -172,6 +172,10 @@ export function connectComposeGroups(
             .filter(({ store }) => entry.text !== undefined || findStoreKind(store)?.family !== "cloud API")
             .map((call) => (isShared ? { ...call, importedFrom: entry.at.file } : call));
         }),
+        // A secret that is named like a variable usually becomes one.
+        ...get("secrets").items.flatMap(({ text: key = "", at }) =>
+          /^[A-Z][A-Z\d_]+$/.test(key) ? findAddressesInEnvironment({ key, text: undefined, at }, environment) : [],
+        ),
         ...findAddressesInCommand([...listWords(get("entrypoint")), ...listWords(get("command"))]),
       ])
       .concat(listOutsideStores(group.members[0]))

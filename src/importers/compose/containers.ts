@@ -51,6 +51,9 @@ export const ASSUMED_SWARM_NODE_COUNT = createAssumedValue(
   "a 3-node swarm, because the file has swarm settings (override with --nodes)",
 );
 
+export const definesContainers = ({ services }: ComposeApplication): boolean =>
+  services.some((service) => canStart(service) || service.get("extends").exists);
+
 /**
  * Parses the containers of an application, and detects whether it is for a swarm.
  * @param mounted the config files of each service, if it was found in a repository.
@@ -62,7 +65,7 @@ export function parseComposeDeployment(
   notes: ImportDiagnostics,
 ): ComposeDeployment {
   const { sources, services, documents } = application;
-  if (!services.some((service) => ["image", "build", "extends"].some((key) => service.get(key).exists))) {
+  if (!definesContainers(application)) {
     const source = sources[0]!;
     throw documents.some((document) => document.get("include").exists) && !mounted
       ? new NoServicesError(

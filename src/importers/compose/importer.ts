@@ -12,6 +12,7 @@ import { connectComposeGroups } from "./connections.js";
 import {
   type ComposeContainer,
   type ComposeDeployment,
+  definesContainers,
   parseComposeDeployment,
   type RenderedComposeFile,
 } from "./containers.js";
@@ -49,6 +50,13 @@ export const DOCKER_HOST = "Docker host";
 function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
   const named = sources.filter((source) => !("application" in source));
   const open = (path: string) => named.find(({ file }) => joinPath(".", file) === path);
+  const rendered = sources.filter((source): source is RenderedComposeFile => "application" in source);
+  for (const { file, application } of rendered)
+    if (application.services[0] && !definesContainers(application))
+      notes.omit(
+        { file, line: 1 },
+        "This file, which changes services without an image. hasim did not find the file that it overrides.",
+      );
   const projects = flattenAndDropFalsy<
     Pick<RenderedComposeFile, "file" | "application"> & Partial<RenderedComposeFile>
   >(
@@ -56,7 +64,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
       file: named[0].file,
       application: loadComposeApplication(named, new Map(), { open, list: () => [] }, notes),
     },
-    sources.filter((source): source is RenderedComposeFile => "application" in source),
+    rendered.filter(({ application }) => definesContainers(application)),
   ).map(({ file, application, mounted }) => {
     const deployment = parseComposeDeployment(application, mounted, notes);
     return { file, deployment, groups: groupComposeReplicas(deployment.containers) };

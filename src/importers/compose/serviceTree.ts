@@ -21,7 +21,9 @@ const MAX_DEPTH = 6;
 /** The keys of a service that matter for availability. */
 const KEYS = new Set(
   `image build command entrypoint container_name hostname networks network_mode links depends_on environment env_file labels
-  ports expose volumes volumes_from configs restart deploy scale profiles extends healthcheck extra_hosts`.split(/\s+/),
+  ports expose volumes volumes_from configs secrets restart deploy scale profiles extends healthcheck extra_hosts`.split(
+    /\s+/,
+  ),
 );
 
 /** A value that replaces the one in an earlier file instead of being merged with it. */

@@ -40,10 +40,12 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
     .filter(({ isVirtualMachine, dependsOn }) => !(hasPods && isVirtualMachine && !dependsOn?.length))
     .filter(({ kubernetesNodes }) => !(hasPods && kubernetesNodes))
     .filter((service) => applications.size === 0 || !isIngressController(service) || leadsToApplication(service));
+  // Unless a container has a well-known port, a proxy on the host serves the site, and can reach a port on localhost.
   const isPublic = open.some(({ isLocalOnly }) => !isLocalOnly);
+  const hasHostProxy = open.every(({ mayBeInternal }) => mayBeInternal);
   const exposed = dropInternalServices(
     services,
-    open.filter(({ isLocalOnly }) => !(isPublic && isLocalOnly)),
+    open.filter(({ name, isLocalOnly }) => !(isPublic && isLocalOnly) || (hasHostProxy && SITE.test(name))),
   );
   const reached = listNeededServices(
     services,
@@ -78,6 +80,8 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
     })),
   ].sort(compareNames);
 }
+
+const SITE = /(?:^|[-_])(?:app|web|site|www|frontend)$/;
 
 /** Drops the services with a debugging port that users reach through another one. Those in a cycle stay. */
 function dropInternalServices<Service extends ImportedService>(

@@ -84,7 +84,7 @@ export const isGateway = (name: string): boolean =>
   GATEWAY.test(toWords(name)) && !/(?:payments?|sms|mail|push|msg)-gateway/.test(toWords(name));
 
 const WORKER = anyWord(
-  "workers? consumers? listener$ cron(?:job|d)? scheduler celery(?:worker|beat)? rqworker sidekiq beat jobs? migrat(?:or|ions?) housekeep(?:er|ing) tasks$ monitor$",
+  "workers? consumers? listener$ cron(?:job|d)? scheduler celery(?:worker|beat)? rqworker sidekiq clockwork ^queue$ beat jobs? migrat(?:or|ions?) housekeep(?:er|ing) tasks$ monitor$",
 );
 
 export const hasWorkerName = (name: string): boolean => WORKER.test(toWords(name));

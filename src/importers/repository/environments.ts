@@ -194,7 +194,8 @@ export function selectEnvironment(
   const isOverlay = deployables.every(({ environment, format }) => !environment || /Kustomize|Kubernetes/.test(format));
   if (names.length === 1 && isOverlay && !findEnvironmentWord(names[0]!) && !isForDevelopers(names[0]!))
     return select(names[0]!, "it is the only environment");
-  if (isMostlyShared(deployables)) return select(DEFAULT_ENVIRONMENT, "none is named production");
+  if (isMostlyShared(deployables) || hasStagingTwin(deployables))
+    return select(DEFAULT_ENVIRONMENT, "none is named production");
   if (names.length === 1) return select(names[0]!, "it is the only environment");
   return offer(`has the environments ${joinWithAnd(names)}, and none is clearly production; select one`, names);
 }
@@ -231,6 +232,17 @@ function hasOwnVariants(deployables: readonly Deployable[], name: string, matche
   const own = formatsOf((environment) => environment === name);
   return [...formatsOf((other) => other !== name && matches.includes(other))].some((format) => !own.has(format));
 }
+
+/** Whether a Compose file without an environment has a variant for staging, and so is the one for production. */
+const hasStagingTwin = (deployables: readonly Deployable[]): boolean =>
+  [
+    ...groupBy(
+      deployables.filter(({ format }) => format === "Compose"),
+      ({ origin }) => origin,
+    ).values(),
+  ].some((variants) =>
+    [undefined, "staging"].every((name) => variants.some(({ environment }) => environment === name)),
+  );
 
 /** Whether the files without an environment describe the system, and the named environments only vary it. */
 function isMostlyShared(deployables: readonly Deployable[]): boolean {

@@ -81,7 +81,8 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
   const unsupported: RepositoryContents["unsupported"][number][] = [];
   const [unreadable, scenarios]: [Problem[], string[]] = [[], []];
   const unused: SkippedFile[] = [];
-  const claimed = new Set<string>();
+  // A workflow's `services` only look like those of a Compose file.
+  const claimed = new Set(files.paths.filter((path) => /(?:^|\/)\.github\/workflows\/[^/]+$/.test(path)));
   for (const { name: format, find } of formats) {
     const found = find({ ...files, paths: files.paths.filter((path) => !claimed.has(path)) });
     for (const path of found.claimed) claimed.add(path);
