@@ -18,11 +18,14 @@ spec:
 const COUNT = "  replicas: {{ .Values.count }}";
 
 describe.skipIf(!isInstalled("helm"))("the values of a chart", () => {
-  it.each(["values.yaml.example", "values.sample.yaml"])("come from %s if there is no values.yaml", async (name) => {
-    const output = await check(writeChart(COUNT, { [`shop/${name}`]: "\ncount: 1" }));
-    expect(output).toContain(`single-replica shop/${name}:2`);
-    expect(output).toContain("This example was read instead.");
-  });
+  it.each(["values.yaml.example", "values.sample.yaml", "values.yaml.tmpl"])(
+    "come from %s if there is no values.yaml",
+    async (name) => {
+      const output = await check(writeChart(COUNT, { [`shop/${name}`]: "\ncount: 1" }));
+      expect(output).toContain(`single-replica shop/${name}:2`);
+      expect(output).toContain("This example was read instead.");
+    },
+  );
 
   it.each([
     ["shop-charts", false],

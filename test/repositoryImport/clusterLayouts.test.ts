@@ -656,3 +656,27 @@ it("skips a maintenance page among the tools", () => {
   const files = { "app.yaml": writeWeb(), "tools/maintenance/prod/page.yaml": writeApp("page") + writeIngress("page") };
   expect(importTexts(files).entries).toEqual(["web"]);
 });
+
+it("finds the full name of a Service in a mounted program", () => {
+  const data = `data: {init.lua: "-- old.shop.svc.cluster.local\\nlocal host = 'limits.shop.svc.cluster.local'\\nlocal url = 'http://docs'"}`;
+  const web = writeWeb({
+    container: "volumeMounts: [{name: a}]",
+    pod: "volumes: [{name: a, configMap: {name: code}}]",
+  });
+  expect(importManifests(web, writeObject("ConfigMap", "code", data)).unknown).toEqual(["limits"]);
+});
+
+it("keeps the Ingresses of two charts that have the same name", () => {
+  const write = (name: string) =>
+    writeApp(name) + writeIngress(name).replace(`{name: ${name}}\nspec`, "{name: api}\nspec");
+  const files = { "core/templates/all.yaml": write("core"), "twin/templates/all.yaml": write("twin") };
+  expect(importTexts(files).entries).toEqual(["core", "twin"]);
+});
+
+it("reads the limit of a whole Cloud Run service", () => {
+  const text = `apiVersion: serving.knative.dev/v1
+kind: Service
+metadata: {name: site, annotations: {run.googleapis.com/maxScale: "1"}}
+spec: {template: {spec: {containers: [{image: acme/site}]}}}`;
+  expect(importTexts({ "run.yaml": text }).codes).toEqual(["single-replica"]);
+});

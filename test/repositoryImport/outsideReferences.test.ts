@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { isAssumedEvidence } from "../../src/importers/shared/importedService.js";
 import { importTexts, writeEcsService } from "./systemHelpers.js";
 
 it("does not need the module that holds a service's image", () => {
@@ -307,4 +308,46 @@ it("follows a Sceptre stack's output to another template", () => {
 Resources:\n  Api: {Type: AWS::Lambda::Function, Properties: {Environment: {Variables: {TABLE: !Ref Table}}}}`,
   });
   expect(edges).toEqual(["Api -> Orders"]);
+});
+
+it.each([
+  ['scaling_mode = "MANUAL"; manual_instance_count = 1;', "Raise `manual_instance_count` to 2 or more."],
+  ["max_instance_count = 1;", "Raise `max_instance_count` to 2 or more."],
+  ["manual_instance_count = 1;", undefined],
+])("reads the scaling of a whole Cloud Run service: %s", (settings, change) => {
+  const { find } = importTexts(`google_cloud_run_v2_service.web { scaling { ${settings} }; }`);
+  expect(find("web").findings?.[0]?.change).toBe(change);
+});
+
+it.each([
+  ["web", ["web -> api"]],
+  ["other", []],
+])("links a Cloud Run service to one that the account %s may invoke: %j", (account, edges) => {
+  const system = importTexts(`google_service_account.web { }
+google_service_account.other { }
+google_cloud_run_v2_service.web { template { service_account = google_service_account.web.email; }; }
+google_cloud_run_v2_service.api { }
+google_cloud_run_v2_service_iam_member.invoker { name = google_cloud_run_v2_service.api.name; role = "roles/run.invoker"; member = google_service_account.${account}.member; }`);
+  expect(system.edges).toEqual(edges);
+});
+
+it("takes an Azure static website for an entry point", () => {
+  const { entries } = importTexts(`azurerm_storage_account.site { static_website { index_document = "index.html"; }; }
+azurerm_linux_web_app.api { }`);
+  expect(entries).toEqual(["api", "site"]);
+});
+
+it("takes a cache cluster for the primary of the replication group that names it", () => {
+  const { system, codes } = importTexts({
+    "cache.yaml": `Resources:
+  Primary: {Type: AWS::ElastiCache::CacheCluster, Properties: {Engine: redis, NumCacheNodes: 1}}
+  Group: {Type: AWS::ElastiCache::ReplicationGroup, Properties: {PrimaryClusterId: !Ref Primary, ReplicasPerNodeGroup: 1}}`,
+  });
+  expect(system.services.map(({ name }) => name)).toEqual(["Group"]);
+  expect(codes).toEqual(["no-automatic-failover"]);
+});
+
+it("does not take a variable that begins with `assumed` for an assumption", () => {
+  expect(isAssumedEvidence({ origin: "assumed_role_url" })).toBe(false);
+  expect(isAssumedEvidence({ origin: "assumed: it is the only database" })).toBe(true);
 });

@@ -198,7 +198,8 @@ const SERVER_DIRECTIVE = /(?:^|[{;] ?)(server(?:-template)?) +(?:[\w.-]+ +){0,2}
 const BACKEND_START = /^(?:upstream|backend|listen) +([a-z][\w.-]{0,100})/i;
 const ASSIGNMENT = /^(?:- |export )?["']?([\w.-]{1,100})["']?\s*(?:=|:(?=\s|$|["'[{]))\s*(.*)$/;
 /** Files whose addresses are not calls: pages, queries, keys, documents and Keycloak's realms. */
-const NOT_CONFIGURATION = /\.(?:html?|css|sql|md|txt|csv|pem|crt|key|svg|py|lua)$|realm[\w-]{0,60}\.json$/;
+const NOT_CONFIGURATION = /\.(?:html?|css|sql|md|txt|csv|pem|crt|key|svg)$|realm[\w-]{0,60}\.json$/;
+const SERVICE_HOST = /(?<![\w.-])[a-z][a-z\d-]{0,62}\.[a-z\d-]{1,63}\.svc\.cluster\.local\b/g;
 /** The number of enclosing keys that are taken as part of a key's name. */
 const KEY_DEPTH = 3;
 
@@ -208,6 +209,7 @@ const KEY_DEPTH = 3;
  */
 export function findAddressesInFile({ key: file, text = "", at: start }: LocatedConfigEntry): CalledAddress[] {
   if (NOT_CONFIGURATION.test(file)) return [];
+  const isProgram = /\.(?:py|lua)$/.test(file);
   const upstreams = new Set([...text.matchAll(/\bupstream +([\w.-]+)/g)].map(([, name]) => name!.toLowerCase()));
   const parents: { indent: number; key: string }[] = [];
   let backend: string | undefined;
@@ -215,6 +217,13 @@ export function findAddressesInFile({ key: file, text = "", at: start }: Located
     const line = raw.trim();
     if (line === "" || line.length > MAX_ADDRESS_VALUE_LENGTH || /^(?:#|;|\/\/)/.test(line)) return [];
     const at = { file: start.file, line: start.line + i };
+    // In a program, only the full name of a Service is clearly an address.
+    if (isProgram)
+      return (line.startsWith("--") ? [] : (line.match(SERVICE_HOST) ?? [])).map((host) => ({
+        host,
+        at,
+        origin: file,
+      }));
     if (file.endsWith(".sh")) return findAddressesInCommand([{ text: line, at }]);
     backend = BACKEND_START.exec(line)?.[1] ?? backend;
     const [, directive, target] = PROXY_DIRECTIVE.exec(line) ?? SERVER_DIRECTIVE.exec(line) ?? [];

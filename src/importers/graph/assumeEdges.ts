@@ -1,7 +1,7 @@
 import { groupBy } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { countSharedParts } from "../repository/paths.js";
-import type { ImportedDependency } from "../shared/importedService.js";
+import { type ImportedDependency, isAssumedEvidence } from "../shared/importedService.js";
 import { findEntryPoints, listNeededServices } from "./entryPoints.js";
 import { listNamePrefixes } from "./hostNames.js";
 import {
@@ -219,7 +219,7 @@ function assumeEdgesOfTwins(services: readonly Service[]): AssumedEdge[] {
   return [...groups.values()].flatMap((twins) => {
     const guesses = twins.flatMap((model) =>
       (model.dependsOn ?? [])
-        .filter(({ name, origin }) => origin.startsWith("assumed") && !twins.includes(byName.get(name)!))
+        .filter(({ name, origin }) => isAssumedEvidence({ origin }) && !twins.includes(byName.get(name)!))
         .map(({ name }) => ({ model, name })),
     );
     const targets = [...groupBy(guesses, ({ name }) => name)];

@@ -1,6 +1,11 @@
 import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
-import { createUnmodeledService, type ImportedDependency, type ImportedService } from "../shared/importedService.js";
+import {
+  createUnmodeledService,
+  type ImportedDependency,
+  type ImportedService,
+  isAssumedEvidence,
+} from "../shared/importedService.js";
 import {
   getStoreKind,
   isApplication,
@@ -72,7 +77,7 @@ export function borrowComposeEdges(services: readonly Service[], imported: reado
     const shown = isApplication(service) ? (originals.get(service)?.dependsOn ?? []) : [];
     const borrowed = shown.flatMap(({ name, at, origin, isSoft }): ImportedDependency[] => {
       const target = twins.get(name);
-      const isNews = target && !origin.includes("assumed") && (own.every(isMount) || !called.has(target.name));
+      const isNews = target && !isAssumedEvidence({ origin }) && (own.every(isMount) || !called.has(target.name));
       return isNews ? [{ name: target.name, at, isSoft, origin: `${origin} of the same service in Compose` }] : [];
     });
     return borrowed.length > 0 ? { ...service, dependsOn: [...own, ...borrowed] } : service;

@@ -1,4 +1,4 @@
-import type { ImportedDependency } from "../shared/importedService.js";
+import { type ImportedDependency, isAssumedEvidence } from "../shared/importedService.js";
 import { listCalledServices, type ServiceWithConfigFormat } from "./serviceTraits.js";
 
 type Service = ServiceWithConfigFormat;
@@ -12,7 +12,7 @@ export const RUNS_ON_CLUSTER = "its pods run there";
 const MAX_FRONTS = 3;
 
 const isAssumedForCluster = ({ kubernetesNodes }: Service, { origin }: ImportedDependency): boolean =>
-  origin === ASSUMED_FOR_CLUSTER || (kubernetesNodes !== undefined && origin.startsWith("assumed"));
+  origin === ASSUMED_FOR_CLUSTER || (kubernetesNodes !== undefined && isAssumedEvidence({ origin }));
 
 /** Infers edges without those that were assumed for a cluster, and then restores them where no other edge was found. */
 export function inferBeforeClusterEdges(

@@ -3,7 +3,7 @@ import { getFileName, getFolder } from "../repository/paths.js";
 import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
-import type { ImportedDependency, ImportedService } from "../shared/importedService.js";
+import { type ImportedDependency, type ImportedService, isAssumedEvidence } from "../shared/importedService.js";
 import { assumeHiddenEdges } from "./assumeEdges.js";
 import { classifyFolderRole, isSideFeature } from "./auxiliaryRoles.js";
 import { borrowComposeEdges } from "./borrowEdges.js";
@@ -130,7 +130,7 @@ function mergeUnknownStores(services: readonly Service[]): Service[] {
     const dependsOn = edges
       .filter((edge) => !(unknown.has(edge.name) && edges.some((known) => isSameStore(edge, known))))
       .map((edge) => {
-        const clue = edge.origin.startsWith("assumed") && vague.find((one) => isSameStore(one, edge));
+        const clue = isAssumedEvidence(edge) && vague.find((one) => isSameStore(one, edge));
         return clue ? { ...edge, at: clue.at, origin: `assumed: ${clue.origin} points to it` } : edge;
       });
     return vague.length > 0 ? { ...service, dependsOn } : service;

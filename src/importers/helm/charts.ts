@@ -68,7 +68,10 @@ export function findCharts(files: RepositoryFiles): Chart[] {
 /** What follows `values` in the name of a chart's defaults, or of an example of them. */
 const DEFAULTS_SUFFIXES = [
   ".yaml",
-  ...["default", "example", "sample", "dist", "template"].flatMap((word) => [`.yaml.${word}`, `.${word}.yaml`]),
+  ...["default", "example", "sample", "dist", "template", "tmpl", "tpl"].flatMap((word) => [
+    `.yaml.${word}`,
+    `.${word}.yaml`,
+  ]),
 ];
 
 function readChart(files: RepositoryFiles, file: string): Chart {

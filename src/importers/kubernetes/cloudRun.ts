@@ -36,7 +36,7 @@ export function cloudRunToService(
   const isSingle = maxReplicas === 1;
   const nodes = countAutoscaledInstances(replicas, isSingle ? { value: 1, origin: "maxScale", at } : undefined);
   const text = `${name} runs a single container. Whenever that fails, the service is down until a replacement has started.`;
-  const change = "Raise `autoscaling.knative.dev/maxScale` to 2 or more.";
+  const change = "Raise its `maxScale` annotation to 2 or more.";
   return {
     name,
     at,

@@ -93,7 +93,9 @@ const compareTexts = (a: string, b: string): number => Number(a > b) - Number(a 
 /** Custom resources of different groups may have the same kind. A built-in kind may have moved between groups. */
 function getIdentity({ kind, name, tree }: Definition): string {
   const group = (tree.get("apiVersion").text ?? "").split("/")[0]!;
-  return `${kind} ${name} ${group.includes(".") && !group.endsWith(".k8s.io") ? group : ""}`;
+  // Two charts with an Ingress of the same name are installed in different namespaces.
+  const chart = kind === "Ingress" ? (/^.*\/templates\//.exec(tree.at.file)?.[0] ?? "") : "";
+  return `${chart}${kind} ${name} ${group.includes(".") && !group.endsWith(".k8s.io") ? group : ""}`;
 }
 
 /**

@@ -149,6 +149,8 @@ function parseScale(
       firstExistingConfigNode(
         annotations.get(`autoscaling.knative.dev/${bound}-scale`),
         annotations.get(`autoscaling.knative.dev/${bound}Scale`),
+        // Cloud Run also has limits for the whole service.
+        manifest.metadata.get("annotations", `run.googleapis.com/${bound}Scale`),
       ),
     );
     return scale(min!, max!, manifest.spec.at);

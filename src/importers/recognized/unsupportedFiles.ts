@@ -131,6 +131,9 @@ const KINDS: readonly UnsupportedKind[] = [
     kind: "the configuration of an app on a hosting platform",
     matches: (source) =>
       isNamed(source, /^(?:(?:fly|netlify|railway|wrangler)\.toml|(?:railway|vercel|wrangler)\.jsonc?)$/) ||
+      (isNamed(source, /^render\.ya?ml$/) &&
+        /^ *- +(?:type|name) *:/m.test(source.text) &&
+        !API_OBJECT.test(source.text)) ||
       (isNamed(source, /^amplify\.ya?ml$/) && /^[ -]*frontend *:/m.test(source.text)),
     advise: () => "To count that app, describe it in a hasim.yaml, or estimate it with `hasim init`.",
   },

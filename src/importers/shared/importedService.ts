@@ -43,6 +43,9 @@ export interface ImportEvidence {
   readonly origin: string;
 }
 
+/** Whether hasim only assumes something. The origin then begins with "assumed:", which no variable's name does. */
+export const isAssumedEvidence = ({ origin }: Pick<ImportEvidence, "origin">): boolean => origin.startsWith("assumed:");
+
 /** The origin of the edges and entry points that hasim.yaml states. */
 export const SET_IN_SETTINGS = "set in hasim.yaml";
 

@@ -196,6 +196,8 @@ function readCacheCluster(resource: TerraformResource, inventory: TerraformInven
   const key = "replication_group_id";
   if (values.get(key).text || findReferencedResources(inventory, resource, /^aws_elasticache_/, key)[0])
     return "additional member of a replication group";
+  if (findReferringResources(inventory, resource, /_replication_group$/, "primary_cluster_id")[0])
+    return "primary of a replication group";
   const [engine, count] = [readEngine(resource, "redis"), values.get("num_cache_nodes")];
   const mode = readChoice(values.get("az_mode"), "single-az");
   const zones = getAwsAvailabilityZones(resource);

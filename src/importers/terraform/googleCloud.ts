@@ -190,9 +190,14 @@ function readMemorystoreCluster(resource: TerraformResource): TerraformMachineGr
 function readCloudRun({ values, type }: TerraformResource): TerraformMachineGroup {
   const template = (...path: string[]) => getAttribute(values, "template", ...path);
   const isV2 = type.includes("v2");
+  const ofRevision = (bound: string) => template("scaling", `${bound}_instance_count`);
+  const ofService = (bound: string) => getAttribute(values, "scaling", `${bound}_instance_count`);
   const [min, max] = ["min", "max"].map((bound) =>
     isV2
-      ? template("scaling", `${bound}_instance_count`)
+      ? firstExistingConfigNode(
+          getAttribute(values, "scaling", "scaling_mode").text === "MANUAL" ? ofService("manual") : ofRevision(bound),
+          ofService(bound),
+        )
       : template("metadata", "annotations", `autoscaling.knative.dev/${bound}Scale`),
   ) as [YamlConfigNode, YamlConfigNode];
   const limit = (key: string) => template(...(isV2 ? [] : ["spec"]), "containers", "resources", "limits", key);

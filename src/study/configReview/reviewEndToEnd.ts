@@ -11,7 +11,7 @@ import type { ImportedSystem } from "../../importers/importSystem.js";
 import { listImportedPools } from "../../importers/pooledServices.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import { isStore, listUnknownApplications } from "../../importers/repository/unknownApplications.js";
-import type { ImportedService } from "../../importers/shared/importedService.js";
+import { type ImportedService, isAssumedEvidence } from "../../importers/shared/importedService.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
@@ -66,7 +66,7 @@ export function reviewEndToEnd(
         kind,
         fallbacks,
         hard: !isSoft,
-        isAssumed: origin.startsWith("assumed"),
+        isAssumed: isAssumedEvidence({ origin }),
         ...at,
         evidence: origin,
       })),

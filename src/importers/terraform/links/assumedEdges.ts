@@ -1,6 +1,7 @@
 import { groupBy } from "../../../kernel/collections.js";
 import { isWorker } from "../../graph/serviceTraits.js";
 import { anyWord, toWords } from "../../graph/words.js";
+import { isAssumedEvidence } from "../../shared/importedService.js";
 import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import { callsOthers } from "../serviceTypes.js";
@@ -137,7 +138,7 @@ export function addAssumedEdges(
   const isCluster = only.service.kubernetesNodes !== undefined;
   // If the files name one of an application's databases, they would name the others too.
   const known = new Set(
-    edges.listFrom(only).flatMap(({ to, origin }) => (origin.startsWith("assumed") ? [] : to.kind)),
+    edges.listFrom(only).flatMap(({ to, origin }) => (isAssumedEvidence({ origin }) ? [] : to.kind)),
   );
   const origin = isCluster
     ? "assumed: only the cluster's workloads can use it"

@@ -16,7 +16,7 @@ import { findContainerHosts } from "./containerHosts.js";
 import { findDeadLetterQueues } from "./deadLetterQueues.js";
 import { type ComponentEdge, Dependencies } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
-import { addGrantedDatabases, addPermittedEdges } from "./grants.js";
+import { addGrantedDatabases, addInvokerEdges, addPermittedEdges } from "./grants.js";
 import { findScheduledOrSteps, findTriggered } from "./jobs.js";
 import { addMissingTargets } from "./missingTargets.js";
 import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
@@ -107,6 +107,7 @@ export function connectComponents(
   const hosts = groupBy(hosted, ({ edge }) => edge.to);
   addAdmittedEdges(rules, isServing, hosts, graph, edges);
   addPermittedEdges(own.filter(isServing), graph, edges);
+  addInvokerEdges(own.filter(isServing), graph, edges);
   addGrantedDatabases(own.filter(isServing), graph, edges);
 
   const exposures = new Map<CloudComponent, ImportEvidence>(

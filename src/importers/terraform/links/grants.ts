@@ -1,4 +1,5 @@
 import { groupBy } from "../../../kernel/collections.js";
+import { isWorker } from "../../graph/serviceTraits.js";
 import { findStoreKind } from "../../graph/storeKinds.js";
 import type { CalledAddress } from "../../shared/importedService.js";
 import { formatLocalName } from "../attributes.js";
@@ -8,6 +9,7 @@ import { callsOthers } from "../serviceTypes.js";
 import { type CloudProduct, findGrantedProduct } from "./cloudProducts.js";
 import type { Dependencies } from "./dependencies.js";
 import { API_TYPE, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
+import { ANY_UNKNOWN } from "./resourceLinks.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 import type { ResourceSetting } from "./settings.js";
 
@@ -48,6 +50,25 @@ export function addPermittedEdges(
       const isSoft = to.kind !== "database" && to.kind !== "cache";
       for (const { from, identity, at } of routes)
         edges.add(from, { to, at, origin: `${formatLocalName(identity)} gives access to it`, isSoft });
+    }
+}
+
+/** Links a Cloud Run service or function to those that only its own account is allowed to invoke. */
+export function addInvokerEdges(components: readonly CloudComponent[], graph: ServiceGraph, edges: Dependencies): void {
+  const listSettings = (component: CloudComponent, key: RegExp) =>
+    graph
+      .listMembers(component)
+      .flatMap((member) => graph.links.listSettings(member))
+      .filter((setting) => key.test(setting.key) && !setting.isVariable);
+  const services = components.filter(({ resources }) => /^google_cloud(?:_run|functions)/.test(resources[0]!.type));
+  const byAccount = groupBy(services, (one) => listSettings(one, /^service_account(?:_name|_email)?$/)[0]?.text);
+  for (const to of services)
+    for (const { text, at } of listSettings(to, /^members?$/)) {
+      const account = text.replace(/^serviceAccount:/, "").replace("|member⟧", "|email⟧");
+      const [from, other] = ANY_UNKNOWN.test(account) ? [] : (byAccount.get(account) ?? []);
+      // A worker or a function is usually invoked through a queue, with the account of the service that enqueues.
+      const isSoft = to.kind === "function" || isWorker(to.service);
+      if (from && !other) edges.add(from, { to, at, origin: "its account may invoke it", isSoft });
     }
 }
 

@@ -2,7 +2,7 @@ import { groupBy } from "../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../graph/addresses.js";
 import { findStoreKind } from "../../graph/storeKinds.js";
 import { anyWord, toWords } from "../../graph/words.js";
-import type { ImportEvidence } from "../../shared/importedService.js";
+import { type ImportEvidence, isAssumedEvidence } from "../../shared/importedService.js";
 import type { CloudComponent } from "../components.js";
 import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
 import { type CloudProduct, findProductByPrefix, findProductByType } from "./cloudProducts.js";
@@ -63,7 +63,7 @@ const BUCKET_HOST = /\.s3[.-].{0,80}amazonaws\.com$|storage\.googleapis\.com$|\.
 
 /** Lists the identity providers of a load balancer, CDN or gateway, and its backends that are not in the files. */
 function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: Dependencies): ImportEvidence[] {
-  const isGuessed = edges.listFrom(front).some(({ origin }) => origin.startsWith("assumed"));
+  const isGuessed = edges.listFrom(front).some(isAssumedEvidence);
   return graph.listMembers(front).flatMap((member) =>
     graph.links.listSettings(member).flatMap(({ key, path, text, at }) => {
       if (/^(?:issuer|provider_arns|user_pool_(?:arn|id))$/.test(key)) return { at, origin: "an identity provider" };

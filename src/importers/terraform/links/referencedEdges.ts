@@ -31,7 +31,7 @@ export function isLinkedStore({ store, origin }: CalledAddress, linked: readonly
 
 /** Variables for an address that a service only compares, or hands to browsers. */
 export const NOT_CALLED =
-  anyWord(`cors origins? allow(?:ed)? permitted trusted csrf cookie redirects? callback logout cdn cloudfront assets?
+  anyWord(`cors origins? allow(?:ed)? permitted trusted csrf cookie redirects? callback logout cdn cloudfront assets? links?-base short-?links?
   (?:front-?end|client|site|ui|web|app|public)-(?:base-)?(?:ur[il]s?|domain|host)`);
 
 /** Adds the edges that references show: first the routes of load balancers, then the addresses that applications use. */

@@ -66,7 +66,7 @@ const ID_ATTRIBUTE = /(?:^|_)(?:ids?|arns?|names?|roles?|profile|groups|instance
 const CONSTANT = /\bdata\.aws_(?:caller_identity|region)\./;
 
 /** An unknown value whose cause names no variable or parameter. Two such values are not the same. */
-const ANY_UNKNOWN = /^⟦\|it [^⟦⟧]*⟧$/;
+export const ANY_UNKNOWN = /^⟦\|it [^⟦⟧]*⟧$/;
 
 function findName({ type, values }: TerraformResource): string | undefined {
   // A record in a zone whose name is not in the files is found by its first label.

@@ -166,7 +166,9 @@ export const admitsOnlyAdmins = ({ service }: CloudComponent, rules: readonly In
 export function findPublicBuckets(graph: ServiceGraph): Map<CloudComponent, ImportEvidence> {
   const grants = graph.links.resources.filter(
     (resource) =>
-      /^(?:google_storage_bucket_iam_\w+|aws_s3_bucket(?:_acl)?)$/.test(resource.type) &&
+      /^(?:google_storage_bucket_iam_\w+|aws_s3_bucket(?:_acl)?|azurerm_storage_account(?:_static_website)?)$/.test(
+        resource.type,
+      ) &&
       graph.links
         .listSettings(resource)
         .some(({ key, text }) => text === "allUsers" || text === "public-read" || key === "index_document"),
