@@ -59,6 +59,8 @@ function toPoolFinding(finding: ConfigFinding): ConfigFinding {
   const conditions = before && { conditions: { pool: { domains: before } } };
   return {
     ...finding,
+    // The workload that gets the finding may have replicas of its own.
+    code: finding.code === "single-replica" ? "one-host" : finding.code,
     effect: isKnown ? { metric: "downtime", ...conditions, fixed: { pool: { hosts, domains } } } : undefined,
   };
 }

@@ -99,7 +99,7 @@ export const endToEndReviewSchema = z
       .array(z.object({ text: stringSchema, names: stringListSchema.describe("The names that end the text.") }))
       .describe("Signs that the system has more parts than were found, so that its downtime may be higher."),
     singlePoints: stringListSchema.describe(
-      "The needed services that one failure takes down. Incomplete if unmodeled or gaps is not empty, or a file was not read.",
+      "The needed services that one failure takes down. Incomplete if unmodeled or gaps is not empty, a file was not read, or a needed service has the finding unknown-count.",
     ),
     unmodeled: z
       .array(z.object({ name: stringSchema, understood: stringSchema, ...location }))

@@ -197,7 +197,8 @@ describe("containers", () => {
   ])("advises against %s for storage that an app uses", (type, better) => {
     const { findings } = read(`azurerm_storage_account.files { account_replication_type = "${type}" }
       azurerm_linux_web_app.shop { app_settings = { KEY = azurerm_storage_account.files.primary_access_key;} }`);
-    expect(findings.map(({ change }) => change)).toEqual([`Set \`account_replication_type = "${better}"\`.`]);
+    expect(findings.map(({ code }) => code)).toEqual(["unknown-count", "zonal-storage"]);
+    expect(findings.slice(1).map(({ change }) => change)).toEqual([`Set \`account_replication_type = "${better}"\`.`]);
   });
 
   it("does not count a machine that ends itself, and models a serverless cache", () => {

@@ -288,7 +288,7 @@ it.each([
     1,
     ["single-replica"],
   ],
-  ['template_name = "saved"', 2, []],
+  ['template_name = "saved"', 2, ["unknown-count"]],
 ])("counts the instances of an Elastic Beanstalk environment with `%s`", (settings, nodes, expected) => {
   const { services, codes, edges, exposed } = read(`${DATABASE}
     aws_elastic_beanstalk_environment.shop { setting { name = "DB_HOST"; value = aws_db_instance.db.address;}; ${settings} }`);

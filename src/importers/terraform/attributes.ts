@@ -53,7 +53,8 @@ export function readCount(guess: number, ...nodes: YamlConfigNode[]): ImportedVa
 
 /** Reads the first of these sizes of a group that is set, or assumes 2. */
 export const readNodeCount = (...sizes: YamlConfigNode[]): ImportedValueWithOrigin<number> =>
-  readCount(2, ...sizes) ?? createAssumedValue(2, "2 nodes in a group whose size is not in the file");
+  readCount(2, ...sizes) ??
+  createAssumedValue(2, "the node count is 2, because the size of the group is not in the files");
 
 /** Returns the provider's default for an attribute that is absent. */
 export const createProviderDefault = <T>({ key, at }: YamlConfigNode, value: T): ImportedValueWithOrigin<T> => ({

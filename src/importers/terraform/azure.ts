@@ -227,7 +227,11 @@ export function readWebApp(resource: TerraformResource, inventory: TerraformInve
     fix: `Set ${formatScaleFix(minimums, countKey)} and ${onPlan}`,
   } as const;
   if (!plan)
-    return { ...base, nodes: createAssumedValue(2, "2 instances, because its plan is not in the files"), zones: [] };
+    return {
+      ...base,
+      nodes: createAssumedValue(2, "the instance count is 2, because its plan is not in the files"),
+      zones: [],
+    };
   const apps = PLAN_KEYS.flatMap((key) =>
     findReferringResources(inventory, plan, /_(web_app|app_service)$|^module$/, key),
   );

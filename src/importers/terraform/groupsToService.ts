@@ -108,14 +108,16 @@ function reportUnknownCount(
   { value, origin, isAssumed }: ImportedValueWithOrigin<number>,
   at: ConfigFinding["at"],
 ): ConfigFinding | undefined {
-  const [, cause] = (isAssumed && /^\S+ is [^,]*, because (?:its \w+ is unknown: )?(.*)/.exec(origin)) || [];
+  const [, cause] =
+    (isAssumed && /^(?:\S+|the \w+ count) is [^,]*, because (?:its \w+ is unknown: )?(.*)/.exec(origin)) || [];
   if (!cause) return undefined;
   return {
     code: "unknown-count",
     severity: "note",
     at,
     text: `hasim cannot tell whether ${name} is redundant, because ${cause}. The figures assume ${formatCountWithNoun(value, "instance")}.`,
-    change: "Commit the value that production uses, as a default or in a file of variables, or check a Terraform plan.",
+    change:
+      "Commit the value that production uses, check a Terraform plan, or set `nodes` for this service in hasim.yaml.",
   };
 }
 

@@ -92,11 +92,14 @@ const listUnreadFiles = ({ repository }: ConfigReview): readonly { file: string;
 function describeSinglePoints(review: ConfigReview, isDetailed: boolean): string {
   const { endToEnd, services } = review;
   const { singlePoints, unmodeled, sharedCauses, clustersWithoutWorkloads, gaps } = endToEnd!;
+  const needed = new Set(endToEnd!.services.flatMap(({ name, isNeeded }) => (isNeeded ? name : [])));
+  const uncounted = review.findings.find(({ code, service }) => code === "unknown-count" && needed.has(service));
   const [gap] = flattenAndDropFalsy<string>(
     unmodeled.length > 0 && "a needed service is not modeled",
     clustersWithoutWorkloads.length > 0 && "no Kubernetes workload was read",
     listUnreadFiles(review).length > 0 && "some files were not read",
     gaps.length > 0 && "the diagram may be incomplete",
+    uncounted && `the files do not show how many instances ${uncounted.service} has`,
   );
   const isComplete = gap === undefined;
   if (singlePoints.length > 0)

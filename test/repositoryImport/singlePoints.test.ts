@@ -1,0 +1,42 @@
+import { describe, expect, it } from "vitest";
+import { toHcl } from "../importers/terraformSystemHelpers.js";
+import { checkAsJson, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+
+describe("a web app whose plan is not in the files", () => {
+  const files = {
+    "main.tf": toHcl(`azurerm_cosmosdb_account.data { }
+azurerm_linux_web_app.shop { app_settings = { COSMOS_URL = azurerm_cosmosdb_account.data.endpoint }; }`),
+  };
+  const check = async (more = {}) =>
+    (await runIn(writeRepository({ ...files, ...more }), "check .")).stdout.replace(/\s+/g, " ");
+
+  it("may be a single point of failure", async () => {
+    expect(await check()).toContain(
+      "Single points of failure unknown, because the files do not show how many instances",
+    );
+  });
+
+  it("is none if hasim.yaml gives it two instances", async () => {
+    const output = await check({ "hasim.yaml": "services:\n  azurerm_linux_web_app.shop: {nodes: 2}" });
+    expect(output).toContain("Single points of failure none found");
+    expect(output).not.toContain("unknown-count");
+  });
+});
+
+it("reports a cluster of one node as one host, and not as a workload without replicas", async () => {
+  const { review } = await checkAsJson(
+    writeRepository({
+      "web.yaml": workload("web", 2),
+      "main.tf": toHcl("aws_eks_node_group.main { scaling_config { desired_size = 1; min_size = 1; max_size = 1; }; }"),
+    }),
+  );
+  expect(review.findings.filter(({ file }) => file === "main.tf").map(({ code }) => code)).toEqual(["one-host"]);
+});
+
+it("names the files that it read if none of them runs anything", async () => {
+  const folder = writeRepository({ "map.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}" });
+  expect(await runIn(folder, "check .")).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining("map.yaml: defines nothing that runs"),
+  });
+});
