@@ -144,6 +144,31 @@ describe.skipIf(!isInstalled("helm"))("a chart", () => {
     expect(output.includes("another installation of the same services")).toBe(isAlternative);
   });
 
+  it("renders without a required value whose message has braces", async () => {
+    const replicas = `  replicas: 1\n  # {{ required "see jsonpath='{.data.user}'" .Values.user }}`;
+    expect(await check(writeChart(replicas, { "shop/values.yaml": "count: 1" }))).toContain("single-replica");
+  });
+
+  it("cites a variable at its own line after a loop over others", async () => {
+    const variables = `{{- range .Values.extra }}
+            - name: {{ . }}
+              value: "1"
+{{- end }}
+            - name: DB_HOST
+              value: db.example.org
+            - name: LAST
+              value: "1"`;
+    const template = workload("web", 1, { A: "b" }).replace(/env:.*?(?=\n---)/s, `env:\n${variables}`);
+    const line = template.split("\n").findIndex((text) => text.includes("db.example.org")) + 1;
+    const extra = Array.from({ length: 3 }, (_, i) => `X${i}`).join(", ");
+    const output = await check({
+      ...chart,
+      "shop/values.yaml": `extra: [${extra}]`,
+      "shop/templates/web.yaml": template,
+    });
+    expect(output).toContain(`web.yaml:${line} (DB_HOST)`);
+  });
+
   it("gives the same names in every run", async () => {
     const name = 'web-{{ now | date "2006" }}-{{ randAlphaNum 3 | lower }}-{{ uuidv4 | trunc 2 }}-{{ "now" }}';
     const template = workload("web", 1).replace("metadata: {name: web}", `metadata:\n  name: ${name}`);

@@ -1,7 +1,8 @@
 import type { HelmRenderRequest } from "./renderer.js";
 
 export const TEMPLATE_FILE = /(?:^|\/)templates\/.*\.(?:ya?ml|tpl)$/;
-export const ACTION = /\{\{[^{}]{1,2000}\}\}/g;
+/** An action of a template. Only its strings can hold braces. */
+export const ACTION = /\{\{(?:"(?:[^"\\\n]|\\.){0,1000}"|`[^`]{0,1000}`|[^{}"`]){1,2000}\}\}/g;
 /** What stands for a value that is not set. The importers take it for a placeholder. */
 const UNSET = '"$UNSET"';
 

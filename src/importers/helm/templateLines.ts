@@ -65,9 +65,11 @@ export class TemplateLines {
       const identicalItem = blocks
         .slice(next, next + MAX_SKIPPED_ITEMS)
         .find((block) => this.lines[block.line - 1] === text && (key.includes("-") || key.endsWith(" replicas:")));
+      const mayProduce = ({ line }: Block): boolean =>
+        !key.endsWith("- name:") || this.lines[line - 1]!.includes("{{") || this.lines[line - 1] === text;
       // In a loop, the line that was matched before produces the next item too.
       const match = [identicalItem, blocks[next], blocks[next - 1]].find(
-        (block) => block && block.line <= parent.end && block.line >= parent.line,
+        (block) => block && block.line <= parent.end && block.line >= parent.line && mayProduce(block),
       );
       if (match) parent.matchedUpTo = match.line;
       const { line, end } = match ?? { line: parent.line, end: 0 };
