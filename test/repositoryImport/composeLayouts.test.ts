@@ -164,7 +164,7 @@ it("reads the other projects beside one that only overrides services", () => {
     "mail/compose.yaml": "services:\n  relay: {restart: always}",
   });
   expect(entries).toEqual(["web"]);
-  expect(system.omissions).toMatchObject([{ at: { file: "mail/compose.yaml" } }, {}]);
+  expect(system.repository.unreadable).toMatchObject([{ file: "mail/compose.yaml" }]);
 });
 
 it("takes a stack file beside one for staging for production", () => {
@@ -197,4 +197,12 @@ it("needs the store whose address is a secret", () => {
 it("does not take a workflow's services for a Compose file", () => {
   const { entries } = importTexts({ ".github/workflows/ci.yml": "services:\n  db:\n    image: postgres" });
   expect(entries).toEqual([]);
+});
+
+it("does not merge a production file that runs the application and its database under other names", () => {
+  const { system } = importTexts({
+    "compose.yaml": "services:\n  db: {image: postgres}\n  dev: {build: .}",
+    "compose.production.yaml": "services:\n  postgres: {image: postgres}\n  app: {build: .}",
+  });
+  expect(system.services.map(({ name }) => name)).toEqual(["Docker host", "postgres", "app"]);
 });

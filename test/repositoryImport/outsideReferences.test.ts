@@ -351,3 +351,14 @@ it("does not take a variable that begins with `assumed` for an assumption", () =
   expect(isAssumedEvidence({ origin: "assumed_role_url" })).toBe(false);
   expect(isAssumedEvidence({ origin: "assumed: it is the only database" })).toBe(true);
 });
+
+it.each([
+  ["first", ["web -> api"]],
+  ["second", []],
+])("matches a host name with the random suffix %s: %j", (suffix, edges) => {
+  const system = importTexts(`random_string.first { length = 4 }
+random_string.second { length = 4 }
+azurerm_linux_web_app.api { name = "api-\${random_string.first.result}" }
+azurerm_linux_web_app.web { app_settings = { API_URL = "https://api-\${random_string.${suffix}.result}.azurewebsites.net" } }`);
+  expect(system.edges).toEqual(edges);
+});

@@ -40,3 +40,10 @@ it("names the files that it read if none of them runs anything", async () => {
     stderr: expect.stringContaining("map.yaml: defines nothing that runs"),
   });
 });
+
+it("does not take a bucket for the database of a function", async () => {
+  const source = `aws_s3_bucket.files { }
+aws_lambda_function.api { environment { variables = { BUCKET = aws_s3_bucket.files.id }; }; }`;
+  const { review } = await checkAsJson(writeRepository({ "main.tf": toHcl(source) }));
+  expect(review.endToEnd.lacksDatabase).toBe(true);
+});

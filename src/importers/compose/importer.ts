@@ -53,10 +53,11 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   const rendered = sources.filter((source): source is RenderedComposeFile => "application" in source);
   for (const { file, application } of rendered)
     if (application.services[0] && !definesContainers(application))
-      notes.omit(
-        { file, line: 1 },
-        "This file, which changes services without an image. hasim did not find the file that it overrides.",
-      );
+      notes.problems.push({
+        file,
+        path: "",
+        message: "changes services without giving their images, and hasim did not find the file that it overrides",
+      });
   const projects = flattenAndDropFalsy<
     Pick<RenderedComposeFile, "file" | "application"> & Partial<RenderedComposeFile>
   >(

@@ -139,13 +139,20 @@ function areParts(paths: readonly string[], listServices: ServiceLister): boolea
 /**
  * Whether a variant is complete: it can start all its services, needs no others, and is more than an addition. A merge
  * keeps the base's volumes, so a variant is also taken alone if it redefines several services that mount the source code.
+ * So is one that runs an application and the base's kind of store under other names.
  */
 function standsAlone(services: readonly YamlConfigNode[], base: readonly YamlConfigNode[]): boolean {
   const names = new Set(services.filter(canStart).map(({ key }) => key));
   const isComplete = (service: YamlConfigNode) =>
     [service, ...service.get("depends_on").entries].every(({ key }) => names.has(key));
   const isLarge = countShared(services, base) > 0 && 2 * names.size > base.length;
-  return services.every(isComplete) && (isLarge || countShared(services, base.filter(mountsSource)) > 1);
+  const listProducts = (all: readonly YamlConfigNode[]) =>
+    all.flatMap((service) => classifyContainerImage(service.get("image").text).product ?? []);
+  const isRenamed =
+    countShared(services, base) === 0 &&
+    runsApplication(services) &&
+    listProducts(services).some((product) => listProducts(base).includes(product));
+  return services.every(isComplete) && (isLarge || isRenamed || countShared(services, base.filter(mountsSource)) > 1);
 }
 
 const mountsSource = (service: YamlConfigNode): boolean =>

@@ -106,12 +106,13 @@ export function reviewEndToEnd(
   };
 }
 
-/** Whether containers or functions use no store but search indexes and volumes, or only caches and brokers while some of their settings are unknown. */
+/** Whether containers or functions use no store but search indexes, buckets and volumes, or only caches and brokers while some of their settings are unknown. */
 function lacksDatabase({ services, unmodeled }: ImportedSystem, needed: ReadonlySet<string>): boolean {
   const used = [...services, ...unmodeled].filter(({ name }) => needed.has(name));
   const drawn = new Set([...needed, ...used.flatMap(listCalledServices)]);
   const families = [...services, ...unmodeled]
     .filter(({ name }) => drawn.has(name))
+    .filter((one) => getStoreKind({ format: "Kubernetes", ...one })?.name !== "object storage")
     .flatMap(
       (one) =>
         (getStoreKind({ format: "Kubernetes", ...one }) ?? (one.network ? undefined : findStoreKind(one.name)))

@@ -62,8 +62,8 @@ const LOOKED_UP_STORE =
 /** The keys of attributes whose value may be an id that is a mere word, such as the name of a role. */
 const ID_ATTRIBUTE = /(?:^|_)(?:ids?|arns?|names?|roles?|profile|groups|instances?|identifier|elb|balancers|bucket)$/;
 
-/** References that are the same throughout a deployment, so that a name with one is still a name. */
-const CONSTANT = /\bdata\.aws_(?:caller_identity|region)\./;
+/** References that are the same wherever they are used, so that a name with one is still a name. */
+const CONSTANT = /\bdata\.aws_(?:caller_identity|region)\.|\brandom_\w+\./;
 
 /** An unknown value whose cause names no variable or parameter. Two such values are not the same. */
 export const ANY_UNKNOWN = /^⟦\|it [^⟦⟧]*⟧$/;
@@ -266,7 +266,7 @@ export class ResourceLinks {
     // The last part of an ARN is a name, after a word such as table/ or parameter.
     const inArn = (word: string) => word.slice(word.lastIndexOf(":") + 1).replace(/^table\/|^parameter(?=\/)/, "");
     // A service in a namespace, or a bucket, is the first label of its host name.
-    const labels = words.flatMap((word) => /^[\w-]+(?=\.)/.exec(word)?.[0] ?? []);
+    const labels = words.flatMap((word) => /^(?:[\w-]|⟦[^⟦⟧]+⟧)+(?=\.)/.exec(word)?.[0] ?? []);
     // An ARN ends in a name, and so does the connection name of Cloud SQL, PROJECT:REGION:NAME.
     const names = new Set([
       text,
