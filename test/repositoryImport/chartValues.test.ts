@@ -37,6 +37,16 @@ describe.skipIf(!isInstalled("helm"))("the values of a chart", () => {
     expect(output.includes("single-replica")).toBe(isSingle);
   });
 
+  it("come from a HelmRelease whose OCI repository is named after the chart", async () => {
+    const release = writeRelease("", "{count: 3}").replace(
+      /chart: .*/,
+      "chartRef: {kind: OCIRepository, name: shop-chart}",
+    );
+    expect(await check(writeChart(COUNT, { "shop/values.yaml": "count: 1", "flux/shop.yaml": release }))).toContain(
+      "with 3 pods",
+    );
+  });
+
   it("come from a file beside the only chart, even if that has mostly other keys", async () => {
     const files = writeChart(COUNT, { "shop/values.yaml": "count: 3", "values-prod.yaml": "a: 1\nb: 2\ncount: 1" });
     expect(await check(files)).toContain("single-replica values-prod.yaml:3");
@@ -170,8 +180,9 @@ describe.skipIf(!isInstalled("helm"))("a chart", () => {
   });
 
   it("gives the same names in every run", async () => {
-    const name = 'web-{{ now | date "2006" }}-{{ randAlphaNum 3 | lower }}-{{ uuidv4 | trunc 2 }}-{{ "now" }}';
+    const name =
+      'web-{{ printf "%s" now | date "2006" }}{{ now | date "01" }}-{{ randAlphaNum 3 | lower }}-{{ uuidv4 | trunc 2 }}-{{ "now" }}';
     const template = workload("web", 1).replace("metadata: {name: web}", `metadata:\n  name: ${name}`);
-    expect(await check({ ...chart, "shop/templates/web.yaml": template })).toContain("web-2000-aaa-00-now");
+    expect(await check({ ...chart, "shop/templates/web.yaml": template })).toContain("web-200001-aaa-00-now");
   });
 });

@@ -206,3 +206,33 @@ it("does not merge a production file that runs the application and its database 
   });
   expect(system.services.map(({ name }) => name)).toEqual(["Docker host", "postgres", "app"]);
 });
+
+it("keeps services of the same name in two stack files apart", () => {
+  const write = (image: string) => `services:\n  web: {image: ${image}, deploy: {replicas: 1}}`;
+  const { entries, codes } = importTexts({
+    "docker-stack-site.yml": write("acme/site"),
+    "docker-stack-agent.yml": write("acme/agent"),
+  });
+  expect(entries).toEqual(["agent-web", "site-web"]);
+  expect(codes).toEqual(["single-replica", "single-replica"]);
+});
+
+it("gives a database no dependencies from the application's env file", () => {
+  const { edges } = importTexts({
+    ".env": "REDIS_URL=redis://redis:6379",
+    "compose.yaml": `services:
+  api: {image: acme/api, depends_on: [db, redis]}
+  db: {image: postgres, env_file: .env}
+  redis: {image: redis}`,
+  });
+  expect(edges).toEqual(["api -> db", "api -> redis"]);
+});
+
+it("does not merge a complete stack file for a depends_on that the swarm ignores", () => {
+  const { needed } = importTexts({
+    "compose.yaml": "services:\n  app: {image: acme/app}\n  old: {image: mongo}",
+    "docker-stack.yml": "services:\n  app: {image: acme/app, depends_on: [old]}\n  new: {image: mongo}",
+  });
+  expect(needed).toContain("new");
+  expect(needed).not.toContain("old");
+});

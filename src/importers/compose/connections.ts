@@ -163,9 +163,12 @@ export function connectComposeGroups(
 
   const listCalls = (group: ComposeReplicaGroup): CalledAddress[] =>
     group.members
-      .flatMap(({ environment, get }) => [
+      .flatMap(({ environment, get, software }) => [
         ...[...environment.values()].flatMap((entry) => {
           if (isFeatureDisabled(entry.key, environment)) return [];
+          // A database takes only its credentials from the application's env file.
+          if (/postgres|mysql|mongodb|redis/.test(software.product ?? "") && !get("environment", entry.key).exists)
+            return [];
           const isShared = lines.get(`${entry.at.file}:${entry.at.line} ${entry.key}`)!.length > group.members.length;
           // A variable without a value only offers the option of a bucket.
           return findAddressesInEnvironment(entry, environment)

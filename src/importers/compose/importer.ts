@@ -2,6 +2,7 @@ import type { ImportedTextFile, SourceLocation } from "../../input/configFiles/c
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
+import { toWords } from "../graph/words.js";
 import { getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createAssumedValue, type ImportedService } from "../shared/importedService.js";
@@ -74,9 +75,14 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
     projects.flatMap(({ groups }) => groups),
     ({ name }) => name,
   );
+  const byName = groupBy(projects, ({ file }) => nameProject(file));
+  const getProjectName = (file: string): string =>
+    byName.get(nameProject(file))!.length > 1
+      ? toWords(file.replace(/(?:docker-)?(?:compose|stack)\b|\.ya?ml$/g, ""))
+      : nameProject(file);
   const services = projects.flatMap(({ file, deployment, groups }) =>
     buildServices(deployment, groups, ({ name }) =>
-      namesakes.get(name)!.length > 1 ? `${nameProject(file)}-${name}` : name,
+      namesakes.get(name)!.length > 1 ? `${getProjectName(file)}-${name}` : name,
     ),
   );
   const listContainers = (isSwarm: boolean) =>

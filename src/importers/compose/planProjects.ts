@@ -115,7 +115,9 @@ function planFolder(paths: readonly string[], applications: Applications, listSe
     variant: files[0],
     environment,
     isAddOn: isAddOn(files[0]!),
-    merged: standsAlone(files.flatMap(listServices), own) ? files : [base, ...files],
+    merged: standsAlone(files.flatMap(listServices), own, /stack|swarm/.test(getFileName(files[0]!)))
+      ? files
+      : [base, ...files],
   });
   const parts = areParts(production, listServices) ? production : [];
   const nameEnvironment = (variant: string) =>
@@ -140,11 +142,12 @@ function areParts(paths: readonly string[], listServices: ServiceLister): boolea
  * Whether a variant is complete: it can start all its services, needs no others, and is more than an addition. A merge
  * keeps the base's volumes, so a variant is also taken alone if it redefines several services that mount the source code.
  * So is one that runs an application and the base's kind of store under other names.
+ * @param isStack whether it is for a swarm, which ignores `depends_on`.
  */
-function standsAlone(services: readonly YamlConfigNode[], base: readonly YamlConfigNode[]): boolean {
+function standsAlone(services: readonly YamlConfigNode[], base: readonly YamlConfigNode[], isStack: boolean): boolean {
   const names = new Set(services.filter(canStart).map(({ key }) => key));
   const isComplete = (service: YamlConfigNode) =>
-    [service, ...service.get("depends_on").entries].every(({ key }) => names.has(key));
+    [service, ...(isStack ? [] : service.get("depends_on").entries)].every(({ key }) => names.has(key));
   const isLarge = countShared(services, base) > 0 && 2 * names.size > base.length;
   const listProducts = (all: readonly YamlConfigNode[]) =>
     all.flatMap((service) => classifyContainerImage(service.get("image").text).product ?? []);

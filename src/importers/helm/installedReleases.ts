@@ -58,15 +58,18 @@ function findChart({ text, at: { file } }: YamlConfigNode, charts: ReadonlyMap<s
 }
 
 /**
- * Finds the source of a chart that is installed from a Helm repository. A local chart may have the same name by chance, or
+ * Finds the source of a chart that is installed from a Helm or OCI repository. A local chart may have the same name by chance, or
  * only wrap the published one, so the repository must be named after it too.
  */
-function findPublishedChart(source: YamlConfigNode, charts: ReadonlyMap<string, Chart>) {
-  const name = source.get("chart").text ?? "";
-  const [chart, other] = [...charts.values()].filter((one) => one.name === name);
-  if (!chart || other || !source.get("sourceRef", "name").text?.includes(name)) return undefined;
-  if (chart.dependencies.some((dependency) => dependency.get("name").text === name)) return undefined;
-  return { top: listFoldersAbove(source.at.file).findLast((folder) => isInFolder(chart.file, folder))!, chart };
+function findPublishedChart(
+  { text = "", at }: YamlConfigNode,
+  repository: YamlConfigNode,
+  charts: ReadonlyMap<string, Chart>,
+) {
+  const [chart, other] = [...charts.values()].filter(({ name }) => text === name || text === `${name}-chart`);
+  if (!chart || other || !repository.text?.includes(chart.name)) return undefined;
+  if (chart.dependencies.some((dependency) => dependency.get("name").text === chart.name)) return undefined;
+  return { top: listFoldersAbove(at.file).findLast((folder) => isInFolder(chart.file, folder))!, chart };
 }
 
 const listFolders = (file: string, top: string): string[] =>
@@ -82,8 +85,10 @@ function readHelmReleases(
 ): InstalledRelease[] {
   const locate = (tree: YamlConfigNode) => {
     const source = tree.get("spec", "chart", "spec");
+    const artifact = tree.get("spec", "chartRef", "name");
+    if (artifact.exists) return findPublishedChart(artifact, artifact, charts);
     return source.get("sourceRef", "kind").text === "HelmRepository"
-      ? findPublishedChart(source, charts)
+      ? findPublishedChart(source.get("chart"), source.get("sourceRef", "name"), charts)
       : findChart(source.get("chart"), charts);
   };
   const top = versions.map(locate).find(Boolean)?.top;
