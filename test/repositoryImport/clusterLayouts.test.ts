@@ -680,3 +680,17 @@ metadata: {name: site, annotations: {run.googleapis.com/maxScale: "1"}}
 spec: {template: {spec: {containers: [{image: acme/site}]}}}`;
   expect(importTexts({ "run.yaml": text }).codes).toEqual(["single-replica"]);
 });
+
+it.each([
+  ["/var/lib/mysql", "mysql"],
+  ["/data", undefined],
+])("a custom image with MySQL's port and a volume at %s runs %s", (path, engine) => {
+  const container = `ports: [{containerPort: 3306}], volumeMounts: [{name: a, mountPath: ${path}}]`;
+  const { find } = importManifests(
+    writeWeb(),
+    writeApp("records", { container, pod: "volumes: [{name: a, emptyDir: {}}]" }),
+  );
+  expect(find("records").findings?.some(({ change }) => change.includes("data replication"))).toBe(
+    engine !== undefined,
+  );
+});

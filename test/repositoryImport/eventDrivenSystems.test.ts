@@ -58,3 +58,31 @@ ${writeEcsService("web").replace("desired_count", `${write("web")}; desired_coun
 aws_ecs_service.${name} { desired_count = 2; launch_type = "FARGATE"; ${write("other")}; }`);
   expect(needed.includes(name)).toBe(isNeeded);
 });
+
+it.each([
+  ["", ["site"]],
+  ["min_replicas = 1;", ["indexer", "site"]],
+  ['http_scale_rule { name = "http"; };', ["indexer", "site"]],
+])("a container app that a queue scales, with `%s`, gives the entry points %j", (settings, entries) => {
+  const system = importTexts(`azurerm_linux_web_app.site { }
+azurerm_container_app.indexer { ingress { external_enabled = true; }; template { ${settings} custom_scale_rule { custom_rule_type = "azure-queue"; }; }; }`);
+  expect(system.entries).toEqual(entries);
+});
+
+it("invents no table for a function that shares its role with the user of a known one", () => {
+  const { unknown } = importTexts(`aws_dynamodb_table.orders { }
+aws_iam_role.shared { }
+aws_iam_role_policy.tables { role = aws_iam_role.shared.id; policy = jsonencode({Statement = [{Action = ["dynamodb:Query"], Resource = aws_dynamodb_table.orders.arn}]}); }
+aws_lambda_function.orders { role = aws_iam_role.shared.arn; environment { variables = { TABLE = aws_dynamodb_table.orders.name }; }; }
+aws_lambda_function.texts { role = aws_iam_role.shared.arn; }`);
+  expect(unknown).toEqual([]);
+});
+
+it("skips the packaged copy of a template that has grown since", () => {
+  const write = (...names: string[]) => `Resources:\n${names.map((name) => writeFunction(name)).join("")}`;
+  expect(importTexts({ "template.yaml": write("A", "B", "C"), "output.yaml": write("A") }).entries).toEqual([
+    "A",
+    "B",
+    "C",
+  ]);
+});

@@ -362,3 +362,30 @@ azurerm_linux_web_app.api { name = "api-\${random_string.first.result}" }
 azurerm_linux_web_app.web { app_settings = { API_URL = "https://api-\${random_string.${suffix}.result}.azurewebsites.net" } }`);
   expect(system.edges).toEqual(edges);
 });
+
+it("does not advise a second task for one that holds a database", () => {
+  const source = writeEcsService("web")
+    .replace("desired_count = 2", "desired_count = 1")
+    .replace("[{image", '[{image = "postgres"}, {image');
+  expect(importTexts(source).find("web").findings?.at(-1)?.change).toContain("would not share the data of postgres");
+});
+
+it("takes the MongoDB of a service for the Cosmos DB that it refers to", () => {
+  const { edges } = importTexts(`azurerm_cosmosdb_account.data { kind = "MongoDB" }
+azurerm_container_app.api { secret { value = azurerm_cosmosdb_account.data.primary_mongodb_connection_string; }; template { container { env { name = "MONGODB_URI"; secret_name = "uri"; }; }; }; }`);
+  expect(edges).toEqual(["api -> data"]);
+});
+
+it("keeps a CDN as an entry point if a service knows its address", () => {
+  const { entries } = importTexts(`aws_s3_bucket.site { }
+aws_cloudfront_distribution.cdn { origin { domain_name = aws_s3_bucket.site.bucket_regional_domain_name; }; }
+${writeEcsService("web", { THUMBNAIL_URL_PREFIX: "aws_cloudfront_distribution.cdn.domain_name" })}`);
+  expect(entries).toEqual(["cdn", "web_lb"]);
+});
+
+it("needs the database add-on of a Heroku app, and no other add-on", () => {
+  const { edges } = importTexts(`heroku_app.api { }
+heroku_addon.data { app = heroku_app.api.name; plan = "heroku-postgresql:basic"; }
+heroku_addon.metrics { app = heroku_app.api.name; plan = "newrelic:wayne"; }`);
+  expect(edges).toEqual(["api -> data"]);
+});

@@ -72,7 +72,8 @@ export function dropAlternativeStacks(trees: readonly (readonly Stack[])[], note
       const [twin] =
         [...groupBy(shared, (other) => other)].find(
           ([other, { length }]) =>
-            2 * length > Math.max(tree.resources.size, other.resources.size) && mayBeAlternatives(tree, other),
+            2 * length > (tree.isCopy ? tree.resources.size : Math.max(tree.resources.size, other.resources.size)) &&
+            mayBeAlternatives(tree, other),
         ) ?? [];
       if (twin) {
         dropped.add(tree);

@@ -34,7 +34,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
     anyWord(`pgadmin4? phpmyadmin adminer pgweb cloudbeaver mongo-express redis-?commander redis-?insight kafdrop akhq
       kafka-(?:ui|manager) cruise-control kowl redpanda(?:data)?-console control-center opensearch-dashboards cerebro flower$ portainer
       kubernetes-dashboard dashboard-metrics-scraper headlamp swagger-ui (?:docker|swarm)-visualizer dockersamples-visualizer
-      temporal(?:io)?-(?:ui|admin-tools) netshoot dnsutils spring-boot-admin kube-ops-view kubeview structurizr redoc
+      temporal(?:io)?-(?:ui|admin-tools) netshoot dnsutils toolset$ spring-boot-admin kube-ops-view kubeview structurizr redoc
       elasticvue prisma-studio pghero dbgate bull-?board schema-registry-ui`),
   ],
   // Spring Cloud's clients keep what they have fetched, and need these only to start.

@@ -1,5 +1,6 @@
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
-import { findStoreKind } from "../graph/storeKinds.js";
+import { findStoreKind, type StoreKind } from "../graph/storeKinds.js";
 import { getAttribute, isAttributeTrue, listKnownNames } from "./attributes.js";
 import { UNMODELED_WORKLOAD } from "./kubernetes/workload.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
@@ -143,11 +144,14 @@ function classifyModule(resource: TerraformResource, inventory: TerraformInvento
   });
 }
 
+const toServiceKind = (store: StoreKind | undefined): ServiceKind =>
+  store?.family === "cache" ? "cache" : store?.family === "message broker" ? "queue" : "database";
+
 function classifyWorkload({ values }: TerraformResource): ServiceType {
   const [label, store] = [values.get("labels", "label").text!, values.get("labels", "store").text];
-  const family = findStoreKind(store)?.family;
-  const kind = family === "cache" ? family : family === "message broker" ? "queue" : "database";
-  return store ? unmodeled(kind, `${store}, ${label}`, store) : unmodeled("application", label);
+  return store
+    ? unmodeled(toServiceKind(findStoreKind(store)), `${store}, ${label}`, store)
+    : unmodeled("application", label);
 }
 
 /** Returns what kind of service a resource is, unless it is none or is read as a group of machines. */
@@ -158,6 +162,10 @@ export function findServiceType(resource: TerraformResource, inventory: Terrafor
   // App Engine's versions are usually deployed by another tool, so its endpoint group stands for them.
   if (type.endsWith("_endpoint_group") && values.get("app_engine").items[0])
     return unmodeled("application", "App Engine");
+  if (type === "heroku_addon") {
+    const kind = findStoreKind(values.get("plan").text);
+    return kind && unmodeled(toServiceKind(kind), "a Heroku add-on", kind.name.toLowerCase());
+  }
   const row = BY_TYPE.get(type);
   if (isData) {
     const [, kind] = EXTERNAL_STORES.find(([pattern]) => pattern.test(type)) ?? [];
@@ -193,12 +201,25 @@ export function guessStoreType({ type, isData }: TerraformResource): ServiceType
 export const callsOthers = (kind: ServiceKind): boolean =>
   kind === "front" || kind === "application" || kind === "function";
 
+/** Whether a container app scales from zero on a queue. Requests do not start it then. */
+export function wakesOnlyForEvents(values: YamlConfigNode): boolean {
+  const read = (key: string) => getAttribute(values, "template", key);
+  const types = read("custom_scale_rule").items.map((rule) => rule.get("custom_rule_type").text ?? "");
+  return (
+    (read("min_replicas").text ?? "0") === "0" &&
+    !["http_scale_rule", "tcp_scale_rule"].some((key) => read(key).items[0]) &&
+    (read("azure_queue_scale_rule").items.length > 0 ||
+      types.some((type) => /queue|servicebus|eventhub|kafka/.test(type)))
+  );
+}
+
 /** Whether a resource's own settings make it reachable from the internet. */
 export function isPublicResource({ type, values }: TerraformResource, kind: ServiceKind): boolean {
   const read = (...path: string[]) => getAttribute(values, ...path);
   if (/^azurerm_(lb|application_gateway)$/.test(type))
     return read("frontend_ip_configuration").items.some((block) => !block.get("subnet_id").text);
-  if (type === "azurerm_container_app") return isAttributeTrue(read("ingress", "external_enabled"));
+  if (type === "azurerm_container_app")
+    return isAttributeTrue(read("ingress", "external_enabled")) && !wakesOnlyForEvents(values);
   if (type === "azurerm_container_group") return read("ip_address_type").text?.toLowerCase() === "public";
   // A function app's triggers are in its code, but one with CORS settings answers browsers.
   if (/^azurerm_(\w+_web_app|app_service)$/.test(type) || (kind === "function" && read("site_config", "cors").items[0]))

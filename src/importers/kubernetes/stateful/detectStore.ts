@@ -27,7 +27,7 @@ export interface StoreMember {
 
 /**
  * How to recognize a product in an image of another name: its port, and a sign in the image name, the command or the
- * names of the ports and variables.
+ * names of the ports, variables and mounted folders.
  */
 const SIGNS: readonly (readonly [DataProduct, port: string, sign: RegExp])[] = [
   ["postgres", "5432", /\b(POSTGRES(QL)?_(PASSWORD|DB|DATABASE)|PGDATA|PATRONI_\w+)\b|postgres/],
@@ -109,7 +109,8 @@ function detectProduct(container: YamlConfigNode, kind: string, getConfig: () =>
   const listening = SIGNS.filter(([, port]) => (kind === "StatefulSet" ? listensOn(container, port) : port === first));
   if (listening.length === 0) return undefined;
   const portNames = container.get("ports").items.map((port) => port.get("name").text);
-  const text = [name, command, ...portNames, ...getConfig().entries.map(({ key }) => key)].join(" ");
+  const folders = container.get("volumeMounts").items.map((mount) => mount.get("mountPath").text);
+  const text = [name, command, ...portNames, ...folders, ...getConfig().entries.map(({ key }) => key)].join(" ");
   return listening.find(([, , sign]) => sign.test(text))?.[0];
 }
 

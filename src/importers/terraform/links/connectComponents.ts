@@ -1,6 +1,6 @@
 import { groupBy } from "../../../kernel/collections.js";
 import { RUNS_ON_CLUSTER } from "../../graph/clusterEdges.js";
-import { isWorker } from "../../graph/serviceTraits.js";
+import { getManagedName, isWorker } from "../../graph/serviceTraits.js";
 import { toWords } from "../../graph/words.js";
 import type { BackgroundWork } from "../../shared/configValueReader.js";
 import type { ImportEvidence, ImportedDependency, ImportedService } from "../../shared/importedService.js";
@@ -171,7 +171,9 @@ export function connectComponents(
     const callers = edges
       .listCallers(component)
       .filter(
-        (from) => isServing(from) && (from.kind === "front" || !(buckets.has(component) || isWebSocketApi(component))),
+        (from) =>
+          isServing(from) &&
+          (from.kind === "front" || !(buckets.has(component) || isWebSocketApi(component) || isCdn(component))),
       );
     if (callers.some((from) => !exposures.has(component) || from.kind === "front" || reached.has(from)))
       return undefined;
@@ -254,6 +256,7 @@ export function connectComponents(
   };
 }
 
+const isCdn = ({ service }: CloudComponent): boolean => /cloudfront|-cdn$/.test(getManagedName(service));
 const isRestApi = ({ resources }: CloudComponent): boolean => resources[0]!.type === "aws_api_gateway_rest_api";
 
 const SERVER_NAME = /-(?:api|web|www|(?:back|front)-?end)(?:-server)?$/;

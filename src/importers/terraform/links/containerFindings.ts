@@ -5,6 +5,7 @@ import type { CloudComponent } from "../components.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
 import { listensOnHost } from "./roles.js";
 import type { ServiceGraph } from "./serviceGraph.js";
+import type { ResourceSetting } from "./settings.js";
 
 const CONTAINER_SERVICE = /^(?:aws_ecs_service|google_cloud_run_(?:v2_)?service|azurerm_container_app)$/;
 
@@ -25,8 +26,11 @@ export function listContainerFindings(
   const settings = CONTAINER_SERVICE.test(component.resources[0]!.type)
     ? graph.listMembersWith(component, LAUNCH_SETTINGS).flatMap((member) => graph.links.listSettings(member))
     : [];
-  const [image, otherImage] = settings.filter(({ key, isVariable }) => key === "image" && !isVariable);
-  const software = classifyContainerImage(otherImage ? "" : image?.text.replace(MIRRORED_IMAGE, "$1"));
+  const images = settings.filter(({ key, isVariable }) => key === "image" && !isVariable);
+  const classify = (one?: ResourceSetting) => classifyContainerImage(one?.text.replace(MIRRORED_IMAGE, "$1"));
+  // A cache beside the application is copied along with it, but a database cannot be.
+  const image = images[1] ? images.find((one) => classify(one).hasData && !classify(one).isCache) : images[0];
+  const software = classify(image);
   const sqlite = findSqliteSetting(settings.filter(({ isVariable }) => isVariable));
   const advise = ({ change }: ConfigFinding): string => {
     if (software.hasData)

@@ -108,13 +108,19 @@ export function listGrantedStores(component: CloudComponent, graph: ServiceGraph
     .listMembersWith(component, LAUNCH_SETTINGS)
     .flatMap((member) => graph.links.listSettings(member))
     .filter(({ isVariable }) => isVariable);
+  // A shared role may be for the tables of other services, which are in the files.
+  const grantsKnownDatabase = graph
+    .findRoutes(graph.listMembers(component).filter(isOwnSetting), [PERMISSIONS, LAUNCH_SETTINGS])
+    .some(({ to }) => to.kind === "database");
   return listGrants(component, graph).flatMap(({ setting: { text, at } }) => {
     const [, store, variable] = GRANTED_STORES.find(([action]) => action.test(text)) ?? [];
     const isNamed = !variable || variables.some(({ key }) => variable.test(key));
     // Beside a database, a bucket mostly holds uploads.
     const isMain =
       store !== "object storage" || !variables.some(({ key }) => findStoreKind(key)?.family === "database");
-    return store && isNamed && isMain ? { store, at, origin: "an IAM permission" } : [];
+    return store && isNamed && isMain && !(store === "DynamoDB" && grantsKnownDatabase)
+      ? { store, at, origin: "an IAM permission" }
+      : [];
   });
 }
 

@@ -6,6 +6,7 @@ import { getResourceName } from "../attributes.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
 import { scalesOnDemand } from "../scaledToZero.js";
+import { wakesOnlyForEvents } from "../serviceTypes.js";
 import { CONNECTORS, LAUNCH_SETTINGS, WORKFLOWS } from "./linkRules.js";
 import { isLinkedStore } from "./referencedEdges.js";
 import type { ServiceGraph } from "./serviceGraph.js";
@@ -28,6 +29,7 @@ export const findTriggered = (components: readonly CloudComponent[], graph: Serv
       SUBSCRIPTION.test(type) ||
       WORKFLOWS.test(type) ||
       values.get("event_trigger").items.length > 0 ||
+      wakesOnlyForEvents(values) ||
       (type === "aws_lambda_permission" && EVENT_PRINCIPAL.test(values.get("principal").text ?? "")),
   );
 

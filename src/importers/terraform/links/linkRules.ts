@@ -95,6 +95,7 @@ export const REVERSED: readonly ReferencePattern[] = [
     "azurerm_public_ip",
   ),
   reference("azurerm_kubernetes_cluster", "ingress_application_gateway", "azurerm_application_gateway"),
+  reference("heroku_addon", "app app_id", "heroku_app"),
   reference("hcloud_load_balancer_target", "load_balancer_id", "hcloud_load_balancer"),
   reference("azurerm_\\w*virtual_machine", "network_interface_ids", "azurerm_network_interface"),
   reference(

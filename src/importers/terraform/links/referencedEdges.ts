@@ -22,6 +22,9 @@ export function isLinkedStore({ store, origin }: CalledAddress, linked: readonly
     const found = getStoreKind({ ...service, format: "Terraform" });
     // `DB_ENDPOINT` may mean a DynamoDB table, but `DB_HOST` does not.
     if (service.engine === "dynamodb" && /host/i.test(origin) && !/dynamo/i.test(origin)) return false;
+    // Cosmos DB offers the protocols of these.
+    if (service.fields.managed?.value === "azure-cosmos-db" && /MongoDB|Cassandra/.test(wanted?.name ?? ""))
+      return true;
     // A cache often serves as a broker.
     if (wanted?.name === "message broker") return kind === "cache";
     if (wanted?.name === "database" || !found) return kind === (wanted?.family === "cache" ? "cache" : "database");
