@@ -389,3 +389,23 @@ heroku_addon.data { app = heroku_app.api.name; plan = "heroku-postgresql:basic";
 heroku_addon.metrics { app = heroku_app.api.name; plan = "newrelic:wayne"; }`);
   expect(edges).toEqual(["api -> data"]);
 });
+
+it("resolves an export that has the form STACK::OUTPUT", () => {
+  const { edges } = importTexts({
+    "data.yaml": `Resources:\n  Orders: {Type: AWS::DynamoDB::Table}\n  Users: {Type: AWS::DynamoDB::Table}
+Outputs:\n  Table: {Value: !Ref Orders, Export: {Name: !Sub "\${AWS::StackName}::Table"}}`,
+    "api.yaml": `Resources:
+  Api: {Type: AWS::Lambda::Function, Properties: {Environment: {Variables: {TABLE: !ImportValue "data::Table"}}}}`,
+  });
+  expect(edges).toEqual(["Api -> Orders"]);
+});
+
+it("reads one of two parent stacks if the larger is named after the other", () => {
+  const parent = "Resources:\n  App: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: app.yaml}}\n";
+  const { entries } = importTexts({
+    "app.yaml": "Resources:\n  Api: {Type: AWS::Lambda::Function}",
+    "shop.yaml": parent,
+    "shop-workshop.yaml": `${parent}  Logs: {Type: AWS::Logs::LogGroup}`,
+  });
+  expect(entries).toHaveLength(1);
+});

@@ -73,10 +73,10 @@ export function linkStacks(templates: readonly Template[], notes: ImportDiagnost
       })),
   );
   for (const entry of exported) getOrCompute(exports, toText(entry.name), () => []).push(entry);
-  // Sceptre refers to any output as STACK.yaml::NAME.
+  // Sceptre can refer to any output.
   for (const stack of stacks)
     for (const { key } of stack.parent ? [] : stack.template.root.get("Outputs").entries)
-      getOrCompute(exports, `${UNKNOWN_STACK_NAME}::${key}`, () => []).push({
+      getOrCompute(exports, toOutputName(key), () => []).push({
         stack,
         evaluate: () => stack.evaluateOutput(key),
       });
@@ -95,6 +95,9 @@ export function linkStacks(templates: readonly Template[], notes: ImportDiagnost
   for (const entry of stored) getOrCompute(exports, toStoredName(toText(entry.name)), () => []).push(entry);
   return stacks;
 }
+
+/** Names an output among the exports, whose names have no blank. */
+const toOutputName = (key: string): string => `Output ${key}`;
 
 const getStackName = (file: string): string => getFileName(file).split(".")[0] || file;
 
@@ -155,13 +158,16 @@ function expandStack(root: Stack, findTemplate: TemplateFinder, links: StackLink
 }
 
 /**
- * Finds the export with this name. Most exports start with the name of their stack, which is in no template, so that
+ * Finds the export with this name, or the output that Sceptre calls STACK.yaml::NAME.
+ * Most exports start with the name of their stack, which is in no template, so that
  * part matches anything. If that leaves several, the file that has the stack's name decides.
  */
 function findExport(name: string, exports: ReadonlyMap<string, readonly SharedValue[]>): EvaluatedValue | undefined {
   const tail = name.slice(-MAX_EXPORT_NAME_LENGTH);
   const patterns = [...tail.matchAll(/[-:]/g)].map(({ index }) => UNKNOWN_STACK_NAME + tail.slice(index));
-  const matches = [name, ...patterns].map((pattern) => exports.get(pattern)).find(Boolean) ?? [];
+  const [, output] = /\.ya?ml::(\w+)$/.exec(tail) ?? [];
+  const matches =
+    (output ? [toOutputName(output)] : [name, ...patterns]).map((pattern) => exports.get(pattern)).find(Boolean) ?? [];
   const named = matches.filter(({ stack }) => name.toLowerCase().includes(stack.name.toLowerCase()));
   const [match, second] = matches.length > 1 ? named : matches;
   return match && !second ? match.evaluate() : undefined;

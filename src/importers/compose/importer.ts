@@ -3,7 +3,7 @@ import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wor
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { toWords } from "../graph/words.js";
-import { getFileName, getFolder, joinPath } from "../repository/paths.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath, joinPath } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createAssumedValue, type ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter } from "../shared/importerInterface.js";
@@ -57,7 +57,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
       notes.problems.push({
         file,
         path: "",
-        message: "changes services without giving their images, and hasim did not find the file that it overrides",
+        message: "has no service with an image, and hasim did not find a file that it overrides",
       });
   const projects = flattenAndDropFalsy<
     Pick<RenderedComposeFile, "file" | "application"> & Partial<RenderedComposeFile>
@@ -75,14 +75,10 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
     projects.flatMap(({ groups }) => groups),
     ({ name }) => name,
   );
-  const byName = groupBy(projects, ({ file }) => nameProject(file));
-  const getProjectName = (file: string): string =>
-    byName.get(nameProject(file))!.length > 1
-      ? toWords(file.replace(/(?:docker-)?(?:compose|stack)\b|\.ya?ml$/g, ""))
-      : nameProject(file);
+  const files = projects.map(({ file }) => file);
   const services = projects.flatMap(({ file, deployment, groups }) =>
     buildServices(deployment, groups, ({ name }) =>
-      namesakes.get(name)!.length > 1 ? `${getProjectName(file)}-${name}` : name,
+      namesakes.get(name)!.length > 1 ? `${nameProject(file, files)}-${name}` : name,
     ),
   );
   const listContainers = (isSwarm: boolean) =>
@@ -95,8 +91,15 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   );
 }
 
+/** Names a project by its short name or, if another has that too, by what tells their paths apart. */
+function nameProject(file: string, all: readonly string[]): string {
+  const namesakes = all.filter((other) => getShortName(other) === getShortName(file)).sort();
+  const path = namesakes.length > 1 ? getRelativePath(findTopFolder(namesakes), file) : "";
+  return toWords(path.replace(/(?:docker-)?(?:compose|stack)\b|\.ya?ml$/g, "")) || getShortName(file);
+}
+
 /** Names a project after its file or, if that has a usual name, after its folder. */
-const nameProject = (file: string): string =>
+const getShortName = (file: string): string =>
   getFileName(file)
     .replace(/(docker-)?(compose|stack).*|\.ya?ml$/, "")
     .replace(/[-_.]$/, "") || getFileName(getFolder(file)).replace(/^\.$/, "main");

@@ -182,11 +182,10 @@ function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
     // If the files name the store that is used, a second broker of that kind is more likely a leftover. So is any second
     // store in another part of the repository.
     const used = neighbors.filter(({ name }) => called.has(name)).map(getStoreKind);
-    const isSpare = (store: Service): boolean =>
-      used.includes(getStoreKind(store)) &&
-      (getStoreKind(store)?.family === "message broker" ||
-        (getStoreKind(store) !== undefined &&
-          fronts.every(({ at }) => countSharedParts(at.file, store.at.file) === 0 && at.file.includes("/"))));
+    const isElsewhere = (store: Service): boolean =>
+      fronts.every(({ at }) => at.file.includes("/") && countSharedParts(at.file, store.at.file) === 0);
+    const isSpare = (store: Service, kind = getStoreKind(store)): boolean =>
+      kind !== undefined && used.includes(kind) && (kind.family === "message broker" || isElsewhere(store));
     return neighbors
       .filter((service) => !isSpare(service))
       .filter(({ name, auxiliaryRole }) => !entries.has(name) && !called.has(name) && !auxiliaryRole)

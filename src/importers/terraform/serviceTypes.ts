@@ -201,7 +201,7 @@ export function guessStoreType({ type, isData }: TerraformResource): ServiceType
 export const callsOthers = (kind: ServiceKind): boolean =>
   kind === "front" || kind === "application" || kind === "function";
 
-/** Whether a container app scales from zero on a queue. Requests do not start it then. */
+/** Whether a container app scales from zero on a queue and not on requests. Its ingress is then taken to be for operators. */
 export function wakesOnlyForEvents(values: YamlConfigNode): boolean {
   const read = (key: string) => getAttribute(values, "template", key);
   const types = read("custom_scale_rule").items.map((rule) => rule.get("custom_rule_type").text ?? "");
