@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { writeApp } from "../importers/graphHelpers.js";
+import { runIn, writeRepository } from "./repositoryHelpers.js";
 import { importTexts } from "./systemHelpers.js";
 
 describe("the routes of a proxy", () => {
@@ -235,4 +236,11 @@ it("does not merge a complete stack file for a depends_on that the swarm ignores
   });
   expect(needed).toContain("new");
   expect(needed).not.toContain("old");
+});
+
+it("suggests the file without a suffix if production is asked for beside staging", async () => {
+  const text = "services:\n  web: {image: acme/shop}";
+  const folder = writeRepository({ "docker-stack.yml": text, "docker-stack-staging.yml": text });
+  expect((await runIn(folder, "check . --env prod")).stderr).toContain('try "--env default"');
+  expect((await runIn(folder, "check . --env default")).stdout).toContain("docker-stack.yml");
 });

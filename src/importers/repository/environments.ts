@@ -182,7 +182,9 @@ export function selectEnvironment(
   if (requested)
     return reject(
       `has no environment named ${quoteValueForMessage(requested.name)}; ${names.length > 0 ? `it has ${joinWithAnd(names)}` : `it has only one, so remove ${requested.by}`}`,
-      findClosestMatch(wanted, names) ?? names[0],
+      wanted === PRODUCTION && hasStagingTwin(deployables)
+        ? DEFAULT_ENVIRONMENT
+        : (findClosestMatch(wanted, names) ?? names[0]),
     );
   if (names.length === 0) return undefined;
   if (names.includes("live")) return select("live", "production is the default");
