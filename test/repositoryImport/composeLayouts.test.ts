@@ -244,3 +244,8 @@ it("suggests the file without a suffix if production is asked for beside staging
   expect((await runIn(folder, "check . --env prod")).stderr).toContain('try "--env default"');
   expect((await runIn(folder, "check . --env default")).stdout).toContain("docker-stack.yml");
 });
+
+it("does not take the bootstrap node of a network for a one-off job", () => {
+  const text = 'services:\n  bootstrap: {image: acme/node, ports: ["4001:4001"]}';
+  expect(importTexts({ "compose.yaml": text }).entries).toEqual(["bootstrap"]);
+});

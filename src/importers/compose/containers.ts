@@ -163,7 +163,7 @@ const listActiveProfiles = ({ variables }: ComposeApplication): string[] =>
   (variables.get("COMPOSE_PROFILES")?.text || "prod,production").split(",").map((profile) => profile.trim());
 
 const JOB_NAME =
-  /(^|[-_])(init|bootstrap$|setup|migrat(e|or|ions?)|seed(er)?|prestart|flyway|liquibase|create-?(buckets?|topics?)|chown|(fix|volumes?)[-_]?perm(ission)?s?)($|[-_])/;
+  /(^|[-_])(init|setup|migrat(e|or|ions?)|seed(er)?|prestart|flyway|liquibase|create-?(buckets?|topics?)|chown|(fix|volumes?)[-_]?perm(ission)?s?)($|[-_])/;
 
 /** The name of a Dockerfile or of a lone script that runs once. */
 const JOB_PROGRAM = /^[\w./-]{0,200}\b(?:upgrade|migrate|migrations?|generate|seed)\b[\w-]{0,40}\.(?:sh|dockerfile)$/i;
