@@ -159,8 +159,8 @@ function expandStack(root: Stack, findTemplate: TemplateFinder, links: StackLink
 
 /**
  * Finds the export with this name, or the output that Sceptre calls STACK.yaml::NAME.
- * Most exports start with the name of their stack, which is in no template, so that
- * part matches anything. If that leaves several, the file that has the stack's name decides.
+ * Most exports start with the name of their stack, which is in no template, so that part matches anything. If that leaves
+ * several, the file that has the stack's name decides.
  */
 function findExport(name: string, exports: ReadonlyMap<string, readonly SharedValue[]>): EvaluatedValue | undefined {
   const tail = name.slice(-MAX_EXPORT_NAME_LENGTH);

@@ -40,8 +40,8 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
     .filter(({ isVirtualMachine, dependsOn }) => !(hasPods && isVirtualMachine && !dependsOn?.length))
     .filter(({ kubernetesNodes }) => !(hasPods && kubernetesNodes))
     .filter((service) => applications.size === 0 || !isIngressController(service) || leadsToApplication(service));
-  // Unless a container has a well-known port, a proxy on the host serves the site, and can reach a port on localhost.
   const isPublic = open.some(({ isLocalOnly }) => !isLocalOnly);
+  // If no container publishes a well-known port, a proxy on the host serves the site, and can reach a port on localhost.
   const hasHostProxy = open.every(({ mayBeInternal }) => mayBeInternal);
   const exposed = dropInternalServices(
     services,
@@ -81,6 +81,7 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
   ].sort(compareNames);
 }
 
+/** The usual names of the container that runs a website. */
 const SITE = /(?:^|[-_])(?:app|web|site|www|frontend)$/;
 
 /** Drops the services with a debugging port that users reach through another one. Those in a cycle stay. */

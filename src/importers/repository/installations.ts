@@ -211,8 +211,8 @@ function isSameApplication(named: Candidate, other: Candidate): boolean {
 const hasChart = ({ members }: Candidate): boolean => members.some(({ format }) => format === "Helm");
 
 /**
- * Whether a chart installs the application of plain manifests again. Most applications of one side are then on the other
- * too: under the same name or, if the manifests bring their own data store, with the same image.
+ * Whether a chart and plain manifests install the same application. At least half of the smaller set of workloads must
+ * match: by name or, if the manifests include a data store, by image.
  */
 function isChartOf(chart: Candidate, manifests: Candidate): boolean {
   if (!hasChart(chart) || hasChart(manifests) || !hasOnlyManifests(manifests)) return false;

@@ -210,7 +210,7 @@ export function readWebApp(resource: TerraformResource, inventory: TerraformInve
     findReferencedResources(inventory, resource, /^azurerm_(app_)?service_plan$/, key).filter(({ isData }) => !isData),
   );
   const minimums = plan ? listAutoscaleMinimums(plan, inventory) : [];
-  // The plan of provider versions before 3.0 has other arguments.
+  // The older of the two resource types for a plan names these arguments differently.
   const [countKey, zoneKey] =
     plan?.type === "azurerm_app_service_plan"
       ? ["sku.capacity", "zone_redundant"]

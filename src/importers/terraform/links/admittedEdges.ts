@@ -29,6 +29,7 @@ export function addAdmittedEdges(
     ofTarget.flatMap(({ group, at, isForAdmins, sources, members }) => {
       const peers = members.filter(({ kind }) => callsOthers(kind));
       if (isForAdmins || to.kind === "function" || (callsOthers(to.kind) && peers.length > 1)) return [];
+      // Requests do not wait for a worker, unless a load balancer sends them there.
       if (to.kind === "application" && isWorker(to.service) && sources.flat().every(({ kind }) => kind !== "front"))
         return [];
       // A read replica shares the group of its primary.
