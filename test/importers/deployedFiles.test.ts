@@ -1,18 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { loadHclParser } from "../../src/api/hclParser.js";
-import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
-import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
 import { describeGraph, writeApp, writeEnv, writeIngress } from "./graphHelpers.js";
-import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";
-
-const formats = listProjectFormats({ hclParser: await loadHclParser() });
-
-const read = (files: TestFiles, name?: string) =>
-  importRepository({ roots: ["."], files: createRepositoryFiles(files), skipped: [] }, loadPresetCatalog(), {
-    formats,
-    environment: name === undefined ? undefined : { name, by: "--env" },
-  }) as ImportedRepository;
+import type { TestFiles } from "./kustomizeHelpers.js";
+import { readRepository as read } from "./repositoryHelpers.js";
 
 const listNames = (files: TestFiles, name?: string): string[] =>
   read(files, name)

@@ -6,6 +6,7 @@ import { getOrCompute } from "../../kernel/memoize.js";
 import { findTopFolder, getFileName, getFolder, getRelativePath, joinPath } from "../repository/paths.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { dropAlternativeStacks } from "./alternatives.js";
+import { createProductionValueFinder } from "./environmentParameters.js";
 import { toText } from "./intrinsicFunctions.js";
 import { type EvaluatedValue, Stack, type StackLinks, toStoredName, UNKNOWN_STACK_NAME } from "./stack.js";
 import type { Template } from "./template.js";
@@ -43,7 +44,11 @@ function listBranches(resource: YamlConfigNode): YamlConfigNode[] {
  */
 export function linkStacks(templates: readonly Template[], notes: ImportDiagnostics): Stack[] {
   const exports = new Map<string, SharedValue[]>();
-  const links: StackLinks = { depth: 0, findExport: (name) => findExport(name, exports) };
+  const links: StackLinks = {
+    depth: 0,
+    findExport: (name) => findExport(name, exports),
+    findProductionValue: createProductionValueFinder(templates),
+  };
   const findTemplate = indexTemplates(templates);
   const sameName = groupBy(templates, ({ file }) => getStackName(file));
   const candidates = templates.map((template) => {
@@ -101,14 +106,16 @@ const toOutputName = (key: string): string => `Output ${key}`;
 
 const getStackName = (file: string): string => getFileName(file).split(".")[0] || file;
 
+/** What `aws cloudformation package` is asked to add to a name: `web.packaged.yaml`. A build may also upload it as `web.template`. */
+const PACKAGED = /^packaged?[-_.]|[-_.](?:packaged?|local|out(?:put)?|built)(?=$|\.\w+$)/;
+
 type TemplateFinder = (parent: Stack, resource: YamlConfigNode) => Template | undefined;
 
 /** Finds a nested stack's template by its relative path or, for an uploaded one, by the longest match with its URL. */
 function indexTemplates(templates: readonly Template[]): TemplateFinder {
   const byPath = new Map(templates.map((template) => [joinPath(".", template.file), template]));
   const byName = groupBy(templates, ({ file }) => getFileName(file));
-  // A build often uploads `web.yaml` as `web.template`.
-  const toStem = (name: string): string => name.replace(/\.(?:ya?ml|json|template)$/, "");
+  const toStem = (name: string): string => name.replace(/\.(?:ya?ml|json|template)$/, "").replace(PACKAGED, "");
   const byStem = groupBy(templates, ({ file }) => toStem(getFileName(file)));
   return (parent, resource) => {
     const location = [
@@ -124,7 +131,11 @@ function indexTemplates(templates: readonly Template[]): TemplateFinder {
     const name = getFileName(url).split("⟧").at(-1)!;
     const relative = byPath.get(joinPath(folder, url));
     const others = (
-      relative ? [relative] : (byName.get(name) ?? (name.endsWith(".template") ? byStem.get(toStem(name)) : []) ?? [])
+      relative
+        ? [relative]
+        : (byName.get(name) ??
+          (name.endsWith(".template") || PACKAGED.test(name) ? byStem.get(toStem(name)) : []) ??
+          [])
     ).filter((other) => other !== parent.template);
     const score = ({ file }: Template): number =>
       2 * countCommonParts(file, url) + Number(folder === "." || file.startsWith(`${folder}/`));

@@ -10,9 +10,10 @@ import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { inferEnvironment, isForDevelopers } from "../repository/environments.js";
 import { getFileName, getFolder, joinPath } from "../repository/paths.js";
 import type { Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
+import { ENVIRONMENT_PARAMETER } from "./environmentParameters.js";
 import { cloudFormationImporter } from "./importer.js";
 import { isSamConfig, parseSamOverrides } from "./samConfig.js";
-import { ENVIRONMENT_PARAMETER } from "./stack.js";
+
 import { isCloudFormationTemplate, type ParameterizedTemplateFile, parseTemplate } from "./template.js";
 
 interface TemplateFile {

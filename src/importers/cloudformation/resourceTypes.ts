@@ -153,6 +153,7 @@ export const RESOURCE_TYPES: ReadonlyMap<string, string | ((get: PropertyReader)
           ]
         : undefined,
     }),
+    "AppRunner::AutoScalingConfiguration": (get) => ({ min_size: get("MinSize"), max_size: get("MaxSize") }),
     "ElasticBeanstalk::Environment": (get) => ({
       type: "aws_elastic_beanstalk_environment",
       tier: get("Tier.Name"),

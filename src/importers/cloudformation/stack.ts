@@ -11,6 +11,7 @@ import { inferEnvironment } from "../repository/environments.js";
 import { getFileName } from "../repository/paths.js";
 import { namesBuildArtifact } from "../terraform/buildArtifacts.js";
 import { formatResourceReference, formatUnknownValue, listResourceReferences } from "../terraform/valueMarkers.js";
+import type { ProductionValueFinder } from "./environmentParameters.js";
 import {
   createUnknownNode,
   type EvaluationScope,
@@ -38,6 +39,7 @@ export interface StackLinks {
   /** The depth of the evaluation in progress, which imports carry from stack to stack. */
   depth: number;
   findExport(name: string): EvaluatedValue | undefined;
+  readonly findProductionValue: ProductionValueFinder;
 }
 
 /** Names a stored parameter among the exports, whose names have no blank. Only its words count, as in a placeholder. */
@@ -52,7 +54,6 @@ const DEPLOY_TIME_VALUE = formatUnknownValue("it is filled in at deployment");
 const STORED_PARAMETER = /^⟦[^⟧]*⟧ssm:([^:]+)(?::\d+)?\}\}$/;
 /** What `createImportedTextFile` leaves of one that has no variable. */
 const STORED_PLACEHOLDER = /^\$‹resolve_ssm_(?!secure_)(\w+?)(?:_\d+)?›$/;
-export const ENVIRONMENT_PARAMETER = /(?:env|environment|stage)(?:name|type)?$/i;
 
 /** A template with values for its parameters. Evaluates each of its values on demand. */
 export class Stack {
@@ -134,7 +135,8 @@ export class Stack {
     const passed = this.parent?.resource.get("Properties", "Parameters", name) ?? this.template.parameters?.get(name);
     const given = passed && flatten((this.parent?.stack ?? this).evaluate(passed));
     if (given?.node.exists) return given;
-    const [compared, byDefault] = [this.findComparedProduction(declaration), declaration.get("Default")];
+    const compared = this.parent ? undefined : this.links.findProductionValue(this.template, declaration);
+    const byDefault = declaration.get("Default");
     // Staging is deployed for real, so it may be what the template is for.
     if (compared && inferEnvironment([byDefault.text ?? ""]) === "staging")
       return { node: byDefault, assumptions: [`The parameter ${name} has its default, and is not ${compared.text}`] };
@@ -146,25 +148,6 @@ export class Stack {
     return production
       ? { node: production, assumptions: [`The parameter ${name}, which has no default, is ${production.text}`] }
       : unknown(declaration, `parameter ${name} has no default`);
-  }
-
-  /** For a parameter that names the environment and does not default to production: the production value in conditions or mappings. */
-  private findComparedProduction(declaration: YamlConfigNode): YamlConfigNode | undefined {
-    const { root, environment = "prod" } = this.template;
-    const byDefault = inferEnvironment([declaration.get("Default").text ?? ""]);
-    if (
-      this.parent ||
-      environment !== "prod" ||
-      inferEnvironment([], getFileName(this.template.file)) ||
-      (!byDefault && declaration.get("Default").exists) ||
-      byDefault === "prod" ||
-      !ENVIRONMENT_PARAMETER.test(declaration.key)
-    )
-      return undefined;
-    const name = [root.get("Conditions"), root.get("Mappings")]
-      .flatMap((section) => listWords(section))
-      .find((word) => PRODUCTION_NAME.test(word));
-    return name === undefined ? undefined : createYamlScalar(declaration, name);
   }
 
   private resolve(use: YamlConfigNode, name: string, attribute: string | undefined, scope: EvaluationScope) {
@@ -236,12 +219,6 @@ export class Stack {
     return scope;
   }
 }
-
-/** Lists the keys and values in the first few levels of a section. */
-const listWords = (node: YamlConfigNode, levels = 6): string[] =>
-  levels === 0
-    ? []
-    : [node.key, node.text ?? "", ...[...node.items, ...node.entries].flatMap((child) => listWords(child, levels - 1))];
 
 const unknown = (use: YamlConfigNode, cause: string): EvaluatedValue => ({
   node: createUnknownNode(use, cause),

@@ -80,3 +80,9 @@ export function parseTemplate(source: ImportedTextFile): Template {
   );
   return { file: source.file, root: completeChaliceApi(root), parameters, environment, includes: new Map(includes) };
 }
+
+/** Whether a template describes itself as one for `sam local`, and not for a deployment. */
+export function isForLocalTesting(text: string): boolean {
+  const [, description = ""] = /^Description: *(?:[>|]-?\n)?(.{1,300})/m.exec(text) ?? [];
+  return /\b(?:sam local|local (?:testing|development))\b/i.test(description) && !/deploy|prod/i.test(description);
+}

@@ -98,8 +98,8 @@ export function listRootVariants(
 }
 
 /**
- * Finds the roots such as `production-monitoring` that deploy other workloads than `production` and its other
- * refinements do, each with the environment that it is a part of.
+ * Finds the roots such as `production-monitoring` that deploy other workloads than all other roots for production
+ * do, each with the environment that it is a part of.
  */
 function findComplements(
   roots: readonly BuildRoot[],
@@ -108,7 +108,7 @@ function findComplements(
   const complements = new Map<BuildRoot, string>();
   for (const [environment, group] of groupBy(roots, ({ parts }) => inferEnvironment([], inferEnvironment(parts)))) {
     const refined = group.filter(({ parts }) => inferEnvironment(parts) !== environment);
-    if (!environment || refined.length === 0 || refined.length === group.length) continue;
+    if (!environment || refined.length === 0 || group.length === 1) continue;
     const workloads = new Map(group.map((root) => [root, unique(listWorkloads(root))]));
     const users = groupBy([...workloads.values()].flat(), (name) => name);
     for (const root of refined) {

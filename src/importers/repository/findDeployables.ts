@@ -7,6 +7,7 @@ import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { cloudFormationImporter } from "../cloudformation/importer.js";
+import { isForLocalTesting } from "../cloudformation/template.js";
 import { composeImporter } from "../compose/importer.js";
 import { detectImporter } from "../importSystem.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
@@ -120,7 +121,15 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
         // A manifest for one environment may be a patch, so it does not replace the file of the same name.
         const origin = format === kubernetesImporter.name ? file : stripEnvironmentFromPath(file);
         const render: Project["render"] = (tracked) => (tracked.read(file) === undefined ? [] : [source]);
-        deployables.push({ format, origin, file, render, ...locate(file, undefined, format) });
+        const isLocal = format === cloudFormationImporter.name && isForLocalTesting(source.text);
+        deployables.push({
+          format,
+          origin,
+          file,
+          render,
+          ...locate(file, undefined, format),
+          ...(isLocal && { environment: "local" }),
+        });
         continue;
       }
       const known = recognizeUnsupportedFile(source);

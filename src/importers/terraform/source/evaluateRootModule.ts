@@ -81,7 +81,7 @@ export function instantiateRootModule(
       folder,
       workspace:
         readPassedVariable(loader, WORKSPACE) ??
-        (deploysFromDefaultWorkspace(loader, definition)
+        (deploysFromDefaultWorkspace(loader, definition, environment)
           ? addAssumption(createValue("default"), `${WORKSPACE} is assumed to be "default"`)
           : assumeName(WORKSPACE)),
       deciding: new DecidingVariables(),
@@ -107,6 +107,8 @@ const PIPELINE_TOKEN = /^(?:__[\w-]{1,80}__|#\{[\w.-]{1,80}\}#?)$/;
 const WORKSPACE = "terraform.workspace";
 
 const COMPARED_WITH_DEFAULT = /terraform\.workspace *[=!]= *"default"/;
+/** Matches `is_prod = terraform.workspace == "default"`. */
+const DEFAULT_IS_PRODUCTION = /\b(?:is_?)?prod(?:uction)? {0,40}= \(?terraform\.workspace *== *"default"/i;
 /** Signs that the workspace names an environment. */
 const USED_AS_ENVIRONMENT = [
   // It is compared with another name.
@@ -119,9 +121,10 @@ const USED_AS_ENVIRONMENT = [
   /= *terraform\.workspace *$/m,
 ];
 
-/** Whether a module uses the workspace only to distinguish the default one from temporary ones. */
-function deploysFromDefaultWorkspace(loader: SourceLoader, { files }: ModuleDefinition): boolean {
+/** Whether the default workspace is production, or the module only distinguishes it from temporary ones. */
+function deploysFromDefaultWorkspace(loader: SourceLoader, { files }: ModuleDefinition, environment = "prod"): boolean {
   const code = files.map((file) => loader.readText(file)?.text ?? "").join("\n");
+  if (DEFAULT_IS_PRODUCTION.test(code)) return inferEnvironment([environment]) === "prod";
   return COMPARED_WITH_DEFAULT.test(code) && !USED_AS_ENVIRONMENT.some((pattern) => pattern.test(code));
 }
 
