@@ -94,13 +94,14 @@ function dropLinks(service: Service): Service {
     : service;
 }
 
-/** nginx often gets the same variables as the application behind it, but only that uses the stores. */
+/** A proxy often gets the same variables as the application behind it, but only that uses the stores. */
 function dropStoresOfProxies(services: readonly Service[]): Service[] {
   const byName = new Map(services.map((service) => [service.name, service]));
   const listNeeded = ({ dependsOn = [] }: Service): Service[] =>
     dependsOn.flatMap(({ name, isSoft }) => (!isSoft && byName.get(name)) || []);
   return services.map((service) => {
-    if (!/(?:^|-)nginx$/.test(toWords(service.name))) return service;
+    const [, proxy] = /(?:^|-)(nginx|caddy|gateway|proxy)$/.exec(toWords(service.name)) ?? [];
+    if (!proxy) return service;
     const behind = listNeeded(service);
     const stores = new Set(behind.filter((one) => !isApplication(one)).map(({ name }) => name));
     const theirs = new Set(
@@ -110,7 +111,11 @@ function dropStoresOfProxies(services: readonly Service[]): Service[] {
         .map(({ name }) => name),
     );
     const isCopied = (edge: ImportedDependency): boolean =>
-      stores.has(edge.name) && theirs.has(edge.name) && !isMount(edge) && edge.origin !== "depends_on";
+      stores.has(edge.name) &&
+      theirs.has(edge.name) &&
+      !isMount(edge) &&
+      edge.origin !== "depends_on" &&
+      (proxy === "nginx" || edge.importedFrom !== undefined);
     return { ...service, dependsOn: service.dependsOn?.filter((edge) => !isCopied(edge)) };
   });
 }

@@ -176,6 +176,16 @@ const THIRD_PARTY_HOST =
 const findDatabaseOwner = ({ host, origin }: CalledAddress): string | undefined =>
   host ? undefined : /Secret ([\w-]+?)-(?:db|database|postgres(?:ql)?|mysql|mongo(?:db)?)\b/.exec(origin)?.[1];
 
+/** Names a service of which only the host is known. */
+function nameUnknownHost(host: string, kind: StoreKind | undefined): string {
+  const label = getServiceLabel(host);
+  if (kind?.family === "file storage") return `${kind.name} ${host}`;
+  if (isInternalHost(host)) return label;
+  if (kind?.name === "object storage") return kind.name;
+  // `shop-redis` is clear without its domain, but a database and a cache may both be called `shop`.
+  return findCloudHost(host) && findStoreKind(label) ? label : host.slice(0, 100);
+}
+
 /**
  * Turns each service's `calls` into edges. A store or an internal service that is nowhere in the files is added as an
  * unmodeled service. The variables for other hosts, such as a payment provider's, become `otherUses`.
@@ -190,16 +200,7 @@ export function resolveCalls(services: readonly Service[]): Service[] {
     const { host, at, origin } = call;
     const owner = owners.size > 1 && kind?.family === "database" && findDatabaseOwner(call);
     const unnamed = owner ? `${owner} ${kind.name}` : kind?.name;
-    const wanted =
-      host === undefined
-        ? unnamed!
-        : kind?.family === "file storage"
-          ? `${kind.name} ${host}`
-          : isInternalHost(host)
-            ? getServiceLabel(host)
-            : kind?.name === "object storage"
-              ? kind.name
-              : host.slice(0, 100);
+    const wanted = host === undefined ? unnamed! : nameUnknownHost(host, kind);
     const name = taken.has(wanted) ? `${wanted} (external)` : wanted;
     const what = kind ? `the ${describeKind(kind)}` : "the service";
     const summary =

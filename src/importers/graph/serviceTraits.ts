@@ -37,7 +37,7 @@ export function getStoreKind(service: ServiceWithConfigFormat): StoreKind | unde
   return { ...OTHER_STORE, name: engine, family: SEARCH_ENGINE.test(engine) ? "search index" : "database" };
 }
 
-const SEARCH_ENGINE = /typesense|meilisearch|solr|qdrant|weaviate|milvus/i;
+const SEARCH_ENGINE = /typesense|qdrant|weaviate|milvus/i;
 
 /** Begins the origin of an edge to file storage. */
 export const MOUNTS = "mounts";

@@ -54,6 +54,8 @@ const STORE_KINDS: readonly StoreKind[] = [
   define("Kafka", "message broker", "kafka msk redpanda strimzi bootstrap-servers?", 9092),
   define("NATS", "message broker", "nats", 4222),
   define("Elasticsearch", "search index", "elastic-?search opensearch (?:es|elastic\\d?)-(?:hosts?|urls?)", 9200),
+  define("Meilisearch", "search index", "meili(?:search)?", 7700),
+  define("Solr", "search index", "solr", 8983),
   define("SQS", "cloud API", "sqs"),
   define("DynamoDB", "cloud API", "dynamo-?db"),
   define("object storage", "cloud API", "s3 minio rustfs seaweedfs (?:blob|cloud|azure|object)-storage"),

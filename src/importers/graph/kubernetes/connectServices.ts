@@ -4,18 +4,18 @@ import type { ResolvedWorkload } from "../../kubernetes/stateful/dataStore.js";
 import {
   type CalledAddress,
   createUnmodeledService,
-  type ImportEvidence,
   type ImportedDependency,
   type ImportedService,
 } from "../../shared/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import { classifyAuxiliaryRole, findIngressControllerKind } from "../auxiliaryRoles.js";
-import { formatIngressHost, getServiceLabel } from "../hostNames.js";
+import { formatIngressHost } from "../hostNames.js";
 import { isGateway } from "../serviceTraits.js";
 import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../storeKinds.js";
 import { listDistinctiveWords, toWords } from "../words.js";
 import { checkServiceSelectors } from "./checkSelectors.js";
 import { indexConfigSources } from "./configSources.js";
+import { callIngressController, createBalancer, findExposures, findHostPort, isOnlyForMetrics } from "./exposures.js";
 import { listFileMounts, listNfsProvisioners } from "./fileServers.js";
 import { listRouteConfigMaps } from "./gatewayRoutes.js";
 import { indexMigrations, isDatabaseAddress } from "./migrationJobs.js";
@@ -23,7 +23,7 @@ import { NamespacedIndex } from "./namespacedIndex.js";
 import { type ConfigReference, hasUnknownVariables, type PodAddress, PodAddressReader } from "./podAddresses.js";
 import { createPublicAddressResolver } from "./publicAddresses.js";
 import { getTargetNamespace, searchReleaseValues } from "./releaseValues.js";
-import { type ExternalRoute, listExternalRoutes, listIngressHosts } from "./routes.js";
+import { listExternalRoutes, listIngressHosts } from "./routes.js";
 import { isService, SECONDARY_TRACK, ServiceDirectory } from "./serviceDirectory.js";
 
 /** Begins the entry in `otherUses` for a ConfigMap or Secret whose keys are not in the files. */
@@ -31,13 +31,6 @@ export const UNKNOWN_SETTINGS = "unknown settings in";
 
 /** A mounted ConfigMap that holds neither certificates nor dashboards, or a Secret that is named like settings. */
 const MOUNTED_SETTINGS = /^ConfigMap (?!.*\b(?:ca|certs?|dashboards?)\b)|^Secret .*\b(?:conf|config|settings|env)\b/;
-
-type Exposure = ImportEvidence &
-  Partial<Pick<ExternalRoute, "controller">> & {
-    /** The Service, and all workloads that it selects. */
-    readonly service: string;
-    readonly names: readonly string[];
-  };
 
 /**
  * Adds to Kubernetes services what they call, how users reach them, and their auxiliary roles. An address that leads to
@@ -114,7 +107,7 @@ export function connectKubernetesServices(
     for (const { reference, ...call } of addresses) {
       const direct = findTarget(call);
       const isMissing = direct && !direct.service && !direct.names[0] && !call.isUncertain;
-      const renamed = isMissing && caller ? directory.resolveRenamed(call.host!, caller) : undefined;
+      const renamed = isMissing && caller ? directory.resolveNearMiss(call.host!, caller) : undefined;
       const isRenamed = renamed?.names.some((other) => other !== caller!.name);
       const target = isRenamed ? renamed : direct;
       // A workload that is not a service, such as a DaemonSet, adds no edge and no unknown service.
@@ -122,9 +115,7 @@ export function connectKubernetesServices(
         names.has(other),
       );
       const { isSoft, importedFrom } = call;
-      const origin = isRenamed
-        ? `${call.origin}; ${call.host} may not resolve, because the Service is named ${renamed!.service!.name}`
-        : call.origin;
+      const origin = isRenamed ? `${call.origin}; ${renamed!.doubt}` : call.origin;
       // A line of the callee's own ConfigMap does not show who calls it.
       const isCallees =
         name && (reference?.label.includes(` ${name}`) || call.at.file === workloads.get(name)?.at.file);
@@ -282,68 +273,6 @@ function listExternalClusters(manifests: readonly KubernetesManifest[], names: R
   return [...clusters.values()];
 }
 
-/** Creates the entry point for an exposed Service that selects copies of one workload, of which one is enough. */
-function createBalancer(exposure: Exposure, name: string, fallbacks: readonly string[]): ImportedService {
-  const { at, origin, service } = exposure;
-  return {
-    name: `Service ${service}`,
-    at,
-    summary: `Kubernetes Service for ${fallbacks.length + 1} workloads`,
-    fields: { availability: { value: "100%", origin: "a Service has no process of its own" } },
-    exposedBy: { at, origin },
-    dependsOn: [{ name, fallbacks, at, origin: `selected by Service ${service}` }],
-    calls: callIngressController(exposure),
-  };
-}
-
-/** Finds a UDP port of the node that a pod listens on, as media and game servers do. */
-function findHostPort({ container }: ResolvedWorkload): ImportEvidence | undefined {
-  const port = container
-    .get("ports")
-    .items.find((one) => one.get("hostPort").exists && one.get("protocol").text === "UDP");
-  return port && { at: port.get("hostPort").at, origin: "a UDP port of its node" };
-}
-
-/** A worker often has a Service only so that Prometheus finds it. */
-function isOnlyForMetrics({ spec }: KubernetesManifest): boolean {
-  const { items } = spec.get("ports");
-  return items.length > 0 && items.every((port) => /metrics|prometheus/.test(port.get("name").text ?? ""));
-}
-
-/** Finds how users reach each service. A route's backend that is not in the files is listed under its own name. */
-function findExposures(
-  manifests: readonly KubernetesManifest[],
-  routes: readonly ExternalRoute[],
-  directory: ServiceDirectory,
-  services: ReadonlySet<string>,
-): Map<string, Exposure> {
-  const byOrigin = (a: ImportEvidence, b: ImportEvidence): number =>
-    Number(a.origin > b.origin) - Number(a.origin < b.origin);
-  const pick = (names: readonly string[]): string | undefined => names.find((name) => services.has(name));
-  const routed = routes.map((route) => {
-    const { names } = directory.resolve(route.host, route.namespace);
-    const label = getServiceLabel(route.host);
-    return { ...route, names, service: label, name: names[0] || services.has(label) ? pick(names) : label };
-  });
-  const published = manifests
-    .filter(
-      (manifest) =>
-        isService(manifest) &&
-        !isOnlyForMetrics(manifest) &&
-        /^(?:LoadBalancer|NodePort)$/.test(manifest.spec.get("type").text ?? ""),
-    )
-    .map((service) => {
-      const { text, at } = service.spec.get("type");
-      const names = directory.select(service);
-      return { name: pick(names), names, service: service.name, at, origin: `${text} Service ${service.name}` };
-    });
-  const exposures = new Map<string, Exposure>();
-  for (const { name, ...exposure } of [...routed.sort(byOrigin), ...published.sort(byOrigin)])
-    if (name !== undefined && !exposures.has(name) && !/(?:^|[ -])metrics$/.test(exposure.origin))
-      exposures.set(name, exposure);
-  return exposures;
-}
-
 /** Redirects a call to a Service that leads out of the cluster, or to pods that are not in the files. */
 function throughService(call: CalledAddress, host: string, { name, spec }: KubernetesManifest): CalledAddress {
   const port = Number(spec.get("ports").items[0]?.get("port").text);
@@ -365,19 +294,6 @@ function inferStoreFromName(
   const store = findStoreKind(label)?.name ?? (isOwned && "database");
   return store ? [{ store, at, origin, isUncertain: !isImported || source?.isComplete }] : [];
 }
-
-const callIngressController = (exposure: Exposure | undefined): CalledAddress[] =>
-  exposure?.controller
-    ? [
-        {
-          host: exposure.controller,
-          kind: "proxy",
-          at: exposure.at,
-          origin: `serves ${exposure.origin}`,
-          isUncertain: true,
-        },
-      ]
-    : [];
 
 /** Recognizes a store by its image or, for a custom image, by the port that it listens on or a name such as `orders-db`. */
 function inferEngine({ software, container }: ResolvedWorkload): string | undefined {

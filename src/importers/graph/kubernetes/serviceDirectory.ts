@@ -27,6 +27,8 @@ export const SECONDARY_TRACK = /canary|preview|green|shadow/;
 /** Labels that name an application. Others, such as `role`, may be set while a pod runs. */
 const NAME_LABEL = /^(?:app|name|component|app\.kubernetes\.io\/(?:name|instance|component))$/;
 
+const dropStage = (namespace = ""): string => namespace.replace(/-(?:prod(?:uction)?|staging|dev)$/, "");
+
 const toStem = (name: string): string => name.replace(/-(?:service|svc|deployment|deploy)$/, "");
 
 /** Resolves host names as the cluster's DNS and its Services would. */
@@ -41,6 +43,10 @@ export class ServiceDirectory {
   /** Releases and operators' objects, whose Services begin with their name. */
   private readonly byPrefix = new NamespacedIndex<string>();
   private readonly byStem = new NamespacedIndex<ResolvedWorkload>();
+  /** Workloads by their name without its first word, which is often the project's. */
+  private readonly byShortStem = new NamespacedIndex<ResolvedWorkload>();
+  /** The workloads that any Service matches. */
+  private readonly matched: ReadonlySet<string>;
   private readonly selected = new Map<KubernetesManifest, readonly string[]>();
 
   constructor(
@@ -59,14 +65,18 @@ export class ServiceDirectory {
       }
       for (const name of owner.store?.serviceNames ?? []) this.byName.add(namespace, name, owner.name);
       if (owner.store?.members.length === 0) this.byPrefix.add(namespace, owner.manifest.name, owner.name);
-      else if (owner.manifest.spec.get("template").exists)
-        this.byStem.add(namespace, toStem(owner.manifest.name), owner);
+      else if (owner.manifest.spec.get("template").exists) {
+        const stem = toStem(owner.manifest.name);
+        this.byStem.add(namespace, stem, owner);
+        this.byShortStem.add(namespace, stem.replace(/^[^-]*-/, ""), owner);
+      }
     }
     for (const { name, hosts = [name] } of unmodeled) {
       const qualified = hosts.filter((host) => host.includes("."));
       for (const [label, namespace] of (qualified[0] ? qualified : hosts).map((host) => host.split(".")))
         this.byPrefix.add(namespace, label!, name);
     }
+    this.matched = new Set(manifests.filter(isService).flatMap((service) => this.match(service)));
   }
 
   /** Resolves a host name as a pod in the given namespace would. */
@@ -96,14 +106,18 @@ export class ServiceDirectory {
   }
 
   /**
-   * Resolves a host that lacks the prefix or suffix which a Service shares with the caller. Kustomize's `namePrefix` and
-   * `nameSuffix` rename objects, but not the variables that hold their addresses.
+   * Finds the Service that a host which leads nowhere is meant to name. Kustomize's `namePrefix`, `nameSuffix` and
+   * `namespace` change objects, but not the variables that hold their addresses. So the Service may have a prefix or suffix
+   * of the caller, or be in `shop-prod` instead of `shop`.
    */
-  resolveRenamed(host: string, caller: Pick<KubernetesManifest, "name" | "namespace">): ResolvedHost | undefined {
+  resolveNearMiss(
+    host: string,
+    caller: Pick<KubernetesManifest, "name" | "namespace">,
+  ): (ResolvedHost & { readonly doubt: string }) | undefined {
     const parsed = parseClusterHostName(host);
     if (!parsed) return undefined;
     const words = caller.name.split("-").slice(0, MAX_NAME_WORDS);
-    const [service, other] = unique(
+    const renamed = unique(
       words.flatMap((_, start) =>
         words.slice(start).flatMap((_, i) => {
           const name = [...words.slice(0, start), parsed.service, ...words.slice(start + i + 1)].join("-");
@@ -111,7 +125,20 @@ export class ServiceDirectory {
         }),
       ),
     );
-    return service && !other ? { names: this.select(service), host, service } : undefined;
+    // An address in `shop-dev` belongs to another environment, and is no mistake.
+    const project = (parsed.namespace ?? caller.namespace)?.replace(/-prod(?:uction)?$/, "");
+    const moved = this.services
+      .get(undefined, parsed.service)
+      .filter(({ namespace }) => dropStage(namespace) === project);
+    const [service, other] = renamed[0] ? renamed : moved;
+    if (!service || other) return undefined;
+    const cause = renamed[0] ? `named ${service.name}` : `in the namespace ${service.namespace}`;
+    return {
+      names: this.select(service),
+      host,
+      service,
+      doubt: `${host} may not resolve, because the Service is ${cause}`,
+    };
   }
 
   /** Returns the services that a Service selects or is meant to select, the one with the most pods first. */
@@ -122,7 +149,12 @@ export class ServiceDirectory {
 
   /** If a Service matches no pod, finds the workload that it is named after, and the label that differs. */
   findWrongSelector(service: KubernetesManifest): { name: string; label: YamlConfigNode } | undefined {
-    const [workload, other] = this.byStem.get(service.namespace, toStem(service.name));
+    const namesakes = this.byStem.get(service.namespace, toStem(service.name));
+    const [workload, other] = namesakes[0]
+      ? namesakes
+      : this.byShortStem
+          .get(service.namespace, toStem(service.name))
+          .filter((one) => !this.matched.has(one.name) && listensFor(service, one));
     if (!workload || other || this.match(service).length > 0) return undefined;
     const label = service.spec.get("selector").entries.find(({ key, text = "" }) => {
       const actual = workload.labels.get(key).text;
@@ -140,10 +172,7 @@ export class ServiceDirectory {
         .filter(({ part }) => hasAllLabels(selector, part.labels))
         .map(({ owner }) => owner);
       // Pods that only share the labels, such as a worker's, do not listen on the port.
-      const ports = service.spec
-        .get("ports")
-        .items.flatMap((port) => port.get("targetPort").text ?? port.get("port").text ?? []);
-      const listening = owners.filter((owner) => listPorts(owner).some((port) => ports.includes(port)));
+      const listening = owners.filter((owner) => listensFor(service, owner));
       return unique(
         (listening.length > 0 ? listening : owners)
           .toSorted(
@@ -178,3 +207,9 @@ const listPorts = ({ pod }: KubernetesWorkload): string[] =>
     .get("containers")
     .items.flatMap((container) => container.get("ports").items)
     .flatMap((port) => ["containerPort", "name"].flatMap((key) => port.get(key).text ?? []));
+
+/** Whether a workload declares a port to which a Service forwards. */
+const listensFor = ({ spec }: KubernetesManifest, workload: KubernetesWorkload): boolean =>
+  spec
+    .get("ports")
+    .items.some((port) => listPorts(workload).includes(port.get("targetPort").text ?? port.get("port").text!));

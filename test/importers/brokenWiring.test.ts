@@ -1,0 +1,66 @@
+import { describe, expect, it } from "vitest";
+import { describeGraph, writeApp, writeEnv, writeIngress, writeObject } from "./graphHelpers.js";
+import { listFindings, readRepository } from "./repositoryHelpers.js";
+
+const readManifests = (...objects: string[]) => readRepository({ "app.yaml": objects.join("") });
+
+describe("a Service that matches no pod", () => {
+  const deployment = writeApp("shop-api", { container: "ports: [{containerPort: 8000}]" }).split(
+    "---\napiVersion: v1",
+  )[0]!;
+
+  it.each([
+    [8000, ["shop-api"]],
+    [9000, []],
+  ])("is meant for the workload with its name and port: %i", (port, names) => {
+    const service = writeObject("Service", "api-service", `spec: {selector: {app: api}, ports: [{port: ${port}}]}`);
+    const findings = listFindings(
+      readManifests(deployment, service, writeIngress("api-service")),
+      "service-selects-nothing",
+    );
+    expect(findings.map(({ name }) => name)).toEqual(names);
+  });
+});
+
+describe("an address in a namespace without that Service", () => {
+  const call = (namespace: string) =>
+    readManifests(
+      writeApp("web", { namespace: "shop-prod", container: writeEnv({ API_URL: `http://api.${namespace}.svc` }) }),
+      writeApp("api", { namespace: "shop-prod" }),
+    ).services.find(({ name }) => name === "web")!.dependsOn![0];
+
+  it("leads to the project's own Service, with a caveat", () => {
+    expect(call("shop")).toMatchObject({
+      name: "api",
+      origin: "API_URL; api.shop.svc may not resolve, because the Service is in the namespace shop-prod",
+    });
+  });
+
+  it.each(["billing", "shop-dev"])("stays unknown in %s", (namespace) => {
+    expect(call(namespace)!.name).toBe("api (external)");
+  });
+});
+
+it("names unknown stores briefly, and keeps those with one identifier apart", () => {
+  const container = writeEnv({
+    REDIS_HOST: "master.shop-redis.x1.cache.amazonaws.com",
+    DB_HOST: "shop.x1.rds.amazonaws.com",
+    MEILISEARCH_URL: "changeme",
+  });
+  expect(describeGraph(readManifests(writeApp("web", { container }))).unknown).toEqual([
+    "Meilisearch",
+    "shop-redis",
+    "shop.x1.rds.amazonaws.com",
+  ]);
+});
+
+it("does not link a gateway to the database in an env file that it shares with its back end", () => {
+  const system = readRepository({
+    ".env": "DB_HOST=db",
+    "compose.yaml": `services:
+  gateway: {image: acme/gateway, env_file: .env, ports: ["80:80"], depends_on: [backend]}
+  backend: {image: acme/backend, env_file: .env}
+  db: {image: postgres}`,
+  });
+  expect(describeGraph(system).edges.filter((edge) => edge.endsWith("db"))).toEqual(["backend -> db"]);
+});
