@@ -33,6 +33,9 @@ managed:
   aws-appsync:
     sla: {value: 99.95%, grade: assumed, source: "the AppSync SLA for the Beijing region, 15 June 2021; not confirmed for the others"}
     price: {value: $480/y, grade: assumed, source: 10 million requests a month}
+  aws-cognito:
+    sla: {value: 99.9%, grade: vendor, source: "SLA list, January 2023"}
+    price: {value: $0/y, grade: assumed, source: no more users than are free}
   aws-route53:
     sla: {value: 100%, grade: vendor, source: "SLA list, January 2023"}
     price: {value: $54/y, grade: assumed, source: one zone and 10 million queries a month}

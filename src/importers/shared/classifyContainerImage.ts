@@ -20,7 +20,7 @@ const PRODUCT_IMAGES = {
   nats: /^nats(-server)?$/,
   vault: /^(vault(-enterprise)?|openbao)$/,
   other:
-    /^(influxdb|couchdb|neo4j|clickhouse(-server)?|weaviate|qdrant|milvus|meilisearch|typesense|solr|arangodb|scylla|questdb|surrealdb|rethinkdb|rustfs|seaweedfs)$/,
+    /^(influxdb|couchdb|neo4j|clickhouse(-server)?|weaviate|qdrant|milvus|meilisearch|typesense|(.*-)?solr|arangodb|scylla|questdb|surrealdb|rethinkdb|rustfs|seaweedfs)$/,
 } as const;
 
 export type DataProduct = keyof typeof PRODUCT_IMAGES;

@@ -31,14 +31,17 @@ export function listKnownNames(node: YamlConfigNode): string[] {
 
 export const isAttributeTrue = ({ text }: YamlConfigNode): boolean => text === "true";
 
+/** Creates the stand-in for a value that cannot be evaluated. */
+export const assumeUnknown = <T>(subject: string, value: T, whyUnknown: string): ImportedValueWithOrigin<T> => ({
+  ...createAssumedValue(value, `${subject} is ${value === "" ? "not set" : value}, because ${whyUnknown}`),
+  whyUnknown,
+});
+
 /** Reads a word or flag. An absent one has the provider's default, and an unknown one is assumed to have it. */
 export function readChoice(node: YamlConfigNode, providerDefault: string): ImportedValueWithOrigin<string> {
   const cause = explainUnknownAttribute(node);
   if (cause === undefined) return { value: node.text || providerDefault, origin: getOriginalKey(node), at: node.at };
-  return createAssumedValue(
-    providerDefault,
-    `${getOriginalKey(node)} is ${providerDefault || "not set"}, because ${cause}`,
-  );
+  return assumeUnknown(getOriginalKey(node), providerDefault, cause);
 }
 
 /** Reads the first of these counts that is set. One that is unknown or invalid is assumed to be `guess`. */
@@ -48,13 +51,12 @@ export function readCount(guess: number, ...nodes: YamlConfigNode[]): ImportedVa
   if (/^\d{1,9}(\.0)?$/.test(node.text!.trim()))
     return { value: Number(node.text), origin: getOriginalKey(node), at: node.at };
   const cause = explainUnknownAttribute(node) ?? "it is not a whole number";
-  return createAssumedValue(guess, `${getOriginalKey(node)} is ${guess}, because ${cause}`);
+  return assumeUnknown(getOriginalKey(node), guess, cause);
 }
 
 /** Reads the first of these sizes of a group that is set, or assumes 2. */
 export const readNodeCount = (...sizes: YamlConfigNode[]): ImportedValueWithOrigin<number> =>
-  readCount(2, ...sizes) ??
-  createAssumedValue(2, "the node count is 2, because the size of the group is not in the files");
+  readCount(2, ...sizes) ?? assumeUnknown("the node count", 2, "the size of the group is not in the files");
 
 /** Returns the provider's default for an attribute that is absent. */
 export const createProviderDefault = <T>({ key, at }: YamlConfigNode, value: T): ImportedValueWithOrigin<T> => ({

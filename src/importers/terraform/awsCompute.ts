@@ -10,6 +10,7 @@ import {
   formatSettings,
   getAttribute,
   getResourceName,
+  type ImportedSize,
   listAssumptions,
   listKnownNames,
   readChoice,
@@ -26,7 +27,12 @@ import {
 } from "./awsNetwork.js";
 import { runsOnlyFargatePods } from "./kubernetes/translateWorkloads.js";
 import { MODELED_WORKLOAD } from "./kubernetes/workload.js";
-import { createSingleMachineGroup, type TerraformMachineGroup, type TerraformResourceReaders } from "./machineGroup.js";
+import {
+  countAutoscaledInstances,
+  createSingleMachineGroup,
+  type TerraformMachineGroup,
+  type TerraformResourceReaders,
+} from "./machineGroup.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";
 import { countRunningNodes, isAutoScalingGroup } from "./scaledToZero.js";
@@ -132,6 +138,34 @@ function readAutoScalingGroup(
   };
 }
 
+/** Reads `cpu` and `memory` as CPU units and MiB, or as "1 vCPU" and "2 GB". */
+function readTaskSize(block: YamlConfigNode): ImportedSize {
+  const readAmount = (key: string, { text = "" } = getAttribute(block, key)): number =>
+    /vcpu|gb/i.test(text) ? Number.parseFloat(text) : Number(text) / 1024;
+  return createSize(getAttribute(block, "cpu"), readAmount("cpu"), readAmount("memory"));
+}
+
+function readAppRunnerService(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
+  const [scaler = resource] = findReferencedResources(
+    inventory,
+    resource,
+    /^aws_apprunner_auto/,
+    "auto_scaling_configuration_arn",
+  );
+  const [min, max] = ["min_size", "max_size"].map((key) => readCount(2, scaler.values.get(key)));
+  const instance = resource.values.get("instance_configuration");
+  return {
+    label: "App Runner, modeled as Fargate",
+    role: "containers",
+    nodes: countAutoscaledInstances(min, max),
+    zones: 2,
+    size: getAttribute(instance, "cpu").exists ? readTaskSize(instance) : undefined,
+    managed: { zonal: "aws-ecs-fargate" },
+    isReplaced: true,
+    fix: `Set ${formatSettings(scaler, { min_size: 2, max_size: 2 })}.`,
+  };
+}
+
 /** Reads an ECS service. One that scales runs its minimum number of tasks for most of the time. */
 function readEcsService(
   resource: TerraformResource,
@@ -152,15 +186,12 @@ function readEcsService(
   );
   const isFargate = launchType?.startsWith("FARGATE") ?? !(hasEc2OnlySettings || mustRunOnInstances(task, inventory));
   const zones = findSubnetZones(inventory, resource, "network_configuration", "subnets");
-  // CPU units and MiB, or "1 vCPU" and "2 GB".
-  const readAmount = (key: string, { text = "" } = task!.values.get(key)): number =>
-    /vcpu|gb/i.test(text) ? Number.parseFloat(text) : Number(text) / 1024;
   return {
     label: isFargate ? "ECS on Fargate" : "ECS on EC2",
     role: "containers",
     nodes: countRunningNodes(count, resource, balancer, inventory),
     zones,
-    size: isFargate && task ? createSize(task.values.get("cpu"), readAmount("cpu"), readAmount("memory")) : undefined,
+    size: isFargate && task ? readTaskSize(task.values) : undefined,
     managed: { zonal: isFargate ? "aws-ecs-fargate" : "aws-ecs", unit: "task" },
     isReplaced: true,
     isSpot: provider === "FARGATE_SPOT",
@@ -259,6 +290,7 @@ export const AWS_COMPUTE_TERRAFORM_READERS: TerraformResourceReaders = {
   aws_autoscaling_group: readAutoScalingGroup,
   aws_elastic_beanstalk_environment: readBeanstalkEnvironment,
   aws_ecs_service: readEcsService,
+  aws_apprunner_service: readAppRunnerService,
   aws_eks_node_group: readEksNodeGroup,
   aws_eks_cluster: readEksCluster,
 };

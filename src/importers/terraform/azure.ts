@@ -1,7 +1,7 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
-import { createAssumedValue } from "../shared/importedService.js";
 import {
+  assumeUnknown,
   createProviderDefault,
   createSize,
   explainUnknownAttribute,
@@ -229,7 +229,7 @@ export function readWebApp(resource: TerraformResource, inventory: TerraformInve
   if (!plan)
     return {
       ...base,
-      nodes: createAssumedValue(2, "the instance count is 2, because its plan is not in the files"),
+      nodes: assumeUnknown("the instance count", 2, "its plan is not in the files"),
       zones: [],
     };
   const apps = PLAN_KEYS.flatMap((key) =>

@@ -105,11 +105,9 @@ const formatSpreadFix = (group: TerraformMachineGroup): string =>
 /** Reports a number of instances that rests on a value that cannot be evaluated, and so is not checked. */
 function reportUnknownCount(
   name: string,
-  { value, origin, isAssumed }: ImportedValueWithOrigin<number>,
+  { value, whyUnknown: cause }: ImportedValueWithOrigin<number>,
   at: ConfigFinding["at"],
 ): ConfigFinding | undefined {
-  const [, cause] =
-    (isAssumed && /^(?:\S+|the \w+ count) is [^,]*, because (?:its \w+ is unknown: )?(.*)/.exec(origin)) || [];
   if (!cause) return undefined;
   return {
     code: "unknown-count",

@@ -93,7 +93,9 @@ export function createSingleMachineGroup(
     label,
     role: "machines",
     partOf: findTierAddress(address),
-    nodes: unknownCount ? createAssumedValue(1, unknownCount) : { value: 1, origin: "one instance", at },
+    nodes: unknownCount
+      ? { ...createAssumedValue(1, unknownCount), whyUnknown: / is unknown: (.*)/.exec(unknownCount)?.[1] }
+      : { value: 1, origin: "one instance", at },
     zones,
     fix: "Run a second instance in another zone, behind a load balancer.",
     assumed: address.includes('["')

@@ -1,6 +1,6 @@
 // What an ECS service or an Auto Scaling group runs if the files give it a size of 0.
 import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
-import { formatLocalName, getResourceName, readCount } from "./attributes.js";
+import { assumeUnknown, formatLocalName, getResourceName, readCount } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferringResources } from "./references.js";
 import { findRegion } from "./regions.js";
@@ -33,9 +33,10 @@ export function countRunningNodes(
   if (!getsRequests || max?.value === 0) return count;
   return max?.value === 1
     ? max
-    : createAssumedValue(
+    : assumeUnknown(
+        count.origin,
         2,
-        `${count.origin} is 2, because it starts with 0 instances behind a load balancer, and the files do not show its later size`,
+        "it starts with 0 instances behind a load balancer, and the files do not show its later size",
       );
 }
 

@@ -60,7 +60,7 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   aws_neptune_cluster: unmodeled("database", "Amazon Neptune", "neptune"),
   aws_memorydb_cluster: unmodeled("cache", "Amazon MemoryDB", "redis"),
   aws_appsync_graphql_api: managed("front", "aws-appsync"),
-  aws_apprunner_service: unmodeled("application", "App Runner"),
+  aws_cognito_user_pool: managed("identity provider", "aws-cognito", { isOptional: true }),
   "aws_lightsail_instance aws_lightsail_container_service": unmodeled("application", "Lightsail"),
   aws_amplify_app: managed("front", "aws-cloudfront", { label: "Amplify Hosting, modeled as a CDN" }),
 
@@ -226,7 +226,9 @@ export function isPublicResource({ type, values }: TerraformResource, kind: Serv
     return read("public_network_access_enabled").text !== "false";
   if (type === "google_cloud_run_v2_service") return isAttributeTrue(read("invoker_iam_disabled"));
   if (HOSTED_APPS.split(" ").includes(type)) return true;
-  if (/^aws_(apprunner_service|elastic_beanstalk_environment)$/.test(type)) return read("tier").text !== "Worker";
+  if (type === "aws_apprunner_service")
+    return read("network_configuration", "ingress_configuration", "is_publicly_accessible").text !== "false";
+  if (type === "aws_elastic_beanstalk_environment") return read("tier").text !== "Worker";
   return (
     kind === "front" &&
     !isAttributeTrue(read("internal")) &&

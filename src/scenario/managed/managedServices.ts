@@ -76,6 +76,7 @@ export const MANAGED_PRODUCTS: ReadonlyMap<string, ManagedProduct> = new Map(
     "aws-nlb": byUse("Network Load Balancer", "load balancer"),
     "aws-api-gateway": byUse("API Gateway", "API gateway"),
     "aws-appsync": byUse("AppSync", "GraphQL API"),
+    "aws-cognito": byUse("Cognito", "identity provider"),
     "aws-route53": byUse("Route 53", "DNS", "global"),
     "aws-cloudfront": byUse("CloudFront", "CDN", "global"),
     "aws-s3": byUse("S3", "object storage"),

@@ -1,13 +1,16 @@
-import { groupBy } from "../../../kernel/collections.js";
+import { groupBy, unique } from "../../../kernel/collections.js";
 import { isWorker } from "../../graph/serviceTraits.js";
+import { findStoreKind } from "../../graph/storeKinds.js";
 import { anyWord, toWords } from "../../graph/words.js";
 import { isAssumedEvidence } from "../../shared/importedService.js";
 import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import { callsOthers } from "../serviceTypes.js";
+import { listCalls } from "./addressCalls.js";
 import { addNeighborEdges } from "./clusters.js";
 import { lacksSettingFor } from "./containerSettings.js";
 import type { Dependencies } from "./dependencies.js";
+import { hasDatabaseSetting } from "./grants.js";
 import { listModules } from "./resourceLinks.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
@@ -120,7 +123,17 @@ export function addAssumedEdges(
     if (isTable(to) && applications[0]?.kind === "function" && applications.length > 1) continue;
     const lastTier = applications.filter((other) => !edges.listFrom(other).some((edge) => callsOthers(edge.to.kind)));
     const backends = lastTier.filter((other) => hasWord(other, BACKEND));
-    for (const from of backends.length > 0 ? backends : lastTier.length === 1 ? lastTier : [])
+    const configured = applications.filter(
+      (other) =>
+        to.kind === "database" &&
+        !isTable(to) &&
+        hasDatabaseSetting(other, graph) &&
+        !listCalls(other, graph, edges).some(({ store }) => findStoreKind(store)?.family === "database"),
+    );
+    for (const from of unique([
+      ...configured,
+      ...(backends.length > 0 ? backends : lastTier.length === 1 ? lastTier : []),
+    ]))
       if (to.kind === "database" || !lacksSettingFor(from, to, graph))
         edges.add(from, { to, at: to.service.at, origin: `assumed: it is the only ${to.kind}` });
   }

@@ -17,6 +17,7 @@ import { findDeadLetterQueues } from "./deadLetterQueues.js";
 import { type ComponentEdge, Dependencies } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
 import { addGrantedDatabases, addInvokerEdges, addPermittedEdges } from "./grants.js";
+import { addIdentityEdges } from "./identityProviders.js";
 import { findScheduledOrSteps, findTriggered } from "./jobs.js";
 import { addMissingTargets } from "./missingTargets.js";
 import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
@@ -146,6 +147,7 @@ export function connectComponents(
   );
   for (const { from, edge } of hosted) edges.add(from, edge);
   const served = addClusterEdges(components.filter(isServing), exposures, edges);
+  addIdentityEdges(own.filter(isServing), graph, edges);
 
   // A public bucket must not take the place of applications whose own entry points are not in the files.
   const mayAddBuckets = exposures.size > 0 || !own.some((other) => isServing(other) && callsOthers(other.kind));

@@ -102,12 +102,19 @@ const GRANTED_STORES: readonly (readonly [action: RegExp, store: string, variabl
   [/^s3:GetObject$/, "object storage", /bucket/i],
 ];
 
-/** Lists the stores whose data a service may access, as addresses that the files do not hold. */
-export function listGrantedStores(component: CloudComponent, graph: ServiceGraph): CalledAddress[] {
-  const variables = graph
+const listVariables = (component: CloudComponent, graph: ServiceGraph): ResourceSetting[] =>
+  graph
     .listMembersWith(component, LAUNCH_SETTINGS)
     .flatMap((member) => graph.links.listSettings(member))
     .filter(({ isVariable }) => isVariable);
+
+/** Whether a service has a variable such as `DB_NAME` or `POSTGRES_PASSWORD`. */
+export const hasDatabaseSetting = (component: CloudComponent, graph: ServiceGraph): boolean =>
+  listVariables(component, graph).some(({ key }) => findStoreKind(key)?.family === "database");
+
+/** Lists the stores whose data a service may access, as addresses that the files do not hold. */
+export function listGrantedStores(component: CloudComponent, graph: ServiceGraph): CalledAddress[] {
+  const variables = listVariables(component, graph);
   // A shared role may be for the tables of other services, which are in the files.
   const grantsKnownDatabase = graph
     .findRoutes(graph.listMembers(component).filter(isOwnSetting), [PERMISSIONS, LAUNCH_SETTINGS])
@@ -116,8 +123,7 @@ export function listGrantedStores(component: CloudComponent, graph: ServiceGraph
     const [, store, variable] = GRANTED_STORES.find(([action]) => action.test(text)) ?? [];
     const isNamed = !variable || variables.some(({ key }) => variable.test(key));
     // Beside a database, a bucket mostly holds uploads.
-    const isMain =
-      store !== "object storage" || !variables.some(({ key }) => findStoreKind(key)?.family === "database");
+    const isMain = store !== "object storage" || !hasDatabaseSetting(component, graph);
     return store && isNamed && isMain && !(store === "DynamoDB" && grantsKnownDatabase)
       ? { store, at, origin: "an IAM permission" }
       : [];
@@ -131,11 +137,18 @@ export function addGrantedDatabases(
   edges: Dependencies,
 ): void {
   const databases = serving.filter(({ kind }) => kind === "database");
-  for (const from of databases[0] ? serving.filter(({ kind }) => kind === "application" || kind === "function") : [])
-    for (const { product, setting } of listGrants(from, graph)) {
-      if (!DATA_ACCESS.test(setting.text)) continue;
-      const [to, other] = databases.filter(({ resources }) => product.types?.test(resources[0]!.type));
-      const origin = `assumed: it has permission to use ${product.title}, and this is the only such database`;
-      if (to && !other) edges.add(from, { to, at: setting.at, origin });
-    }
+  const grants = serving
+    .filter(({ kind }) => databases[0] && (kind === "application" || kind === "function"))
+    .flatMap((from) => listGrants(from, graph).map((grant) => ({ from, ...grant })));
+  for (const [{ text, at }, holders] of groupBy(grants, ({ setting }) => setting)) {
+    const [{ product }] = holders;
+    const [to, other] = databases.filter(({ resources }) => product.types?.test(resources[0]!.type));
+    if (!to || other || !DATA_ACCESS.test(text)) continue;
+    // A SQL server needs an address. If only some holders of a shared role have one, the permission is for those.
+    const configured = holders.filter(
+      ({ from }) => to.service.standalone && (edges.has(from, to) || hasDatabaseSetting(from, graph)),
+    );
+    const origin = `assumed: it has permission to use ${product.title}, and this is the only such database`;
+    for (const { from } of configured[0] ? configured : holders) edges.add(from, { to, at, origin });
+  }
 }

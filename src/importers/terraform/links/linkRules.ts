@@ -28,6 +28,7 @@ export const PART_OF: readonly ReferencePattern[] = [
     "function_name",
     "aws_lambda_function module",
   ),
+  reference("aws_cognito_user_pool_(?:client|domain)", "user_pool_id", "aws_cognito_user_pool"),
   reference("aws_s3_bucket_website_configuration", "bucket", "aws_s3_bucket"),
   reference("aws_efs_(?:access_point|mount_target)", "file_system_id", "aws_efs_file_system"),
   reference("aws_rds_cluster_endpoint", "cluster_identifier", "aws_rds_\\w+"),

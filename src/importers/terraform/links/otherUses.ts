@@ -63,10 +63,12 @@ const BUCKET_HOST = /\.s3[.-].{0,80}amazonaws\.com$|storage\.googleapis\.com$|\.
 
 /** Lists the identity providers of a load balancer, CDN or gateway, and its backends that are not in the files. */
 function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: Dependencies): ImportEvidence[] {
+  const hasProvider = edges.listFrom(front).some(({ to }) => to.kind === "identity provider");
   const isGuessed = edges.listFrom(front).some(isAssumedEvidence);
   return graph.listMembers(front).flatMap((member) =>
     graph.links.listSettings(member).flatMap(({ key, path, text, at }) => {
-      if (/^(?:issuer|provider_arns|user_pool_(?:arn|id))$/.test(key)) return { at, origin: "an identity provider" };
+      if (/^(?:issuer|provider_arns|user_pool_(?:arn|id))$/.test(key))
+        return hasProvider ? [] : { at, origin: "an identity provider" };
       const isBackend = /^origins?$/.test(path[0]!)
         ? key === "domain_name"
         : /uri$/.test(key) && /^https?:(?!.*stageVariables)/.test(text);

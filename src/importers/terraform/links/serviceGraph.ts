@@ -97,8 +97,13 @@ export class ServiceGraph {
     return [...members];
   }
 
-  /** Finds the shortest route to each service that these resources reach through resources of the given types. */
+  /** Like `findAllRoutes`, but without identity providers, which are neither backends nor stores. */
   findRoutes(start: readonly TerraformResource[], through: readonly RegExp[]): Route[] {
+    return this.findAllRoutes(start, through).filter(({ to }) => to.kind !== "identity provider");
+  }
+
+  /** Finds the shortest route to each service that these resources reach through resources of the given types. */
+  findAllRoutes(start: readonly TerraformResource[], through: readonly RegExp[]): Route[] {
     const chains = new Map<TerraformResource, readonly ResourceLink[]>(start.map((resource) => [resource, []]));
     const routes = new Map<CloudComponent, Route>();
     const own = this.owners.get(start[0]!);

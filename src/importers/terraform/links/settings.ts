@@ -23,7 +23,7 @@ const MAX_SETTING_DEPTH = 16;
 const MAX_SEARCHED_LENGTH = 100_000;
 
 const VARIABLES_KEY =
-  /^(?:variables|(?:map_)?environment|(?:\w+_)?env(?:ironment)?_var(?:iable)?s|env|app_settings|setting|connection_string|(?:map_)?secrets)$/i;
+  /^(?:variables|(?:map_)?environment|(?:\w+_)?env(?:ironment)?_var(?:iable)?s|env|app_settings|setting|connection_string|(?:map_|runtime_environment_)?secrets)$/i;
 const SECRET_KEY = /^(?:value_?from|value_source|secret_name)$/i;
 const NAME = /^[A-Za-z_][\w.-]{0,79}$/;
 /** An assignment in a script or an env file. */
