@@ -30,9 +30,8 @@ const REPLACED_MODULES = {
     /cloudformation.importer\.js$/,
     () => "export const cloudFormationImporter = { recognizes() {} };",
   ],
-  // Only a folder has a hasim.yaml, a Compose file that is not deployed, or Terraform source with remote modules.
+  // Only a folder has a hasim.yaml, or Terraform source with remote modules.
   "no repository settings": [/settings.(applySettings|validateSettings)\.js$/, emptyExports],
-  "no borrowed edges": [/graph.borrowEdges\.js$/, () => "export const borrowComposeEdges = (services) => services;"],
   "no remote modules": [/terraform.remote(Modules|Services)\.js$/, emptyExports],
   "no JSON Schema": [/zod.v4.core.(to-json-schema|json-schema-processors)\.js$/, emptyExports],
   // This index is built from the JSON Schema. Without it, an error still names an unknown key, but not where it belongs.

@@ -17,7 +17,7 @@ import { applyDaemonSettingLimits } from "./daemonSettingLimits.js";
 import { foldNodePools } from "./foldNodePools.js";
 import { listBackgroundWorkers } from "./graph/backgroundWorkers.js";
 import type { ImportedEntryPoint } from "./graph/entryPoints.js";
-import { linkServices } from "./graph/linkServices.js";
+import { type EdgeEvidence, linkServices } from "./graph/linkServices.js";
 import type { ServiceWithConfigFormat } from "./graph/serviceTraits.js";
 import { kubernetesImporter } from "./kubernetes/importer.js";
 import { mergeImportedServices } from "./mergeServices.js";
@@ -104,17 +104,14 @@ export interface PartialImport {
   readonly problems: readonly Problem[];
 }
 
-/**
- * Imports as much of a system as can be read, which may be nothing.
- * @param composed the services of a Compose file that is not deployed, as evidence of edges.
- */
+/** Imports as much of a system as can be read, which may be nothing. */
 export const importReadableFiles = (
   files: readonly ImportedTextFile[],
   catalog: PresetCatalog,
   notes: ImportDiagnostics,
   settings?: RepositorySettings,
-  composed?: readonly ImportedService[],
-): PartialImport => importFiles(files, catalog, notes, runImporterOnReadableFiles, settings, composed);
+  addEvidence?: EdgeEvidence,
+): PartialImport => importFiles(files, catalog, notes, runImporterOnReadableFiles, settings, addEvidence);
 
 function importFiles(
   files: readonly ImportedTextFile[],
@@ -122,7 +119,7 @@ function importFiles(
   notes: ImportDiagnostics,
   run: typeof runImporterOnReadableFiles,
   settings?: RepositorySettings,
-  composed?: readonly ImportedService[],
+  addEvidence?: EdgeEvidence,
 ): PartialImport {
   const slos = extractSlosFromFiles(files);
   notes.problems.push(...slos.problems);
@@ -145,7 +142,7 @@ function importFiles(
     services: linked,
     entryPoints,
     unknownNames,
-  } = linkServices(foldDockerHost(foldNodePools(mergeImportedServices(imported))), notes, settings, composed);
+  } = linkServices(foldDockerHost(foldNodePools(mergeImportedServices(imported))), notes, settings, addEvidence);
   const checked = heedReplicaComments(linked, sources).map((service) =>
     applyDaemonSettingLimits(fillInPresetValues(service, catalog), catalog),
   );

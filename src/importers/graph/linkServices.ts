@@ -3,10 +3,9 @@ import { getFileName, getFolder } from "../repository/paths.js";
 import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
-import { type ImportedDependency, type ImportedService, isAssumedEvidence } from "../shared/importedService.js";
+import { type ImportedDependency, isAssumedEvidence } from "../shared/importedService.js";
 import { assumeHiddenEdges } from "./assumeEdges.js";
 import { classifyFolderRole, isSideFeature } from "./auxiliaryRoles.js";
-import { borrowComposeEdges } from "./borrowEdges.js";
 import { breakCycles } from "./breakCycles.js";
 import { inferBeforeClusterEdges } from "./clusterEdges.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./entryPoints.js";
@@ -27,6 +26,9 @@ import { anyWord, toWords } from "./words.js";
 
 type Service = ServiceWithConfigFormat;
 
+/** Adds the edges that files outside the deployment show. It runs after addresses are resolved, and before any guess. */
+export type EdgeEvidence = (services: Service[]) => Service[];
+
 interface LinkedServices {
   readonly services: readonly Service[];
   readonly entryPoints: readonly ImportedEntryPoint[];
@@ -36,15 +38,14 @@ interface LinkedServices {
 /**
  * Completes the dependency graph of merged services, and corrects it as hasim.yaml says. In the result, each service has
  * at most one edge to another, there is no cycle, and what is called but not described is an unmodeled service.
- * @param composed the services of a Compose file that is not deployed, as evidence of edges.
  */
 export function linkServices(
   merged: readonly Service[],
   notes: ImportDiagnostics,
   settings?: RepositorySettings,
-  composed: readonly ImportedService[] = [],
+  addEvidence: EdgeEvidence = (services) => services,
 ): LinkedServices {
-  const inferred = mergeUnknownStores(inferBeforeClusterEdges(merged, (services) => inferEdges(services, composed)));
+  const inferred = mergeUnknownStores(inferBeforeClusterEdges(merged, (services) => inferEdges(services, addEvidence)));
   const corrected = settings && applyRepositorySettings(inferred, settings, notes);
   const given = corrected?.entryPoints ?? [];
   const cyclic = dropUncalledUnknowns(corrected?.services ?? inferred, given);
@@ -63,10 +64,10 @@ export function linkServices(
   };
 }
 
-function inferEdges(merged: readonly Service[], composed: readonly ImportedService[]): Service[] {
+function inferEdges(merged: readonly Service[], addEvidence: EdgeEvidence): Service[] {
   const stated = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
   const resolved = addRoleOfInternalTools(
-    borrowComposeEdges(addRoleOfSideFeatures(dropStoresOfProxies(stated).map(dropLinks)), composed),
+    addRoleOfSideFeatures(addEvidence(dropStoresOfProxies(stated)).map(dropLinks)),
   );
   const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
   const tidied = resolved.map((service) => ({

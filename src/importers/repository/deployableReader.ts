@@ -1,6 +1,7 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { borrowComposeEdges } from "../graph/borrowEdges.js";
 import { importReadableFiles, type PartialImport } from "../importSystem.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import { BUILD_FAILURE } from "../kustomize/buildContext.js";
@@ -82,7 +83,7 @@ export function createDeployableReader(
       catalog,
       notes,
       corrections,
-      composed,
+      (services) => borrowComposeEdges(services, composed ?? []),
     );
     const named = system.files.filter(({ file }) => others.some((other) => other.file === file));
     const read = [...formatsByFile.keys()].sort().map((file) => ({ file, format: formatsByFile.get(file)! }));
