@@ -5,7 +5,7 @@ import { findAddressesInCommand, findAddressesInEnvironment } from "../graph/add
 import { hasWorkerName, listTargets } from "../graph/serviceTraits.js";
 import { findStoreKind, findStoreKindByPort } from "../graph/storeKinds.js";
 import { anyWord, toWords } from "../graph/words.js";
-import { getFileName } from "../repository/paths.js";
+import { getFileName, joinPath } from "../repository/paths.js";
 import { isFeatureDisabled } from "../shared/disabledFeatures.js";
 import type { CalledAddress, ImportEvidence, ImportedDependency, ImportedService } from "../shared/importedService.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
@@ -103,9 +103,11 @@ const listSockets = ({ members }: ComposeReplicaGroup): YamlConfigNode[] =>
 
 function describeProgram({ get, configFiles }: ComposeContainer): ImportedService["program"] {
   const sources = get("env_file").items.map(({ text = "" }) => text);
+  const context = get("build", "context").text;
   const build = get("build").entries.flatMap(({ text }) => text ?? []);
   return {
     image: get("image").text ?? build.join(" "),
+    dockerfile: context && joinPath(context, get("build", "dockerfile").text ?? "Dockerfile"),
     sources: sources.sort(),
     hasHiddenSettings: sources.length + configFiles.length > 0,
   };

@@ -1,6 +1,8 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { addEdgesFromCode } from "../applicationCode/addEdges.js";
+import { listCodeFolders } from "../applicationCode/codeFolders.js";
 import { borrowComposeEdges } from "../graph/borrowEdges.js";
 import { importReadableFiles, type PartialImport } from "../importSystem.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
@@ -57,6 +59,7 @@ export function createDeployableReader(
     }
   });
 
+  const codeFolders = listCodeFolders(files, roots);
   const exampleSecrets = readExampleSecrets(files);
 
   function importAll(
@@ -83,7 +86,10 @@ export function createDeployableReader(
       catalog,
       notes,
       corrections,
-      (services) => borrowComposeEdges(services, composed ?? []),
+      (services) =>
+        addEdgesFromCode(borrowComposeEdges(services, composed ?? []), codeFolders, (file) =>
+          getOrCompute(formatsByFile, file, () => "Application code"),
+        ),
     );
     const named = system.files.filter(({ file }) => others.some((other) => other.file === file));
     const read = [...formatsByFile.keys()].sort().map((file) => ({ file, format: formatsByFile.get(file)! }));

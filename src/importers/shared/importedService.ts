@@ -145,7 +145,13 @@ export interface ImportedService {
   readonly engine?: string | undefined;
   /** What its containers run, and the Secrets, ConfigMaps or env files from which they take their settings. */
   readonly program?:
-    | { readonly image: string; readonly sources: readonly string[]; readonly hasHiddenSettings: boolean }
+    | {
+        readonly image: string;
+        readonly sources: readonly string[];
+        readonly hasHiddenSettings: boolean;
+        /** The path of the Dockerfile, if a Compose file builds the image. */
+        readonly dockerfile?: string | undefined;
+      }
     | undefined;
   /** Set if nothing can send it requests, as for a Kubernetes workload without a Service. */
   readonly isBackground?: boolean | undefined;

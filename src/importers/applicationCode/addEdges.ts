@@ -1,0 +1,94 @@
+import { groupBy } from "../../kernel/collections.js";
+import { getOrCompute } from "../../kernel/memoize.js";
+import { getServiceLabel, isInternalHost } from "../graph/hostNames.js";
+import {
+  getStoreKind,
+  isApplication,
+  listCalledServices,
+  listTargets,
+  type ServiceWithConfigFormat,
+} from "../graph/serviceTraits.js";
+import { findStoreKind, mayMeanSameStore, type StoreKind } from "../graph/storeKinds.js";
+import { type CalledAddress, createUnmodeledService } from "../shared/importedService.js";
+import { EMBEDDED_DATABASE } from "./clientLibraries.js";
+import { type CodeFolder, matchCodeFolders, toCommonName } from "./codeFolders.js";
+
+type Service = ServiceWithConfigFormat;
+
+/**
+ * Adds the edges that the code of containers shows, where the deployment shows none of that kind. Built-in settings lead
+ * only to services of the system, because production may override them. A driver also shows a database that runs elsewhere.
+ * @param onUse is called with each file that gives an edge.
+ */
+export function addEdgesFromCode(
+  services: Service[],
+  folders: readonly CodeFolder[],
+  onUse: (file: string) => void,
+): Service[] {
+  if (folders.length === 0) return services;
+  const applications = services.filter((service) => service.program && isApplication(service));
+  const code = matchCodeFolders(applications, folders);
+  const kinds = new Map(services.map((service) => [service.name, getStoreKind(service)]));
+  const byName = groupBy(services, ({ name }) => toCommonName(name));
+  const stores = services.filter(({ name, auxiliaryRole }) => kinds.get(name) && !auxiliaryRole);
+  const called = new Set(applications.flatMap(listCalledServices));
+  const applicationNames = new Set(applications.map(({ name }) => name));
+  const owners = groupBy(
+    services.filter(({ name }) => !kinds.get(name)),
+    ({ name }) => toCommonName(name),
+  );
+  const external = new Map<string, Service>();
+
+  function findByHost(host: string, caller: Service): Service | undefined {
+    const [target, other] = (isInternalHost(host) && byName.get(toCommonName(getServiceLabel(host)))) || [];
+    if (!target || other || target === caller || target.auxiliaryRole) return undefined;
+    const hasOwnRoutes = listCalledServices(caller).some((name) => applicationNames.has(name));
+    return applicationNames.has(target.name) && hasOwnRoutes && called.has(target.name) ? undefined : target;
+  }
+
+  function findByLibrary(
+    { store, at }: CalledAddress,
+    caller: Service,
+    calls: readonly CalledAddress[],
+  ): Service | undefined {
+    const kind = findStoreKind(store);
+    if (!kind) return undefined;
+    const matching = stores.filter(({ name }) => mayMeanSameStore(kind, kinds.get(name)!));
+    // `orders-db` is for `orders` alone.
+    const [target, other] = matching.filter(
+      ({ name }) => owners.get(toCommonName(toCommonName(name).replace(/-[^-]*$/, "")))?.includes(caller) ?? true,
+    );
+    if (matching[0]) return other ? undefined : target;
+    // A program with several drivers leaves the choice to its settings.
+    const hasChoice = calls.some(
+      (one) =>
+        !one.host && one.store !== store && (one.store === EMBEDDED_DATABASE || isDatabase(findStoreKind(one.store))),
+    );
+    if (!isDatabase(kind) || hasChoice || kinds.has(kind.name)) return undefined;
+    const summary = `the ${kind.name} database that ${caller.name} has a driver for`;
+    return getOrCompute(external, kind.name, () => ({
+      ...createUnmodeledService(kind.name, at, summary),
+      engine: kind.name,
+      format: "",
+    }));
+  }
+
+  const connected = services.map((caller) => {
+    const calls = code.get(caller)?.listCalls() ?? [];
+    const dependsOn = [...(caller.dependsOn ?? [])];
+    const isCovered = (kind: StoreKind | undefined): boolean =>
+      kind !== undefined && dependsOn.some(({ name }) => kinds.get(name)?.family === kind.family);
+    for (const call of calls) {
+      const { host, store, at, origin, isSoft } = call;
+      if (isCovered(findStoreKind(store))) continue;
+      const name = (host ? findByHost(host, caller) : findByLibrary(call, caller, calls))?.name;
+      if (!name || isCovered(kinds.get(name)) || dependsOn.some((edge) => listTargets(edge).includes(name))) continue;
+      dependsOn.push({ name, at, origin, isSoft });
+      onUse(at.file);
+    }
+    return { ...caller, dependsOn };
+  });
+  return [...connected, ...external.values()];
+}
+
+const isDatabase = (kind: StoreKind | undefined): boolean => kind?.family === "database";
