@@ -64,3 +64,22 @@ it("does not link a gateway to the database in an env file that it shares with i
   });
   expect(describeGraph(system).edges.filter((edge) => edge.endsWith("db"))).toEqual(["backend -> db"]);
 });
+
+it("links a site to the server that shares its public host", () => {
+  const paths = ["server", "web"].map((name) => `{backend: {service: {name: ${name}}}}`);
+  const system = readManifests(
+    writeApp("web", { container: writeEnv({ NUXT_PUBLIC_API_BASE: "https://shop.org/api" }) }),
+    writeApp("server"),
+    writeObject("Ingress", "shop", `spec: {rules: [{host: shop.org, http: {paths: [${paths}]}}]}`),
+  );
+  expect(describeGraph(system).edges).toEqual(["web -> server"]);
+});
+
+it("takes a swarm secret named like an address for one, and does not move a global service's volume", () => {
+  const system = readRepository({
+    "docker-stack.yml":
+      "services:\n  web: {image: w, secrets: [mongo_uri]}\n  redis: {image: redis, deploy: {mode: global}, volumes: ['data:/data']}",
+  });
+  expect(describeGraph(system).edges).toContain("web -> MongoDB");
+  expect(listFindings(system, "volume-stays-behind")).toEqual([]);
+});

@@ -1,6 +1,7 @@
 import { groupBy } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { getServiceLabel, isInternalHost } from "../graph/hostNames.js";
+import { narrowSharedEdges } from "../graph/narrowSharedEdges.js";
 import {
   getStoreKind,
   isApplication,
@@ -74,7 +75,7 @@ export function addEdgesFromCode(
   }
 
   const connected = services.map((caller) => {
-    const calls = code.get(caller)?.listCalls() ?? [];
+    const calls = code.get(caller.name)?.listCalls() ?? [];
     const dependsOn = [...(caller.dependsOn ?? [])];
     const isCovered = (kind: StoreKind | undefined): boolean =>
       kind !== undefined && dependsOn.some(({ name }) => kinds.get(name)?.family === kind.family);
@@ -88,7 +89,14 @@ export function addEdgesFromCode(
     }
     return { ...caller, dependsOn };
   });
-  return [...connected, ...external.values()];
+  return narrowSharedEdges([...connected, ...external.values()], (caller, target) => {
+    const [calls, kind] = [code.get(caller.name)?.listCalls(), kinds.get(target.name)];
+    // Without any known library, a program may get its clients through a shared package.
+    if (!kind || !calls?.some(({ host }) => !host)) return undefined;
+    if (calls.some(({ store }) => store === kind.name)) return true;
+    // Some database toolkits bring their own driver.
+    return isDatabase(kind) && !calls.some(({ store }) => isDatabase(findStoreKind(store))) ? undefined : false;
+  });
 }
 
 const isDatabase = (kind: StoreKind | undefined): boolean => kind?.family === "database";

@@ -70,10 +70,10 @@ const isBackEnd = ({ name }: { readonly name: string }): boolean =>
  * Finds the folder that each application is built from, by its Dockerfile or its name. Otherwise the only image is built
  * at the top, and the only back end in the only folder that is named like one.
  */
-export function matchCodeFolders<Service extends ImportedService>(
-  applications: readonly Service[],
+export function matchCodeFolders(
+  applications: readonly ImportedService[],
   folders: readonly CodeFolder[],
-): Map<Service, CodeFolder | undefined> {
+): Map<string, CodeFolder | undefined> {
   const byDockerfile = new Map(folders.map((folder) => [joinPath(folder.path, "Dockerfile"), folder]));
   const byName = groupBy(folders, ({ name }) => toCommonName(name));
   const top = folders.filter(({ name, hasDockerfile }) => name === "" && hasDockerfile);
@@ -81,7 +81,7 @@ export function matchCodeFolders<Service extends ImportedService>(
   const [backEnd, otherBackEnd] = applications.filter(isBackEnd);
   const listUnnamed = (name: string): CodeFolder[] =>
     hasOneImage && top[0] ? top : name === backEnd?.name && !otherBackEnd ? folders.filter(isBackEnd) : [];
-  const findFolder = ({ name, program }: Service): CodeFolder | undefined => {
+  const findFolder = ({ name, program }: ImportedService): CodeFolder | undefined => {
     if (program?.dockerfile) return byDockerfile.get(program.dockerfile.replace(/[.-]prod(?:uction)?$/, ""));
     const image = toCommonName(classifyContainerImage(program?.image).name);
     if (/^(?:nginx|caddy|httpd)$/.test(image)) return undefined;
@@ -92,5 +92,5 @@ export function matchCodeFolders<Service extends ImportedService>(
     const [folder, other] = named ?? listUnnamed(name);
     return other ? undefined : folder;
   };
-  return new Map(applications.map((service) => [service, findFolder(service)]));
+  return new Map(applications.map((service) => [service.name, findFolder(service)]));
 }

@@ -179,7 +179,9 @@ export function connectComposeGroups(
         }),
         // A secret that is named like a variable usually becomes one.
         ...get("secrets").items.flatMap(({ text: key = "", at }) =>
-          /^[A-Z][A-Z\d_]+$/.test(key) ? findAddressesInEnvironment({ key, text: undefined, at }, environment) : [],
+          /^[A-Z][A-Z\d_]+$|^\w+_ur[il]$/.test(key)
+            ? findAddressesInEnvironment({ key, text: undefined, at }, environment)
+            : [],
         ),
         ...findAddressesInCommand([...listWords(get("entrypoint")), ...listWords(get("command"))]),
       ])

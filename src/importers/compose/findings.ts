@@ -123,6 +123,7 @@ export const findSwarmPlacementConstraint = ({ get }: ComposeContainer, pattern 
 
 const checkLocalVolume = (container: ComposeContainer): MaybeFinding =>
   container.software.hasData &&
+  container.get("deploy", "mode").text !== "global" &&
   !findSwarmPlacementConstraint(container, /node\.((hostname|id|labels\S*)\s*==|role\s*==\s*manager)/) &&
   container.localVolume && {
     code: "volume-stays-behind",

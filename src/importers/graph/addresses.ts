@@ -58,7 +58,7 @@ export function findAddressesInVariable({ key, text, at }: LocatedConfigEntry): 
   const value = EXAMPLE_VALUE.test(text ?? "") ? undefined : text?.trim();
   if (value === "" || Number(value?.length) > MAX_ADDRESS_VALUE_LENGTH) return [];
   if (value !== undefined && /^-[-D\w]/.test(value)) return findAddressesInCommand([{ text: value, at }]);
-  if (NOT_CALLED_KEY.test(words.replace(BROWSER_KEY, ""))) return [];
+  if (NOT_CALLED_KEY.test(words.replace(BROWSER_KEY, "")) || /\._comment$|\.description$/.test(key)) return [];
   if (BUCKET_URL.test(value ?? "") && /stor(?:e|age)/.test(words) && !SIDE_DATA.test(words))
     return [{ store: "object storage", at, origin: key.slice(0, 100) }];
   const endpoints = value === undefined ? [{ host: undefined }] : parseEndpoints(value);

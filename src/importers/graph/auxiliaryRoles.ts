@@ -50,7 +50,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
   [
     "a deployment tool",
     anyWord(
-      `argo-?cd argo-(?:rollouts|server) fluxcd flagger jenkins gitlab-runner actions-runner watchtower renovate atlantis deployer$
+      `argo-?cd argo-(?:rollouts|server) fluxcd flagger jenkins sonarqube gitlab-runner actions-runner watchtower renovate atlantis deployer$
       ^(?:terraform|terragrunt|(?:open)?tofu)$ tekton-(?:pipelines?|triggers|dashboard|chains|results|events) ^(?:docker|container)-registry$`,
     ),
   ],

@@ -6,6 +6,7 @@ import {
   type ImportedService,
   isAssumedEvidence,
 } from "../shared/importedService.js";
+import { narrowSharedEdges } from "./narrowSharedEdges.js";
 import {
   getStoreKind,
   isApplication,
@@ -64,6 +65,7 @@ function createOutsideStores(services: readonly Service[], composed: readonly Se
 /**
  * Adds the edges that a Compose file for development shows between the same services, where the manifests show none
  * from the caller or none to the target. Addresses are often built into the images, but `depends_on` names them.
+ * It also shows which services use the addresses of a shared ConfigMap.
  */
 export function borrowComposeEdges(services: readonly Service[], imported: readonly ImportedService[]): Service[] {
   const composed = imported.map((one) => ({ ...one, format: "Compose" }));
@@ -71,18 +73,26 @@ export function borrowComposeEdges(services: readonly Service[], imported: reado
   const outside = createOutsideStores(services, composed);
   const twins = new Map([...findTwins(workloads, composed), ...outside]);
   const called = new Set(services.filter(isApplication).flatMap(listCalledServices));
-  const originals = new Map(composed.map((one) => [twins.get(one.name), one]));
+  const originals = new Map(composed.map((one) => [twins.get(one.name)?.name, one]));
   const connected = services.map((service) => {
     const own = service.dependsOn ?? [];
-    const shown = isApplication(service) ? (originals.get(service)?.dependsOn ?? []) : [];
+    const shown = isApplication(service) ? (originals.get(service.name)?.dependsOn ?? []) : [];
     const borrowed = shown.flatMap(({ name, at, origin, isSoft }): ImportedDependency[] => {
       const target = twins.get(name);
-      const isNews = target && !isAssumedEvidence({ origin }) && (own.every(isMount) || !called.has(target.name));
+      const isNews =
+        target &&
+        !target.auxiliaryRole &&
+        !isAssumedEvidence({ origin }) &&
+        (own.every((edge) => isMount(edge) || edge.importedFrom) || !called.has(target.name));
       return isNews ? [{ name: target.name, at, isSoft, origin: `${origin} of the same service in Compose` }] : [];
     });
     return borrowed.length > 0 ? { ...service, dependsOn: [...own, ...borrowed] } : service;
   });
   const used = new Set(connected.flatMap(listCalledServices));
   for (const { name } of services) used.delete(name);
-  return [...connected, ...unique([...outside.values()]).filter(({ name }) => used.has(name))];
+  const all = [...connected, ...unique([...outside.values()]).filter(({ name }) => used.has(name))];
+  return narrowSharedEdges(all, (caller, target) => {
+    const shown = originals.get(caller.name)?.dependsOn?.filter((edge) => !edge.kind && !isAssumedEvidence(edge));
+    return shown?.[0] && shown.some(({ name }) => twins.get(name)?.name === target.name);
+  });
 }

@@ -174,7 +174,12 @@ const THIRD_PARTY_HOST =
 
 /** Returns `orders` for an address in the Secret `orders-db-secret`, which is another database than `users-db-secret`'s. */
 const findDatabaseOwner = ({ host, origin }: CalledAddress): string | undefined =>
-  host ? undefined : /Secret ([\w-]+?)-(?:db|database|postgres(?:ql)?|mysql|mongo(?:db)?)\b/.exec(origin)?.[1];
+  host
+    ? undefined
+    : (/Secret ([\w-]+?)-(?:db|database|postgres(?:ql)?|mysql|mongo(?:db)?)\b/.exec(origin) ??
+        /Secret (?:postgres(?:ql)?|mysql|mongo(?:db)?)-(?!admin|root|app|read|r[ow]-)(\w+)-(?:credentials|secret)/.exec(
+          origin,
+        ))?.[1];
 
 /** Names a service of which only the host is known. */
 function nameUnknownHost(host: string, kind: StoreKind | undefined): string {

@@ -20,6 +20,7 @@ import { listFileMounts, listNfsProvisioners } from "./fileServers.js";
 import { listRouteConfigMaps } from "./gatewayRoutes.js";
 import { indexMigrations, isDatabaseAddress } from "./migrationJobs.js";
 import { NamespacedIndex } from "./namespacedIndex.js";
+import { applyNetworkPolicies } from "./networkPolicies.js";
 import { type ConfigReference, hasUnknownVariables, type PodAddress, PodAddressReader } from "./podAddresses.js";
 import { createPublicAddressResolver } from "./publicAddresses.js";
 import { getTargetNamespace, searchReleaseValues } from "./releaseValues.js";
@@ -62,7 +63,11 @@ export function connectKubernetesServices(
     const getImage = (one: string) => workloads.get(one)?.container.get("image").text;
     const [first, ...fallbacks] = exposure.names.filter(
       (one) =>
-        names.has(one) && getImage(one) === getImage(name) && !SECONDARY_TRACK.test(one) && !workloads.get(one)?.store,
+        names.has(one) &&
+        workloads.has(one) &&
+        getImage(one) === getImage(name) &&
+        !SECONDARY_TRACK.test(one) &&
+        !workloads.get(one)?.store,
     );
     if (first !== name || !fallbacks[0] || fallbacks.some((one) => exposures.has(one))) return [];
     exposures.delete(name);
@@ -224,23 +229,26 @@ export function connectKubernetesServices(
     .filter(([name]) => !names.has(name))
     .map(([name, { at, origin }]) => createUnmodeledService(name, at, `${name}, the backend of ${origin}`));
   const byLocation = new Map(manifests.map((manifest) => [manifest.metadata.at, manifest]));
-  return [...services, ...balancers, ...missing, ...listExternalClusters(manifests, names)].map((service) => {
-    const workload = workloads.get(service.name);
-    if (workload) return connect(service, workload);
-    if (!service.stub?.isUnmodeled) return service;
-    const exposure = exposures.get(service.name);
-    const manifest = byLocation.get(service.at);
-    const values = manifest && searchReleaseValues(manifest);
-    const namespace = manifest && getTargetNamespace(manifest);
-    const { edges } = resolve(values?.calls ?? [], values?.secrets ?? [], namespace);
-    return {
-      ...service,
-      dependsOn: [...(service.dependsOn ?? []), ...edges],
-      exposedBy: service.exposedBy ?? (exposure && { at: exposure.at, origin: exposure.origin }) ?? values?.exposedBy,
-      auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole({ name: service.name, namespace }),
-      network: service.network ?? (service.engine && manifest && `namespace ${namespace ?? "default"}`),
-    };
-  });
+  const connected = [...services, ...balancers, ...missing, ...listExternalClusters(manifests, names)].map(
+    (service) => {
+      const workload = workloads.get(service.name);
+      if (workload) return connect(service, workload);
+      if (!service.stub?.isUnmodeled) return service;
+      const exposure = exposures.get(service.name);
+      const manifest = byLocation.get(service.at);
+      const values = manifest && searchReleaseValues(manifest);
+      const namespace = manifest && getTargetNamespace(manifest);
+      const { edges } = resolve(values?.calls ?? [], values?.secrets ?? [], namespace);
+      return {
+        ...service,
+        dependsOn: [...(service.dependsOn ?? []), ...edges],
+        exposedBy: service.exposedBy ?? (exposure && { at: exposure.at, origin: exposure.origin }) ?? values?.exposedBy,
+        auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole({ name: service.name, namespace }),
+        network: service.network ?? (service.engine && manifest && `namespace ${namespace ?? "default"}`),
+      };
+    },
+  );
+  return applyNetworkPolicies(connected, workloads, manifests);
 }
 
 function describeProgram(

@@ -34,7 +34,10 @@ export function createPublicAddressResolver(
           ({ route }) => directory.resolve(route.host, route.namespace).names.find((name) => services.has(name)) ?? [],
         ),
     );
-    const [found, other] = kind || served.length > 1 ? served.filter((name) => role.test(toWords(name))) : served;
+    const named = served.filter((name) => role.test(toWords(name)));
+    // A site that calls an API at its own host means the server beside it.
+    const rest = role === API_WORD && served.includes(caller) ? served.filter((name) => /server$/.test(name)) : [];
+    const [found, other] = kind || served.length > 1 ? (named[0] ? named : rest) : served;
     return other || found === caller ? undefined : found;
   };
 }
