@@ -59,3 +59,49 @@ it("assumes that a service with a database setting uses the only database, even 
     aws_lambda_function.mail { }`);
   expect(edges).toContain("orders -> db: assumed: it is the only database");
 });
+
+it.each([
+  [10, 1],
+  [1, 10],
+  [0, 1],
+])("limits Cloud Run to one instance with a maximum of %i per revision and %i in all", (revision, service) => {
+  const { codes } = read(
+    `google_cloud_run_v2_service.web { scaling { max_instance_count = ${service}; }; template { scaling { max_instance_count = ${revision}; }; } }`,
+  );
+  expect(codes).toEqual(["single-replica"]);
+});
+
+it.each([
+  "google_vertex_ai_index_endpoint",
+  "aws_sagemaker_endpoint",
+  "azurerm_cognitive_account",
+  "azurerm_search_service",
+])("names a %s that a variable refers to, without a figure", (type) => {
+  const { edges, services } = read(`${type}.model { }
+    aws_lambda_function.chat { environment { variables = { MODEL = ${type}.model.id }; } }`);
+  expect(edges).toEqual(["chat -> model: MODEL"]);
+  expect(services.find(({ name }) => name.endsWith("model"))!.stub?.isUnmodeled).toBe(true);
+});
+
+it("makes Firebase Hosting an entry point", () => {
+  expect(read("google_firebase_hosting_site.site { }").exposed).toEqual(["site"]);
+});
+
+it("links a function to the topic that starts it, and to a function that it knows by name", () => {
+  const { edges } = read(`aws_sns_topic.sms { }
+    aws_sns_topic_subscription.sms { topic_arn = aws_sns_topic.sms.arn; endpoint = aws_lambda_function.reply.arn }
+    aws_lambda_function.reply { environment { variables = { RENDER_FUNCTION = "render" }; } }
+    aws_lambda_function.render { function_name = "render" }`);
+  expect(edges).toEqual(["reply -> render: RENDER_FUNCTION", "reply -> sms: delivers its messages"]);
+});
+
+it.each([
+  [0, ["web", "worker"]],
+  [2, ["web"]],
+])("keeps an ECS worker without tasks only if the server has none either: %i", (count, names) => {
+  expect(
+    read(`aws_lb_target_group.web { }
+    aws_ecs_service.web { desired_count = ${count}; load_balancer { target_group_arn = aws_lb_target_group.web.arn; } }
+    aws_ecs_service.worker { desired_count = 0 }`).names,
+  ).toEqual(names);
+});

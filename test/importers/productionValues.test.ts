@@ -77,3 +77,14 @@ it("combines production overlays only if they deploy different workloads", () =>
   expect(listNames(create("db")).sort()).toEqual(["db", "web"]);
   expect(readRepository(create("web"))).toMatchObject({ message: expect.stringContaining("several prod") });
 });
+
+it("does not take the environment from an example variable file", () => {
+  const files = {
+    "main.tf": toHcl(
+      'variable "environment" {}\naws_db_instance.db { multi_az = var.environment == "prod"; skip_final_snapshot = var.environment == "dev" }',
+    ),
+    "terraform.tfvars.example": 'environment = "dev"',
+  };
+  expect(listFindings(readRepository(files), "no-standby")).toEqual([]);
+  expect(listFindings(readRepository(files, "dev"), "no-standby")).toHaveLength(1);
+});

@@ -4,6 +4,7 @@ import { groupBy, sumBy } from "../../kernel/collections.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import type { ImportedValueWithOrigin } from "../shared/importedService.js";
+import { pickStricterLimit } from "../shared/scalingLimits.js";
 import { findLocalState, type LocalState } from "./localState.js";
 import {
   type CpuMemoryAmounts,
@@ -146,9 +147,12 @@ function parseScale(
   if (isKnativeService(manifest)) {
     const annotations = getPodTemplate(manifest).metadata.get("annotations");
     const [min, max] = ["min", "max"].map((bound) =>
-      firstExistingConfigNode(
-        annotations.get(`autoscaling.knative.dev/${bound}-scale`),
-        annotations.get(`autoscaling.knative.dev/${bound}Scale`),
+      pickStricterLimit(
+        bound,
+        firstExistingConfigNode(
+          annotations.get(`autoscaling.knative.dev/${bound}-scale`),
+          annotations.get(`autoscaling.knative.dev/${bound}Scale`),
+        ),
         // Cloud Run also has limits for the whole service.
         manifest.metadata.get("annotations", `run.googleapis.com/${bound}Scale`),
       ),

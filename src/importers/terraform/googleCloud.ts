@@ -2,6 +2,7 @@ import { firstExistingConfigNode, type YamlConfigNode } from "../../input/config
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import { type ConfigFinding, createAssumedValue } from "../shared/importedService.js";
+import { pickStricterLimit } from "../shared/scalingLimits.js";
 import {
   createProviderDefault,
   createSize,
@@ -195,7 +196,9 @@ function readCloudRun({ values, type }: TerraformResource): TerraformMachineGrou
   const [min, max] = ["min", "max"].map((bound) =>
     isV2
       ? firstExistingConfigNode(
-          getAttribute(values, "scaling", "scaling_mode").text === "MANUAL" ? ofService("manual") : ofRevision(bound),
+          getAttribute(values, "scaling", "scaling_mode").text === "MANUAL"
+            ? ofService("manual")
+            : pickStricterLimit(bound, ofRevision(bound), ofService(bound)),
           ofService(bound),
         )
       : template("metadata", "annotations", `autoscaling.knative.dev/${bound}Scale`),

@@ -20,12 +20,13 @@ export function countRunningNodes(
   balancer: TerraformResource | undefined,
   inventory: TerraformInventory,
 ): ImportedValueWithOrigin<number> {
-  if (count.value !== 0 || !balancer || isIdleTwin(resource, inventory)) return count;
-  if (!isAutoScalingGroup(resource))
-    return createAssumedValue(
-      1,
-      `${getResourceName(resource)} runs 1 task although ${count.origin} is 0, since a load balancer sends it traffic`,
-    );
+  if (count.value !== 0 || isIdleTwin(resource, inventory)) return count;
+  const assumeOneTask = (reason: string): ImportedValueWithOrigin<number> => ({
+    ...createAssumedValue(1, `${getResourceName(resource)} runs 1 task although ${count.origin} is 0, since ${reason}`),
+    whyUnknown: "the files do not show how many tasks a deployment starts",
+  });
+  if (!balancer) return isStartedWithOthers(resource, inventory) ? assumeOneTask("all services start so") : count;
+  if (!isAutoScalingGroup(resource)) return assumeOneTask("a load balancer sends it traffic");
   const getsRequests =
     balancer.type === "aws_elb" ||
     ["default_action", "action"].some((key) => findReferringResources(inventory, balancer, LISTENER, key).length > 0);
@@ -38,6 +39,16 @@ export function countRunningNodes(
         2,
         "it starts with 0 instances behind a load balancer, and the files do not show its later size",
       );
+}
+
+/** Whether every ECS service is created without tasks, even one that gets requests. A deployment then starts them all. */
+function isStartedWithOthers(resource: TerraformResource, inventory: TerraformInventory): boolean {
+  const services = inventory.resources.filter(({ type }) => type === resource.type);
+  return (
+    services.every(({ values }) => values.get("desired_count").text === "0") &&
+    services.some(({ values }) => values.get("load_balancer").items[0]) &&
+    !scalesOnDemand(resource, inventory)
+  );
 }
 
 /** Whether the other half of a blue/green pair is running, or the same service in another region is. */

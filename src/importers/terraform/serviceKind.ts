@@ -1,6 +1,6 @@
 /**
  * What a service is to the others. A `front` is a load balancer, gateway or CDN. Fronts, applications and functions call
- * other services; the rest are only called.
+ * other services; the rest are only called. A `provider API` is for sign-in, search or inference.
  */
 export type ServiceKind =
   | "front"
@@ -11,4 +11,4 @@ export type ServiceKind =
   | "queue"
   | "topic"
   | "storage"
-  | "identity provider";
+  | "provider API";

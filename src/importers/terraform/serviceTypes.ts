@@ -23,7 +23,7 @@ export interface ServiceType {
 const managed = (kind: ServiceKind, name: string, more: Partial<ServiceType> = {}): ServiceType => ({
   kind,
   managed: name,
-  isOptional: kind === "storage" || kind === "topic",
+  isOptional: kind === "storage" || kind === "topic" || kind === "provider API",
   ...more,
 });
 
@@ -32,6 +32,8 @@ const unmodeled = (kind: ServiceKind, label: string, engine?: string): ServiceTy
   label,
   ...(engine && { engine }),
 });
+
+const providerApi = (label: string): ServiceType => ({ kind: "provider API", label, isOptional: true });
 
 const HOSTED_APPS =
   "digitalocean_app heroku_app vercel_project cloudflare_pages_project cloudfoundry_app fly_app render_web_service";
@@ -60,7 +62,8 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   aws_neptune_cluster: unmodeled("database", "Amazon Neptune", "neptune"),
   aws_memorydb_cluster: unmodeled("cache", "Amazon MemoryDB", "redis"),
   aws_appsync_graphql_api: managed("front", "aws-appsync"),
-  aws_cognito_user_pool: managed("identity provider", "aws-cognito", { isOptional: true }),
+  aws_cognito_user_pool: managed("provider API", "aws-cognito"),
+  aws_sagemaker_endpoint: providerApi("SageMaker"),
   "aws_lightsail_instance aws_lightsail_container_service": unmodeled("application", "Lightsail"),
   aws_amplify_app: managed("front", "aws-cloudfront", { label: "Amplify Hosting, modeled as a CDN" }),
 
@@ -79,6 +82,8 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   azurerm_servicebus_namespace: managed("queue", "azure-service-bus"),
   azurerm_storage_account: managed("storage", "azure-blob-storage", { label: "Azure Storage" }),
   azurerm_eventhub_namespace: { ...unmodeled("queue", "Event Hubs"), isOptional: true },
+  azurerm_cognitive_account: providerApi("Azure AI services"),
+  azurerm_search_service: providerApi("Azure AI Search"),
   azurerm_mssql_managed_instance: unmodeled("database", "Azure SQL Managed Instance", "sqlserver"),
 
   // A load balancer is a chain of resources. The URL map stands for an HTTP one, and the forwarding rule for any other.
@@ -94,6 +99,8 @@ const TYPES: Readonly<Record<string, ServiceType>> = {
   google_pubsub_topic: managed("topic", "gcp-pubsub"),
   google_storage_bucket: managed("storage", "gcp-cloud-storage"),
   google_filestore_instance: { ...unmodeled("storage", "Filestore"), isOptional: true },
+  "google_vertex_ai_endpoint google_vertex_ai_index_endpoint": providerApi("Vertex AI"),
+  google_firebase_hosting_site: managed("front", "gcp-cloud-cdn", { label: "Firebase Hosting, modeled as a CDN" }),
   google_alloydb_cluster: unmodeled("database", "AlloyDB", "postgres"),
   google_managed_kafka_cluster: unmodeled("queue", "Managed Service for Apache Kafka", "kafka"),
   "google_app_engine_standard_app_version google_app_engine_flexible_app_version": unmodeled(

@@ -17,11 +17,11 @@ import { findDeadLetterQueues } from "./deadLetterQueues.js";
 import { type ComponentEdge, Dependencies } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
 import { addGrantedDatabases, addInvokerEdges, addPermittedEdges } from "./grants.js";
-import { addIdentityEdges } from "./identityProviders.js";
-import { findScheduledOrSteps, findTriggered } from "./jobs.js";
+import { findTriggered, markBackgroundFunctions } from "./jobs.js";
 import { addMissingTargets } from "./missingTargets.js";
 import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
 import { listOtherUses } from "./otherUses.js";
+import { addProviderApiEdges } from "./providerApis.js";
 import { addReferencedEdges, isSecondaryStorage, isWebSocketApi } from "./referencedEdges.js";
 import { ResourceLinks } from "./resourceLinks.js";
 import {
@@ -147,7 +147,7 @@ export function connectComponents(
   );
   for (const { from, edge } of hosted) edges.add(from, edge);
   const served = addClusterEdges(components.filter(isServing), exposures, edges);
-  addIdentityEdges(own.filter(isServing), graph, edges);
+  addProviderApiEdges(own.filter(isServing), graph, edges);
 
   // A public bucket must not take the place of applications whose own entry points are not in the files.
   const mayAddBuckets = exposures.size > 0 || !own.some((other) => isServing(other) && callsOthers(other.kind));
@@ -321,28 +321,6 @@ function assignRoles(
   const tools = applications.filter((other) => roles.get(other) !== ACCESS_HOST);
   for (const component of tools.length > 0 || hasOthers ? tools : applications) roles.delete(component);
   return roles;
-}
-
-/**
- * Marks the functions that no request reaches. If the system consists of nothing else, those that messages start are
- * what it is for, and only scheduled functions and the steps of workflows are marked.
- */
-function markBackgroundFunctions(
-  components: readonly CloudComponent[],
-  exposed: readonly CloudComponent[],
-  graph: ServiceGraph,
-  edges: Dependencies,
-  roles: Map<CloudComponent, string>,
-): void {
-  const applications = components.filter((other) => other.kind === "application" && !roles.has(other));
-  const hasLinkedEntry = exposed.some((other) => other.kind === "function" || edges.listFrom(other).length > 0);
-  const isEventDriven = applications.length === 0 && !hasLinkedEntry;
-  const jobs = findScheduledOrSteps(components, graph);
-  const handlers = components.filter((one) => isEventDriven && one.kind === "function" && !jobs.has(one));
-  if (isEventDriven && handlers.length === 0) return;
-  const reached = edges.findReachable([...exposed, ...applications, ...handlers]);
-  for (const component of components)
-    if (component.kind === "function" && !reached.has(component)) roles.set(component, "a background function");
 }
 
 function listDependencies(edges: readonly ComponentEdge[], locate: EvidenceLocator): ImportedDependency[] {

@@ -7,6 +7,7 @@ import type { CloudComponent, TerraformRoot } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
 import { scalesOnDemand } from "../scaledToZero.js";
 import { wakesOnlyForEvents } from "../serviceTypes.js";
+import type { Dependencies } from "./dependencies.js";
 import { CONNECTORS, LAUNCH_SETTINGS, WORKFLOWS } from "./linkRules.js";
 import { isLinkedStore } from "./referencedEdges.js";
 import type { ServiceGraph } from "./serviceGraph.js";
@@ -34,7 +35,7 @@ export const findTriggered = (components: readonly CloudComponent[], graph: Serv
   );
 
 /** Finds those of these components that a schedule or a workflow runs. */
-export const findScheduledOrSteps = (components: readonly CloudComponent[], graph: ServiceGraph): Set<CloudComponent> =>
+const findScheduledOrSteps = (components: readonly CloudComponent[], graph: ServiceGraph): Set<CloudComponent> =>
   findTargets(
     components,
     graph,
@@ -97,4 +98,37 @@ export function noteJobs(roots: readonly TerraformRoot[], graph: ServiceGraph, n
     jobs[0].at,
     `Jobs that run on a schedule or on demand: ${joinDistinctNames(jobs.map(getResourceName))}.${uses && ` Their settings name ${uses}.`}`,
   );
+}
+
+/**
+ * Marks the functions that no request reaches. If the system consists of nothing else, those that messages start are
+ * what it is for, and only scheduled functions and the steps of workflows are marked.
+ */
+export function markBackgroundFunctions(
+  components: readonly CloudComponent[],
+  exposed: readonly CloudComponent[],
+  graph: ServiceGraph,
+  edges: Dependencies,
+  roles: Map<CloudComponent, string>,
+): void {
+  const applications = components.filter((other) => other.kind === "application" && !roles.has(other));
+  const hasLinkedEntry = exposed.some((other) => other.kind === "function" || edges.listFrom(other).length > 0);
+  const isEventDriven = applications.length === 0 && !hasLinkedEntry;
+  const jobs = findScheduledOrSteps(components, graph);
+  const handlers = components.filter((one) => isEventDriven && one.kind === "function" && !jobs.has(one));
+  if (isEventDriven && handlers.length === 0) return;
+  addTopicEdges(handlers, graph, edges);
+  const reached = edges.findReachable([...exposed, ...applications, ...handlers]);
+  for (const component of components)
+    if (component.kind === "function" && !reached.has(component)) roles.set(component, "a background function");
+}
+
+/** Links these functions to the topics that start them. */
+function addTopicEdges(handlers: readonly CloudComponent[], graph: ServiceGraph, edges: Dependencies): void {
+  for (const trigger of handlers[0] ? graph.links.resources : []) {
+    if (!/^aws_(?:lambda_permission|sns_topic_subscription)$/.test(trigger.type)) continue;
+    const ends = graph.findRoutes([trigger], []).map(({ to }) => to);
+    const [from, to] = [ends.find((one) => handlers.includes(one)), ends.find(({ kind }) => kind === "topic")];
+    if (from && to) edges.add(from, { to, at: trigger.at, origin: "delivers its messages" });
+  }
 }

@@ -9,6 +9,7 @@ import { type CloudProduct, findProductByPrefix, findProductByType } from "./clo
 import type { Dependencies } from "./dependencies.js";
 import { listGrants } from "./grants.js";
 import { CONNECTORS, LAUNCH_SETTINGS } from "./linkRules.js";
+import { isUserPool } from "./providerApis.js";
 import { isLinkedStore, NOT_CALLED } from "./referencedEdges.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 import type { ResourceSetting } from "./settings.js";
@@ -63,7 +64,7 @@ const BUCKET_HOST = /\.s3[.-].{0,80}amazonaws\.com$|storage\.googleapis\.com$|\.
 
 /** Lists the identity providers of a load balancer, CDN or gateway, and its backends that are not in the files. */
 function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: Dependencies): ImportEvidence[] {
-  const hasProvider = edges.listFrom(front).some(({ to }) => to.kind === "identity provider");
+  const hasProvider = edges.listFrom(front).some(({ to }) => isUserPool(to));
   const isGuessed = edges.listFrom(front).some(isAssumedEvidence);
   return graph.listMembers(front).flatMap((member) =>
     graph.links.listSettings(member).flatMap(({ key, path, text, at }) => {

@@ -1,3 +1,4 @@
+import { getManagedName } from "../../graph/serviceTraits.js";
 import type { CloudComponent } from "../components.js";
 import { callsOthers } from "../serviceTypes.js";
 import type { Dependencies } from "./dependencies.js";
@@ -5,11 +6,15 @@ import { CONNECTORS, LAUNCH_SETTINGS } from "./linkRules.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
 /**
- * Links gateways and applications to the identity providers that their settings name. A service behind a gateway that
+ * Links gateways and applications to the provider APIs that their settings name. A service behind a gateway that
  * has that edge does not repeat it.
  */
-export function addIdentityEdges(serving: readonly CloudComponent[], graph: ServiceGraph, edges: Dependencies): void {
-  if (!serving.some(({ kind }) => kind === "identity provider")) return;
+export function addProviderApiEdges(
+  serving: readonly CloudComponent[],
+  graph: ServiceGraph,
+  edges: Dependencies,
+): void {
+  if (!serving.some(({ kind }) => kind === "provider API")) return;
   const frontsFirst = serving
     .filter(({ kind }) => callsOthers(kind))
     .sort((a, b) => Number(b.kind === "front") - Number(a.kind === "front"));
@@ -18,7 +23,13 @@ export function addIdentityEdges(serving: readonly CloudComponent[], graph: Serv
       const callers = edges.listCallers(from);
       const isRepeated = callers.length > 0 && callers.every((caller) => edges.has(caller, to));
       const link = from.kind === "front" ? links[0] : links.find(({ isVariable }) => isVariable);
-      if (to.kind === "identity provider" && link && !isRepeated)
-        edges.add(from, { to, at: link.at, origin: link.isVariable ? link.key : "signs its users in" });
+      if (to.kind === "provider API" && link && !isRepeated)
+        edges.add(from, {
+          to,
+          at: link.at,
+          origin: link.isVariable || !isUserPool(to) ? link.key : "signs its users in",
+        });
     }
 }
+
+export const isUserPool = ({ service }: CloudComponent): boolean => getManagedName(service) === "aws-cognito";

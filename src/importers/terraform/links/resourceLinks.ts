@@ -35,6 +35,7 @@ const NAMED_TYPES: ReadonlyMap<string, RegExp> = new Map(
     aws_s3_bucket: /bucket|s3/i,
     google_storage_bucket: /bucket|gcs|gs:/i,
     aws_sqs_queue: /queue|sqs/i,
+    aws_lambda_function: /^[A-Z\d_]*(?:LAMBDA|FUNCTION)\w* /,
     google_pubsub_topic: /topic/i,
     google_sql_database_instance: /:[a-z]{2,15}-[a-z]{4,9}\d{1,2}:/,
     azurerm_storage_account: /\.core\.windows\.net|storage_?account/i,

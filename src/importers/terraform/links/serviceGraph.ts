@@ -97,9 +97,9 @@ export class ServiceGraph {
     return [...members];
   }
 
-  /** Like `findAllRoutes`, but without identity providers, which are neither backends nor stores. */
+  /** Like `findAllRoutes`, but without provider APIs, which are neither backends nor stores. */
   findRoutes(start: readonly TerraformResource[], through: readonly RegExp[]): Route[] {
-    return this.findAllRoutes(start, through).filter(({ to }) => to.kind !== "identity provider");
+    return this.findAllRoutes(start, through).filter(({ to }) => to.kind !== "provider API");
   }
 
   /** Finds the shortest route to each service that these resources reach through resources of the given types. */

@@ -13,7 +13,7 @@ import type { ImportDiagnostics } from "../../shared/configValueReader.js";
 import { ignoreUnparsable } from "../../shared/ignoreUnparsable.js";
 import { findComparedEnvironments } from "./comparedEnvironments.js";
 import { evaluateOrUnknown } from "./evaluateExpression.js";
-import { evaluateRootModule } from "./evaluateRootModule.js";
+import { ENVIRONMENT_VARIABLE, evaluateRootModule } from "./evaluateRootModule.js";
 import { TERRAFORM_FUNCTIONS } from "./functions/registry.js";
 import { EvaluationBudget } from "./limits.js";
 import { findModuleFolder, indexModuleFolders, isModuleFile, type ModuleFolders } from "./moduleSource.js";
@@ -113,7 +113,8 @@ function findProjects(parser: HclParser, cache: ParseCache, files: RepositoryFil
       environment,
       render: (source, notes) => renderProject(createLoader(source, notes), root, set, value),
     });
-    const compared = findComparedEnvironments(texts.get(root)!, code, set.files.map(readText).join("\n"));
+    const assignments = set.files.filter((file) => !isExampleFile(file)).map(readText);
+    const compared = findComparedEnvironments(texts.get(root)!, code, assignments.join("\n"));
     return compared.size > 0 ? [...compared].map(([name, value]) => createProject(name, value)) : [createProject()];
   });
   const reason = "a Terraform module that no root module calls; pass its folder to check it with its defaults";
@@ -193,6 +194,8 @@ function renderProject(
   const variables = new Map<string, Value>();
   for (const file of files)
     for (const [name, expression] of loader.parseFile(file)?.attributes ?? []) {
+      // An example is copied for each environment, so its own does not count.
+      if (environment && !variant && isExampleFile(file) && ENVIRONMENT_VARIABLE.test(name)) continue;
       const value = evaluateOrUnknown(expression, scope);
       variables.set(
         name,
