@@ -48,6 +48,7 @@ export const endToEndReviewSchema = z
       .describe("Seconds per year for which any entry point is down. Null if it cannot be estimated."),
     whyNotEstimated: stringSchema.nullable(),
     costPerYear: numberSchema.nullable().describe("The estimated infrastructure cost of all modeled services."),
+    staffCostPerYear: numberSchema.nullable().describe("The part of costPerYear that is staff time."),
     downtimeCostPerYear: numberSchema.nullable().describe("Null unless hasim.yaml gives a downtimeCost."),
     currency: stringSchema,
     targets: z.array(targetCheckSchema),

@@ -29,7 +29,7 @@ describe("background work", () => {
     expect(stdout).toMatch(/Background work.*\n.* worker \(all\.yaml:\d+\) uses redis\n/);
     expect(stdout).toContain("Not counted: redis (used by background work).");
     expect(stdout.replace(/\s+/g, " ")).toContain(
-      "at default prices, including 3 assumed nodes and the staff time to run them",
+      "at default prices, including 3 assumed nodes and $417/month of staff time",
     );
   });
 

@@ -75,3 +75,27 @@ it("shortens a long list of names without the reason that follows it", () => {
   const names = [..."abcdefghijklmno"].join(", ");
   expect(abridgeNameLists(`${names}, because they are tools.`)).toMatch(/^a, b, .* more, because they are tools\.$/);
 });
+
+it("refers to an earlier service that has the same dependencies, instead of repeating them", async () => {
+  const call = (names: string[]) =>
+    Object.fromEntries(names.map((name) => [`${name.toUpperCase()}_URL`, `http://${name}`]));
+  const shared = ["auth", "flags", "stock", "tax", "users"];
+  const workloads = [
+    workload("web", 2, call(CALLERS)),
+    ...CALLERS.map((name) => workload(name, 2, call(shared))),
+    ...shared.map((name) => workload(name, 2)),
+  ];
+  const folder = writeRepository({ "app.yaml": workloads.join("---\n") });
+  const { stdout } = await runIn(folder, "check .");
+  expect(stdout.replace(/[\s│]+/g, " ").match(/same dependencies as cart/g)).toHaveLength(3);
+  expect((await runIn(folder, "check . --details")).stdout.match(/─ tax /g)).toHaveLength(4);
+});
+
+it("says how much of the cost is staff time", async () => {
+  const folder = writeRepository({
+    "main.tf": 'resource "aws_db_instance" "db" {}\nresource "aws_lambda_function" "api" {}',
+  });
+  // 10 hours a year for the database and 4 for the function, at $100.
+  expect((await checkAsJson(folder)).review.endToEnd.staffCostPerYear).toBe(1400);
+  expect((await runIn(folder, "check .")).stdout).toMatch(/including\s+\$117\/month\s+of\s+staff/);
+});

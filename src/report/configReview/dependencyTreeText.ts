@@ -4,6 +4,7 @@ import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindi
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy } from "../../kernel/collections.js";
+import { getOrCompute } from "../../kernel/memoize.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import { list, muted, paragraph, preformatted, type Section, titledSection } from "../format/document.js";
@@ -119,16 +120,27 @@ const MAX_INDENT_LEVELS = 10;
 /** Without `--details`, the services that are repeated this often share a row. In a long tree, all repeated ones do. */
 const MIN_FOLDED_REPEATS = 3;
 const LONG_TREE_ROWS = 40;
+/** A service that repeats this many dependencies of an earlier one, and has no others, refers to that one instead. */
+const MIN_SUMMARIZED_NEEDS = 5;
 
 /** @param minFolded the number of repeats from which a service shares one row with the others that its caller repeats. */
 function listTreeRows(roots: readonly TreeNode[], minFolded: number): TreeRow[] {
   const isFolded = ({ first }: TreeNode): boolean => first !== undefined && first.repeats >= minFolded;
+  const firstWithNeeds = new Map<string, TreeNode>();
   const listRows = (nodes: readonly TreeNode[], branch: string, inner: string): TreeRow[] => {
     const [{ link, figure, children }, other] = nodes as [TreeNode, TreeNode?];
-    const groups = [
-      ...children.filter((child) => !isFolded(child)).map((child) => [child]),
-      ...groupBy(children.filter(isFolded), (child) => child.isOptional).values(),
-    ];
+    const needs = children
+      .map((child) => `${formatAlternatives(child)} ${child.isOptional}`)
+      .sort()
+      .join();
+    const model = getOrCompute(firstWithNeeds, needs, () => nodes[0]!);
+    const isAlike = model !== nodes[0] && children.length >= MIN_SUMMARIZED_NEEDS && children.every(isFolded);
+    const groups = isAlike
+      ? []
+      : [
+          ...children.filter((child) => !isFolded(child)).map((child) => [child]),
+          ...groupBy(children.filter(isFolded), (child) => child.isOptional).values(),
+        ];
     const row: TreeRow = {
       branch,
       continuation: inner + (groups.length > 0 ? "│" : ""),
@@ -136,7 +148,7 @@ function listTreeRows(roots: readonly TreeNode[], minFolded: number): TreeRow[] 
       names: nodes.map((node) => node.name),
       figure,
       at: link,
-      evidence: `(${link.evidence}${other ? `, and ${nodes.length - 1} more` : ""})`,
+      evidence: `(${link.evidence}${other ? `, and ${nodes.length - 1} more` : ""})${isAlike ? `; same dependencies as ${model.name}` : ""}`,
     };
     const base = inner.slice(0, 3 * (MAX_INDENT_LEVELS - 1));
     return [

@@ -161,14 +161,14 @@ function describeAvailability({ downtimePerYear, unmodeled, entryPoints, gaps }:
 /** Builds the table of key figures. */
 export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): Section {
   const endToEnd = review.endToEnd!;
-  const { downtimePerYear, costPerYear, downtimeCostPerYear, currency, unmodeled, pools } = endToEnd;
+  const { downtimePerYear, unmodeled, pools } = endToEnd;
   const { environment } = review.repository ?? {};
   const row = (label: string, value: Inline | false | null | undefined): Inline[][] => (value ? [[label, value]] : []);
   const isBroken = ({ reason }: { reason: string }): boolean => reason.endsWith(BUILD_FAILURE);
   const broken = listUnreadFiles(review).filter(isBroken);
   const unread = listUnreadFiles(review).filter((item) => !isBroken(item));
   const composeFiles = review.repository?.skipped.filter(({ reason }) => reason === SECONDARY_COMPOSE_REASON) ?? [];
-  const assumedHosts = sumBy(pools, (pool) => pool.assumedHosts);
+
   return [
     table([
       ...row(
@@ -211,11 +211,7 @@ export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): S
           ),
       ),
       ...row("Single points of failure", describeSinglePoints(review, isDetailed)),
-      ...row(
-        "Cost",
-        costPerYear !== null &&
-          `about ${formatMonthlyCost(costPerYear, currency)} at default prices${assumedHosts > 0 ? `, including ${formatCountWithNoun(assumedHosts, "assumed node")} and the staff time to run ${assumedHosts > 1 ? "them" : "it"}` : ""}${downtimeCostPerYear ? `, plus ${formatMonthlyCost(downtimeCostPerYear, currency)} for downtime` : ""}`,
-      ),
+      ...row("Cost", describeCost(endToEnd)),
       ...row("Runs on", pools.map(({ understood }) => understood).join("; ")),
       ...row(
         "Environment",
@@ -232,4 +228,26 @@ export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): S
       ),
     ]),
   ];
+}
+
+/** Names staff time separately, because readers compare the rest with their bill. */
+function describeCost({
+  costPerYear,
+  staffCostPerYear,
+  downtimeCostPerYear,
+  currency,
+  pools,
+}: EndToEndReview): string | false {
+  if (costPerYear === null) return false;
+  const format = (perYear: number): string => formatMonthlyCost(perYear, currency);
+  const assumedHosts = sumBy(pools, (pool) => pool.assumedHosts);
+  const included = flattenAndDropFalsy<string>(
+    assumedHosts > 0 && formatCountWithNoun(assumedHosts, "assumed node"),
+    staffCostPerYear ? `${format(staffCostPerYear)} of staff time` : undefined,
+  );
+  return flattenAndDropFalsy<string>(
+    `about ${format(costPerYear)} at default prices`,
+    included.length > 0 && `including ${included.join(" and ")}`,
+    downtimeCostPerYear ? `plus ${format(downtimeCostPerYear)} for downtime` : undefined,
+  ).join(", ");
 }

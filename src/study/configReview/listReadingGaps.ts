@@ -15,12 +15,13 @@ type Gap = EndToEndReview["gaps"][number];
 const isDatabase = (service: ImportedService): boolean =>
   getStoreKind({ format: "Terraform", ...service })?.family === "database";
 
-/** Lists the services that neither an entry point nor background work uses, even optionally. Tools do not count. */
+/** Lists the services that no entry point, background work or logging uses, even optionally. Tools do not count. */
 function listUnreached({ services, unmodeled, entryPoints, backgroundWork }: ImportedSystem): ImportedService[] {
   const byName = new Map([...services, ...unmodeled].map((service) => [service.name, service]));
   const reached = new Set([
     ...entryPoints.map(({ name }) => name),
     ...backgroundWork.flatMap(({ name, uses }) => [name, ...uses]),
+    ...services.flatMap(({ name, auxiliaryRole }) => (auxiliaryRole === "logging" ? name : [])),
   ]);
   for (const service of reached)
     for (const name of byName.has(service) ? listCalledServices(byName.get(service)!) : []) reached.add(name);

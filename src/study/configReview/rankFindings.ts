@@ -103,14 +103,18 @@ export function rankFindings(
     .sort((a, b) => getRank(a.group[0]!) - getRank(b.group[0]!) || a.doubt - b.doubt || b.saving - a.saving)
     .map(({ group }) => group);
   const repeats = new Set(
-    [...groupBy(ranked, ([first]) => first!.code).values()].flatMap((same) => same.slice(MAX_LEADING_GROUPS_PER_RULE)),
+    [...groupBy(ranked, ([first]) => first!.code).values()].flatMap((same) =>
+      same
+        .slice(MAX_LEADING_GROUPS_PER_RULE)
+        .filter((group) => group !== same.find(([first]) => databases.has(first!.service))),
+    ),
   );
   return ranked
     .toSorted((a, b) => getRank(a[0]!) - getRank(b[0]!) || Number(repeats.has(a)) - Number(repeats.has(b)))
     .flat();
 }
 
-/** Further groups of one rule come after the other findings of their severity, so that they do not bury those. */
+/** Further groups of one rule come after the other findings of their severity, so that they do not bury those. The first about a database stays. */
 const MAX_LEADING_GROUPS_PER_RULE = 2;
 
 /** The rules whose findings often apply to every service alike. */

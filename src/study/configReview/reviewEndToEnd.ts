@@ -50,6 +50,7 @@ export function reviewEndToEnd(
           ? "no entry point needs a service that is modeled"
           : null,
     costPerYear: estimate?.costPerYear ?? null,
+    staffCostPerYear: estimate?.staffCostPerYear ?? null,
     downtimeCostPerYear: downtime === null ? null : estimate!.priceDowntime(),
     currency: estimate?.currency ?? "USD",
     targets: downtime === null ? [] : estimate!.checkTargets(),

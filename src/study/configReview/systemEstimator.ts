@@ -10,8 +10,10 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
+import { STATED_STAFF_HOURS } from "../../scenario/managed/resolveManagedService.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
+import { annualize } from "../annualCost.js";
 import { withRoughPlatformTiming } from "../platformFaultTiming.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../stack/estimateStack.js";
@@ -25,6 +27,8 @@ export interface SystemEstimate {
   /** Null if no entry point needs a modeled service. */
   readonly downtime: number | null;
   readonly costPerYear: number;
+  /** The part of `costPerYear` that is staff time. */
+  readonly staffCostPerYear: number;
   readonly currency: string;
   priceDowntime(): number | null;
   checkTargets(): ReviewedTarget[];
@@ -87,9 +91,14 @@ function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate): 
       getOutages: () => estimate.getService(i),
     })),
   ];
+  const costs = listStackCosts(query);
+  const staffTime = costs
+    .flatMap(({ items }) => items)
+    .filter(({ name }) => name === "staffHour" || name === STATED_STAFF_HOURS);
   return {
     downtime: estimate.whole.unavailability * YEAR,
-    costPerYear: sumBy(listStackCosts(query), ({ perYear }) => perYear),
+    costPerYear: sumBy(costs, ({ perYear }) => perYear),
+    staffCostPerYear: sumBy(staffTime, annualize),
     currency: scenario.prices.currency,
     priceDowntime() {
       const priced = subjects.filter(({ downtimeCost }) => downtimeCost);
