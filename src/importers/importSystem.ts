@@ -143,7 +143,8 @@ function importFiles(
     entryPoints,
     unknownNames,
   } = linkServices(foldDockerHost(foldNodePools(mergeImportedServices(imported))), notes, settings, addEvidence);
-  const checked = heedReplicaComments(linked, sources).map((service) =>
+  const texts = new Map(sources.map(({ file, text }) => [file, text]));
+  const checked = heedReplicaComments(linked, (file) => texts.get(file)).map((service) =>
     applyDaemonSettingLimits(fillInPresetValues(service, catalog), catalog),
   );
   const misdescribed = settings ? validateSettingsInStack(checked, settings, catalog) : [];

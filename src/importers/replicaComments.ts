@@ -1,4 +1,3 @@
-import type { ImportedTextFile } from "../input/configFiles/configFileText.js";
 import { memoize } from "../kernel/memoize.js";
 import type { ConfigFinding, ImportedService } from "./shared/importedService.js";
 
@@ -11,10 +10,9 @@ const CHANGE =
 /** Replaces the advice to add a replica where a comment on the replica count, or just above it, forbids that. */
 export function heedReplicaComments<Service extends ImportedService>(
   services: readonly Service[],
-  sources: readonly ImportedTextFile[],
+  readText: (file: string) => string | undefined,
 ): Service[] {
-  const texts = new Map(sources.map(({ file, text }) => [file, text]));
-  const getLines = memoize((file: string) => (texts.get(file) ?? "").split("\n"));
+  const getLines = memoize((file: string) => (readText(file) ?? "").split("\n"));
   const isForbidden = ({ code, at: { file, line } }: ConfigFinding): boolean => {
     if (code !== "single-replica") return false;
     const lines = getLines(file).slice(Math.max(0, line - 4), line);

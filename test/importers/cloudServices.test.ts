@@ -105,3 +105,18 @@ it.each([
     aws_ecs_service.worker { desired_count = 0 }`).names,
   ).toEqual(names);
 });
+
+it("links an app only to the database that it names on a shared Azure SQL server", () => {
+  const { edges } = read(`azurerm_mssql_server.sql { }
+    azurerm_mssql_database.orders { server_id = azurerm_mssql_server.sql.id }
+    azurerm_mssql_database.reports { server_id = azurerm_mssql_server.sql.id }
+    azurerm_linux_web_app.web { app_settings = { DB_HOST = azurerm_mssql_server.sql.fully_qualified_domain_name, DB_NAME = azurerm_mssql_database.orders.name } }`);
+  expect(edges).toEqual(["web -> orders: DB_NAME"]);
+});
+
+it("warns about a database file in a container without a volume", () => {
+  const { codes } = read(
+    'google_cloud_run_v2_service.web { template { containers { env { name = "DB_PATH"; value = "/tmp/shop.db"; }; }; } }',
+  );
+  expect(codes).toEqual(["data-not-kept"]);
+});

@@ -88,3 +88,11 @@ it("does not take the environment from an example variable file", () => {
   expect(listFindings(readRepository(files), "no-standby")).toEqual([]);
   expect(listFindings(readRepository(files, "dev"), "no-standby")).toHaveLength(1);
 });
+
+it("heeds a comment in a variable file that forbids a second replica", () => {
+  const system = readRepository({
+    "main.tf": toHcl('variable "tasks" {}\naws_ecs_service.web { desired_count = var.tasks }'),
+    "terraform.tfvars": "# May only run once.\ntasks = 1",
+  });
+  expect(listFindings(system, "single-replica")[0]!.change).toContain("it can run only once");
+});

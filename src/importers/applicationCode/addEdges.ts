@@ -42,7 +42,8 @@ export function addEdgesFromCode(
 
   function findByHost(host: string, caller: Service): Service | undefined {
     const [target, other] = (isInternalHost(host) && byName.get(toCommonName(getServiceLabel(host)))) || [];
-    if (!target || other || target === caller || target.auxiliaryRole) return undefined;
+    if (!target || other || target === caller || target.auxiliaryRole || isInOtherProject(caller, target))
+      return undefined;
     const hasOwnRoutes = listCalledServices(caller).some((name) => applicationNames.has(name));
     return applicationNames.has(target.name) && hasOwnRoutes && called.has(target.name) ? undefined : target;
   }
@@ -59,7 +60,7 @@ export function addEdgesFromCode(
     const [target, other] = matching.filter(
       ({ name }) => owners.get(toCommonName(toCommonName(name).replace(/-[^-]*$/, "")))?.includes(caller) ?? true,
     );
-    if (matching[0]) return other ? undefined : target;
+    if (matching[0]) return !target || other || isInOtherProject(caller, target) ? undefined : target;
     // A program with several drivers leaves the choice to its settings.
     const hasChoice = calls.some(
       (one) =>
@@ -100,3 +101,10 @@ export function addEdgesFromCode(
 }
 
 const isDatabase = (kind: StoreKind | undefined): boolean => kind?.family === "database";
+
+/** Whether two containers are in different Compose projects, which do not share a network by default. */
+const isInOtherProject = (caller: Service, target: Service): boolean =>
+  caller.format === "Compose" &&
+  target.format === "Compose" &&
+  caller.network !== target.network &&
+  caller.at.file !== target.at.file;

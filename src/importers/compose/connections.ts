@@ -119,7 +119,7 @@ function describeProgram({ get, configFiles }: ComposeContainer): ImportedServic
  * @param listConfigCalls gives the addresses in a group's config files.
  */
 export function connectComposeGroups(
-  { containers, jobs, inactive }: ComposeDeployment,
+  { containers, jobs, inactive, isSwarm }: ComposeDeployment,
   groups: readonly ComposeReplicaGroup[],
   getName: (group: ComposeReplicaGroup) => string,
   listConfigCalls: (group: ComposeReplicaGroup) => readonly CalledAddress[],
@@ -152,7 +152,11 @@ export function connectComposeGroups(
 
   // Compose names a container PROJECT-SERVICE-NUMBER, and a swarm names a service STACK_SERVICE.
   const findCallee = ({ host = "" }: CalledAddress) =>
-    [/^(?:tasks\.)?(.*)/, /^[a-z\d]+[-_]([\w-]+)[-_]\d$/, /^tasks\.[a-z\d-]+_(.*)/]
+    [
+      /^(?:tasks\.)?(.*)/,
+      /^[a-z\d]+[-_]([\w-]+)[-_]\d$/,
+      isSwarm ? /^(?:tasks\.)?[a-z\d-]+_(.*)/ : /^tasks\.[a-z\d-]+_(.*)/,
+    ]
       .map((pattern) => byHost.get(pattern.exec(host)?.[1] ?? ""))
       .find(Boolean);
 
@@ -244,11 +248,13 @@ export function connectComposeGroups(
     const open = ports.filter(({ text = "" }) => !LOCAL_PORT.test(text));
     const wellKnown = open.find(({ text = "" }) => WELL_KNOWN_PORT.test(text));
     const port = wellKnown ?? open[0] ?? ports[0];
-    if (!port) return {};
+    // A queue consumer publishes a port only for debugging or metrics.
+    if (!port || (isUnroutedWorker && hasWorkerName(group.name) && !wellKnown)) return {};
     return { exposedBy: { at: port.at, origin: "published port" }, mayBeInternal: !wellKnown, isLocalOnly: !open[0] };
   };
 
   const connect = (group: ComposeReplicaGroup): Connections => {
+    const route = routes.get(group);
     const balanced = listBalancedEdges(group);
     const covered = new Set(balanced.flatMap(listTargets).map((name) => name.toLowerCase()));
     return {
@@ -256,7 +262,10 @@ export function connectComposeGroups(
       dependsOn: [...listEdges(group).filter(({ name }) => !covered.has(name.toLowerCase())), ...balanced],
       calls: listCalls(group).filter(({ host = "" }) => !covered.has(host)),
       ...findExposure(group),
-      otherUses: listUnreadRoutes(group.members[0]),
+      otherUses: flattenAndDropFalsy(
+        listUnreadRoutes(group.members[0]),
+        route && !proxies.get(route.proxy) && { at: route.at, origin: "a proxy that is defined elsewhere" },
+      ),
       program: describeProgram(group.members[0]),
       isBackground: WORKER_COMMAND.test(getCommandText(group.members[0])) || undefined,
       aliases: unique([

@@ -104,10 +104,15 @@ function adaptToSwarm(
   const pin = findSwarmPlacementConstraint(first);
   if (role !== "replicas" || (pin && members.length > 1)) return { ...service, fields };
   const hasState = service.fields.state?.value === "stateful";
-  const pinnedBy = pin ?? (replicas.value === 1 ? first.localVolume : undefined);
+  // A store in a folder of its host is held there by a label.
+  const label =
+    hasState && first.get("volumes").entries.some(({ text }) => text?.startsWith("/"))
+      ? findSwarmPlacementConstraint(first, /node\.labels\S*\s*==/)
+      : undefined;
+  const pinnedBy = pin ?? (replicas.value === 1 ? (first.localVolume ?? label) : undefined);
   const singleFinding = singleReplicaFinding(
     pin?.at ?? replicas.at ?? first.at,
-    `${name} ${pinnedBy ? "can run on only one node" : "has only one container"}, so every crash and every failure of its node is an outage.`,
+    `${name} ${pin ? "can run on only one node" : pinnedBy ? "has its data on one node" : "has only one container"}, so every crash and every failure of its node is an outage.`,
     hasState
       ? "Add a standby with data replication and automatic failover."
       : replicas.value > 1

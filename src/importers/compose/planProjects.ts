@@ -165,14 +165,18 @@ const mountsSource = (service: YamlConfigNode): boolean =>
       ({ text = "" }) => text.includes("/") && joinPath(".", text) === service.get("build", "context").text,
     );
 
-/** Makes files that define mostly the same services variants of one: that for production, or else the largest. */
+/** Makes files that define mostly the same services variants of one: that for production, a stack file, or else the largest. */
 function planWithoutBase(paths: readonly string[], listServices: ServiceLister): ProjectPlan[] {
-  const rank = (name: string) => (PRODUCTION_NAME.test(name) ? 0 : inferEnvironment([], name) ? 2 : 1);
+  const rank = (name: string) =>
+    PRODUCTION_NAME.test(name) ? 0 : inferEnvironment([], name) ? 3 : DEPLOYMENT_NAME.test(name) ? 1 : 2;
   const ranked = paths.toSorted(
     (a, b) => rank(getFileName(a)) - rank(getFileName(b)) || listServices(b).length - listServices(a).length,
   );
+  // One file may build the image that another pulls.
+  const built = new Set(paths.flatMap(listServices).flatMap((one) => (one.get("build").exists ? one.key : [])));
   const identify = (service: YamlConfigNode): string =>
-    service.get("container_name").text ?? `${service.key} ${classifyContainerImage(service.get("image").text).name}`;
+    service.get("container_name").text ??
+    (built.has(service.key) ? service.key : `${service.key} ${classifyContainerImage(service.get("image").text).name}`);
   const owners = new Map<string, string>();
   const plans = new Map<string, ProjectPlan>();
   for (const path of ranked) {

@@ -7,8 +7,10 @@ import { borrowComposeEdges } from "../graph/borrowEdges.js";
 import { importReadableFiles, type PartialImport } from "../importSystem.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import { BUILD_FAILURE } from "../kustomize/buildContext.js";
+import { heedReplicaComments } from "../replicaComments.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { ImportDiagnostics } from "../shared/configValueReader.js";
+import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import { readExampleSecrets } from "./exampleSecrets.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
 import { EMPTY_FOOTPRINT, type Footprint, measureCloudProject, measureManifests } from "./footprints.js";
@@ -93,7 +95,9 @@ export function createDeployableReader(
     );
     const named = system.files.filter(({ file }) => others.some((other) => other.file === file));
     const read = [...formatsByFile.keys()].sort().map((file) => ({ file, format: formatsByFile.get(file)! }));
-    return { system: { ...system, files: [...read, ...named] }, problems };
+    // The values of charts and Terraform code are not among the rendered sources.
+    const services = heedReplicaComments(system.services, (file) => ignoreUnparsable(() => files.read(file)));
+    return { system: { ...system, services, files: [...read, ...named] }, problems };
   }
 
   const measure = memoize(

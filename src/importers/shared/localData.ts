@@ -3,7 +3,9 @@ import type { LocatedConfigEntry } from "../../input/configFiles/configFileText.
 /** Finds the environment variable by which an application keeps its data in a SQLite file. */
 export function findSqliteSetting(variables: readonly LocatedConfigEntry[]): LocatedConfigEntry | undefined {
   const setting = variables.find(({ key, text = "" }) =>
-    /sqlite/i.test(key) ? !/^(?:|false|no|off|0)$/i.test(text) : /^(?:jdbc:)?sqlite|\.sqlite3?$/i.test(text),
+    /sqlite/i.test(key)
+      ? !/^(?:|false|no|off|0)$/i.test(text)
+      : /^(?:jdbc:)?sqlite|\.sqlite3?$/i.test(text) || (/^(?:DB|DATABASE)_/.test(key) && /^\.?\/.*\.db$/.test(text)),
   );
   // Charts often leave the path of the SQLite file set when another database is selected.
   const hasServer = variables.some(

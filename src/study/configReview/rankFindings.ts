@@ -52,7 +52,7 @@ function listKnownNeeds({ entryPoints, dependencies }: EndToEndReview): Set<stri
 
 /**
  * Sorts findings by severity and, within a system of several services, by the downtime that their fix would save,
- * summed over the entry points. Those about a service that is only assumed to be needed come later.
+ * summed over the entry points. The loss of a database comes first. Those about a service that is only assumed to be needed come later.
  * Findings about a service that does not serve users, such as monitoring, become notes.
  * @param isRepository whether the warnings about any service that users do not need become notes too.
  * @param databases the services that lead a group of findings if users need them. Entry points come next.
@@ -98,9 +98,16 @@ export function rankFindings(
           getOrder(a) - getOrder(b),
       ),
       saving: sumBy(group, getSaving),
+      losesDatabase: group.some((finding) => finding.code === "data-not-kept" && getWeight(finding) === 2),
       doubt: group.reduce((least, finding) => Math.min(least, getDoubt(finding)), 2),
     }))
-    .sort((a, b) => getRank(a.group[0]!) - getRank(b.group[0]!) || a.doubt - b.doubt || b.saving - a.saving)
+    .sort(
+      (a, b) =>
+        getRank(a.group[0]!) - getRank(b.group[0]!) ||
+        a.doubt - b.doubt ||
+        Number(b.losesDatabase) - Number(a.losesDatabase) ||
+        b.saving - a.saving,
+    )
     .map(({ group }) => group);
   const repeats = new Set(
     [...groupBy(ranked, ([first]) => first!.code).values()].flatMap((same) =>

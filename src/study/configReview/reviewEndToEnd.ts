@@ -142,6 +142,7 @@ const SINGLE_POINT_CODES: ReadonlySet<string> = new Set([
 
 const hasNoRedundancy = ({ design, standalone, fields, findings = [] }: ImportedService): boolean =>
   ((standalone?.design ?? design) !== undefined &&
+    !fields.nodes?.whyUnknown &&
     (fields["pods.count"] ?? (standalone?.fields ?? fields).nodes)?.value === 1) ||
   // Several pods give no redundancy if all of them are needed, as shards are.
   Number(fields["pods.need"]?.value) >= Number(fields["pods.count"]?.value) ||

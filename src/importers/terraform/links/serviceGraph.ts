@@ -116,6 +116,14 @@ export class ServiceGraph {
         if (!to && !chains.has(link.to) && through.some((type) => type.test(link.to.type)))
           chains.set(link.to, [...chain, link]);
       }
-    return [...routes.values()];
+    // The address of an Azure SQL server means all its databases only if none of them is named.
+    const getServer = ({ links }: Route) =>
+      links.find(({ from }) => /^azurerm_(?:ms)?sql_server$/.test(from.type))?.from;
+    const all = [...routes.values()];
+    const named = new Set(all.flatMap((route) => (getServer(route) ? [] : route.to.resources)));
+    return all.filter((route) => {
+      const server = getServer(route);
+      return !server || !this.listOutgoing(server).some(({ to }) => named.has(to));
+    });
   }
 }
