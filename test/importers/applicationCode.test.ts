@@ -18,6 +18,8 @@ const readGraph = (files: Record<string, string>) => describeGraph(readRepositor
 describe("client libraries", () => {
   it.each([
     ["package.json", writePackage("express", "pg"), 4],
+    ["package.json", writePackage("express", "pg").replace(/\s/g, ""), 1],
+    ["pyproject.toml", '[project]\nkeywords = ["redis"]\ndependencies = ["flask", "asyncpg"]', 3],
     ["requirements.txt", "# pymysql\npsycopg[binary]>=3", 2],
     [
       "pyproject.toml",
@@ -82,6 +84,14 @@ describe("a database driver", () => {
 });
 
 describe("settings that are built into an image", () => {
+  it("make the servers of one upstream alternatives", () => {
+    const { edges } = readGraph({
+      "app.yaml": ["site", "east", "west"].map((name) => writeOwnApp(name)).join(""),
+      "site/nginx.conf": "upstream shop {\n  server east:80;\n  server west:80;\n}",
+    });
+    expect(edges).toEqual(["site -> east|west"]);
+  });
+
   it("link the services of the system, and show neither other hosts nor passwords", () => {
     const system = readRepository({
       "app.yaml": ["site", "orders", "stock", "reports"].map((name) => writeOwnApp(name)).join(""),

@@ -1,4 +1,4 @@
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { getServiceLabel, isInternalHost } from "../graph/hostNames.js";
 import { narrowSharedEdges } from "../graph/narrowSharedEdges.js";
@@ -10,8 +10,9 @@ import {
   type ServiceWithConfigFormat,
 } from "../graph/serviceTraits.js";
 import { findStoreKind, mayMeanSameStore, type StoreKind } from "../graph/storeKinds.js";
+import { nginxImporter } from "../nginx/importer.js";
 import { type CalledAddress, createUnmodeledService } from "../shared/importedService.js";
-import { EMBEDDED_DATABASE } from "./clientLibraries.js";
+import { EMBEDDED_DATABASE, STORES_WITH_LIBRARIES } from "./clientLibraries.js";
 import { type CodeFolder, matchCodeFolders, toCommonName } from "./codeFolders.js";
 
 type Service = ServiceWithConfigFormat;
@@ -38,6 +39,7 @@ export function addEdgesFromCode(
     services.filter(({ name }) => !kinds.get(name)),
     ({ name }) => toCommonName(name),
   );
+  const used = new Set<string>();
   const external = new Map<string, Service>();
 
   function findByHost(host: string, caller: Service): Service | undefined {
@@ -85,19 +87,31 @@ export function addEdgesFromCode(
       if (isCovered(findStoreKind(store))) continue;
       const name = (host ? findByHost(host, caller) : findByLibrary(call, caller, calls))?.name;
       if (!name || isCovered(kinds.get(name)) || dependsOn.some((edge) => listTargets(edge).includes(name))) continue;
-      dependsOn.push({ name, at, origin, isSoft });
-      onUse(at.file);
+      const servers = call.backend ? calls.filter(({ backend }) => backend === call.backend) : [];
+      const fallbacks = unique(servers.flatMap((one) => findByHost(one.host!, caller)?.name ?? [])).filter(
+        (other) => other !== name,
+      );
+      dependsOn.push({ name, at, origin, isSoft, ...(fallbacks[0] && { fallbacks }) });
+      used.add(at.file);
     }
     return { ...caller, dependsOn };
   });
-  return narrowSharedEdges([...connected, ...external.values()], (caller, target) => {
-    const [calls, kind] = [code.get(caller.name)?.listCalls(), kinds.get(target.name)];
-    // Without any known library, a program may get its clients through a shared package.
-    if (!kind || !calls?.some(({ host }) => !host)) return undefined;
-    if (calls.some(({ store }) => store === kind.name)) return true;
-    // Some database toolkits bring their own driver.
-    return isDatabase(kind) && !calls.some(({ store }) => isDatabase(findStoreKind(store))) ? undefined : false;
-  });
+  for (const file of used) onUse(file);
+  // The nginx.conf of an image describes that container, and not another load balancer.
+  const kept = connected.filter(({ format, at }) => format !== nginxImporter.name || !used.has(at.file));
+  return narrowSharedEdges([...kept, ...external.values()], (caller, target) =>
+    hasClient(code.get(caller.name)?.listCalls(), kinds.get(target.name)),
+  );
+}
+
+/** Whether a program can use a kind of store. Undefined if its package file does not show that. */
+function hasClient(calls: readonly CalledAddress[] | undefined, kind: StoreKind | undefined): boolean | undefined {
+  // Without any known library, a program may get its clients through a shared package.
+  if (!kind || !calls?.some(({ host }) => !host)) return undefined;
+  if (calls.some(({ store }) => store === kind.name)) return true;
+  // Some database toolkits bring their own driver.
+  const hasDriver = calls.some(({ store }) => isDatabase(findStoreKind(store)));
+  return !STORES_WITH_LIBRARIES.has(kind.name) || (isDatabase(kind) && !hasDriver) ? undefined : false;
 }
 
 const isDatabase = (kind: StoreKind | undefined): boolean => kind?.family === "database";

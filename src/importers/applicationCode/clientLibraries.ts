@@ -25,9 +25,12 @@ const LIBRARIES = Object.entries({
   [EMBEDDED_DATABASE]: String.raw`[\w./-]*sqlite[\w-]* h2 hsqldb`,
 }).map(([store, names]) => ({ store, pattern: new RegExp(`^(?:${names.split(/\s+/).join("|")})$`) }));
 
+/** The kinds of store whose client libraries are recognized. */
+export const STORES_WITH_LIBRARIES: ReadonlySet<string> = new Set(LIBRARIES.map(({ store }) => store));
+
 /** For each package manager: its file, the parts of it that production does not use, and a line that names a library. */
 const SYNTAXES: readonly (readonly [file: RegExp, unused: RegExp, library: RegExp])[] = [
-  [/\.json$/, /"(?!dependencies")\w{1,40}": {0,4}\{[^{}]*\}/g, /^"([\w.-]+)": *"/],
+  [/\.json$/, /"(?!dependencies")\w{1,40}": {0,4}\{[^{}]*\}/g, /^"([\w.-]+)" ?: *"/],
   [
     /^pom\.xml/,
     /<!--[\s\S]*?(?:-->|$)|<(dependencyManagement|exclusions|build)>[\s\S]*?(?:<\/\1>|$)|<artifactId>(?:(?!<artifactId>)[\s\S]){0,300}<scope>test</g,
@@ -36,32 +39,40 @@ const SYNTAXES: readonly (readonly [file: RegExp, unused: RegExp, library: RegEx
   [/csproj$/, /<!--[\s\S]*?(?:-->|$)/g, /^<PackageReference Include="([\w.-]+)"/],
   [
     /^build\.gradle/,
-    /^ {0,8}\/\*[\s\S]{0,5000}?\*\//gm,
+    /^ {0,8}\/\*[\s\S]*?(?:\*\/|(?![\s\S]))/gm,
     /^(?:implementation|runtimeOnly|runtime|compile|api)[ (]+["'][\w.-]+:([\w.-]+)/,
   ],
   [/go\.mod/, /^.*\/\/ indirect/gm, /^(?:require )?(?:github\.com\/)?([\w./-]+?)(?:\/v\d+)? v\d/],
-  [/Gemfile/, /^group (?!.*production)[\s\S]{0,5000}?^end|^.*groups?: (?!.{0,80}production)/gm, /^gem ["']([\w-]+)/],
+  [
+    /Gemfile/,
+    /^group (?!.*production)[\s\S]*?(?:^end|(?![\s\S]))|^.*groups?: (?!.{0,80}production)/gm,
+    /^gem ["']([\w-]+)/,
+  ],
   [/mix/, /^.*only:/gm, /^\{:(\w+),/],
   [/txt$/, /#.*/g, /^([\w.-]+)/],
   [
     /toml$|Pipfile/,
-    /^\[(?!(?:project|packages|tool\.poetry\.dependencies)\])[\s\S]*?(?=^\[|(?![\s\S]))/gm,
+    /^\[(?!(?:project|packages|tool\.poetry\.dependencies)\])[\s\S]*?(?=^\[|(?![\s\S]))|^description.*|^keywords[^\]]*|\bextras ?=[^\]]*/gm,
     /^["']?([\w.-]+)/,
   ],
 ];
 
-/** A longer line names no library. */
-const MAX_LINE_LENGTH = 300;
+/** Only this many characters of an entry are searched for a name. */
+const MAX_ENTRY_LENGTH = 300;
 
 /** Lists the stores that a program has client libraries for. Libraries for development and tests do not count. */
 export function listClientLibraries({ file, text }: ImportedTextFile): CalledAddress[] {
   const [, unused, library] = SYNTAXES.find(([name]) => name.test(getFileName(file)))!;
+  // These can list several libraries on one line.
+  const isInline = /\.(?:json|toml)$/.test(file);
   return text
     .replace(unused, (part) => part.replace(/.+/g, "#"))
     .split("\n")
-    .flatMap((line, i) => {
-      const name = library.exec(line.trim().slice(0, MAX_LINE_LENGTH))?.[1];
-      const store = name && LIBRARIES.find(({ pattern }) => pattern.test(name.toLowerCase()))?.store;
-      return store ? { store, at: { file, line: i + 1 }, origin: `the library ${name}` } : [];
-    });
+    .flatMap((line, i) =>
+      (isInline ? line.replace(/#.*/, "").split(/,|[:=] ?[[{]/) : [line]).flatMap((entry) => {
+        const name = library.exec(entry.trim().slice(0, MAX_ENTRY_LENGTH))?.[1];
+        const store = name && LIBRARIES.find(({ pattern }) => pattern.test(name.toLowerCase()))?.store;
+        return store ? { store, at: { file, line: i + 1 }, origin: `the library ${name}` } : [];
+      }),
+    );
 }
