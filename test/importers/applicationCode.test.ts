@@ -64,6 +64,15 @@ describe("a database driver", () => {
     expect(readGraph({ "app.yaml": manifests, [`${folder}/package.json`]: writePackage(...names) }).edges).toEqual([]);
   });
 
+  it("leads to each database of the system that it is for", () => {
+    const app = manifests + writeApp("mongo", { image: "mongo" }) + writeApp("postgres", { image: "postgres" });
+    const { services } = readRepository({ "app.yaml": app, "backend/package.json": writePackage("mongodb", "pg") });
+    expect(services.find(({ name }) => name === "backend")!.dependsOn).toMatchObject([
+      { origin: "the library mongodb" },
+      { origin: "the library pg" },
+    ]);
+  });
+
   it("gives way to the deployment's own setting", () => {
     const app = writeOwnApp("backend", { DB_HOST: "db" }) + writeApp("db", { image: "mysql" });
     expect(readGraph({ "app.yaml": app, "backend/package.json": writePackage("pg") }).edges).toEqual(["backend -> db"]);

@@ -83,3 +83,18 @@ it("takes a swarm secret named like an address for one, and does not move a glob
   expect(describeGraph(system).edges).toContain("web -> MongoDB");
   expect(listFindings(system, "volume-stays-behind")).toEqual([]);
 });
+
+it("does not take different applications with a copied label for alternatives", () => {
+  const system = readManifests(
+    writeApp("web", { container: writeEnv({ ORDERS_URL: "http://orders" }) }),
+    ...["orders", "users"].map((name) => writeApp(name, { image: `acme/${name}`, labels: "app: orders" })),
+  );
+  expect(describeGraph(system).edges).toContain("web -> orders");
+  expect(listFindings(system, "single-replica").map(({ name }) => name)).toContain("orders");
+});
+
+it("does not take an Entra identifier for an address", () => {
+  expect(
+    describeGraph(readManifests(writeApp("web", { container: writeEnv({ SCOPE_URI: "api://shop" }) }))).unknown,
+  ).toEqual([]);
+});

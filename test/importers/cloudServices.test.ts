@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { read } from "./terraformSystemHelpers.js";
+import { describeGraph } from "./graphHelpers.js";
+import { readRepository } from "./repositoryHelpers.js";
+import { read, toHcl } from "./terraformSystemHelpers.js";
 
 describe("Cognito", () => {
   const POOL = `aws_cognito_user_pool.users { }
@@ -119,4 +121,23 @@ it("warns about a database file in a container without a volume", () => {
     'google_cloud_run_v2_service.web { template { containers { env { name = "DB_PATH"; value = "/tmp/shop.db"; }; }; } }',
   );
   expect(codes).toEqual(["data-not-kept"]);
+});
+
+it("does not guess that an unknown address means a database in another cloud", () => {
+  const system = readRepository({
+    "aws/main.tf": toHcl(
+      'aws_db_instance.db { engine = "postgres" }\naws_instance.api { user_data = aws_db_instance.db.address }',
+    ),
+    "gcp/main.tf": toHcl(
+      'variable "url" {}\ngoogle_cloud_run_v2_service.site { template { containers { env { name = "POSTGRES_URL"; value = var.url; }; }; } }',
+    ),
+  });
+  expect(describeGraph(system).edges).toContain("google_cloud_run_v2_service.site -> PostgreSQL");
+});
+
+it("names the database of a service that may use Firestore, if no file defines one", () => {
+  const code = toHcl(`google_service_account.run { }
+    google_project_iam_member.data { role = "roles/datastore.user"; member = google_service_account.run.member }
+    google_cloud_run_v2_service.web { template { service_account = google_service_account.run.email; } }`);
+  expect(describeGraph(readRepository({ "main.tf": code })).unknown).toEqual(["database"]);
 });

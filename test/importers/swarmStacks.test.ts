@@ -45,3 +45,16 @@ it("does not link a client library to the store of another project", () => {
   });
   expect(describeGraph(system).edges.filter((edge) => edge.endsWith("redis"))).toEqual(["blog -> redis"]);
 });
+
+it("says that the outages of a node with several pinned services may be counted for each", () => {
+  const stack = writeServices(
+    ...["redis", "mongo"].map(
+      (name) => `${name}: {image: ${name}, deploy: {placement: {constraints: [node.hostname == a]}}}`,
+    ),
+  );
+  expect(
+    readRepository({ "docker-stack.yml": stack })
+      .omissions.map(({ text }) => text)
+      .join(),
+  ).toContain("on the same node");
+});

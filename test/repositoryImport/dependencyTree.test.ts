@@ -87,7 +87,9 @@ it("refers to an earlier service that has the same dependencies, instead of repe
   ];
   const folder = writeRepository({ "app.yaml": workloads.join("---\n") });
   const { stdout } = await runIn(folder, "check .");
-  expect(stdout.replace(/[\s│]+/g, " ").match(/same dependencies as cart/g)).toHaveLength(3);
+  expect(stdout).toMatch(/─ orders,[\s\S]*prices[\s\S]*search/);
+  expect(stdout.match(/as\s+cart/g)).toHaveLength(1);
+  expect(stdout.match(/─ auth/g)).toHaveLength(1);
   expect((await runIn(folder, "check . --details")).stdout.match(/─ tax /g)).toHaveLength(4);
 });
 

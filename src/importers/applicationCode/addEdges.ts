@@ -80,8 +80,10 @@ export function addEdgesFromCode(
   const connected = services.map((caller) => {
     const calls = code.get(caller.name)?.listCalls() ?? [];
     const dependsOn = [...(caller.dependsOn ?? [])];
+    const statedFamilies = dependsOn.map(({ name }) => kinds.get(name)?.family);
     const isCovered = (kind: StoreKind | undefined): boolean =>
-      kind !== undefined && dependsOn.some(({ name }) => kinds.get(name)?.family === kind.family);
+      kind !== undefined &&
+      (statedFamilies.includes(kind.family) || dependsOn.some(({ name }) => kinds.get(name) === kind));
     for (const call of calls) {
       const { host, store, at, origin, isSoft } = call;
       if (isCovered(findStoreKind(store))) continue;

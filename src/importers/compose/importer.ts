@@ -17,7 +17,7 @@ import {
   parseComposeDeployment,
   type RenderedComposeFile,
 } from "./containers.js";
-import { hasContainerRestartPolicy } from "./findings.js";
+import { findSwarmPlacementConstraint, hasContainerRestartPolicy } from "./findings.js";
 import { composeGroupToService, HOST_FAILURES } from "./groupToService.js";
 import { loadComposeApplication } from "./loadApplication.js";
 import { readMountedConfigs } from "./mountedConfigs.js";
@@ -172,6 +172,15 @@ function noteUnmodeledItems(containers: readonly ComposeContainer[], isSwarm: bo
     notes.omit(
       containers[0]!.at,
       "The swarm's managers, constraints on a node's role or labels, and differences between restart delays of under a minute.",
+    );
+  const pins = containers.flatMap(
+    (one) => findSwarmPlacementConstraint(one, /node\.(hostname|id|labels\S*)\s*==/) ?? [],
+  );
+  const shared = [...groupBy(pins, ({ text }) => text).values()].find(({ length }) => length > 1);
+  if (shared)
+    notes.omit(
+      shared[0].at,
+      "That several services are placed on the same node. Its outages may be counted for each of them.",
     );
   const manual = containers.find((container) => !hasContainerRestartPolicy(container, isSwarm));
   if (manual)

@@ -40,7 +40,7 @@ function parseAuthority(rest: string, scheme: string): Endpoint[] {
 
 /** Schemes whose "host" is a file, a bucket or a name in some registry. */
 const NOT_A_NETWORK_SCHEME =
-  /(?:^|:)(?:file|unix|sqlite3?|h2|classpath|s3a?|gs|oci|git|ssh|docker|spiffe|memory|vault)$/;
+  /(?:^|:)(?:file|unix|sqlite3?|h2|classpath|s3a?|gs|oci|git|ssh|docker|spiffe|api|memory|vault)$/;
 
 function parseUrls(text: string): Endpoint[] {
   const parts = text.split("://");

@@ -123,13 +123,16 @@ class ServiceIndex {
     if (renamed && !rival) return { store: renamed, reason: `${renamed.name} has a similar name` };
     // The full name of a Service is not that of a cloud's store.
     if (/\.svc(?:\.|$)/.test(call.host ?? "") && !call.origin.includes("ExternalName")) return undefined;
-    const provider = findCloudHost(call.host)?.[1];
+    const provider = findCloudHost(call.host)?.[1] ?? getManagedName(caller).split("-")[0];
     const isCandidate = (store: Service): boolean =>
       areCompatibleKinds(kind, this.kinds.get(store.name)!) &&
       (isProduct(kind) || !SPECIAL_PURPOSE_STORE.test(store.engine ?? "")) &&
       (!runsContainers(store.format) || (call.host === undefined && store.format === caller.format)) &&
-      (!provider || getManagedName(store).startsWith(provider) || Boolean(store.stub?.isUnmodeled));
-    const key = [kind.name, provider, call.host === undefined && caller.format].join();
+      (!provider ||
+        getManagedName(store).startsWith(provider) ||
+        (!findCloudHost(call.host) && !getManagedName(store)) ||
+        Boolean(store.stub?.isUnmodeled));
+    const key = [kind.name, provider, !findCloudHost(call.host), call.host === undefined && caller.format].join();
     const { all, byWord } = getOrCompute(this.matching, key, () => {
       const stores = this.stores.filter(isCandidate);
       const words = new Map<string, Service[]>();

@@ -123,24 +123,35 @@ const LONG_TREE_ROWS = 40;
 /** A service that repeats this many dependencies of an earlier one, and has no others, refers to that one instead. */
 const MIN_SUMMARIZED_NEEDS = 5;
 
+/** Maps each service that only repeats the dependencies of an earlier one to that one. */
+function findSameNeeds(roots: readonly TreeNode[], isFolded: (node: TreeNode) => boolean): Map<TreeNode, TreeNode> {
+  const [byNeeds, sameNeeds] = [new Map<string, TreeNode>(), new Map<TreeNode, TreeNode>()];
+  const visit = (node: TreeNode): void => {
+    const needs = node.children.map((child) => `${formatAlternatives(child)} ${child.isOptional}`).sort();
+    const first = getOrCompute(byNeeds, needs.join(), () => node);
+    if (first !== node && needs.length >= MIN_SUMMARIZED_NEEDS && node.children.every(isFolded))
+      sameNeeds.set(node, first);
+    node.children.forEach(visit);
+  };
+  roots.forEach(visit);
+  return sameNeeds;
+}
+
 /** @param minFolded the number of repeats from which a service shares one row with the others that its caller repeats. */
 function listTreeRows(roots: readonly TreeNode[], minFolded: number): TreeRow[] {
   const isFolded = ({ first }: TreeNode): boolean => first !== undefined && first.repeats >= minFolded;
-  const firstWithNeeds = new Map<string, TreeNode>();
+  const sameNeeds = findSameNeeds(roots, isFolded);
   const listRows = (nodes: readonly TreeNode[], branch: string, inner: string): TreeRow[] => {
     const [{ link, figure, children }, other] = nodes as [TreeNode, TreeNode?];
-    const needs = children
-      .map((child) => `${formatAlternatives(child)} ${child.isOptional}`)
-      .sort()
-      .join();
-    const model = getOrCompute(firstWithNeeds, needs, () => nodes[0]!);
-    const isAlike = model !== nodes[0] && children.length >= MIN_SUMMARIZED_NEEDS && children.every(isFolded);
-    const groups = isAlike
-      ? []
-      : [
-          ...children.filter((child) => !isFolded(child)).map((child) => [child]),
-          ...groupBy(children.filter(isFolded), (child) => child.isOptional).values(),
-        ];
+    const earlier = sameNeeds.get(nodes[0]!);
+    const shown = earlier ? [] : children;
+    const groups = [
+      ...groupBy(
+        shown.filter((child) => !isFolded(child)),
+        (child) => (sameNeeds.has(child) ? `${sameNeeds.get(child)!.name} ${child.figure}` : child),
+      ).values(),
+      ...groupBy(shown.filter(isFolded), (child) => child.isOptional).values(),
+    ];
     const row: TreeRow = {
       branch,
       continuation: inner + (groups.length > 0 ? "│" : ""),
@@ -148,7 +159,7 @@ function listTreeRows(roots: readonly TreeNode[], minFolded: number): TreeRow[] 
       names: nodes.map((node) => node.name),
       figure,
       at: link,
-      evidence: `(${link.evidence}${other ? `, and ${nodes.length - 1} more` : ""})${isAlike ? `; same dependencies as ${model.name}` : ""}`,
+      evidence: `(${link.evidence}${other ? `, and ${nodes.length - 1} more` : ""})${earlier ? `; same dependencies as ${earlier.name}` : ""}`,
     };
     const base = inner.slice(0, 3 * (MAX_INDENT_LEVELS - 1));
     return [

@@ -29,7 +29,7 @@ const NAME_LABEL = /^(?:app|name|component|app\.kubernetes\.io\/(?:name|instance
 
 const dropStage = (namespace = ""): string => namespace.replace(/-(?:prod(?:uction)?|staging|dev)$/, "");
 
-const toStem = (name: string): string => name.replace(/-(?:service|svc|deployment|deploy)$/, "");
+const toStem = (name: string): string => name.replace(/-(?:service|svc|deployment|deploy|depl)$/, "");
 
 /** Resolves host names as the cluster's DNS and its Services would. */
 export class ServiceDirectory {
@@ -45,6 +45,7 @@ export class ServiceDirectory {
   private readonly byStem = new NamespacedIndex<ResolvedWorkload>();
   /** Workloads by their name without its first word, which is often the project's. */
   private readonly byShortStem = new NamespacedIndex<ResolvedWorkload>();
+  private readonly serviceStems: ReadonlySet<string>;
   /** The workloads that any Service matches. */
   private readonly matched: ReadonlySet<string>;
   private readonly selected = new Map<KubernetesManifest, readonly string[]>();
@@ -76,6 +77,7 @@ export class ServiceDirectory {
       for (const [label, namespace] of (qualified[0] ? qualified : hosts).map((host) => host.split(".")))
         this.byPrefix.add(namespace, label!, name);
     }
+    this.serviceStems = new Set(manifests.filter(isService).map(({ name }) => toStem(name)));
     this.matched = new Set(manifests.filter(isService).flatMap((service) => this.match(service)));
   }
 
@@ -173,8 +175,13 @@ export class ServiceDirectory {
         .map(({ owner }) => owner);
       // Pods that only share the labels, such as a worker's, do not listen on the port.
       const listening = owners.filter((owner) => listensFor(service, owner));
+      const candidates = listening.length > 0 ? listening : owners;
+      // An application with a copied label and its own Service is no alternative to the one that this Service is named after.
+      const isNamesake = ({ manifest }: ResolvedWorkload): boolean => manifest.name.startsWith(toStem(service.name));
+      const hasNamesake = candidates.some(isNamesake);
       return unique(
-        (listening.length > 0 ? listening : owners)
+        candidates
+          .filter((one) => !hasNamesake || isNamesake(one) || !this.serviceStems.has(toStem(one.manifest.name)))
           .toSorted(
             (a, b) =>
               Number(SECONDARY_TRACK.test(a.name)) - Number(SECONDARY_TRACK.test(b.name)) ||

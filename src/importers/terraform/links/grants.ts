@@ -96,7 +96,7 @@ const DATA_ACCESS =
 /** The stores that a permission shows to be in use even if no file defines them, some only along with a variable. */
 const GRANTED_STORES: readonly (readonly [action: RegExp, store: string, variable?: RegExp])[] = [
   [/^es:ESHttp|^aoss:APIAccessAll/, "Elasticsearch"],
-  [/^rds-(?:db|data):/, "database"],
+  [/^rds-(?:db|data):|^roles\/datastore\.user$/, "database"],
   [/^dynamodb:Query$/, "DynamoDB"],
   [/^dynamodb:GetItem$/, "DynamoDB", /table/i],
   [/^s3:GetObject$/, "object storage", /bucket/i],
