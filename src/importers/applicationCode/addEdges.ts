@@ -46,6 +46,7 @@ export function addEdgesFromCode(
     const [target, other] = (isInternalHost(host) && byName.get(toCommonName(getServiceLabel(host)))) || [];
     if (!target || other || target === caller || target.auxiliaryRole || isInOtherProject(caller, target))
       return undefined;
+    // If the deployment wires up both ends in other ways, the built-in address is only a default.
     const hasOwnRoutes = listCalledServices(caller).some((name) => applicationNames.has(name));
     return applicationNames.has(target.name) && hasOwnRoutes && called.has(target.name) ? undefined : target;
   }
@@ -99,8 +100,10 @@ export function addEdgesFromCode(
     return { ...caller, dependsOn };
   });
   for (const file of used) onUse(file);
-  // The nginx.conf of an image describes that container, and not another load balancer.
-  const kept = connected.filter(({ format, at }) => format !== nginxImporter.name || !used.has(at.file));
+  // The nginx.conf of an image describes that container, and not another load balancer, unless something else needs that.
+  const own = connected.filter(({ format, at }) => format !== nginxImporter.name || !used.has(at.file));
+  const reached = new Set(own.flatMap(listCalledServices));
+  const kept = connected.some((one) => reached.has(one.name) && !own.includes(one)) ? connected : own;
   return narrowSharedEdges([...kept, ...external.values()], (caller, target) =>
     hasClient(code.get(caller.name)?.listCalls(), kinds.get(target.name)),
   );

@@ -123,6 +123,7 @@ class ServiceIndex {
     if (renamed && !rival) return { store: renamed, reason: `${renamed.name} has a similar name` };
     // The full name of a Service is not that of a cloud's store.
     if (/\.svc(?:\.|$)/.test(call.host ?? "") && !call.origin.includes("ExternalName")) return undefined;
+    // Unless its host shows otherwise, a managed store is in the cloud of its caller.
     const provider = findCloudHost(call.host)?.[1] ?? getManagedName(caller).split("-")[0];
     const isCandidate = (store: Service): boolean =>
       areCompatibleKinds(kind, this.kinds.get(store.name)!) &&

@@ -52,7 +52,8 @@ function listKnownNeeds({ entryPoints, dependencies }: EndToEndReview): Set<stri
 
 /**
  * Sorts findings by severity and, within a system of several services, by the downtime that their fix would save,
- * summed over the entry points. The loss of a database comes first. Those about a service that is only assumed to be needed come later.
+ * summed over the entry points. A database that loses its data comes first, and a service that is only assumed to be
+ * needed comes later.
  * Findings about a service that does not serve users, such as monitoring, become notes.
  * @param isRepository whether the warnings about any service that users do not need become notes too.
  * @param databases the services that lead a group of findings if users need them. Entry points come next.
@@ -121,7 +122,10 @@ export function rankFindings(
     .flat();
 }
 
-/** Further groups of one rule come after the other findings of their severity, so that they do not bury those. The first about a database stays. */
+/**
+ * Further groups of one rule come after the other findings of their severity, so that they do not bury those. The first
+ * group about a database keeps its place.
+ */
 const MAX_LEADING_GROUPS_PER_RULE = 2;
 
 /** The rules whose findings often apply to every service alike. */

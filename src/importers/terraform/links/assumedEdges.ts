@@ -123,6 +123,7 @@ export function addAssumedEdges(
     if (isTable(to) && applications[0]?.kind === "function" && applications.length > 1) continue;
     const lastTier = applications.filter((other) => !edges.listFrom(other).some((edge) => callsOthers(edge.to.kind)));
     const backends = lastTier.filter((other) => hasWord(other, BACKEND));
+    // A variable that holds an address is resolved later, and is better evidence than this guess.
     const configured = applications.filter(
       (other) =>
         to.kind === "database" &&
