@@ -20,6 +20,12 @@ describe("client libraries", () => {
     ["package.json", writePackage("express", "pg"), 4],
     ["package.json", writePackage("express", "pg").replace(/\s/g, ""), 1],
     ["pyproject.toml", '[project]\nkeywords = ["redis"]\ndependencies = ["flask", "asyncpg"]', 3],
+    [
+      "package.json",
+      JSON.stringify({ homepage: "shop#readme", scripts: { redis: "x" }, dependencies: { pg: "8" } }),
+      1,
+    ],
+    ["pyproject.toml", '[project]\ndependencies = ["asyncpg"] # not flask, redis', 2],
     ["requirements.txt", "# pymysql\npsycopg[binary]>=3", 2],
     [
       "pyproject.toml",

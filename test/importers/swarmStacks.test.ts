@@ -58,3 +58,19 @@ it("says that the outages of a node with several pinned services may be counted 
       .join(),
   ).toContain("on the same node");
 });
+
+it("keeps two applications apart that build different images under one service name", () => {
+  const { services } = readRepository({
+    "shop-compose.yml": writeServices("web: {build: shop, image: acme/shop}"),
+    "blog-compose.yml": writeServices("web: {build: blog, image: acme/blog}"),
+  });
+  expect(services.map(({ name }) => name).sort()).toEqual(["Docker host", "blog-web", "shop-web"]);
+});
+
+it("does not prefer a deployment file that cannot start its services", () => {
+  const { services } = readRepository({
+    "compose.app.yml": writeServices("web: {build: .}", "db: {image: postgres}"),
+    "compose.deploy.yml": writeServices("web: {restart: always}"),
+  });
+  expect(services.map(({ name }) => name)).toEqual(["Docker host", "web", "db"]);
+});

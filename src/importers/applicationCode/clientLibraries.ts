@@ -52,7 +52,7 @@ const SYNTAXES: readonly (readonly [file: RegExp, unused: RegExp, library: RegEx
   [/txt$/, /#.*/g, /^([\w.-]+)/],
   [
     /toml$|Pipfile/,
-    /^\[(?!(?:project|packages|tool\.poetry\.dependencies)\])[\s\S]*?(?=^\[|(?![\s\S]))|^description.*|^keywords[^\]]*|\bextras ?=[^\]]*/gm,
+    /^\[(?!(?:project|packages|tool\.poetry\.dependencies)\])[\s\S]*?(?=^\[|(?![\s\S]))|#.*|^description.*|^keywords[^\]]*|\bextras ?=[^\]]*/gm,
     /^["']?([\w.-]+)/,
   ],
 ];
@@ -66,10 +66,10 @@ export function listClientLibraries({ file, text }: ImportedTextFile): CalledAdd
   // These can list several libraries on one line.
   const isInline = /\.(?:json|toml)$/.test(file);
   return text
-    .replace(unused, (part) => part.replace(/.+/g, "#"))
+    .replace(unused, (part) => part.replace(/.+/g, ""))
     .split("\n")
     .flatMap((line, i) =>
-      (isInline ? line.replace(/#.*/, "").split(/,|[:=] ?[[{]/) : [line]).flatMap((entry) => {
+      (isInline ? line.split(/,|[:=] ?[[{]/) : [line]).flatMap((entry) => {
         const name = library.exec(entry.trim().slice(0, MAX_ENTRY_LENGTH))?.[1];
         const store = name && LIBRARIES.find(({ pattern }) => pattern.test(name.toLowerCase()))?.store;
         return store ? { store, at: { file, line: i + 1 }, origin: `the library ${name}` } : [];

@@ -167,13 +167,17 @@ const mountsSource = (service: YamlConfigNode): boolean =>
 
 /** Makes files that define mostly the same services variants of one: that for production, a stack file, or else the largest. */
 function planWithoutBase(paths: readonly string[], listServices: ServiceLister): ProjectPlan[] {
-  const rank = (name: string) =>
-    PRODUCTION_NAME.test(name) ? 0 : inferEnvironment([], name) ? 3 : DEPLOYMENT_NAME.test(name) ? 1 : 2;
-  const ranked = paths.toSorted(
-    (a, b) => rank(getFileName(a)) - rank(getFileName(b)) || listServices(b).length - listServices(a).length,
+  const rank = (path: string): number => {
+    const name = getFileName(path);
+    if (PRODUCTION_NAME.test(name)) return 0;
+    if (inferEnvironment([], name)) return 3;
+    return DEPLOYMENT_NAME.test(name) && listServices(path).every(canStart) ? 1 : 2;
+  };
+  const ranked = paths.toSorted((a, b) => rank(a) - rank(b) || listServices(b).length - listServices(a).length);
+  // A service that is built without an image name may be the one that another file pulls.
+  const built = new Set(
+    paths.flatMap(listServices).flatMap((one) => (one.get("build").exists && !one.get("image").exists ? one.key : [])),
   );
-  // One file may build the image that another pulls.
-  const built = new Set(paths.flatMap(listServices).flatMap((one) => (one.get("build").exists ? one.key : [])));
   const identify = (service: YamlConfigNode): string =>
     service.get("container_name").text ??
     (built.has(service.key) ? service.key : `${service.key} ${classifyContainerImage(service.get("image").text).name}`);
