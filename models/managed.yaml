@@ -35,7 +35,7 @@ managed:
     price: {value: $480/y, grade: assumed, source: 10 million requests a month}
   aws-cognito:
     sla: {value: 99.9%, grade: vendor, source: "SLA list, January 2023"}
-    price: {value: $0/y, grade: assumed, source: no more users than are free}
+    price: {value: $0/y, grade: assumed, source: usage within the free tier}
   aws-route53:
     sla: {value: 100%, grade: vendor, source: "SLA list, January 2023"}
     price: {value: $54/y, grade: assumed, source: one zone and 10 million queries a month}

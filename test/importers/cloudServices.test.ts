@@ -16,7 +16,7 @@ describe("Cognito", () => {
   it("is needed once by a gateway with an authorizer, and does not count as its backend", () => {
     const { edges } = read(`${POOL + FUNCTION}aws_api_gateway_rest_api.api { }
       aws_api_gateway_authorizer.login { rest_api_id = aws_api_gateway_rest_api.api.id; provider_arns = [aws_cognito_user_pool.users.arn] }`);
-    expect(edges).toEqual(["api -> orders: assumed: its only likely target", "api -> users: signs its users in"]);
+    expect(edges).toEqual(["api -> orders: assumed: its only likely target", "api -> users: authenticates users"]);
   });
 
   it("is left out if nothing uses it", () => {

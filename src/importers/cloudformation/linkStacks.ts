@@ -106,7 +106,7 @@ const toOutputName = (key: string): string => `Output ${key}`;
 
 const getStackName = (file: string): string => getFileName(file).split(".")[0] || file;
 
-/** What `aws cloudformation package` is asked to add to a name: `web.packaged.yaml`. A build may also upload it as `web.template`. */
+/** Marks a build's copy of a template, such as `web.packaged.yaml`. A build may also upload it as `web.template`. */
 const PACKAGED = /^packaged?[-_.]|[-_.](?:packaged?|local|out(?:put)?|built)(?=$|\.\w+$)/;
 
 type TemplateFinder = (parent: Stack, resource: YamlConfigNode) => Template | undefined;

@@ -104,7 +104,7 @@ function adaptToSwarm(
   const pin = findSwarmPlacementConstraint(first);
   if (role !== "replicas" || (pin && members.length > 1)) return { ...service, fields };
   const hasState = service.fields.state?.value === "stateful";
-  // A store in a folder of its host is held there by a label.
+  // A store with a bind mount and a node label constraint is taken to stay on one node.
   const label =
     hasState && first.get("volumes").entries.some(({ text }) => text?.startsWith("/"))
       ? findSwarmPlacementConstraint(first, /node\.labels\S*\s*==/)

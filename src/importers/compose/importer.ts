@@ -180,7 +180,7 @@ function noteUnmodeledItems(containers: readonly ComposeContainer[], isSwarm: bo
   if (shared)
     notes.omit(
       shared[0].at,
-      "That several services are placed on the same node. Its outages may be counted for each of them.",
+      "Several services pinned on the same node. Its outages may be counted once per service, which overstates the downtime.",
     );
   const manual = containers.find((container) => !hasContainerRestartPolicy(container, isSwarm));
   if (manual)

@@ -98,8 +98,8 @@ export function listRootVariants(
 }
 
 /**
- * Finds the roots such as `production-monitoring` that deploy other workloads than all other roots for production
- * do, each with the environment that it is a part of.
+ * Finds the roots such as `production-monitoring` that share no workload with another root of their environment.
+ * Maps each to that environment.
  */
 function findComplements(
   roots: readonly BuildRoot[],

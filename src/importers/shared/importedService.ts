@@ -16,7 +16,7 @@ export interface ImportedValueWithOrigin<T = unknown> {
   readonly formatTime?: (seconds: number) => string;
   /** Set if the file cannot determine the value. The result says so, and a value from another file takes precedence. */
   readonly isAssumed?: true;
-  /** For an assumed number of instances that production does set: why hasim cannot read it. */
+  /** Why the real value could not be evaluated. For an instance count, this gives the finding `unknown-count`. */
   readonly whyUnknown?: string | undefined;
   /** Set if it only stands in for an invalid replica count. Its service then gets no estimate. */
   readonly isInvalid?: true;

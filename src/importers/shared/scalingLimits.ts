@@ -1,7 +1,7 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 
 /**
- * Picks the limit on instances that takes effect, of those of a Cloud Run revision and its service. A value of 0 sets none.
+ * Returns the stricter of a Cloud Run revision's instance limit and its service's. A value of 0 means no limit.
  * @param bound "min" or "max".
  */
 export function pickStricterLimit(bound: string, revision: YamlConfigNode, service: YamlConfigNode): YamlConfigNode {

@@ -25,7 +25,8 @@ export function countRunningNodes(
     ...createAssumedValue(1, `${getResourceName(resource)} runs 1 task although ${count.origin} is 0, since ${reason}`),
     whyUnknown: "the files do not show how many tasks a deployment starts",
   });
-  if (!balancer) return isStartedWithOthers(resource, inventory) ? assumeOneTask("all services start so") : count;
+  if (!balancer)
+    return isStartedWithOthers(resource, inventory) ? assumeOneTask("every service is created with 0 tasks") : count;
   if (!isAutoScalingGroup(resource)) return assumeOneTask("a load balancer sends it traffic");
   const getsRequests =
     balancer.type === "aws_elb" ||

@@ -108,7 +108,7 @@ export class ServiceDirectory {
   }
 
   /**
-   * Finds the Service that a host which leads nowhere is meant to name. Kustomize's `namePrefix`, `nameSuffix` and
+   * Finds the Service that an unresolvable host probably means. Kustomize's `namePrefix`, `nameSuffix` and
    * `namespace` change objects, but not the variables that hold their addresses. So the Service may have a prefix or suffix
    * of the caller, or be in `shop-prod` instead of `shop`.
    */

@@ -102,7 +102,7 @@ export function noteJobs(roots: readonly TerraformRoot[], graph: ServiceGraph, n
 
 /**
  * Marks the functions that no request reaches. If the system consists of nothing else, those that messages start are
- * what it is for, and only scheduled functions and the steps of workflows are marked.
+ * what it is for, and only scheduled functions and the steps of workflows are marked. The others are linked to their topics.
  */
 export function markBackgroundFunctions(
   components: readonly CloudComponent[],

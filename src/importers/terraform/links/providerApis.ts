@@ -27,7 +27,7 @@ export function addProviderApiEdges(
         edges.add(from, {
           to,
           at: link.at,
-          origin: link.isVariable || !isUserPool(to) ? link.key : "signs its users in",
+          origin: link.isVariable || !isUserPool(to) ? link.key : "authenticates users",
         });
     }
 }

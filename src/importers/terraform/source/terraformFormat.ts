@@ -194,7 +194,7 @@ function renderProject(
   const variables = new Map<string, Value>();
   for (const file of files)
     for (const [name, expression] of loader.parseFile(file)?.attributes ?? []) {
-      // An example is copied for each environment, so its own does not count.
+      // An example file is copied for each environment, so ignore the environment that it names.
       if (environment && !variant && isExampleFile(file) && ENVIRONMENT_VARIABLE.test(name)) continue;
       const value = evaluateOrUnknown(expression, scope);
       variables.set(
