@@ -6,6 +6,9 @@ export const END_OF_CORE = "try{END_OF_CORE()}catch{}";
 
 const STRING = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`(?:[^`\\]|\\.)*`/.source;
 const ZOD_SCHEMAS = /zod.v4.classic.schemas\.js$/;
+/** The methods of zod's schemas that hasim does not call. */
+const UNUSED_ZOD_METHODS = `and catch prefault nonoptional exactOptional readonly superRefine multipleOf step lowercase uppercase
+  includes startsWith endsWith normalize slugify keyof merge required validate (?:safe)?(?:[eE]n|[dD]e)code \\w+Async`;
 
 /** Inlines the presets as JSON, which parses faster than code. Only `hasim models` shows their notes. */
 function inlinePresets() {
@@ -40,6 +43,12 @@ const REPLACED_MODULES = {
   "no XML numbers": [/strnum.strnum\.js$/, () => "export default (text) => text;"],
   // hasim does not expand XML entities, so the parser never decodes or vets one.
   "no XML entity checks": [/is-unsafe.src.index\.js$/, () => "export let isUnsafe, HTML, XML;"],
+  // The path of an XML element is only for callbacks and stop nodes, of which hasim has none.
+  "no XML paths": [
+    /path-expression-matcher.src.index\.js$/,
+    () => `export class Expression {} export class ExpressionSet { size = 0 }
+      export class Matcher { push() {} pop() {} reset() {} updateCurrent() {} getCurrentTag() {} readOnly() { return this } }`,
+  ],
   "no XML entities": [
     /@nodable.entities.src.index\.js$/,
     () => `export let XML, CURRENCY, COMMON_HTML, ENTITY_ACTION;
@@ -65,6 +74,11 @@ const EDITED_MODULES = {
   "no drill notes": [/dist.platforms./, /\b(does|affected|oldLeader): "(?:[^"\\]|\\.)*"/g, '$1: ""'],
   // No schema checks a string format such as `email`, and circular YAML is rejected before any schema sees it.
   "no string formats": [ZOD_SCHEMAS, /^ {4}\w+\(params\) \{\s*return this\.check\(core\._\w+\(Zod.*\s*\},/gm, ""],
+  "no unused schema methods": [
+    ZOD_SCHEMAS,
+    RegExp(`^ {4}(?:async )?(?:${UNUSED_ZOD_METHODS.replace(/\s+/g, "|")})[(:].*\\{\\n.*\\n {4}\\},`, "gm"),
+    "",
+  ],
   "no cyclic input": [ZOD_SCHEMAS, "core.config({ memoizer: core.memoizer() });", ";"],
   "no compiled schemas": [ZOD_SCHEMAS, "core.$ZodObjectJIT.", () => "core.$ZodObject."],
 };
