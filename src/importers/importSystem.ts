@@ -25,7 +25,7 @@ import { toStandaloneService } from "./pooledServices.js";
 import { fillInPresetValues } from "./presetValues.js";
 import { adviseOnHelmValues, recognizeUnsupportedFile, resemblesHelmValues } from "./recognized/unsupportedFiles.js";
 import { IMPORTERS } from "./registry.js";
-import { heedReplicaComments } from "./replicaComments.js";
+import { cautionAboutLocalState, heedReplicaComments } from "./replicaAdvice.js";
 import { setAsideSecondaryServices } from "./secondaryServices.js";
 import type { UnknownServiceName } from "./settings/applySettings.js";
 import type { RepositorySettings } from "./settings/parseSettings.js";
@@ -144,7 +144,7 @@ function importFiles(
     unknownNames,
   } = linkServices(foldDockerHost(foldNodePools(mergeImportedServices(imported))), notes, settings, addEvidence);
   const texts = new Map(sources.map(({ file, text }) => [file, text]));
-  const checked = heedReplicaComments(linked, (file) => texts.get(file)).map((service) =>
+  const checked = heedReplicaComments(linked.map(cautionAboutLocalState), (file) => texts.get(file)).map((service) =>
     applyDaemonSettingLimits(fillInPresetValues(service, catalog), catalog),
   );
   const misdescribed = settings ? validateSettingsInStack(checked, settings, catalog) : [];

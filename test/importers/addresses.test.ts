@@ -37,6 +37,12 @@ describe("addresses in variables", () => {
     ["INSTANCE_CONNECTION_NAME", "my-project:us-central1:orders", "orders database"],
     ["OTEL_EXPORTER_OTLP_ENDPOINT", "http://collector:4317", "~collector"],
     ["SMTP_HOST", "relay", "~relay"],
+    ["ES_HOST", "search-user:${PASSWORD}@elasticsearch:9200", "elasticsearch Elasticsearch"],
+    ["REDIS_ADDR", "app:p@s,s@cache:6379", "cache Redis"],
+    ["MONGODB_HOST_NAME", undefined, "(hidden) MongoDB"],
+    ["API_HOST_NAME", "http://api.shop.svc:8080", "api.shop.svc"],
+    ["WP_REST_ENDPOINT", "wp-json", "wp-json?"],
+    ["TENANT_WEBHOOK_URL", "http://other:8000/hook", "other?"],
     ["VITE_API_URL", "http://api:8080", "api?"],
   ])("finds the address in %s=%s", (key, text, expected) => {
     expect(format(findAddressesInVariable({ key, text, at }))).toBe(expected);
@@ -55,6 +61,8 @@ describe("addresses in variables", () => {
     ["DB_HOST", "localhost"],
     ["DATABASE_URL", "sqlite:///data/app.db"],
     ["DATABASE_URL", "postgres://app:two words@db/orders"],
+    ["DB_DSN", "app:p@ss/word@/orders"],
+    ["HOST_NAME", "shop"],
     ["API_TOKEN", undefined],
   ])("finds none in %s=%s", (key, text) => {
     expect(findAddressesInVariable({ key, text, at })).toEqual([]);

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { resolveForEnvironment } from "../../src/importers/helm/helmfileTemplates.js";
+import { parseYamlConfigDocuments } from "../../src/input/configFiles/yamlConfigTree.js";
 
 const IS_PRODUCTION = 'eq .Environment.Name "prod"';
 
@@ -20,4 +21,23 @@ it.each([
   ["a{{ end }}{{ else }}b", "a", true],
 ])("resolves %j for prod", (template, text, isComplete) => {
   expect(resolveForEnvironment(template, "prod")).toEqual({ text, isComplete });
+});
+
+const [STATE] = parseYamlConfigDocuments({
+  file: "prod.yaml",
+  text: 'api: {host: "http://api:80", replicas: 3}\nha: true\ndebug: false\nword: "false"\nzero: 0\nlines: "a\\nb"',
+});
+
+it.each([
+  ["a: {{ .Values.api.replicas }}", "a: 3", true],
+  ["a: {{ .StateValues.api.host | quote }}", 'a: "http://api:80"', true],
+  ["a: {{ $.Environment.Values.ha }}", "a: true", true],
+  ["{{ if .Values.ha }}a{{ end }}{{ if .Values.debug }}b{{ end }}{{ if .Values.zero }}c{{ end }}", "a", true],
+  ["{{ if .Values.word }}a{{ end }}", "a", true],
+  ['{{ if and .Values.ha (eq .Values.api.host "http://api:80") }}a{{ end }}', "a", true],
+  ["a: {{ or .Values.api.host .Values.debug }}", "a: {{ or .Values.api.host .Values.debug }}", true],
+  ["a: {{ .Values.lines }} {{ .Values.api }}", "a: {{ .Values.lines }} {{ .Values.api }}", true],
+  ["{{ if .Values.missing }}a{{ end }}", "", false],
+])("resolves %j with state values", (template, text, isComplete) => {
+  expect(resolveForEnvironment(template, "prod", STATE)).toEqual({ text, isComplete });
 });

@@ -155,7 +155,10 @@ describe("a pod with local state", () => {
     [mountAt("/assets"), "volumes: [{name: files, hostPath: {path: /mnt/web-static-assets}}]"],
     [writeEnv({ SQLITE_PATH: "/data/app.db", DB_TYPE: "postgres" }), ""],
   ])("has none with %s", (container, pod) => {
-    expect(listFindings(container, pod)).toEqual({ "single-replica": "Set `replicas: 2`." });
+    expect(listFindings(container, pod)).toEqual({
+      "single-replica":
+        "Set `replicas: 2`. If it keeps state in memory or in local files, move that to a shared store first.",
+    });
   });
 });
 

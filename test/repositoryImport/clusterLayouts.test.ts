@@ -97,7 +97,10 @@ it("advises raising an autoscaler's maximum along with its minimum", () => {
     "spec: {scaleTargetRef: {name: web}, minReplicas: 1, maxReplicas: 1}",
   );
   expect(importManifests(writeWeb(), scaler).find("web").findings).toMatchObject([
-    { change: "Set `minReplicas: 2`, and raise the autoscaler's maximum." },
+    {
+      change:
+        "Set `minReplicas: 2`, and raise the autoscaler's maximum. If it keeps state in memory or in local files, move that to a shared store first.",
+    },
   ]);
 });
 

@@ -198,3 +198,40 @@ it("names --render if only charts hold the environments to choose from", async (
   });
   expect((await runIn(folder, "check .")).stderr).toContain("select one with --env, and add --render");
 });
+
+describe("Compose files with unusual names and places", () => {
+  const app = { services: { web: { image: "shop", ports: ["80:80"], environment: { MONGO_URI: "${URI}" } } } };
+
+  it("merges a file for production into the one whose name it repeats", () => {
+    const scale = (replicas: number) => ({ services: { web: { deploy: { replicas } } } });
+    const { services, environment } = read({
+      "docker-compose.deploy.yml": app,
+      "docker-compose.production-deploy.yml": scale(3),
+      "docker-compose.qa-deploy.yml": scale(2),
+    });
+    expect(environment).toMatchObject({ name: "prod", others: ["qa"] });
+    expect(services.filter(({ name }) => name.includes("web"))).toMatchObject([
+      { name: "web", fields: { nodes: { value: 3 } } },
+    ]);
+  });
+
+  it.each([
+    [{}, false],
+    [{ networks: { shared: { name: "shared" } } }, true],
+  ])("takes the stores at the top for a developer's, unless they join a network: %j", (more, isRead) => {
+    const stores = { services: { mongo: { image: "mongo" }, smtp: { image: "axllent/mailpit" } }, ...more };
+    const { names } = read({ "docker-compose.yml": stores, ".infra/docker-compose.production.yml": app });
+    expect(names).toContain("web");
+    expect(names.includes("mongo")).toBe(isRead);
+  });
+});
+
+it("names the Jinja templates of a deployment, unless they are rendered beside them", () => {
+  const { unsupported } = read({
+    "api-cf.yml.j2": "AWSTemplateFormatVersion: 2010-09-09\n{% for a in b %}{% endfor %}\n",
+    "web.yaml.j2": "kind: Deployment\n",
+    "web.yaml": createDeployment("web"),
+    "mail.yaml.j2": "subject: {{ subject }}\n",
+  });
+  expect(unsupported).toMatchObject([{ file: "api-cf.yml.j2", reason: expect.stringContaining("Jinja template") }]);
+});

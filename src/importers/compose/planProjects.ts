@@ -2,7 +2,13 @@
 
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../kernel/collections.js";
-import { findSideFolder, inferEnvironment, isForDevelopers } from "../repository/environments.js";
+import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
+import {
+  findSideFolder,
+  inferEnvironment,
+  isForDevelopers,
+  stripEnvironmentFromPath,
+} from "../repository/environments.js";
 import { getFileName, getFolder, joinPath, listOuterFolders } from "../repository/paths.js";
 import type { Project } from "../repository/project.js";
 import { classifyContainerImage } from "../shared/classifyContainerImage.js";
@@ -48,12 +54,38 @@ export function planComposeProjects(paths: readonly string[], applications: Appl
     [...mainFolders].map((folder) => byFolder.get(folder)![0]!.path),
     listServices,
   );
+  const production = paths.filter((path) => PRODUCTION_NAME.test(getFileName(path)));
   return [...byFolder].flatMap(([folder, plans]) => {
+    if (plans.length === 1 && servesDevelopers(plans[0]!.path, production, applications))
+      return [{ ...plans[0]!, environment: "dev", isAddOn: true }];
     const main = alternatives.get(plans[0]!.path);
     if (main) return [{ ...plans[0]!, path: main, variant: folder }];
     const outer = listOuterFolders(folder).findLast((other) => mainFolders.has(other));
     return outer === undefined ? plans : planNested(plans, byFolder.get(outer)!, applications, listServices);
   });
+}
+
+/**
+ * Whether a file only provides stores and tools to a developer's machine: it joins no network, and the application is
+ * in a production file further down that shares none of its services.
+ */
+function servesDevelopers(path: string, production: readonly string[], applications: Applications): boolean {
+  const { services = [], documents = [] } = applications.get(path) ?? {};
+  const listServices = (other: string) => applications.get(other)?.services ?? [];
+  return (
+    services.length > 0 &&
+    !runsApplication(
+      services.filter((one) => !classifyAuxiliaryRole({ name: one.key, image: one.get("image").text })),
+    ) &&
+    documents.every((tree) => !tree.get("networks").exists) &&
+    production.some(
+      (other) =>
+        getFolder(other) !== getFolder(path) &&
+        listOuterFolders(getFolder(other)).includes(getFolder(path)) &&
+        runsApplication(listServices(other)) &&
+        countShared(listServices(other), services) === 0,
+    )
+  );
 }
 
 /**
@@ -83,11 +115,18 @@ function findAlternatives(paths: readonly string[], listServices: ServiceLister)
   return alternatives;
 }
 
+/** Finds the file whose name all others repeat along with an environment, as `stack.prod.yml` does that of `stack.yml`. */
+const findSharedBase = (paths: readonly string[]): string | undefined =>
+  paths.length > 1 && unique(paths.map(stripEnvironmentFromPath)).length === 1
+    ? paths.find((path) => !inferEnvironment([], getFileName(path)))
+    : undefined;
+
 function planFolder(paths: readonly string[], applications: Applications, listServices: ServiceLister): ProjectPlan[] {
   const findNamed = (isMatch: (name: string) => boolean) => paths.find((path) => isMatch(getFileName(path)));
   const base =
     BASE_NAMES.map((wanted) => findNamed((name) => name === wanted)).find(Boolean) ??
-    findNamed((name) => /(^|[-_.])(base|common)\.ya?ml$/.test(name));
+    findNamed((name) => /(^|[-_.])(base|common)\.ya?ml$/.test(name)) ??
+    findSharedBase(paths);
   if (base === undefined) return planWithoutBase(paths, listServices);
   const override = findNamed((name) => OVERRIDE_NAME.test(name));
   const others = paths.filter((path) => path !== base && path !== override && !BASE_NAMES.includes(getFileName(path)));
@@ -121,7 +160,9 @@ function planFolder(paths: readonly string[], applications: Applications, listSe
   });
   const parts = areParts(production, listServices) ? production : [];
   const nameEnvironment = (variant: string) =>
-    DEPLOYMENT_NAME.test(getFileName(variant)) ? (variant === deployment ? "prod" : "stack") : undefined;
+    DEPLOYMENT_NAME.test(getFileName(variant))
+      ? (inferEnvironment([], getFileName(variant)) ?? (variant === deployment ? "prod" : "stack"))
+      : undefined;
   const addOns = others.filter((path) => isAddOn(path) && countShared(listServices(path).filter(canStart), own) === 0);
   return [
     { path: base, merged: override ? [base, override] : [base] },

@@ -3,6 +3,7 @@ import {
   type LocatedConfigEntry,
   type SourceLocation,
 } from "../../input/configFiles/configFileText.js";
+import { listFeatureSwitches } from "../shared/disabledFeatures.js";
 import type { CalledAddress } from "../shared/importedService.js";
 import { type Endpoint, parseEndpoints } from "./parseEndpoints.js";
 import { findStoreKind, findStoreKindByPort, isProduct, pickStoreKind } from "./storeKinds.js";
@@ -16,7 +17,7 @@ const ADDRESS_KEY =
   /(?:host|hosts|hostname|-?addr|address|addresses|ur[il]s?|dsn|endpoints?|servers?|brokers?|nodes|seeds|upstream|connect|contact-points|(?:alchemy|db|database)-conn|conn(?:ection)?-?str(?:ing)?)(?:-(?:\d+|ro|rw|read|write|primary|replica|internal|list))?$|^connection-?strings-/;
 /** Keys whose value is something else, even if it equals the name of a service. */
 const OTHER_VALUE_KEY =
-  /(?:user|username|pass|passwd|password|pwd|secret|token|key|auth|(?<!host|connection)-name|image|tag|version|schema|topic|prefix|label|selector|vhost|attributes|description)$/;
+  /(?:user|username|pass|passwd|password|pwd|secret|token|key|auth|(?<!connection)-name|image|tag|version|schema|topic|prefix|label|selector|vhost|attributes|description)$/;
 /** Keys for a service's own address, or for one that it only compares or hands to browsers. */
 const NOT_CALLED_KEY =
   anyWord(`cors origins? allow(?:ed)? permitted trusted whitelist allowlist csrf csp cookie audience referr?er
@@ -49,12 +50,14 @@ const IDENTIFIER = /^(?:0x[a-f\d]+|[a-z\d]{32,})$/;
 const PLATFORM_HOST =
   /^(?:kubernetes(?:\.default(?:\.svc.*)?)?|(?:kube-dns|coredns)\..*|metadata\.google\.internal|169\.254\..*)$/;
 
+const toKeyWords = (key: string): string => toWords(key).replace(/\bhost-name\b/, "hostname");
+
 /**
  * Finds the addresses in an environment variable or another named setting. An undefined `text` stands for a value that
  * the files do not hold, as from a Secret that is created elsewhere.
  */
 export function findAddressesInVariable({ key, text, at }: LocatedConfigEntry): CalledAddress[] {
-  const words = toWords(key);
+  const words = toKeyWords(key);
   const value = EXAMPLE_VALUE.test(text ?? "") ? undefined : text?.trim();
   if (value === "" || Number(value?.length) > MAX_ADDRESS_VALUE_LENGTH) return [];
   if (value !== undefined && /^-[-D\w]/.test(value)) return findAddressesInCommand([{ text: value, at }]);
@@ -75,16 +78,23 @@ export function findAddressesInEnvironment(
   found: readonly CalledAddress[] = findAddressesInVariable(entry),
 ): CalledAddress[] {
   const { key, text, at } = entry;
-  const [words, origin] = [toWords(key), key.slice(0, 100)];
+  const [words, origin] = [toKeyWords(key), key.slice(0, 100)];
   const isAddress =
     ADDRESS_KEY.test(words) &&
     ![NOT_CALLED_KEY, PUBLIC_KEY, BROWSER_KEY, NOT_AN_ADDRESS_KEY].some((other) => other.test(words));
+  // Beside a switch such as `ES_ENABLED`, a search index serves only the search.
+  const softenSearch = (call: CalledAddress): CalledAddress =>
+    findStoreKind(call.store)?.family === "search index" && listFeatureSwitches(key, variables)[0]
+      ? { ...call, isSoft: true }
+      : call;
   if (found.length > 0)
-    return found.map((call) =>
-      isAddress || call.store || (!call.isUncertain && !NOT_AN_ADDRESS_KEY.test(words))
-        ? { ...call, setting: origin }
-        : call,
-    );
+    return found
+      .map(softenSearch)
+      .map((call) =>
+        isAddress || call.store || (!call.isUncertain && !NOT_AN_ADDRESS_KEY.test(words))
+          ? { ...call, setting: origin }
+          : call,
+      );
   if (!isAddress) return [];
   if (text?.trim() !== "") {
     const isHidden = text === undefined || parseEndpoints(text).some(({ host }) => host === undefined);
@@ -126,11 +136,13 @@ function classifyEndpoint(
     (TELEMETRY_OR_MAIL.test(key) || scheme?.startsWith("smtp") || TELEMETRY_OR_MAIL_PORTS.includes(port ?? 0));
   // `https://discord.gg` looks like a Service in a namespace.
   const isWebsite = scheme === "https" && port === undefined && /^[\w-]+\.[a-z]{2,4}$/.test(host ?? "");
+  // A single word in place of a URL, as in `API_ENDPOINT=graphql`, may be a path.
+  const mayBePath = isBareWord && /(?:ur[il]|endpoint)$/.test(key) && !host?.includes(".");
   const isCertain =
     Boolean(byScheme) ||
     isClusterHost ||
     (isAddressKey
-      ? Boolean(store) || (!isWebsite && key.includes("-") && !key.endsWith("-hostname"))
+      ? Boolean(store) || (!isWebsite && !mayBePath && key.includes("-") && !key.endsWith("-hostname"))
       : Boolean(findStoreKindByPort(port)));
   return [
     {
@@ -140,8 +152,8 @@ function classifyEndpoint(
       at,
       origin,
       isSoft: isSoft || undefined,
-      // TILE_CACHE_URL may as well be a website.
-      isUncertain: !isCertain || (store === "cache" && !host) || isForBrowsers || undefined,
+      // TILE_CACHE_URL may as well be a website, and a webhook belongs to whoever receives the events.
+      isUncertain: !isCertain || (store === "cache" && !host) || isForBrowsers || /webhook/.test(key) || undefined,
     },
   ];
 }

@@ -21,7 +21,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
       kube-state-metrics metrics-server cadvisor jaeger(?:tracing)? zipkin tempo pyroscope otel(?:col|collector)?(?!-demo)
       opentelemetry-?collector (?:dog)?statsd telegraf datadog newrelic netdata zabbix nagios uptime-kuma gatus kiali
       apm-server wavefront grafana-alloy glitchtip signoz chronograf metricbeat goldilocks kubecost opencost
-      ^monitoring$ kminion ^burrow$ turbine-stream hystrix-dashboard falco(?:sidekick)? xray-daemon c(?:loud)?w(?:atch)?-?agent`),
+      ^monitoring$ elastalert2? kminion ^burrow$ turbine-stream hystrix-dashboard falco(?:sidekick)? xray-daemon c(?:loud)?w(?:atch)?-?agent`),
   ],
   [
     "logging",
@@ -35,7 +35,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
       kafka-(?:ui|manager) cruise-control kowl redpanda(?:data)?-console control-center opensearch-dashboards cerebro flower$ portainer
       kubernetes-dashboard dashboard-metrics-scraper headlamp swagger-ui (?:docker|swarm)-visualizer dockersamples-visualizer
       temporal(?:io)?-(?:ui|admin-tools) netshoot dnsutils toolset$ spring-boot-admin kube-ops-view kubeview structurizr redoc
-      elasticvue prisma-studio pghero dbgate bull-?board schema-registry-ui`),
+      elasticvue prisma-studio pghero dbgate bull-?board schema-registry-ui minio-(?:mc|client)`),
   ],
   // Spring Cloud's clients keep what they have fetched, and need these only to start.
   [

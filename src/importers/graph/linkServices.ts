@@ -6,6 +6,7 @@ import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ImportedDependency, isAssumedEvidence } from "../shared/importedService.js";
 import { assumeHiddenEdges } from "./assumeEdges.js";
 import { classifyFolderRole, isSideFeature } from "./auxiliaryRoles.js";
+import { softenCallsToWorkers } from "./backgroundWorkers.js";
 import { breakCycles } from "./breakCycles.js";
 import { inferBeforeClusterEdges } from "./clusterEdges.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./entryPoints.js";
@@ -74,7 +75,7 @@ function inferEdges(merged: readonly Service[], addEvidence: EdgeEvidence): Serv
     ...service,
     dependsOn: isScraper(service) ? [] : tidyEdges(service, auxiliary),
   }));
-  return assumeHiddenEdges(dropUncalledUnknowns(tidied, []));
+  return assumeHiddenEdges(dropUncalledUnknowns(softenCallsToWorkers(tidied), []));
 }
 
 const SCRAPER = anyWord("prometheus vmagent telegraf metricbeat alloy gatus");

@@ -70,6 +70,9 @@ const MEMBER_ID = /^\d+(?:@|:(?=[a-z][\w.-]*:\d))/;
 /** An address without `://` but with a query, after an optional driver: `minio|files:9000?accessKey=…`. */
 const ADDRESS_WITH_QUERY = /^(?:(\w{1,20})\|)?([\w.-]{1,253}(?::\d{1,5})?)(?:\/[\w/-]*)?\?\w+=[^@]*$/;
 
+/** A user and password before a host, without a scheme: `search:secret@elasticsearch:9200`. */
+const CREDENTIALS = /^[^\s:@,]{1,200}:\S*@(?=[\w.-]+(?::\d+)?(?:[,/][^@]*)?$)/;
+
 /** Finds the hosts in a URL, a connection string, or a list of URLs or of `host:port`. */
 export function parseEndpoints(value: string): Endpoint[] {
   for (const [scheme, pattern] of CONNECTION_STRINGS) {
@@ -81,6 +84,7 @@ export function parseEndpoints(value: string): Endpoint[] {
   const [, driver, address] = ADDRESS_WITH_QUERY.exec(value) ?? [];
   if (address) return parseHostAndPort(address, findStoreKind(driver) && driver);
   const items = value
+    .replace(CREDENTIALS, "")
     .replace(/^\[(?=["' \w])|\]$/g, "")
     .split(/[,;]/)
     .map((item) => item.replace(/["']/g, "").trim());

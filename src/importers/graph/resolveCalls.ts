@@ -15,6 +15,7 @@ import {
   getStoreKind,
   isApplication,
   listCalledServices,
+  offersProtocol,
   runsContainers,
   runsOnContainerService,
   type ServiceWithConfigFormat,
@@ -126,7 +127,7 @@ class ServiceIndex {
     // Unless its host shows otherwise, a managed store is in the cloud of its caller.
     const provider = findCloudHost(call.host)?.[1] ?? getManagedName(caller).split("-")[0];
     const isCandidate = (store: Service): boolean =>
-      areCompatibleKinds(kind, this.kinds.get(store.name)!) &&
+      (areCompatibleKinds(kind, this.kinds.get(store.name)!) || offersProtocol(store, kind)) &&
       (isProduct(kind) || !SPECIAL_PURPOSE_STORE.test(store.engine ?? "")) &&
       (!runsContainers(store.format) || (call.host === undefined && store.format === caller.format)) &&
       (!provider ||
@@ -164,7 +165,7 @@ class ServiceIndex {
  */
 function mayBeRenamed(store: string, host: string, kind: StoreKind, caller: string): boolean {
   const [, suffix = ""] = /^[\w-]+-([a-z\d]+)$/.exec(host) ?? [];
-  if (store.endsWith(`-${host}`) || /^(?:pgbouncer|pooler)$/.test(suffix)) return true;
+  if (`-${store}`.endsWith(`-${host.replaceAll("_", "-")}`) || /^(?:pgbouncer|pooler)$/.test(suffix)) return true;
   const isSameProduct = isProduct(kind) && findStoreKind(suffix) === kind && store.endsWith(`-${suffix}`);
   return isSameProduct && store.split("-")[0] === caller.split("-")[0];
 }
@@ -184,6 +185,31 @@ const findDatabaseOwner = ({ host, origin }: CalledAddress): string | undefined 
         /Secret (?:postgres(?:ql)?|mysql|mongo(?:db)?)-(?!admin|root|app|read|r[ow]-)(\w+)-(?:credentials|secret)/.exec(
           origin,
         ))?.[1];
+
+const getVariable = ({ origin }: CalledAddress): string => origin.split(" ")[0]!;
+
+/**
+ * Finds the product that a variable such as `DATABASE_URL` stands for: the only one that the services with that variable
+ * name in another, such as `POSTGRES_HOST`. Both addresses are missing from the files.
+ */
+function findProductsByVariable(services: readonly Service[]): Map<string, StoreKind | undefined> {
+  const pairs = services.flatMap(({ calls = [] }) => {
+    const hidden = calls.flatMap((call) => {
+      const kind = !call.host && getCalledKind(call);
+      return kind ? { variable: getVariable(call), kind } : [];
+    });
+    const products = unique(hidden.map(({ kind }) => kind).filter(isProduct));
+    return hidden.flatMap(({ variable, kind }) =>
+      products.flatMap((product) => (!isProduct(kind) && mayMeanSameStore(kind, product) ? { variable, product } : [])),
+    );
+  });
+  return new Map(
+    [...groupBy(pairs, ({ variable }) => variable)].map(([variable, [{ product }, ...others]]) => [
+      variable,
+      others.every((other) => other.product === product) ? product : undefined,
+    ]),
+  );
+}
 
 /** Names a service of which only the host is known. */
 function nameUnknownHost(host: string, kind: StoreKind | undefined): string {
@@ -205,8 +231,10 @@ export function resolveCalls(services: readonly Service[]): Service[] {
   const taken = new Set(services.map(({ name }) => name));
   const unknown = new Map<string, Service>();
   const owners = new Set(services.flatMap(({ calls = [] }) => calls.flatMap((call) => findDatabaseOwner(call) || [])));
-  const addUnknown = (call: CalledAddress, kind: StoreKind | undefined): string => {
+  const products = findProductsByVariable(sorted);
+  const addUnknown = (call: CalledAddress, called: StoreKind | undefined): string => {
     const { host, at, origin } = call;
+    const kind = (!host && called && !isProduct(called) && products.get(getVariable(call))) || called;
     const owner = owners.size > 1 && kind?.family === "database" && findDatabaseOwner(call);
     const unnamed = owner ? `${owner} ${kind.name}` : kind?.name;
     const wanted = host === undefined ? unnamed! : nameUnknownHost(host, kind);

@@ -37,6 +37,10 @@ export function getStoreKind(service: ServiceWithConfigFormat): StoreKind | unde
   return { ...OTHER_STORE, name: engine, family: SEARCH_ENGINE.test(engine) ? "search index" : "database" };
 }
 
+/** Whether a managed store offers the protocol of another product, as Cosmos DB does MongoDB's. */
+export const offersProtocol = (service: ImportedService, kind: StoreKind | undefined): boolean =>
+  getManagedName(service) === "azure-cosmos-db" && /MongoDB|Cassandra/.test(kind?.name ?? "");
+
 const SEARCH_ENGINE = /typesense|qdrant|weaviate|milvus/i;
 
 /** Begins the origin of an edge to file storage. */
@@ -84,7 +88,7 @@ export const isGateway = (name: string): boolean =>
   GATEWAY.test(toWords(name)) && !/(?:payments?|sms|mail|push|msg)-gateway/.test(toWords(name));
 
 const WORKER = anyWord(
-  "workers? consumers? listener$ cron(?:job|d)? scheduler celery(?:worker|beat)? rqworker sidekiq clockwork ^queue$ beat jobs? migrat(?:or|ions?) housekeep(?:er|ing) tasks$ monitor$",
+  "workers? consumers? listener$ cron(?:job|d)? scheduler celery(?:worker|beat)? rqworker sidekiq clockwork ^queue$ (?:queue|message|event)s?-processor beat jobs? migrat(?:or|ions?) housekeep(?:er|ing) tasks$ monitor$",
 );
 
 export const hasWorkerName = (name: string): boolean => WORKER.test(toWords(name));

@@ -1,9 +1,10 @@
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
 import { countSharedParts, getFolder } from "../repository/paths.js";
 import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../repository/project.js";
+import { findChildReleases } from "./appOfApps.js";
 import { type Chart, findCharts, getPathInChart } from "./charts.js";
 import { readHelmfiles } from "./helmfiles.js";
-import { findInstalledReleases } from "./installedReleases.js";
+import { findInstalledReleases, type InstalledRelease } from "./installedReleases.js";
 import { type ChartRelease, renderChart } from "./renderChart.js";
 import type { HelmRenderer } from "./renderer.js";
 import { findValuesFiles, isOwnValuesFile, type ValuesFile } from "./valuesFiles.js";
@@ -43,10 +44,23 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
     chart.paths.filter((path) => CHART_FILE.test(getPathInChart(chart, path)) || isOwnValuesFile(chart, path)),
   );
   const valuesFiles = findValuesFiles(charts, files, new Set(own));
-  const installed = [
+  const declared = [
     ...(all[0] ? findInstalledReleases(all, files, new Set(own)) : []),
     ...helmfiles.flatMap(({ file, environment, local }) => local.map((release) => ({ ...release, file, environment }))),
   ];
+  const getEnvironment = ({ file, environment }: ValuesFile) => environment ?? inferEnvironment([], "", file);
+  const withValues = (values: ValuesFile): ChartRelease => ({
+    chart: values.chart,
+    environment: getEnvironment(values),
+    valuesFiles: [values.file],
+  });
+  const candidates = (own: readonly InstalledRelease[]): ChartRelease[] => [
+    ...own,
+    ...[...charts.map((chart) => ({ chart })), ...valuesFiles.map(withValues)].filter(({ chart }) =>
+      own.every((release) => release.chart !== chart),
+    ),
+  ];
+  const installed = [...declared, ...(renderer ? findChildReleases(candidates(declared), all, renderer, files) : [])];
   const used = new Set([...installed, ...helmfiles].flatMap(({ valuesFiles = [] }) => valuesFiles));
   // A Helmfile that is read only in part stays unclaimed, so that the result says how to render it.
   const partial = new Set(helmfiles.filter(({ isPartial }) => isPartial).map(({ file }) => file));
@@ -85,17 +99,12 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
   // Where Argo CD, Flux or Helmfile says how a chart is installed, nothing is inferred from the names of files.
   const managed = new Set(installed.map(({ chart }) => chart));
   const covered = new Set(installed.map(({ chart, environment = "" }) => `${chart.folder} ${environment}`));
-  const getEnvironment = ({ file, environment }: ValuesFile) => environment ?? inferEnvironment([], "", file);
   const isCovered = (values: ValuesFile): boolean =>
     used.has(values.file) || [getEnvironment(values), ""].some((name) => covered.has(`${values.chart.folder} ${name}`));
   const projects = [
     ...remote,
     ...charts.filter((chart) => !managed.has(chart)).map((chart) => toProject({ chart })),
-    ...valuesFiles
-      .filter((values) => !isCovered(values))
-      .map((values) =>
-        toProject({ ...values, environment: getEnvironment(values), valuesFiles: [values.file] }, values),
-      ),
+    ...valuesFiles.filter((values) => !isCovered(values)).map((values) => toProject(withValues(values), values)),
     ...installed.map((release) => ({ ...toProject(release), path: release.file, environment: release.environment })),
   ];
   const unused = valuesFiles

@@ -1,41 +1,80 @@
-// Helmfiles and their `.gotmpl` values are Go templates. Without running them, hasim can decide only the conditions that
-// compare the name of the environment.
+// Helmfiles and their `.gotmpl` values are Go templates. Without running them, hasim can evaluate only what depends on
+// the name of the environment and on its state values.
+
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 
 const ACTION = /\{\{-?([^{}\n]{0,300}?)-?\}\}/g;
 const ENVIRONMENT = /^\$?\.Environment\.Name$/;
+const STATE_VALUE = /^\$?\.(?:StateValues|(?:Environment\.)?Values)\.([\w.]+)$/;
 
-/** A condition's value, or undefined if it depends on more than the environment's name. */
-type Decision = boolean | undefined;
+/** A state value is filled in only if it is one short line, without a template of its own. */
+const SHORT_LINE = /^(?!.*\$‹).{0,200}$/;
 
-/** Decides an expression of `eq`, `ne`, `and`, `or` and `not`, from its innermost parentheses outward. */
-function decide(expression: string, environment: string): Decision {
-  const reduced = expression.replace(/\(([^()]*)\)/g, (_, inner: string) => String(decide(inner, environment)));
-  if (reduced !== expression) return decide(reduced, environment);
-  const [operator, ...operands] = expression.trim().split(/\s+/);
-  if (!operands[0]) return /^(?:true|false)$/.test(operator!) ? operator === "true" : undefined;
-  if (operator === "eq" || operator === "ne") {
-    const texts = operands.map((word) => (ENVIRONMENT.test(word) ? environment : /^"(.*)"$/.exec(word)?.[1]));
-    return texts.includes(undefined) ? undefined : texts.includes(texts[0], 1) === (operator === "eq");
+/** A value of a template, or undefined if it is unknown. Numbers stay text. */
+type Value = string | boolean | undefined;
+
+type TermReader = (word: string) => Value;
+
+function createTermReader(environment: string, stateValues: YamlConfigNode | undefined): TermReader {
+  return (word) => {
+    if (ENVIRONMENT.test(word)) return environment;
+    const path = STATE_VALUE.exec(word)?.[1];
+    const node = path ? stateValues?.get(...path.split(".")) : undefined;
+    const text = path ? node?.text : word;
+    if (/^(?:true|false)$/.test(text ?? "") && !node?.isQuoted) return text === "true";
+    return path ? (text === undefined ? undefined : SHORT_LINE.exec(text)?.[0]) : /^"(.*)"$/.exec(word)?.[1];
+  };
+}
+
+/** Decides a condition of `eq`, `ne`, `and`, `or` and `not`, from its innermost parentheses outward. */
+function decide(expression: string, read: TermReader): boolean | undefined {
+  const reduced = expression.replace(/\(([^()]*)\)/g, (_, inner: string) => String(decide(inner, read)));
+  if (reduced !== expression) return decide(reduced, read);
+  const [operator = "", ...operands] = expression.trim().split(/\s+/);
+  if (!operands[0]) {
+    const value = read(operator);
+    return typeof value === "string" ? !/^0?$/.test(value) : value;
   }
-  const values = operands.map((word) => decide(word, environment));
+  if (operator === "eq" || operator === "ne") {
+    const terms = operands.map(read);
+    return terms.includes(undefined) ? undefined : terms.includes(terms[0], 1) === (operator === "eq");
+  }
+  const values = operands.map((word) => decide(word, read));
   if (operator === "or" && values.includes(true)) return true;
   if (operator === "and" && values.includes(false)) return false;
   if (values.includes(undefined)) return undefined;
   return operator === "not" ? !values[0] : operator === "or" ? false : operator === "and" || undefined;
 }
 
+/** Returns what an action prints, or undefined if that is unknown. */
+function print(action: string, read: TermReader): string | undefined {
+  const [, expression = "", filter] = /^(.*?)(?:\| *(toYaml|quote))?$/.exec(action) ?? [];
+  const term = read(expression.trim());
+  // `or` and `and` print one of their operands, which is a truth value only if none is a text.
+  const hasText =
+    /^(?:or|and) /.test(expression) &&
+    expression.split(/\([^()]*\)|\s+/).some((word) => typeof read(word) === "string");
+  const value = term ?? (hasText ? undefined : decide(expression, read));
+  return value === undefined ? undefined : filter === "quote" ? JSON.stringify(String(value)) : String(value);
+}
+
 /**
- * Fills in the environment's name and keeps the branches that apply to it. Loops and other conditions are left out, and
- * other expressions stay as they are. Every line keeps its number.
+ * Fills in the environment's name and state values, and keeps the branches that apply to them. Loops and other
+ * conditions are left out, and other expressions stay as they are. Every line keeps its number.
  */
-export function resolveForEnvironment(template: string, environment: string): { text: string; isComplete: boolean } {
+export function resolveForEnvironment(
+  template: string,
+  environment: string,
+  stateValues?: YamlConfigNode,
+): { text: string; isComplete: boolean } {
+  const read = createTermReader(environment, stateValues);
   /** For each open block: whether its current branch applies, and whether a later one still can. */
   const blocks: { isActive: boolean; isOpen: boolean }[] = [];
   let [text, position, isComplete] = ["", 0, true];
   const emit = (part: string): void => {
     text += blocks.at(-1)?.isActive === false ? part.replace(/[^\n]+/g, "") : part;
   };
-  const enter = (isOpen: boolean, decision: Decision): void => {
+  const enter = (isOpen: boolean, decision: boolean | undefined): void => {
     if (isOpen && decision === undefined) isComplete = false;
     blocks.push({ isActive: isOpen && decision === true, isOpen: isOpen && decision === false });
   };
@@ -46,12 +85,9 @@ export function resolveForEnvironment(template: string, environment: string): { 
     const [, keyword, rest = ""] = /^(if|else if|else|range|with|define|end)\b(.*)/.exec(action) ?? [];
     const isActive = blocks.at(-1)?.isActive ?? true;
     if (keyword === "end") blocks.pop();
-    else if (keyword?.startsWith("else")) enter(blocks.pop()?.isOpen ?? false, decide(rest || "true", environment));
-    else if (keyword) enter(isActive, keyword === "if" ? decide(rest, environment) : undefined);
-    else if (!action.startsWith("/*")) {
-      const expression = action.replace(/\| *toYaml$/, "").trim();
-      emit(ENVIRONMENT.test(expression) ? environment : String(decide(expression, environment) ?? whole));
-    }
+    else if (keyword?.startsWith("else")) enter(blocks.pop()?.isOpen ?? false, decide(rest || "true", read));
+    else if (keyword) enter(isActive, keyword === "if" ? decide(rest, read) : undefined);
+    else if (!action.startsWith("/*")) emit(print(action, read) ?? whole);
   }
   emit(template.slice(position));
   return { text, isComplete };

@@ -1,6 +1,7 @@
 import { catchUnparsable, createImportedTextFile } from "../../input/configFiles/configFileText.js";
 import type { RenderedYamlFile, YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { createYamlMapping } from "../../input/configFiles/yamlTreeEdits.js";
+import { createYamlMapping, createYamlScalar, mapYamlChildren } from "../../input/configFiles/yamlTreeEdits.js";
+import { unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import { inferEnvironment } from "../repository/environments.js";
@@ -41,7 +42,7 @@ interface ResolvedFile {
 
 type FileResolver = (path: string) => ResolvedFile;
 
-function createFileResolver(environment: string, files: RepositoryFiles): FileResolver {
+function createFileResolver(environment: string, files: RepositoryFiles, stateValues?: YamlConfigNode): FileResolver {
   return memoize((path: string) => {
     const read = catchUnparsable(() => files.read(path));
     if (typeof read !== "string") return { documents: [], isComplete: false };
@@ -49,7 +50,7 @@ function createFileResolver(environment: string, files: RepositoryFiles): FileRe
     const template = read.replace(/\{\{`(\{\{[^`{}]{0,100}\}\})`\}\}/g, "$1");
     const { text, isComplete } =
       path.endsWith(".gotmpl") || HELMFILE.test(path)
-        ? resolveForEnvironment(template, environment)
+        ? resolveForEnvironment(template, environment, stateValues)
         : { text: template, isComplete: true };
     // An expression on a line of its own defines a variable or inserts YAML.
     const plain = createImportedTextFile(path, text).text.replace(/^[ \t]*\$‹\w*›[ \t]*$/gm, "");
@@ -60,6 +61,30 @@ function createFileResolver(environment: string, files: RepositoryFiles): FileRe
   });
 }
 
+/** Returns a Helmfile's documents, after those of the `bases` that it lists. */
+function listWithBases(file: string, resolve: FileResolver): YamlConfigNode[] {
+  const { documents } = resolve(file);
+  const bases = documents.flatMap((tree) => tree.get("bases").items).slice(0, MAX_VALUES_FILES);
+  return [...bases.flatMap(({ text = "" }) => resolve(joinPath(getFolder(file), text)).documents), ...documents];
+}
+
+/** Merges a Helmfile's own `values` and those of an environment, and lists the files that they are in. */
+function readStateValues(
+  file: string,
+  environment: string,
+  resolve: FileResolver,
+): { values: YamlConfigNode | undefined; paths: string[] } {
+  const documents = listWithBases(file, resolve);
+  const layers = [["values"], ["environments", environment, "values"]]
+    .flatMap((path) => documents.flatMap((tree) => tree.get(...path).items))
+    .slice(0, MAX_VALUES_FILES)
+    .flatMap((item) => (item.text ? resolve(joinPath(getFolder(file), item.text)).documents.slice(0, 1) : item));
+  return {
+    values: layers[0] && layers.reduce(mergeValues),
+    paths: unique(layers.map(({ at }) => at.file)).filter((path) => path !== file),
+  };
+}
+
 /** Reads the Helmfiles, once for each of their environments. */
 export function readHelmfiles(charts: readonly Chart[], files: RepositoryFiles): HelmfileDeployment[] {
   const byFolder = new Map(charts.map((chart) => [chart.folder, chart]));
@@ -67,25 +92,28 @@ export function readHelmfiles(charts: readonly Chart[], files: RepositoryFiles):
   return files.paths
     .filter((file) => HELMFILE.test(file))
     .flatMap((file) => {
-      const names = getResolver("default")(file)
-        .documents.flatMap((tree) => tree.get("environments").entries.map(({ key }) => key))
-        .filter((name) => name !== "default")
-        .slice(0, MAX_ENVIRONMENTS);
+      const listed = listWithBases(file, getResolver("default"))
+        .flatMap((tree) => tree.get("environments").entries.map(({ key }) => key))
+        .filter((name) => name !== "default");
+      const names = unique(listed).slice(0, MAX_ENVIRONMENTS);
       return (names[0] ? names : ["default"]).flatMap((environment): HelmfileDeployment[] => {
-        const resolve = getResolver(environment);
+        const state = readStateValues(file, environment, getResolver(environment));
+        const resolve = state.values ? createFileResolver(environment, files, state.values) : getResolver(environment);
         const { documents, isComplete } = resolve(file);
         const releases = documents.flatMap((tree) => tree.get("releases").items);
         if (!releases[0] || releases.length > MAX_RELEASES) return [];
         const repositories = documents.flatMap((tree) => tree.get("repositories").items);
         const read = releases
-          .filter((release) => release.get("installed").text !== "false")
-          .map((release) => readRelease(release, repositories, byFolder, resolve, files));
+          .filter((release) => isInstalled(release, state.values) !== false)
+          .map((release) => readRelease(release, repositories, byFolder, resolve, files, state.values));
         return [
           {
             file,
             environment: names[0] && inferEnvironment([], "", environment),
-            valuesFiles: read.flatMap(({ valuesFiles }) => valuesFiles),
-            local: read.flatMap(({ local }) => local ?? []),
+            valuesFiles: [...state.paths, ...read.flatMap(({ valuesFiles }) => valuesFiles)],
+            local: read.flatMap(({ local }) =>
+              local ? { ...local, inlinedFiles: [...state.paths, ...local.inlinedFiles!] } : [],
+            ),
             remote: {
               file,
               text: "",
@@ -100,6 +128,13 @@ export function readHelmfiles(charts: readonly Chart[], files: RepositoryFiles):
     });
 }
 
+/** Applies a release's `installed` and `condition`. Returns undefined if the files do not decide them. */
+function isInstalled(release: YamlConfigNode, stateValues: YamlConfigNode | undefined): boolean | undefined {
+  const [installed = "true", condition] = ["installed", "condition"].map((key) => release.get(key).text);
+  const switches = [installed, condition === undefined ? "true" : stateValues?.get(...condition.split(".")).text];
+  return switches.includes("false") ? false : switches.every((text) => text === "true") || undefined;
+}
+
 /** Reads a release of a chart of the repository, or of one from elsewhere. */
 function readRelease(
   release: YamlConfigNode,
@@ -107,6 +142,7 @@ function readRelease(
   charts: ReadonlyMap<string, Chart>,
   resolve: FileResolver,
   files: RepositoryFiles,
+  stateValues: YamlConfigNode | undefined,
 ): { valuesFiles: string[]; isPartial: boolean; local?: ChartRelease; remote?: YamlConfigNode } {
   const folder = getFolder(release.at.file);
   const [name, reference = ""] = ["name", "chart"].map((key) => release.get(key).text);
@@ -123,13 +159,14 @@ function readRelease(
         : [],
     );
   const valuesFiles = paths.filter((path) => files.has(path));
-  const inline = readInlineValues(release);
-  const listValues = (list: readonly string[]) => list.flatMap((path) => resolve(path).documents.slice(0, 1));
+  const fill = (tree: YamlConfigNode) => fillInRelease(tree, { Name: name, Namespace: namespace });
+  const inline = fill(readInlineValues(release));
+  const listValues = (list: readonly string[]) => list.flatMap((path) => resolve(path).documents.slice(0, 1).map(fill));
   const templates = valuesFiles.filter((path) => path.endsWith(".gotmpl"));
   const isPartial =
     release.get("inherit").exists ||
-    release.get("condition").exists ||
-    [release.get("installed"), inline, ...listValues(templates)].some(hasPlaceholder) ||
+    isInstalled(release, stateValues) === undefined ||
+    [inline, ...listValues(templates)].some(hasPlaceholder) ||
     paths.some((path) => !resolve(path).isComplete);
   const chart = charts.get(joinPath(folder, reference));
   if (chart) {
@@ -156,6 +193,16 @@ function readRelease(
     values: [inline, ...listValues(valuesFiles.toReversed())],
   });
   return { valuesFiles, isPartial, remote };
+}
+
+/** Replaces the placeholders that stand for `.Release.Name` and `.Release.Namespace` in a tree of values. */
+function fillInRelease(node: YamlConfigNode, release: Readonly<Record<string, string | undefined>>): YamlConfigNode {
+  if (node.text === undefined) return mapYamlChildren(node, (child) => fillInRelease(child, release));
+  const text = node.text.replace(
+    /\$‹Release_(Name(?:space)?)›/g,
+    (whole, field) => release[field]?.slice(0, 63) ?? whole,
+  );
+  return text === node.text ? node : createYamlScalar(node, text);
 }
 
 const hasPlaceholder = ({ text, items, entries }: YamlConfigNode): boolean =>

@@ -35,20 +35,34 @@ export function findInstalledReleases(
         ? parseDocuments(file, text)
         : [];
     });
-  const expand = createApplicationSetExpander(files.paths);
   const helmReleases = objects.filter((tree) => tree.get("kind").text === "HelmRelease");
   return [
-    ...objects
-      .flatMap((tree) => (tree.get("kind").text === "ApplicationSet" ? expand(tree) : tree))
-      .flatMap((application) =>
-        [application.get("spec", "source"), ...application.get("spec", "sources").items].flatMap(
-          (source) => readApplication(application, source, byFolder, files) ?? [],
-        ),
-      ),
+    ...readApplications(objects, charts, files),
     ...[...groupBy(helmReleases, (tree) => tree.get("metadata", "name").text).values()].flatMap((versions) =>
       readHelmReleases(versions, byFolder, files),
     ),
   ];
+}
+
+/**
+ * Lists the releases of these charts that the Applications and ApplicationSets among some objects install.
+ * @param parentFile for objects that a chart rendered, its Chart.yaml, which then stands for them.
+ */
+export function readApplications(
+  objects: readonly YamlConfigNode[],
+  charts: readonly Chart[],
+  files: RepositoryFiles,
+  parentFile?: string,
+): InstalledRelease[] {
+  const byFolder = new Map(charts.map((chart) => [chart.folder, chart]));
+  const expand = createApplicationSetExpander(files.paths);
+  return objects
+    .flatMap((tree) => (tree.get("kind").text === "ApplicationSet" ? expand(tree) : tree))
+    .flatMap((application) =>
+      [application.get("spec", "source"), ...application.get("spec", "sources").items].flatMap(
+        (source) => readApplication(application, source, parentFile ?? application.at.file, byFolder, files) ?? [],
+      ),
+    );
 }
 
 /** Finds the chart that a path names. It is relative to the top of the git repository, which may be any folder above. */
@@ -161,10 +175,11 @@ const readFolder = memoize((files: RepositoryFiles) => {
 function readApplication(
   application: YamlConfigNode,
   source: YamlConfigNode,
+  file: string,
   charts: ReadonlyMap<string, Chart>,
   files: RepositoryFiles,
 ): InstalledRelease | undefined {
-  const [{ file }, helm, found] = [application.at, source.get("helm"), findChart(source.get("path"), charts)];
+  const [helm, found] = [source.get("helm"), findChart(source.get("path"), charts)];
   if (!found || findSideFolder(listFolders(file, found.top))) return undefined;
   const { chart, top } = found;
   // `/values.yaml` and `$repository/values.yaml` start at the top.

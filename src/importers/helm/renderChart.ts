@@ -153,10 +153,11 @@ export function renderChart(
   const deployed = absent.filter(({ dependency }) => dependency.get("name").text !== "common");
   const releases = deployed.map(({ dependency, name, values }) =>
     createHelmRelease(dependency.at, {
-      chart: name,
+      chart: dependency.get("name").text ?? name,
       repository: dependency.get("repository").text,
       name: nameDependency(release, name, rendered.length > 0 || deployed.length > 1),
       release,
+      alias: name,
       namespace,
       values,
       installer: "Helm",

@@ -11,6 +11,8 @@ import {
 /** A chart that is installed but whose templates are not among the files. */
 interface AbsentChart {
   readonly chart: string;
+  /** For a dependency of another chart, the name that it has there, in its objects and in that chart's values. */
+  readonly alias?: string;
   readonly repository?: string | undefined;
   /** Set if it gets further values that cannot be read. */
   readonly hasUnreadValues?: boolean;
@@ -27,7 +29,7 @@ interface AbsentChart {
 /** Describes such a chart as a Flux HelmRelease, which the Kubernetes importer reads as far as it knows the chart. */
 export function createHelmRelease(
   at: SourceLocation,
-  { chart, repository, hasUnreadValues, name, release, namespace, values, installer }: AbsentChart,
+  { chart, alias, repository, hasUnreadValues, name, release, namespace, values, installer }: AbsentChart,
 ): YamlConfigNode {
   const fields = {
     apiVersion: "helm.toolkit.fluxcd.io/v2",
@@ -39,6 +41,7 @@ export function createHelmRelease(
     "spec.chart.spec.sourceRef.name": repository,
     "spec.hasUnreadValues": hasUnreadValues ? "true" : undefined,
     "spec.installer": installer,
+    "spec.alias": alias,
   };
   const merged = values
     .filter((node) => node.isMapping && measureYamlTree(node, MAX_MERGED_VALUES) <= MAX_MERGED_VALUES)

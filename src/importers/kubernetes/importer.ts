@@ -87,7 +87,10 @@ function parseServices(
     ...buildServices(onCluster, serving, nodes, manifests, earlier, configured, notes),
     ...workloads.filter(runsOnCloudRun).map((workload) => cloudRunToService(workload, earlier)),
   ];
-  const releases = gitOpsReleasesToServices(withoutRenderedReleases(manifests, workloads), notes);
+  // An application's release is often named like the database that an operator runs for it.
+  const releases = gitOpsReleasesToServices(withoutRenderedReleases(manifests, workloads), notes).map((release) =>
+    workloads.some(({ name }) => name === release.name) ? { ...release, name: `${release.name}-release` } : release,
+  );
   if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
   const [first = buildWorkerNodesService(nodes), ...others] = services;
   const all = flattenAndDropFalsy<ImportedService>(

@@ -78,7 +78,7 @@ export function readChartInstallation(manifest: KubernetesManifest): ChartInstal
   // Flux prefixes the release's default name with the target namespace.
   const release = readName(helm.get("releaseName")) ?? (isFlux && target ? `${target}-${name}` : name);
   const override = readName(spec.get("values", "fullnameOverride"));
-  const suffix = readName(spec.get("values", "nameOverride")) ?? chart;
+  const suffix = readName(spec.get("values", "nameOverride")) ?? readName(spec.get("alias")) ?? chart;
   // The "fullname" helper that `helm create` writes.
   const fullName = override ?? (suffix && !release.includes(suffix) ? `${release}-${suffix}` : release);
   const serviceNames = unique([...SERVICE_SUFFIXES.map((ending) => fullName + ending), release]);

@@ -7,7 +7,7 @@ import { borrowComposeEdges } from "../graph/borrowEdges.js";
 import { importReadableFiles, type PartialImport } from "../importSystem.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import { BUILD_FAILURE } from "../kustomize/buildContext.js";
-import { heedReplicaComments } from "../replicaComments.js";
+import { heedReplicaComments } from "../replicaAdvice.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { ImportDiagnostics } from "../shared/configValueReader.js";
 import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";

@@ -103,6 +103,8 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
   }
   for (const file of files.paths) {
     const isTemplate = MANIFEST_TEMPLATE.test(file);
+    if (!claimed.has(file) && isUnrenderedJinja(file, files))
+      unsupported.push({ file, reason: JINJA_REASON, ...locate(file) });
     if (claimed.has(file) || !(isConfigFileName(file) || isTemplate) || isSettingsFile(file)) continue;
     try {
       const source = createImportedTextFile(file, files.read(file)!);
@@ -218,6 +220,15 @@ function createAddOnFolderFinder(files: RepositoryFiles): (path: string, depth: 
 
 /** Files that are read if they are manifests in which a pipeline only substitutes words, as with `envsubst`. */
 const MANIFEST_TEMPLATE = /\.(tmpl|tpl|envsubst)$/;
+
+const JINJA_REASON = "It is a Jinja template. Render it as your pipeline does, and pass the result to `hasim check`.";
+
+/** Whether a file is a Jinja template of CloudFormation, manifests or a Compose file, without a rendered copy beside it. */
+function isUnrenderedJinja(file: string, { has, read }: RepositoryFiles): boolean {
+  const rendered = /^(.*\.(?:ya?ml|json))\.(?:j2|jinja2?)$/.exec(file)?.[1];
+  const text = rendered && !has(rendered) && ignoreUnparsable(() => read(file));
+  return /\bAWSTemplateFormatVersion\b|^kind: *(?:Deployment|StatefulSet)\b|^services:/m.test(text || "");
+}
 
 /** Whether a manifest is there to be copied: it is called a template, and even its objects' names are left blank. */
 const isSkeleton = ({ file, text }: ImportedTextFile): boolean =>

@@ -30,7 +30,7 @@ import {
 } from "./leftovers.js";
 import { getFileName, getFolder } from "./paths.js";
 import type { ProjectFormat } from "./project.js";
-import { findBrokenLeftovers, findLocalManifests, findRepeatedManifests } from "./undeployedManifests.js";
+import { findGitOpsLeftovers, findLocalManifests, findRepeatedManifests } from "./undeployedManifests.js";
 import { listUnknownApplications } from "./unknownApplications.js";
 import type { Repository, SkippedFile } from "./walkTree.js";
 
@@ -141,7 +141,7 @@ export function importRepository(
     const undeployed = new Map([
       ...local,
       ...findRepeatedManifests(preferred, repository.files, reader.measure),
-      ...findBrokenLeftovers(preferred, reader.isBroken),
+      ...findGitOpsLeftovers(preferred, reader.isBroken, reader.measure),
     ]);
     const selected = new Set(preferred.filter((item) => !undeployed.has(item)));
     const { system, problems } = reader.read([...selected], composeProject);

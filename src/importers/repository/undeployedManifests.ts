@@ -124,13 +124,28 @@ export function findRepeatedManifests(
   });
 }
 
-/** Beside what Flux or Argo CD deploys, finds the other kustomizations that cannot be built, which nothing can deploy. */
-export const findBrokenLeftovers = (
+/**
+ * Beside what Flux or Argo CD deploys, finds the other kustomizations that nothing deploys, each with the reason: those
+ * that cannot be built, and those that define one of its applications again.
+ */
+export function findGitOpsLeftovers(
   deployables: readonly RepositoryDeployable[],
   isBroken: (item: RepositoryDeployable) => boolean,
-): Map<RepositoryDeployable, string> =>
-  new Map(
-    (deployables.some(({ isGitOps }) => isGitOps) ? deployables : [])
-      .filter((item) => item.format === "Kustomize" && !item.isGitOps && !item.environment && isBroken(item))
-      .map((item) => [item, "lists a file that does not exist, and neither Flux nor Argo CD deploys it"]),
+  measure: Measure,
+): Map<RepositoryDeployable, string> {
+  const live = deployables.filter(({ isGitOps }) => isGitOps);
+  const others = deployables.filter(
+    ({ format, isGitOps, environment }) => live[0] && format === "Kustomize" && !isGitOps && !environment,
   );
+  const listApplications = (item: RepositoryDeployable): string[] =>
+    measure(item).services.flatMap(({ key, namespace, isApplication }) => (isApplication ? `${namespace} ${key}` : []));
+  const deployed = new Set(others[0] && live.flatMap(listApplications));
+  return new Map(
+    others.flatMap((item) => {
+      const sign = isBroken(item)
+        ? "lists a file that does not exist"
+        : listApplications(item).some((name) => deployed.has(name)) && "defines a deployed workload again";
+      return sign ? [[item, `${sign}, and neither Flux nor Argo CD deploys it`] as const] : [];
+    }),
+  );
+}

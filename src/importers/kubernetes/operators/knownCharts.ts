@@ -18,7 +18,7 @@ export const expandKnownCharts = (
     const { spec } = manifest;
     const installation = readChartInstallation(manifest);
     if (!installation || spec.get("valuesFrom").items[0] || spec.get("hasUnreadValues").exists) return manifest;
-    const valuesSection = spec.get("installer").text === "Helm" ? installation.chart : undefined;
+    const valuesSection = spec.get("alias").text;
     const objects = installation.repository.includes("bitnami")
       ? expandBitnamiChart(manifest, installation)
       : (expandIngressController(manifest, installation) ?? expandGenericChart(manifest, installation, notes));

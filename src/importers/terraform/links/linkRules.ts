@@ -36,7 +36,7 @@ export const PART_OF: readonly ReferencePattern[] = [
   reference("aws_(?:docdb|rds)_cluster_instance", "cluster_identifier", "aws_(?:docdb|rds)_cluster"),
   reference("azurerm_lb_backend_address_pool", "loadbalancer_id", "azurerm_lb"),
   reference("azurerm_cdn_frontdoor_origin_group", "cdn_frontdoor_profile_id", "azurerm_cdn_frontdoor_profile"),
-  reference("azurerm_static_web_app_function_app_registration", "static_web_app_id", "azurerm_static_web_app"),
+  reference("azurerm_static_\\w+", "static_(?:web_app|site)_id", "azurerm_static_(?:web_app|site)"),
   reference("azurerm_virtual_machine_\\w*extension", "virtual_machine_\\w*id", "azurerm_\\w*virtual_machine\\w*"),
   reference("azurerm_api_management_(?:api|backend)", "api_management_name", "azurerm_api_management"),
   reference("azurerm_\\w+_flexible_(?:server_)?database", "server_id server_name", "azurerm_\\w+_flexible_server"),

@@ -1,5 +1,5 @@
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { getStoreKind, MOUNTS } from "../../graph/serviceTraits.js";
+import { getStoreKind, MOUNTS, offersProtocol } from "../../graph/serviceTraits.js";
 import { areCompatibleKinds, findStoreKind } from "../../graph/storeKinds.js";
 import { API_WORD, anyWord, listDistinctiveWords, toWords } from "../../graph/words.js";
 import type { CalledAddress } from "../../shared/importedService.js";
@@ -22,9 +22,7 @@ export function isLinkedStore({ store, origin }: CalledAddress, linked: readonly
     const found = getStoreKind({ ...service, format: "Terraform" });
     // `DB_ENDPOINT` may mean a DynamoDB table, but `DB_HOST` does not.
     if (service.engine === "dynamodb" && /host/i.test(origin) && !/dynamo/i.test(origin)) return false;
-    // Cosmos DB offers the protocols of these.
-    if (service.fields.managed?.value === "azure-cosmos-db" && /MongoDB|Cassandra/.test(wanted?.name ?? ""))
-      return true;
+    if (offersProtocol(service, wanted)) return true;
     // A cache often serves as a broker.
     if (wanted?.name === "message broker") return kind === "cache";
     if (wanted?.name === "database" || !found) return kind === (wanted?.family === "cache" ? "cache" : "database");

@@ -1,4 +1,12 @@
+// A second replica helps only if the application can run twice. These steps qualify that advice.
+
 import { memoize } from "../kernel/memoize.js";
+import {
+  getStoreKind,
+  runsContainers,
+  runsOnContainerService,
+  type ServiceWithConfigFormat,
+} from "./graph/serviceTraits.js";
 import type { ConfigFinding, ImportedService } from "./shared/importedService.js";
 
 const FORBIDS_REPLICAS =
@@ -24,4 +32,18 @@ export function heedReplicaComments<Service extends ImportedService>(
       ? { ...service, findings: service.findings.map((one) => (isForbidden(one) ? { ...one, change: CHANGE } : one)) }
       : service,
   );
+}
+
+const SHARE_STATE = "If it keeps state in memory or in local files, move that to a shared store first.";
+
+/** Adds to the advice to raise a container's replica count the condition that no deployment file shows. */
+export function cautionAboutLocalState(service: ServiceWithConfigFormat): ServiceWithConfigFormat {
+  if (getStoreKind(service) || !(runsContainers(service.format) || runsOnContainerService(service))) return service;
+  // Any other advice already begins with a condition or a first step.
+  const findings = service.findings?.map((finding) =>
+    finding.code === "single-replica" && finding.change.startsWith("Set ")
+      ? { ...finding, change: `${finding.change} ${SHARE_STATE}` }
+      : finding,
+  );
+  return { ...service, findings };
 }

@@ -1,0 +1,81 @@
+// Argo CD's "app of apps" pattern: a chart whose templates are the Applications that install other charts.
+
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { createYamlMapping, haveEqualYamlContent, relocateYamlTree } from "../../input/configFiles/yamlTreeEdits.js";
+import type { RepositoryFiles } from "../repository/project.js";
+import { ImportDiagnostics } from "../shared/configValueReader.js";
+import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
+import { type Chart, getPathInChart, readFirstDocument } from "./charts.js";
+import { type InstalledRelease, readApplications } from "./installedReleases.js";
+import { type ChartRelease, renderChart } from "./renderChart.js";
+import type { HelmRenderer } from "./renderer.js";
+
+/** At most this many releases of such charts are rendered to find their Applications. */
+const MAX_PARENT_RELEASES = 20;
+
+const hasApplicationTemplates = (chart: Chart, { read }: RepositoryFiles): boolean =>
+  chart.paths.some(
+    (path) =>
+      /^templates\/.*\.ya?ml$/.test(getPathInChart(chart, path)) &&
+      /^kind: *["']?Application\b/m.test(ignoreUnparsable(() => read(path)) ?? ""),
+  );
+
+/**
+ * Finds the releases of the repository's charts that these releases install through Applications. Each has the
+ * environment of its parent, if that has one. A parent that cannot be rendered is reported when it is read itself.
+ */
+export function findChildReleases(
+  releases: readonly ChartRelease[],
+  charts: readonly Chart[],
+  renderer: HelmRenderer,
+  files: RepositoryFiles,
+): InstalledRelease[] {
+  const parents = new Set(charts.filter((chart) => hasApplicationTemplates(chart, files)));
+  return releases
+    .filter(({ chart }) => parents.has(chart))
+    .slice(0, MAX_PARENT_RELEASES)
+    .flatMap((parent) => {
+      const rendered = ignoreUnparsable(() => renderChart(parent, renderer, files, new ImportDiagnostics())) ?? [];
+      const objects = rendered.flatMap(({ documents }) => documents);
+      const sections = listSections(parent, files);
+      return readApplications(objects, charts, files, parent.chart.file)
+        .filter(({ chart }) => !parents.has(chart))
+        .map((child) => ({
+          ...child,
+          environment: parent.environment ?? child.environment,
+          inlineValues: traceValues(child.inlineValues!, sections, { file: parent.chart.file, line: 1 }),
+        }));
+    });
+}
+
+/** Only this many mappings of a parent's values are searched for those of a child. */
+const MAX_SECTIONS = 200;
+
+/** Lists the mappings in a release's values files, the outer ones and the later files first. */
+function listSections({ chart, valuesFiles = [] }: ChartRelease, files: RepositoryFiles): YamlConfigNode[] {
+  const sections = [chart.defaults, ...valuesFiles].reverse().map((file) => readFirstDocument(files, file));
+  for (const { entries, items } of sections)
+    sections.push(...[...entries, ...items].filter(({ text }) => !text).slice(0, MAX_SECTIONS - sections.length));
+  return sections;
+}
+
+/** Locates each value that a parent passes on at the line of its own values that sets it, or else at `fallback`. */
+function traceValues(
+  node: YamlConfigNode,
+  sources: readonly YamlConfigNode[],
+  fallback: SourceLocation,
+): YamlConfigNode {
+  if (!node.isMapping) {
+    const source = sources.find((one) => haveEqualYamlContent(node, one));
+    return relocateYamlTree(node, () => source?.at ?? fallback);
+  }
+  const entries = node.entries.map((entry) =>
+    traceValues(
+      entry,
+      sources.map((source) => source.get(entry.key)).filter(({ exists }) => exists),
+      fallback,
+    ),
+  );
+  return createYamlMapping({ key: node.key, at: sources[0]?.at ?? fallback }, entries);
+}

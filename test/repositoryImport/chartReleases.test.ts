@@ -1,0 +1,119 @@
+import { describe, expect, it } from "vitest";
+import { writeApp, writeEnv, writeIngress } from "../importers/graphHelpers.js";
+import { isInstalled } from "../importers/kustomizeHelpers.js";
+import { checkAsJson, writeRepository } from "./repositoryHelpers.js";
+import { importTexts } from "./systemHelpers.js";
+
+const writeChart = (name: string, more = "") => `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n${more}`;
+
+const SHOP = {
+  "charts/shop/Chart.yaml": writeChart("shop"),
+  "charts/shop/values.yaml": "replicas: 4\nstore: none\n",
+  "charts/shop/templates/web.yaml": writeApp("web", { container: writeEnv({ DB_HOST: "{{ .Values.store }}" }) })
+    .replace("name: web", "name: {{ .Release.Name }}")
+    .replace("spec:\n", "spec:\n  replicas: {{ .Values.replicas }}\n"),
+};
+
+const review = async (files: Record<string, string>, flags = "") =>
+  (await checkAsJson(writeRepository(files), `--render ${flags}`)).review;
+
+const listEdges = ({ endToEnd }) => endToEnd.dependencies.map(({ from, to }) => `${from} -> ${to}`);
+
+describe.skipIf(!isInstalled("helm"))("with the real helm", () => {
+  const appOfApps = {
+    ...SHOP,
+    "charts/apps/Chart.yaml": writeChart("apps"),
+    "charts/apps/values.yaml": "shop: {}\n",
+    "charts/apps/values-prod.yaml": "shop:\n  store: prod-db\n  replicas: 1\n",
+    "charts/apps/values-staging.yaml": "shop:\n  store: staging-db\n",
+    "charts/apps/templates/shop.yaml": `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: store}
+spec:
+  destination: {namespace: shop}
+  source:
+    path: charts/shop
+    helm:
+      values: |
+        {{- toYaml .Values.shop | nindent 8 }}
+`,
+  };
+
+  it("renders a chart with the name and values that an app of apps gives it, and cites the line that sets them", async () => {
+    const result = await review(appOfApps);
+    expect(listEdges(result)).toEqual(["store -> prod-db"]);
+    expect(result.findings[0]).toMatchObject({ code: "single-replica", file: "charts/apps/values-prod.yaml", line: 3 });
+  });
+
+  it("keeps the environments of an app of apps apart", async () => {
+    const result = await review(appOfApps, "--env staging");
+    expect(listEdges(result)).toEqual(["store -> staging-db"]);
+    expect(result.services).toMatchObject([{ understood: "Kubernetes Deployment with 4 pods" }]);
+  });
+
+  it("fills in a Helmfile's state values and release fields, and obeys a release's condition", async () => {
+    const result = await review({
+      ...SHOP,
+      "environments.yaml":
+        "environments:\n  prod: {values: [prod.env]}\n  dev: {values: [{size: 1, cache: {enabled: true}}]}\n",
+      "prod.env": "size: 3\ncache: {enabled: false}\n",
+      "helmfile.yaml": `bases: [environments.yaml]
+---
+releases:
+  - {name: store, namespace: sales, chart: charts/shop, values: [shop.yaml.gotmpl]}
+  - {name: cache, chart: bitnami/redis, condition: cache.enabled}
+`,
+      "shop.yaml.gotmpl":
+        'replicas: {{ .Values.size }}\nstore: "{{ .Release.Name }}-db.{{ .Release.Namespace }}.svc"\n',
+    });
+    expect(result.services).toMatchObject([{ name: "store", understood: "Kubernetes Deployment with 3 pods" }]);
+    expect(listEdges(result)).toEqual(["store -> store-db"]);
+    expect(result.repository.unsupported).toEqual([]);
+  });
+
+  it("models a dependency that has an alias, and names the alias in a fix", async () => {
+    const dependency = "{name: redis, alias: sessions, version: 1.0.0, repository: oci://example.org/bitnami}";
+    const result = await review({
+      "Chart.yaml": writeChart("shop", `dependencies: [${dependency}]`),
+      "values.yaml": "sessions: {architecture: standalone}\n",
+      "templates/web.yaml": writeApp("web", { container: writeEnv({ REDIS_HOST: "shop-sessions-master" }) }),
+    });
+    expect(listEdges(result)).toEqual(["web -> shop-sessions"]);
+    expect(result.endToEnd.unmodeled).toEqual([]);
+    expect(result.findings.find(({ service }) => service === "shop-sessions").change).toMatch(/^Under `sessions`/);
+  });
+});
+
+it("keeps a release apart from a database of the same name", () => {
+  const { entries, edges } = importTexts({
+    "photos.yaml": `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: photos}
+spec:
+  chart: {spec: {chart: gallery}}
+  values: {ingress: {enabled: true}, env: {DB_HOST: photos-rw}}
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: Cluster
+metadata: {name: photos}
+spec: {instances: 1}
+`,
+  });
+  expect({ entries, edges }).toEqual({ entries: ["photos-release"], edges: ["photos-release -> photos"] });
+});
+
+it("skips a kustomization that repeats a workload which Argo CD deploys from another", () => {
+  const { entries, skipped } = importTexts({
+    "argo/shop.yaml": {
+      apiVersion: "argoproj.io/v1alpha1",
+      kind: "Application",
+      metadata: { name: "shop" },
+      spec: { source: { path: "k8s/live" }, destination: {} },
+    },
+    "k8s/live/kustomization.yaml": { resources: ["all.yaml"] },
+    "k8s/live/all.yaml": writeApp("web") + writeIngress("web"),
+    "k8s/base/kustomization.yaml": { resources: ["all.yaml"] },
+    "k8s/base/all.yaml": writeApp("web") + writeApp("login") + writeIngress("login"),
+  });
+  expect({ entries, skipped }).toEqual({ entries: ["web"], skipped: ["k8s/base"] });
+});
