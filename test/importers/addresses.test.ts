@@ -43,6 +43,8 @@ describe("addresses in variables", () => {
     ["API_HOST_NAME", "http://api.shop.svc:8080", "api.shop.svc"],
     ["WP_REST_ENDPOINT", "wp-json", "wp-json?"],
     ["TENANT_WEBHOOK_URL", "http://other:8000/hook", "other?"],
+    ["FEED_URL", "wss://stream.example.com:9443/ws/btc@trade", "stream.example.com"],
+    ["REDIS_HOST", "someredisserver", "(hidden) Redis"],
     ["VITE_API_URL", "http://api:8080", "api?"],
   ])("finds the address in %s=%s", (key, text, expected) => {
     expect(format(findAddressesInVariable({ key, text, at }))).toBe(expected);

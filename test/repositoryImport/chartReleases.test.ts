@@ -71,6 +71,27 @@ releases:
     expect(result.repository.unsupported).toEqual([]);
   });
 
+  it("renders the local charts for the releases of a Helm repository that publishes several of them", async () => {
+    const writeRelease = (name: string) => `---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: ${name}}
+spec:
+  chart: {spec: {chart: ${name}, sourceRef: {kind: HelmRepository, name: acme}}}
+  values: {replicas: 3}
+`;
+    const blog = Object.entries(SHOP).map(([path, text]) =>
+      [path, text].map((one) => one.replace(/shop|web/g, "blog")),
+    );
+    const { services, endToEnd } = await review({
+      ...SHOP,
+      ...Object.fromEntries(blog),
+      "apps/releases.yaml": writeRelease("shop") + writeRelease("blog"),
+    });
+    expect(services.map(({ understood }) => understood)).toEqual(Array(2).fill("Kubernetes Deployment with 3 pods"));
+    expect(endToEnd.unmodeled).toEqual([]);
+  });
+
   it("models a dependency that has an alias, and names the alias in a fix", async () => {
     const dependency = "{name: redis, alias: sessions, version: 1.0.0, repository: oci://example.org/bitnami}";
     const result = await review({

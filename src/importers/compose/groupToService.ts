@@ -56,7 +56,7 @@ export function composeGroupToService(
       "node.failures.application": buildCrashMode(first, isSwarm),
       ...platform,
     },
-    engine: first.software.hasData ? first.software.name : STORE_NAME.exec(name)?.[1]?.replace(/^db$/, "database"),
+    engine: first.software.isStore ? first.software.name : STORE_NAME.exec(name)?.[1]?.replace(/^db$/, "database"),
     auxiliaryRole: classifyAuxiliaryRole({ name, image: first.get("image").text }),
     findings: listComposeFindings(group, isSwarm),
   };

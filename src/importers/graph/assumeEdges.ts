@@ -1,6 +1,7 @@
 import { groupBy } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { countSharedParts } from "../repository/paths.js";
+import { classifyContainerImage } from "../shared/classifyContainerImage.js";
 import { type ImportedDependency, isAssumedEvidence } from "../shared/importedService.js";
 import { findEntryPoints, listNeededServices } from "./entryPoints.js";
 import { listNamePrefixes } from "./hostNames.js";
@@ -84,6 +85,10 @@ const WEB_SERVER = anyWord("web(?:app)? www nginx");
 /** What a gateway calls to find the services behind it, or to let users in. */
 const PLUMBING = anyWord("registry eureka(?:server)? discovery naming config(?:server)? consul nacos keycloak");
 const BACK_END = anyWord("back-?end api server");
+
+/** Whether a service is a web server or proxy, which uses no store itself. */
+const isStockProxy = ({ name, program }: Service): boolean =>
+  [name, classifyContainerImage(program?.image).name].some((one) => /^(?:nginx|caddy|haproxy|httpd|envoy)$/.test(one));
 
 /** If no exposed application is seen to call another, the front ends call those that have a Kubernetes Service. */
 function assumeBackends(services: readonly Service[]): AssumedEdge[] {
@@ -197,7 +202,9 @@ function assumeNeighbors(services: readonly Service[]): AssumedEdge[] {
         ([backends, gateways].find(({ length }) => length > 0) ?? fronts).flatMap((front): AssumedEdge[] => {
           const reason = `it runs in the same ${where}, and ${describeUsers(target, services)}`;
           const [next, another] = listCallees(front);
-          if (!next || (!another && !BACK_END.test(toWords(next.name)))) return [[front, target, reason]];
+          const isForNext =
+            next && (BACK_END.test(toWords(next.name)) || (isStockProxy(front) && getStoreKind(target)));
+          if (!next || (!another && !isForNext)) return [[front, target, reason]];
           if (!getStoreKind(target)) return another || isCompose ? [] : [[front, target, reason]];
           return another || listCallees(next)[0]
             ? [[front, target, `${front.name} or a service behind it uses it; no file shows which`]]

@@ -46,6 +46,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
   ],
   ["a certificate tool", anyWord("certbot acme-companion letsencrypt")],
   ["a mock", anyWord("mocks?$ mock-?server wiremock ^dummy$")],
+  ["a test pod", anyWord("^(?:test|debug|example)-pod$")],
   ["a test mail server", anyWord("mailhog mailpit maildev mailcatcher smtp4dev inbucket")],
   [
     "a deployment tool",

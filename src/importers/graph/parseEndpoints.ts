@@ -11,7 +11,7 @@ export interface Endpoint {
 
 const HOST = /^(?=.*[a-z.])[a-z\d_](?:[a-z\d_.-]{0,251}[a-z\d])?$/;
 const PLACEHOLDER =
-  /[$<{%[⟦]|change-?_?(?:me|this)|replace|placeholder|^your[-_.]|^(?:todo|tbd)$|_(?:pending|here)$|^(?:missing|not?)[-_](?:value|set)$|^x{3,}$/i;
+  /[$<{%[⟦]|change-?_?(?:me|this)|replace|placeholder|^your[-_.]|^some\w*(?:host|hostname|server)$|^(?:todo|tbd)$|_(?:pending|here)$|^(?:missing|not?)[-_](?:value|set)$|^x{3,}$/i;
 const KEYWORD =
   /^(?:true|false|y|yes|n|no|on|off|none|null|nil|undefined|auto|default|disabled|enabled|blackhole|dummy|unused|.*\.invalid|\d+\.\d+(?:\.\d+)?)$/;
 
@@ -30,7 +30,7 @@ function parseHostAndPort(text: string, scheme?: string): Endpoint[] {
 
 /** Parses what follows `://`. The user and password end at the last "@", because passwords are often not escaped. */
 function parseAuthority(rest: string, scheme: string): Endpoint[] {
-  const isWebPath = /^https?$/.test(scheme) && /^[\w.-]+(?::\d+)?\/[^@]*[?=/]/.test(rest);
+  const isWebPath = /^(?:http|ws)s?$/.test(scheme) && /^[\w.-]+(?::\d+)?\/[^@]*[?=/]/.test(rest);
   const hosts = rest.slice(isWebPath ? 0 : rest.lastIndexOf("@") + 1).replace(scheme === "dns" ? /^\// : /^tcp\(/, "");
   return hosts
     .split(/[/?#;\\]/)[0]!

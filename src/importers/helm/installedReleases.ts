@@ -1,6 +1,6 @@
 import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../repository/environments.js";
 import { countSharedParts, getFileName, getFolder, isInFolder, joinPath } from "../repository/paths.js";
@@ -36,10 +36,11 @@ export function findInstalledReleases(
         : [];
     });
   const helmReleases = objects.filter((tree) => tree.get("kind").text === "HelmRelease");
+  const own = findOwnRepositories(helmReleases, byFolder);
   return [
     ...readApplications(objects, charts, files),
     ...[...groupBy(helmReleases, (tree) => tree.get("metadata", "name").text).values()].flatMap((versions) =>
-      readHelmReleases(versions, byFolder, files),
+      readHelmReleases(versions, byFolder, own, files),
     ),
   ];
 }
@@ -71,18 +72,39 @@ function findChart({ text, at: { file } }: YamlConfigNode, charts: ReadonlyMap<s
   return top === undefined ? undefined : { top, chart: charts.get(joinPath(top, text!))! };
 }
 
+/** Finds the only local chart that has the name of a published one, and does not merely wrap it. */
+function findNamesake(name: string | undefined, charts: ReadonlyMap<string, Chart>): Chart | undefined {
+  const [chart, other] = [...charts.values()].filter((one) => name === one.name || name === `${one.name}-chart`);
+  return other || chart?.dependencies.some((one) => one.get("name").text === chart.name) ? undefined : chart;
+}
+
+/** Finds the Helm repositories that publish the local charts: at least two, and most, of their charts are local. */
+function findOwnRepositories(
+  releases: readonly YamlConfigNode[],
+  charts: ReadonlyMap<string, Chart>,
+): Set<string | undefined> {
+  const sources = releases.map((tree) => tree.get("spec", "chart", "spec"));
+  return new Set(
+    [...groupBy(sources, (source) => source.get("sourceRef", "name").text)].flatMap(([repository, same]) => {
+      const names = unique(same.flatMap((source) => source.get("chart").text ?? []));
+      const local = names.filter((name) => findNamesake(name, charts)).length;
+      return repository && local > 1 && 2 * local > names.length ? repository : [];
+    }),
+  );
+}
+
 /**
- * Finds the source of a chart that is installed from a Helm or OCI repository. A local chart may have the same name by chance, or
- * only wrap the published one, so the repository must be named after it too.
+ * Finds the source of a chart that is installed from a Helm or OCI repository. A local chart may have the same name by
+ * chance, so the repository must be named after it too, or be one of `ownRepositories`.
  */
 function findPublishedChart(
-  { text = "", at }: YamlConfigNode,
+  { text, at }: YamlConfigNode,
   repository: YamlConfigNode,
   charts: ReadonlyMap<string, Chart>,
+  ownRepositories: ReadonlySet<string | undefined>,
 ) {
-  const [chart, other] = [...charts.values()].filter(({ name }) => text === name || text === `${name}-chart`);
-  if (!chart || other || !repository.text?.includes(chart.name)) return undefined;
-  if (chart.dependencies.some((dependency) => dependency.get("name").text === chart.name)) return undefined;
+  const chart = findNamesake(text, charts);
+  if (!chart || !(repository.text?.includes(chart.name) || ownRepositories.has(repository.text))) return undefined;
   return { top: listFoldersAbove(at.file).findLast((folder) => isInFolder(chart.file, folder))!, chart };
 }
 
@@ -95,14 +117,15 @@ const readNamespace = ({ text = "" }: YamlConfigNode) => /^[a-z\d][a-z\d-]{0,62}
 function readHelmReleases(
   versions: readonly YamlConfigNode[],
   charts: ReadonlyMap<string, Chart>,
+  ownRepositories: ReadonlySet<string | undefined>,
   files: RepositoryFiles,
 ): InstalledRelease[] {
   const locate = (tree: YamlConfigNode) => {
     const source = tree.get("spec", "chart", "spec");
     const artifact = tree.get("spec", "chartRef", "name");
-    if (artifact.exists) return findPublishedChart(artifact, artifact, charts);
+    if (artifact.exists) return findPublishedChart(artifact, artifact, charts, ownRepositories);
     return source.get("sourceRef", "kind").text === "HelmRepository"
-      ? findPublishedChart(source.get("chart"), source.get("sourceRef", "name"), charts)
+      ? findPublishedChart(source.get("chart"), source.get("sourceRef", "name"), charts, ownRepositories)
       : findChart(source.get("chart"), charts);
   };
   const top = versions.map(locate).find(Boolean)?.top;

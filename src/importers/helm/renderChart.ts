@@ -13,6 +13,7 @@ import {
   createYamlScalar,
   measureYamlTree,
   relocateYamlTree,
+  setYamlPath,
   updateYamlPath,
   withoutYamlKeys,
   withYamlEntries,
@@ -20,6 +21,7 @@ import {
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy } from "../../kernel/collections.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
+import { RELEASE_ANNOTATION } from "../recognized/gitOpsReleases.js";
 import { getFileName } from "../repository/paths.js";
 import type { RepositoryFiles } from "../repository/project.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
@@ -146,7 +148,9 @@ export function renderChart(
     const trees = catchUnparsable(() => parseYamlConfigDocuments(createImportedTextFile(chart.file, text)));
     const isSmall = (tree: YamlConfigNode): boolean => measureYamlTree(tree, text.length) <= text.length;
     if (!(trees instanceof UnparsableFileError) && trees.every(isSmall))
-      return trees.map((tree) => locator.nameReplicaCounts(setNamespace(relocateYamlTree(tree, locate), namespace)));
+      return trees
+        .map((tree) => setNamespace(relocateYamlTree(tree, locate), namespace))
+        .map((tree) => locator.nameReplicaCounts(annotateRelease(tree, release)));
     notes.omit(locate({ file: chart.file, line: 1 }), "The output of this template, which cannot be read as YAML.");
     return [];
   });
@@ -185,6 +189,12 @@ const setNamespace = (tree: YamlConfigNode, namespace: string | undefined): Yaml
     if (namespace) return own.exists ? metadata : withYamlEntries(metadata, [createYamlScalar(own, namespace)]);
     return own.text === "default" ? withoutYamlKeys(metadata, "namespace") : metadata;
   });
+
+/** Marks a workload as part of a release, as `helm install` does. Not every chart sets labels that show this. */
+const annotateRelease = (tree: YamlConfigNode, release: string): YamlConfigNode =>
+  tree.get("spec", "template").exists
+    ? setYamlPath(tree, ["metadata", "annotations", RELEASE_ANNOTATION], createYamlScalar(tree, release))
+    : tree;
 
 /** Writes values as JSON. A text that looks like a number or a boolean becomes one, unless it is in quotes. */
 function toJson(node: YamlConfigNode): string {

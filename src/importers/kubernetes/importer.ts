@@ -8,7 +8,7 @@ import {
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { findIngressControllerKind } from "../graph/auxiliaryRoles.js";
 import { connectKubernetesServices } from "../graph/kubernetes/connectServices.js";
-import { gitOpsReleasesToServices, isGitOpsRelease } from "../recognized/gitOpsReleases.js";
+import { gitOpsReleasesToServices, isGitOpsRelease, RELEASE_ANNOTATION } from "../recognized/gitOpsReleases.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "../shared/importerInterface.js";
@@ -178,11 +178,11 @@ function withoutRenderedReleases(
   workloads: readonly KubernetesWorkload[],
 ): KubernetesManifest[] {
   const rendered = new Set(
-    workloads.flatMap(({ manifest: { metadata } }) =>
-      metadata.get("labels", "app.kubernetes.io/managed-by").text === "Helm"
-        ? metadata.get("labels", "app.kubernetes.io/instance").text
-        : [],
-    ),
+    workloads.flatMap(({ manifest: { metadata } }) => [
+      metadata.get("annotations", RELEASE_ANNOTATION).text,
+      metadata.get("labels", "app.kubernetes.io/managed-by").text === "Helm" &&
+        metadata.get("labels", "app.kubernetes.io/instance").text,
+    ]),
   );
   // What stands for a chart's missing dependency has the release's name too.
   return manifests.filter(

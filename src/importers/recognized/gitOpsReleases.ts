@@ -5,6 +5,9 @@ import type { KubernetesManifest } from "../kubernetes/manifests.js";
 import type { ImportDiagnostics } from "../shared/configValueReader.js";
 import { createUnmodeledService, type ImportedService } from "../shared/importedService.js";
 
+/** The annotation with which Helm marks the objects that it installs. Its value is the name of the release. */
+export const RELEASE_ANNOTATION = "meta.helm.sh/release-name";
+
 /** The suffixes that widespread charts give their Services. */
 const SERVICE_SUFFIXES = [
   "",

@@ -170,6 +170,8 @@ const combine = (name: string, parts: readonly Candidate[]): Candidate => ({
 const countServices = ({ services }: Footprint): number => new Set(services.map(({ key }) => key)).size;
 
 const SHARED_PART = /^(?:bases?|common|shared|components)$/i;
+/** Two folders with such names are parts of one system, even if one module gives their services the same names. */
+const COMPONENT = /^(?:api|web|admin|auth|analytics|workers?|front-?end|back-?end)$/i;
 const REGION = /(?:east|west|north|south|central)-?\d|^(?:primary|secondary|dr)$/;
 
 const hasOnlyManifests = ({ services }: Footprint): boolean =>
@@ -254,6 +256,7 @@ function areAlternatives(a: Candidate, b: Candidate): boolean {
     (isInCloud && names.every((name) => REGION.test(name))) ||
     (a.isProduction && b.isProduction && names[1]!.startsWith(`${names[0]}-`));
   if (areRegions || names.some((name) => SHARED_PART.test(name))) return false;
+  if (names[0] !== names[1] && names.every((name) => COMPONENT.test(name))) return false;
   if (isInCloud && names.every((name) => CLOUD.test(name))) return true;
   if (a.isExposed && b.isExposed && names.every((name) => TOOL.test(name))) return true;
   if (areEditions(a, b)) return true;

@@ -35,6 +35,8 @@ export interface ContainerImageTraits {
   readonly needsQuorum: boolean;
   /** Whether it stores data. A second replica then has its own data, unless configured to follow the first. */
   readonly hasData: boolean;
+  /** Whether applications use it as a database, cache or broker, even if it keeps nothing on disk. */
+  readonly isStore: boolean;
   /** Whether its data can usually be regenerated. */
   readonly isCache: boolean;
   readonly isPatroni: boolean;
@@ -51,11 +53,13 @@ export function classifyContainerImage(image = ""): ContainerImageTraits {
   const name = IMAGE_NAME.exec(image.split(/\s/)[0]!.split("/").at(-1)!)![0].toLowerCase();
   const portable = name.replace(/-(arm|amd)\w*$/, "");
   const product = PRODUCTS.find((candidate) => PRODUCT_IMAGES[candidate].test(portable));
+  const hasData = product !== undefined && !OPTIONAL_DATA.test(product);
   return {
     name,
     product,
     needsQuorum: VOTING.test(product ?? ""),
-    hasData: product !== undefined && !OPTIONAL_DATA.test(product),
+    hasData,
+    isStore: hasData || /^(?:memcached|nats)$/.test(name),
     isCache: product === "redis",
     isPatroni: product === "patroni",
   };

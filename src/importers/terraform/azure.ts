@@ -139,6 +139,10 @@ function readSqlDatabase(
     engine: "sqlserver",
     nodes: { value: 2, origin: "a primary and its spare", at },
     ...readZoneRedundancy(values.get("zone_redundant")),
+    ...(!/^(?:GP|BC|HS)_|^P\d/.test(sku.text ?? "") && {
+      spreadFix:
+        "Set `zone_redundant = true`. That needs a vCore or Premium tier; Basic and Standard cannot span zones.",
+    }),
     ...(/^(?:Basic|S\d+)$/.test(sku.text ?? "") && {
       spreadFix:
         "Move to a vCore or Premium `sku_name`, because Basic and Standard cannot span zones, and set `zone_redundant = true`.",

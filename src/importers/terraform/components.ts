@@ -1,4 +1,3 @@
-import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
@@ -13,6 +12,7 @@ import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";
 import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
 import { AWS_BALANCER, checkBalancerZones } from "./awsNetwork.js";
 import { AZURE_TERRAFORM_READERS } from "./azure.js";
+import { nameDecidingDefault, nameIgnoredChange } from "./findingCaveats.js";
 import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
 import { checkSinglePod, isWorkload, MODELED_WORKLOAD, readPods } from "./kubernetes/workload.js";
@@ -33,7 +33,6 @@ import { readRemoteModule } from "./remoteServices.js";
 import { scalesOnDemand } from "./scaledToZero.js";
 import type { ServiceKind } from "./serviceKind.js";
 import { findServiceType, guessStoreType, type ServiceType } from "./serviceTypes.js";
-import { isExampleFile } from "./source/variableFiles.js";
 import { checkStoreRedundancy } from "./storeRedundancy.js";
 import { TABLE_REPLICA } from "./tableReplicas.js";
 
@@ -280,25 +279,6 @@ function listShortNames(resource: TerraformResource): string[] {
     .flatMap(listKnownNames);
 }
 
-/** Adds a caveat to a finding that depends on a variable's default or on an example file, which a pipeline may override. */
-function nameDecidingDefault({ defaults }: TerraformInventory, finding: ConfigFinding): ConfigFinding {
-  const variable = defaults?.get(formatSourceLocation(finding.at));
-  if (/\.tfvars\b/.test(finding.at.file) && isExampleFile(finding.at.file))
-    return { ...finding, text: `${finding.text} This assumes that production has the values of the example file.` };
-  if (!variable) return finding;
-  const { name, flag } = variable;
-  // The block that a fix would add exists, and the variable turns it on.
-  const change =
-    flag === undefined
-      ? finding.change
-      : finding.change.replace(/^Add (`\w+ \{[^`]*`)/, `Set \`${name} = ${!flag}\`, and make sure that this gives $1`);
-  return {
-    ...finding,
-    text: `${finding.text} This assumes the default of the variable \`${name}\`.`,
-    change: change.includes(`\`${name} `) ? change : `${change} The variable to change is \`${name}\`.`,
-  };
-}
-
 function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudComponent {
   const { root, resources, type } = draft;
   const store = draft.groups[0]?.role === "machines" ? findHostedStore(draft.address) : undefined;
@@ -322,14 +302,13 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
     isSpot: groups.some(({ isSpot }) => isSpot),
     service: {
       ...service,
-      findings: [...(service.findings ?? []), ...checkBalancerZones(resources[0]!, root.inventory, name)].map(
-        (finding) =>
-          nameDecidingDefault(root.inventory, {
-            ...finding,
-            text: finding.text.startsWith(`${address} `) ? name + finding.text.slice(address.length) : finding.text,
-            change: fixes?.[finding.code] ?? finding.change,
-          }),
-      ),
+      findings: [...(service.findings ?? []), ...checkBalancerZones(resources[0]!, root.inventory, name)]
+        .map((finding) => ({
+          ...finding,
+          text: finding.text.startsWith(`${address} `) ? name + finding.text.slice(address.length) : finding.text,
+          change: fixes?.[finding.code] ?? finding.change,
+        }))
+        .map((finding) => nameIgnoredChange(resources, nameDecidingDefault(root.inventory, finding))),
       ...(broker && { engine: broker }),
       hosts: readNames(["private_ip"]),
       aliases:

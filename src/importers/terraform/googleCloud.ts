@@ -84,6 +84,7 @@ function readNodePool(pool: YamlConfigNode, cluster: TerraformResource): Terrafo
     zones.length > 0 || perZone.isAssumed
       ? { ...perZone, value, origin: `${perZone.origin}, in each zone` }
       : createAssumedValue(value, "a regional GKE cluster has nodes in each of 3 zones");
+  const addZones = `${zonal[0] ? "Set `location` to a region instead of a zone, or add" : "Add"} zones to \`node_locations\`.`;
   const readMax = (key: string): number => readCount(0, scaling(key))?.value ?? 0;
   return {
     label: "GKE",
@@ -98,8 +99,10 @@ function readNodePool(pool: YamlConfigNode, cluster: TerraformResource): Terrafo
     },
     fix: total?.value
       ? "Set `total_min_node_count = 2`, in a regional cluster."
-      : "Set `location` to a region instead of a zone.",
-    spreadFix: "Set `location` to a region instead of a zone, or add zones to `node_locations`.",
+      : zonal[0]
+        ? "Set `location` to a region instead of a zone."
+        : addZones,
+    spreadFix: addZones,
     isSpot: isSpot(pool.get("node_config")),
   };
 }

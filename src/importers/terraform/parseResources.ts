@@ -33,6 +33,8 @@ export interface TerraformResource {
   readonly assumptions?: readonly string[];
   /** For source code: the resources that its values come from, whether or not those values are known. */
   readonly references?: readonly TerraformReference[];
+  /** For source code: the arguments that `ignore_changes` lists. */
+  readonly ignoredChanges?: readonly string[];
   /** For source code: the `module` block that creates it, unless it is in the root module. */
   readonly calledAt?: SourceLocation;
   /** For source code: where each environment variable that is inside a JSON string is set. */

@@ -305,7 +305,7 @@ function inferStoreFromName(
 
 /** Recognizes a store by its image or, for a custom image, by the port that it listens on or a name such as `orders-db`. */
 function inferEngine({ software, container }: ResolvedWorkload): string | undefined {
-  if (software.hasData || /^(?:memcached|nats)$/.test(software.name)) return software.name;
+  if (software.isStore) return software.name;
   const port = Number(container.get("ports").items[0]?.get("containerPort").text);
   return findStoreKindByPort(port)?.name ?? (/-db$/.test(software.name) ? "database" : undefined);
 }

@@ -1,7 +1,7 @@
 import { groupBy } from "../../../kernel/collections.js";
 import { isWorker } from "../../graph/serviceTraits.js";
 import { findStoreKind } from "../../graph/storeKinds.js";
-import type { CalledAddress } from "../../shared/importedService.js";
+import type { CalledAddress, ImportEvidence } from "../../shared/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
@@ -72,21 +72,38 @@ export function addInvokerEdges(components: readonly CloudComponent[], graph: Se
     }
 }
 
-/** Lists the products that the roles and policies of a service give access to, each with the action or role that does. */
-export function listGrants(
-  component: CloudComponent,
-  graph: ServiceGraph,
-): { product: CloudProduct; setting: ResourceSetting }[] {
+/** Lists the settings of a service and of its roles and policies. */
+function listPermissionSettings(component: CloudComponent, graph: ServiceGraph): ResourceSetting[] {
   const found = new Set(graph.listMembersWith(component, LAUNCH_SETTINGS).filter(isOwnSetting));
   for (const resource of found)
     for (const { to } of graph.listOutgoing(resource))
       if (PERMISSIONS.test(to.type) || /^google_\w+_iam_/.test(to.type)) found.add(to);
-  return [...found]
-    .flatMap((resource) => graph.links.listSettings(resource))
-    .flatMap((setting) => {
-      const product = findGrantedProduct(setting.key, setting.text);
-      return product ? { product, setting } : [];
-    });
+  return [...found].flatMap((resource) => graph.links.listSettings(resource));
+}
+
+/** Lists the products that the roles and policies of a service give access to, each with the action or role that does. */
+export const listGrants = (
+  component: CloudComponent,
+  graph: ServiceGraph,
+): { product: CloudProduct; setting: ResourceSetting }[] =>
+  listPermissionSettings(component, graph).flatMap((setting) => {
+    const product = findGrantedProduct(setting.key, setting.text);
+    return product ? { product, setting } : [];
+  });
+
+/** Lists the DynamoDB tables that a service's policies name in full, but that the files do not define. */
+export function listForeignTables(component: CloudComponent, graph: ServiceGraph): ImportEvidence[] {
+  const named = listPermissionSettings(component, graph).flatMap(({ key, text, at }) => {
+    const [, name] =
+      (key === "table_name" ? /^([\w.-]{3,100})$/ : /:dynamodb:.*:table\/([\w.-]{3,100})$/).exec(text) ?? [];
+    return name ? { name, at } : [];
+  });
+  const tables = named[0] ? graph.links.resources.filter(({ type }) => type === "aws_dynamodb_table") : [];
+  // A table whose name is not known may be the one that is meant.
+  const names = tables.map(({ values }) => values.get("name").text ?? "");
+  return named
+    .filter(({ name }) => names.every((known) => known !== name && !known.includes("⟦")))
+    .map(({ name, at }) => ({ at, origin: `the DynamoDB table ${name}` }));
 }
 
 /** Permissions to read or write data, as opposed to those that manage a database. */

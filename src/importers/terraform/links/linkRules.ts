@@ -142,7 +142,7 @@ export const IDENTITIES = anyType(
 const IGNORED_ATTRIBUTES =
   anyType(`logging_\\w+ triggers tags? tags_all labels description comment depends_on provisioner connection lifecycle
   access_logs connection_logs logging_config \\w*log(?:s|ging)?_bucket\\w* access_log_settings dead_letter_\\w+ destination_config aliases
-  s3_bucket s3_key code build_config source_archive_\\w+ storage_account_(?:name|access_key) boot_diagnostics
+  s3_bucket s3_key code build_config source_archive_\\w+ storage_account_access_key boot_diagnostics
   execution_role_arn assume_role_policy lambda_function_association cors_configuration cors`);
 
 /** Whether the references at a path are no dependencies. A listener forwards nothing to a host that it matches or redirects to. */

@@ -7,7 +7,7 @@ import type { CloudComponent } from "../components.js";
 import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
 import { type CloudProduct, findProductByPrefix, findProductByType } from "./cloudProducts.js";
 import type { Dependencies } from "./dependencies.js";
-import { listGrants } from "./grants.js";
+import { listForeignTables, listGrants } from "./grants.js";
 import { CONNECTORS, LAUNCH_SETTINGS } from "./linkRules.js";
 import { isUserPool } from "./providerApis.js";
 import { isLinkedStore, NOT_CALLED } from "./referencedEdges.js";
@@ -95,7 +95,7 @@ function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: De
 
 /**
  * Lists what the variables and permissions of a service name, apart from the services of the system. Each is named by
- * its variable or its product, and never by a value.
+ * its variable, its product or its table, and never by a variable's value.
  * @param calls the addresses and permissions that count as dependencies.
  */
 export function listOtherUses(
@@ -155,5 +155,5 @@ export function listOtherUses(
   const [balancer] = ["load_balancer", "target_group_arns"].flatMap((key) => members[0]!.values.get(key).items);
   const isBehindOther = balancer && !edges.listCallers(component).some(({ kind }) => kind === "front");
   const fronts = isBehindOther ? [{ at: balancer.at, origin: "a load balancer that is defined elsewhere" }] : [];
-  return dropRepeats([...fronts, ...configured, ...granted]);
+  return dropRepeats([...fronts, ...configured, ...granted, ...listForeignTables(component, graph)]);
 }

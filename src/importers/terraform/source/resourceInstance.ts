@@ -6,7 +6,7 @@ import { type BlockInstance, evaluateMember, listMemberNames } from "./blocks.js
 import { NodeWriter } from "./configNodes.js";
 import { DATA_SOURCE_ATTRIBUTES } from "./dataSources.js";
 import { unknownIfInvalid } from "./evaluateExpression.js";
-import type { Block } from "./syntax/ast.js";
+import { type Block, getStaticText } from "./syntax/ast.js";
 import { createValue, isList, LazyObject, replaceData, type Value } from "./values.js";
 
 /** An instance of a resource or module. */
@@ -33,6 +33,12 @@ const META_ARGUMENTS = new Set([
   "provisioner",
   "connection",
 ]);
+
+/** Lists the top-level arguments that a resource's `ignore_changes` names as a whole. */
+function listIgnoredChanges({ blocks }: Block): string[] {
+  const list = blocks.find(({ type }) => type === "lifecycle")?.attributes.get("ignore_changes");
+  return list?.kind === "tuple" ? list.items.flatMap((item) => getStaticText(item) ?? []) : [];
+}
 
 /** Creates an instance of a `resource` or `data` block. Each of its arguments is evaluated when it is first used. */
 export function createResourceInstance(
@@ -91,6 +97,7 @@ export function createResourceInstance(
       at: block.at,
       values: new YamlConfigNode("", block.at, new Map(nodes)),
       isData,
+      ignoredChanges: listIgnoredChanges(block),
       references: writer.references,
       variableLines: writer.variableLines,
       assumptions: unique([...assumptions, ...writer.assumptions]),

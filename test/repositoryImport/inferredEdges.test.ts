@@ -62,3 +62,49 @@ azurerm_static_web_app_custom_domain.files { static_web_app_id = azurerm_static_
 azurerm_linux_web_app.shop { app_settings = {STATIC_FILES_HOST = azurerm_static_web_app_custom_domain.files.id} }`);
   expect(edges).toEqual(["shop -> files"]);
 });
+
+it("gives a store without a known user to the application behind a proxy", () => {
+  const { edges } = importTexts({
+    "compose.yaml": {
+      services: {
+        front: { image: "nginx", ports: ["80:80"], depends_on: ["shop"] },
+        shop: { image: "shop", depends_on: ["db"] },
+        db: { image: "postgres" },
+        cache: { image: "memcached" },
+      },
+    },
+  });
+  expect(edges).toEqual(["front -> shop", "shop -> cache", "shop -> db"]);
+});
+
+it("needs the storage account of a function app", () => {
+  const { edges } = importTexts(`
+azurerm_storage_account.host { name = "host" }
+azurerm_linux_function_app.api { storage_account_name = azurerm_storage_account.host.name }`);
+  expect(edges).toEqual(["api -> host"]);
+});
+
+it("names the tables that a policy grants but the template does not define", () => {
+  const Policies = ["votes", "state"].map((TableName) => ({ DynamoDBCrudPolicy: { TableName } }));
+  const { find } = importTexts({
+    "template.yaml": {
+      Transform: "AWS::Serverless-2016-10-31",
+      Resources: {
+        State: { Type: "AWS::DynamoDB::Table", Properties: { TableName: "state" } },
+        Api: { Type: "AWS::Serverless::Function", Properties: { Policies } },
+      },
+    },
+  });
+  expect(find("Api").otherUses!.map(({ origin }) => origin)).toEqual(["the DynamoDB table votes"]);
+});
+
+it("takes a test pod for no entry point", () => {
+  const { entries } = importTexts({ "all.yaml": writeApp("web") + writeApp("test-pod") });
+  expect(entries).toEqual(["web"]);
+});
+
+it("reads root modules that are named after parts of one system together", () => {
+  const root = 'aws_vpc.main { cidr_block = "10.0.0.0/16" }\naws_instance.server { instance_type = "t3.small" }';
+  const { system, skipped } = importTexts({ "infra/api/main.tf": root, "infra/analytics/main.tf": root });
+  expect({ count: system.services.length, skipped }).toEqual({ count: 2, skipped: [] });
+});
