@@ -14,6 +14,10 @@ const SHOP = {
     .replace("spec:\n", "spec:\n  replicas: {{ .Values.replicas }}\n"),
 };
 
+const BLOG = Object.fromEntries(
+  Object.entries(SHOP).map((file) => file.map((text) => text.replace(/shop|web/g, "blog"))),
+);
+
 const review = async (files: Record<string, string>, flags = "") =>
   (await checkAsJson(writeRepository(files), `--render ${flags}`)).review;
 
@@ -51,6 +55,29 @@ spec:
     expect(result.services).toMatchObject([{ understood: "Kubernetes Deployment with 4 pods" }]);
   });
 
+  it("reads the children of an app of apps that belong to no environment along with those of production", async () => {
+    const application = (name: string, chart: string) =>
+      `---\napiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: ${name}}\nspec: {source: {path: charts/${chart}}}\n`;
+    const { services } = await review({
+      ...SHOP,
+      ...BLOG,
+      "charts/apps/Chart.yaml": writeChart("apps"),
+      "charts/apps/templates/all.yaml":
+        application("shop-prod", "shop") + application("shop-dev", "shop") + application("news", "blog"),
+    });
+    expect(services.map(({ name }) => name).sort()).toEqual(["news", "shop-prod"]);
+  });
+
+  it("says that a Helmfile is not read in full if a file of state values is missing", async () => {
+    const { repository } = await review({
+      ...SHOP,
+      "helmfile.yaml": `environments: {prod: {values: [{size: 1}, missing.yaml]}}
+---
+releases: [{name: store, chart: charts/shop, values: [{replicas: {{ .Values.size }} }]}]`,
+    });
+    expect(repository.unsupported).toMatchObject([{ file: "helmfile.yaml" }]);
+  });
+
   it("fills in a Helmfile's state values and release fields, and obeys a release's condition", async () => {
     const result = await review({
       ...SHOP,
@@ -80,12 +107,9 @@ spec:
   chart: {spec: {chart: ${name}, sourceRef: {kind: HelmRepository, name: acme}}}
   values: {replicas: 3}
 `;
-    const blog = Object.entries(SHOP).map(([path, text]) =>
-      [path, text].map((one) => one.replace(/shop|web/g, "blog")),
-    );
     const { services, endToEnd } = await review({
       ...SHOP,
-      ...Object.fromEntries(blog),
+      ...BLOG,
       "apps/releases.yaml": writeRelease("shop") + writeRelease("blog"),
     });
     expect(services.map(({ understood }) => understood)).toEqual(Array(2).fill("Kubernetes Deployment with 3 pods"));

@@ -13,6 +13,7 @@ import type { HelmRenderer } from "./renderer.js";
 
 /** At most this many releases of such charts are rendered to find their Applications. */
 const MAX_PARENT_RELEASES = 20;
+const MAX_CHILD_RELEASES = 200;
 
 const hasApplicationTemplates = (chart: Chart, { read }: RepositoryFiles): boolean =>
   chart.paths.some(
@@ -22,8 +23,8 @@ const hasApplicationTemplates = (chart: Chart, { read }: RepositoryFiles): boole
   );
 
 /**
- * Finds the releases of the repository's charts that these releases install through Applications. Each has the
- * environment of its parent, if that has one. A parent that cannot be rendered is reported when it is read itself.
+ * Finds the releases of the repository's charts that these releases install through Applications. A parent that cannot
+ * be rendered is reported when it is read itself.
  */
 export function findChildReleases(
   releases: readonly ChartRelease[],
@@ -32,6 +33,7 @@ export function findChildReleases(
   files: RepositoryFiles,
 ): InstalledRelease[] {
   const parents = new Set(charts.filter((chart) => hasApplicationTemplates(chart, files)));
+  const withEnvironments = new Set(releases.flatMap(({ chart, environment }) => (environment ? chart : [])));
   return releases
     .filter(({ chart }) => parents.has(chart))
     .slice(0, MAX_PARENT_RELEASES)
@@ -41,9 +43,11 @@ export function findChildReleases(
       const sections = listSections(parent, files);
       return readApplications(objects, charts, files, parent.chart.file)
         .filter(({ chart }) => !parents.has(chart))
+        .slice(0, MAX_CHILD_RELEASES)
         .map((child) => ({
           ...child,
-          environment: parent.environment ?? child.environment,
+          // The children of one environment together replace those of the parent's defaults. Otherwise each stands alone.
+          ...(withEnvironments.has(parent.chart) ? { environment: parent.environment } : { file: child.chart.file }),
           inlineValues: traceValues(child.inlineValues!, sections, { file: parent.chart.file, line: 1 }),
         }));
     });

@@ -4,7 +4,7 @@ import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../
 import { findChildReleases } from "./appOfApps.js";
 import { type Chart, findCharts, getPathInChart } from "./charts.js";
 import { readHelmfiles } from "./helmfiles.js";
-import { findInstalledReleases, type InstalledRelease } from "./installedReleases.js";
+import { findInstalledReleases } from "./installedReleases.js";
 import { type ChartRelease, renderChart } from "./renderChart.js";
 import type { HelmRenderer } from "./renderer.js";
 import { findValuesFiles, isOwnValuesFile, type ValuesFile } from "./valuesFiles.js";
@@ -17,6 +17,14 @@ const CHART_FILE =
 export const createHelmFormat = (renderer?: HelmRenderer): ProjectFormat => ({
   name: "Helm",
   find: (files) => findHelmProjects(files, renderer),
+});
+
+const getEnvironment = ({ file, environment }: ValuesFile) => environment ?? inferEnvironment([], "", file);
+
+const toRelease = (values: ValuesFile): ChartRelease => ({
+  chart: values.chart,
+  environment: getEnvironment(values),
+  valuesFiles: [values.file],
 });
 
 function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undefined): FoundProjects {
@@ -48,19 +56,13 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
     ...(all[0] ? findInstalledReleases(all, files, new Set(own)) : []),
     ...helmfiles.flatMap(({ file, environment, local }) => local.map((release) => ({ ...release, file, environment }))),
   ];
-  const getEnvironment = ({ file, environment }: ValuesFile) => environment ?? inferEnvironment([], "", file);
-  const withValues = (values: ValuesFile): ChartRelease => ({
-    chart: values.chart,
-    environment: getEnvironment(values),
-    valuesFiles: [values.file],
-  });
-  const candidates = (own: readonly InstalledRelease[]): ChartRelease[] => [
-    ...own,
-    ...[...charts.map((chart) => ({ chart })), ...valuesFiles.map(withValues)].filter(({ chart }) =>
-      own.every((release) => release.chart !== chart),
-    ),
+  const inferred = [...charts.map((chart) => ({ chart })), ...valuesFiles.map(toRelease)].filter(({ chart }) =>
+    declared.every((release) => release.chart !== chart),
+  );
+  const installed = [
+    ...declared,
+    ...(renderer ? findChildReleases([...declared, ...inferred], all, renderer, files) : []),
   ];
-  const installed = [...declared, ...(renderer ? findChildReleases(candidates(declared), all, renderer, files) : [])];
   const used = new Set([...installed, ...helmfiles].flatMap(({ valuesFiles = [] }) => valuesFiles));
   // A Helmfile that is read only in part stays unclaimed, so that the result says how to render it.
   const partial = new Set(helmfiles.filter(({ isPartial }) => isPartial).map(({ file }) => file));
@@ -104,7 +106,7 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
   const projects = [
     ...remote,
     ...charts.filter((chart) => !managed.has(chart)).map((chart) => toProject({ chart })),
-    ...valuesFiles.filter((values) => !isCovered(values)).map((values) => toProject(withValues(values), values)),
+    ...valuesFiles.filter((values) => !isCovered(values)).map((values) => toProject(toRelease(values), values)),
     ...installed.map((release) => ({ ...toProject(release), path: release.file, environment: release.environment })),
   ];
   const unused = valuesFiles

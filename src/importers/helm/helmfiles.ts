@@ -68,20 +68,29 @@ function listWithBases(file: string, resolve: FileResolver): YamlConfigNode[] {
   return [...bases.flatMap(({ text = "" }) => resolve(joinPath(getFolder(file), text)).documents), ...documents];
 }
 
-/** Merges a Helmfile's own `values` and those of an environment, and lists the files that they are in. */
-function readStateValues(
-  file: string,
-  environment: string,
-  resolve: FileResolver,
-): { values: YamlConfigNode | undefined; paths: string[] } {
+/** The values that a Helmfile's templates can read in one environment. */
+interface StateValues {
+  readonly values: YamlConfigNode | undefined;
+  /** The other files that they come from. */
+  readonly paths: readonly string[];
+  /** False if one of those cannot be read in full. */
+  readonly isComplete: boolean;
+}
+
+/** Merges a Helmfile's own `values` and those of an environment. */
+function readStateValues(file: string, environment: string, resolve: FileResolver): StateValues {
   const documents = listWithBases(file, resolve);
-  const layers = [["values"], ["environments", environment, "values"]]
+  const sources = [["values"], ["environments", environment, "values"]]
     .flatMap((path) => documents.flatMap((tree) => tree.get(...path).items))
     .slice(0, MAX_VALUES_FILES)
-    .flatMap((item) => (item.text ? resolve(joinPath(getFolder(file), item.text)).documents.slice(0, 1) : item));
+    .map((item) =>
+      item.text ? resolve(joinPath(getFolder(file), item.text)) : { documents: [item], isComplete: true },
+    );
+  const layers = sources.flatMap((source) => source.documents.slice(0, 1));
   return {
     values: layers[0] && layers.reduce(mergeValues),
     paths: unique(layers.map(({ at }) => at.file)).filter((path) => path !== file),
+    isComplete: sources.every(({ isComplete }) => isComplete),
   };
 }
 
@@ -121,7 +130,10 @@ export function readHelmfiles(charts: readonly Chart[], files: RepositoryFiles):
               documents: read.flatMap(({ remote }) => remote ?? []),
             },
             hasAllReleases: isComplete && !releases.some((release) => hasPlaceholder(release.get("chart"))),
-            isPartial: !isComplete || read.some(({ isPartial }) => isPartial),
+            isPartial:
+              !isComplete ||
+              (state.values !== undefined && !state.isComplete) ||
+              read.some(({ isPartial }) => isPartial),
           },
         ];
       });

@@ -6,6 +6,8 @@ import type { ImportedRepository } from "../../importers/repository/importReposi
 import { getFolder } from "../../importers/repository/paths.js";
 import { isCarrier, isStore } from "../../importers/repository/unknownApplications.js";
 import { type ImportedService, SET_IN_SETTINGS } from "../../importers/shared/importedService.js";
+import { UNIDENTIFIED_BACKEND } from "../../importers/terraform/links/otherUses.js";
+import { MISSING_MODULES } from "../../importers/terraform/source/missingModules.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
@@ -62,14 +64,14 @@ export function listReadingGaps(
       getNames(
         drawn.filter(
           ({ otherUses = [], dependsOn = [] }) =>
-            otherUses.some(({ origin }) => /not identify/.test(origin)) &&
+            otherUses.some(({ origin }) => origin === UNIDENTIFIED_BACKEND) &&
             !dependsOn.some(({ origin }) => origin === SET_IN_SETTINGS),
         ),
       ),
     ),
     describe(
       "hasim could not read modules that are called in",
-      omissions.flatMap(({ at, text }) => (text.startsWith("The resources of module") ? at.file : [])),
+      omissions.flatMap(({ at, text }) => (text.startsWith(MISSING_MODULES) ? at.file : [])),
     ),
     describe(
       "no kustomization lists the Ingress in",

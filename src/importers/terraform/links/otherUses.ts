@@ -60,6 +60,9 @@ const getStem = (key: string): string =>
 const dropRepeats = (uses: readonly ImportEvidence[]): ImportEvidence[] =>
   [...groupBy(uses, ({ origin }) => origin).values()].map(([first]) => first);
 
+/** The entry in `otherUses` for an origin or integration that leads to nothing in the files. */
+export const UNIDENTIFIED_BACKEND = "a backend that hasim could not identify";
+
 const BUCKET_HOST = /\.s3[.-].{0,80}amazonaws\.com$|storage\.googleapis\.com$|\.(?:blob|web)\.core\.windows\.net$/;
 
 /** Lists the identity providers of a load balancer, CDN or gateway, and its backends that are not in the files. */
@@ -85,9 +88,7 @@ function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: De
       if (!isBackend || isGuessed || isLinked()) return [];
       return {
         at,
-        origin: BUCKET_HOST.test(text)
-          ? "a bucket that is defined elsewhere"
-          : "a backend that hasim could not identify",
+        origin: BUCKET_HOST.test(text) ? "a bucket that is defined elsewhere" : UNIDENTIFIED_BACKEND,
       };
     }),
   );
