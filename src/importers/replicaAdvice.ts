@@ -10,7 +10,7 @@ import {
 import type { ConfigFinding, ImportedService } from "./shared/importedService.js";
 
 const FORBIDS_REPLICAS =
-  /\b(?:not? (?:be )?(?:horizontally )?scal(?:e|able|ed)|(?:can|do|does)(?:n't|not| not) (?:be )?(?:scale|increase|raise|support (?:more|multiple|ha))|must (?:always )?(?:be|stay|remain)(?: at)? (?:1|one)|(?:only (?:run|supports?)|(?:can|may|must) only (?:be|have)|exactly) (?:1|one|once|a single)|singleton)\b/i;
+  /\b(?:not? (?:be )?(?:horizontally )?scal(?:e|able|ed)|(?:can|do|does)(?:n't|not| not) (?:be )?(?:scale|increase|raise|support (?:more|multiple|ha))|must (?:always )?(?:be|stay|remain)(?: at)? (?:1|one)|(?:only (?:run|supports?)|(?:can|may|must) only (?:be|have)|exactly) (?:1|one|once|a single)|singleton|multiple (?:replicas|instances|pods) (?:would |will )?(?:cause|break|corrupt))\b/i;
 
 const CHANGE =
   "A comment there says that it can run only once. Remove that limit in the application first, or accept this downtime and keep its restart short.";
@@ -38,7 +38,9 @@ const SHARE_STATE = "If it keeps state in memory or in local files, move that to
 
 /** Adds to the advice to raise a container's replica count the condition that no deployment file shows. */
 export function cautionAboutLocalState(service: ServiceWithConfigFormat): ServiceWithConfigFormat {
-  if (getStoreKind(service) || !(runsContainers(service.format) || runsOnContainerService(service))) return service;
+  const isContainer = runsContainers(service.format) || runsOnContainerService(service);
+  // An operator's proxy has no image in the files, and is made to be replicated.
+  if (!isContainer || getStoreKind(service) || service.program?.image === "") return service;
   // Any other advice already begins with a condition or a first step.
   const findings = service.findings?.map((finding) =>
     finding.code === "single-replica" && finding.change.startsWith("Set ")

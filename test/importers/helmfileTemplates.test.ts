@@ -25,7 +25,7 @@ it.each([
 
 const [STATE] = parseYamlConfigDocuments({
   file: "prod.yaml",
-  text: 'api: {host: "http://api:80", replicas: 3}\nha: true\ndebug: false\nword: "false"\nzero: 0\nlines: "a\\nb"',
+  text: 'api: {host: "http://api:80", replicas: 3}\nha: True\ndebug: false\nword: "false"\nzero: 0\nlines: "a\\nb"',
 });
 
 it.each([

@@ -40,3 +40,8 @@ it.each([
 ])("names the tiers that can span zones unless the database has one: %j", (sku, fix) => {
   expect(findFix(`azurerm_mssql_database.db { name = "db"; ${sku} }`, "one-zone")).toMatch(fix);
 });
+
+it("heeds a comment that says what several replicas would break", () => {
+  const single = writeApp("web").replace("spec:\n", "spec:\n  replicas: 1 # multiple replicas cause file conflicts\n");
+  expect(findFix({ "all.yaml": single }, "single-replica")).toMatch(/^A comment there says/);
+});

@@ -179,3 +179,12 @@ Resources:
     expect(edges).toEqual(["Handler -> Orders"]);
   });
 });
+
+it.each([
+  "aws_db_instance.db { backup_retention_period = var.backups }",
+  "google_sql_database_instance.db { settings { backup_configuration { enabled = var.backups; }; } }",
+])("says that it assumes backups if their setting cannot be evaluated: %s", (database) => {
+  const { services, codes } = read(`variable "backups" {}\n${database}`);
+  expect(services[0]!.assumptions).toContainEqual(expect.stringMatching(/^backups are on, .* var\.backups/));
+  expect(codes).not.toContain("no-backups");
+});

@@ -249,3 +249,10 @@ it("does not take the bootstrap node of a network for a one-off job", () => {
   const text = 'services:\n  bootstrap: {image: acme/node, ports: ["4001:4001"]}';
   expect(importTexts({ "compose.yaml": text }).entries).toEqual(["bootstrap"]);
 });
+
+it("says what it assumes about a pair of RabbitMQ containers", () => {
+  const { find } = importTexts({
+    "stack.yml": { services: { "rabbit-master": { image: "rabbitmq" }, "rabbit-slave": { image: "rabbitmq" } } },
+  });
+  expect(find("rabbit-master").assumptions).toContainEqual(expect.stringContaining("replicates its queues"));
+});

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { writeApp, writeEnv, writeIngress } from "../importers/graphHelpers.js";
-import { importTexts } from "./systemHelpers.js";
+import { importTexts, writeEcsService } from "./systemHelpers.js";
 
 const writeCaller = (name: string, variables: Record<string, string>) =>
   writeApp(name, { image: name, container: writeEnv(variables) });
@@ -107,4 +107,32 @@ it("reads root modules that are named after parts of one system together", () =>
   const root = 'aws_vpc.main { cidr_block = "10.0.0.0/16" }\naws_instance.server { instance_type = "t3.small" }';
   const { system, skipped } = importTexts({ "infra/api/main.tf": root, "infra/analytics/main.tf": root });
   expect({ count: system.services.length, skipped }).toEqual({ count: 2, skipped: [] });
+});
+
+it("draws an application's custom resource, with its Ingress and the services that its spec names", () => {
+  const chat = `---
+apiVersion: chat.example.com/v1
+kind: Chat
+metadata: {name: chat}
+spec: {ingress: {enabled: true}, database: {host: db}}
+`;
+  const { entries, edges, unknown } = importTexts({ "all.yaml": DATABASE + chat });
+  expect({ entries, edges, unknown }).toEqual({ entries: ["chat"], edges: ["chat -> db"], unknown: ["chat"] });
+});
+
+it("takes a machine that admits only SSH, Mosh and WinRM for no entry point", () => {
+  const rules = [22, 60000, 5986].map((port) => `ingress { from_port = ${port}; cidr_blocks = ["0.0.0.0/0"]; }`);
+  const { entries } = importTexts(`${writeEcsService("web")}
+aws_security_group.shell { ${rules.join("; ")} }
+aws_instance.shell { vpc_security_group_ids = [aws_security_group.shell.id] }`);
+  expect(entries).toEqual(["web_lb"]);
+});
+
+it("does not put a container app that only a queue wakes behind its neighbor", () => {
+  const writeContainerApp = (name: string, template: string) =>
+    `azurerm_container_app.${name} { container_app_environment_id = azurerm_container_app_environment.main.id; ingress { external_enabled = true; }; template { ${template}; } }`;
+  const { needed } = importTexts(`azurerm_container_app_environment.main { name = "main" }
+${writeContainerApp("web", "min_replicas = 2")}
+${writeContainerApp("publisher", 'custom_scale_rule { custom_rule_type = "azure-queue"; }')}`);
+  expect(needed).toEqual(["web"]);
 });

@@ -38,6 +38,20 @@ describe("check --base", () => {
     expect(after).toBe(before);
   });
 
+  it("blames the count of an operator's database that is left with one instance", async () => {
+    const write = (instances: number) => ({
+      "db.yaml": `apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: db}\nspec:\n  instances: ${instances}\n`,
+    });
+    expect((await comment(change(write(1), write(3)))).stdout).toContain("3 pods → 1 pod (`db.yaml:5`)");
+  });
+
+  it("keeps an address in a name from becoming a link", async () => {
+    const machine = 'resource "aws_instance" "a" {\n for_each = toset(["www.example.org http://example.org"])\n}\n';
+    const { stdout } = await comment(change({ "main.tf": machine }));
+    expect(stdout).toContain("www\\.example.org http\\://example.org");
+    expect(stdout).not.toMatch(/www\.|http:/);
+  });
+
   it("blames the line that removes a replica, and gates on the new finding", async () => {
     const folder = change({ "k8s/api.yaml": workload("api", 1) });
     const { code, stdout } = await comment(folder);

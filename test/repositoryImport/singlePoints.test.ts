@@ -47,3 +47,36 @@ aws_lambda_function.api { environment { variables = { BUCKET = aws_s3_bucket.fil
   const { review } = await checkAsJson(writeRepository({ "main.tf": toHcl(source) }));
   expect(review.endToEnd.lacksDatabase).toBe(true);
 });
+
+it.each([
+  [2, []],
+  [3, ["kafka"]],
+])("counts three Kafka brokers with min.insync.replicas %i as %j", async (minimum, expected) => {
+  const properties = `process.roles=broker,controller
+controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093
+default.replication.factor=3
+min.insync.replicas=${minimum}`;
+  const { review } = await checkAsJson(writeRepository({ "server.properties": properties }));
+  expect(review.endToEnd.singlePoints).toEqual(expected);
+});
+
+it.each([
+  [1, ["files-rgw"]],
+  [2, []],
+])("counts a Rook object store with %i gateways as %j", async (instances, expected) => {
+  const write = (kind: string, name: string, spec: string) =>
+    `---\napiVersion: ceph.rook.io/v1\nkind: ${kind}\nmetadata: {name: ${name}}\nspec: ${spec}\n`;
+  const { review } = await checkAsJson(
+    writeRepository({
+      "web.yaml": workload("web", 2, { S3_ENDPOINT: "http://rook-ceph-rgw-files" }),
+      "ceph.yaml":
+        write("CephCluster", "ceph", "{mon: {count: 3}}") +
+        write("CephObjectStore", "files", `{gateway: {instances: ${instances}}}`),
+    }),
+  );
+  expect(review.endToEnd.dependencies.map(({ from, to }) => `${from} -> ${to}`).sort()).toEqual([
+    "files-rgw -> ceph",
+    "web -> files-rgw",
+  ]);
+  expect(review.endToEnd.singlePoints).toEqual(expected);
+});

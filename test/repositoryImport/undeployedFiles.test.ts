@@ -235,3 +235,28 @@ it("names the Jinja templates of a deployment, unless they are rendered beside t
   });
   expect(unsupported).toMatchObject([{ file: "api-cf.yml.j2", reason: expect.stringContaining("Jinja template") }]);
 });
+
+it("does not take an application with a production overlay for the environment in its name", () => {
+  const { names } = read({
+    "apps/test-runner/overlays/prod/kustomization.yaml": { resources: ["web.yaml"] },
+    "apps/test-runner/overlays/prod/web.yaml": createDeployment("web"),
+    "apps/test-runner/cache.yaml": createDeployment("api"),
+  });
+  expect(names).toEqual(["api", "web"]);
+});
+
+it("reads only one of two Compose files that define four of the same applications", () => {
+  const write = (names: string) => ({
+    services: Object.fromEntries([...names].map((name) => [`${name}x`, { image: `shop/${name}` }])),
+  });
+  const { reasons } = read({ "docker-compose.prod.yml": write("abcdefghi"), "docker-stack.yml": write("abcdjklmn") });
+  expect(Object.keys(reasons)).toEqual(["docker-stack.yml"]);
+});
+
+it.each([
+  ["{{ if .Values.debug }}", "is an unrendered Helm template"],
+  ["{{ if eq .KUBE_NAMESPACE .PROD_ENV }}", "is a template with conditions"],
+])("says what kind of template a manifest with %s is", (condition, kind) => {
+  const text = writeApp("web").replace("spec:\n", `spec:\n  ${condition}\n  replicas: 2\n  {{ end }}\n`);
+  expect(read({ "web.yaml": text }).unreadable).toMatchObject([{ message: expect.stringContaining(kind) }]);
+});

@@ -58,6 +58,12 @@ export function composeGroupToService(
     },
     engine: first.software.isStore ? first.software.name : STORE_NAME.exec(name)?.[1]?.replace(/^db$/, "database"),
     auxiliaryRole: classifyAuxiliaryRole({ name, image: first.get("image").text }),
+    assumptions:
+      first.software.product === "rabbitmq" && replicas.value > 1
+        ? [
+            `the containers of ${name} form a cluster that replicates its queues, and clients switch between them at once`,
+          ]
+        : undefined,
     findings: listComposeFindings(group, isSwarm),
   };
   return isSwarm ? adaptToSwarm(service, group) : { ...service, isGuest: true, stackFields: ON_SHARED_HOST };

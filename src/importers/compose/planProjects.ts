@@ -206,6 +206,9 @@ const mountsSource = (service: YamlConfigNode): boolean =>
       ({ text = "" }) => text.includes("/") && joinPath(".", text) === service.get("build", "context").text,
     );
 
+/** Two files that both define this many applications are alternatives, whatever else they have. */
+const MIN_REPEATED_APPLICATIONS = 4;
+
 /** Makes files that define mostly the same services variants of one: that for production, a stack file, or else the largest. */
 function planWithoutBase(paths: readonly string[], listServices: ServiceLister): ProjectPlan[] {
   const rank = (path: string): number => {
@@ -229,6 +232,7 @@ function planWithoutBase(paths: readonly string[], listServices: ServiceLister):
     const [main] = [...groupBy(services, (service) => owners.get(identify(service)))].flatMap(([owner, shared]) =>
       owner &&
       (2 * shared.length > Math.min(services.length, listServices(owner).length) ||
+        shared.filter((service) => runsApplication([service])).length >= MIN_REPEATED_APPLICATIONS ||
         shared.some((service) => service.get("container_name").exists))
         ? owner
         : [],

@@ -21,7 +21,7 @@ function createTermReader(environment: string, stateValues: YamlConfigNode | und
     const path = STATE_VALUE.exec(word)?.[1];
     const node = path ? stateValues?.get(...path.split(".")) : undefined;
     const text = path ? node?.text : word;
-    if (/^(?:true|false)$/.test(text ?? "") && !node?.isQuoted) return text === "true";
+    if (/^(?:true|false)$/i.test(text ?? "") && !node?.isQuoted) return text!.toLowerCase() === "true";
     return path ? (text === undefined ? undefined : SHORT_LINE.exec(text)?.[0]) : /^"(.*)"$/.exec(word)?.[1];
   };
 }

@@ -143,7 +143,9 @@ export function readHelmfiles(charts: readonly Chart[], files: RepositoryFiles):
 /** Applies a release's `installed` and `condition`. Returns undefined if the files do not decide them. */
 function isInstalled(release: YamlConfigNode, stateValues: YamlConfigNode | undefined): boolean | undefined {
   const [installed = "true", condition] = ["installed", "condition"].map((key) => release.get(key).text);
-  const switches = [installed, condition === undefined ? "true" : stateValues?.get(...condition.split(".")).text];
+  const switches = [installed, condition === undefined ? "true" : stateValues?.get(...condition.split(".")).text].map(
+    (text) => text?.toLowerCase(),
+  );
   return switches.includes("false") ? false : switches.every((text) => text === "true") || undefined;
 }
 

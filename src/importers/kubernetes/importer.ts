@@ -203,7 +203,12 @@ function assertApiObjects(source: ImportedTextFile): void {
     );
   // A rendered chart may contain templates as string values, but those are indented deeper.
   if (/^ {0,2}(\w+: *["']?)?\$‹(if_|include_|template_|Values_|Release_)/m.test(source.text))
-    throw new UnparsableFileError(source, "is an unrendered Helm template", "helm template CHART | hasim check -");
+    throw /\$‹\w*(?:Values|Release|Chart|include|template)_/.test(source.text)
+      ? new UnparsableFileError(source, "is an unrendered Helm template", "helm template CHART | hasim check -")
+      : new UnparsableFileError(
+          source,
+          "is a template with conditions; render it as your pipeline does, and check the result",
+        );
 }
 
 function createNoWorkloadsError(

@@ -64,6 +64,16 @@ const isEnvironmentFolder = (folders: readonly string[], index: number): boolean
 /** Whether a folder is one of several environments by its place, as `overlays/eu` is. */
 export const isEnvironmentPath = (folder: string): boolean => isEnvironmentFolder(folder.split("/").slice(-2), 1);
 
+/**
+ * Returns the folder whose production environment a path is in, as `shop` for `shop/overlays/prod/web.yaml`, unless that
+ * folder is itself named like an environment.
+ */
+export function findEnvironmentsOwner(path: string): string | undefined {
+  const parts = path.split("/");
+  const i = parts.findIndex((name, j) => isEnvironmentFolder(parts, j) && normalizeName(name) === PRODUCTION);
+  return i < 2 || ENVIRONMENT_WORDS.has(normalizeName(parts[i - 2]!)) ? undefined : parts.slice(0, i - 1).join("/");
+}
+
 /** Folders whose contents are not what the repository deploys. */
 const SIDE_FOLDER =
   /^(\..+|_?(([\w-]*[-_])?(examples|samples)|(example|sample)([-_]manifests)?|docs?|([\w-]*[-_])?tests?|unittests?|__tests__|testdata|fixtures?|__fixtures__|([\w-]*[-_])?stubs?|cassettes|e2e|hack|extras|contrib|experimental|vendor|third[-_]party|archived?|deprecated|obsolete|unused|disabled|mock(s|[-_]?(api|server|service)[\w-]*)?|maintenance[-_]?(pages?|mode)|old|backups?|templates?|tutorials?))$/i;

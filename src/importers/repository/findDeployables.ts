@@ -19,6 +19,7 @@ import { terraformImporter } from "../terraform/importer.js";
 import {
   CLOUD,
   type Deployable,
+  findEnvironmentsOwner,
   findSideFolder,
   inferEnvironment,
   isForDevelopers,
@@ -62,6 +63,7 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
     const root = roots.find((folder) => whole === folder || isInFolder(whole, folder)) ?? ".";
     return root === "." ? whole : whole.slice(root.length + 1);
   };
+  const owners = new Set(files.paths.flatMap((path) => findEnvironmentsOwner(toRelative(path)) ?? []));
   /** Says where a file or folder stands in the repository. */
   const locate = (path: string, variant?: string, format?: string) => {
     const folders = toRelative(path).split("/");
@@ -69,8 +71,10 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
     const isDeployed = (folder: string, i: number): boolean =>
       (format === cloudFormationImporter.name && /^templates?$/i.test(folder)) ||
       (variant === path && i === folders.length - 1);
+    // `test-runner` is an application if it has environments of its own.
+    const stages = folders.map((name, i) => (owners.has(folders.slice(0, i + 1).join("/")) ? "" : name));
     return {
-      environment: inferEnvironment(folders, fileName, variant && toRelative(variant)),
+      environment: inferEnvironment(stages, fileName, variant && toRelative(variant)),
       sideFolder:
         findSideFolder(folders, isDeployed) ??
         (/^(?:Kubernetes|Kustomize)$/.test(format ?? "")

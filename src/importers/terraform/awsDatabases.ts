@@ -22,6 +22,7 @@ import {
 import { getAwsAvailabilityZones } from "./awsNetwork.js";
 import {
   ASYNC_REPLICATION_FIELDS,
+  assumeBackups,
   countNodesWithStandby,
   createSingleMachineGroup,
   noBackupsFinding,
@@ -68,6 +69,7 @@ function readRdsInstance(resource: TerraformResource, inventory: TerraformInvent
     managed: RDS,
     fix: `Set ${formatSettings(resource, { multi_az: true })}.`,
     failover: RDS_FAILOVER,
+    assumed: isBackedUp || isReadReplica ? [] : assumeBackups(retention),
     findings: flattenAndDropFalsy<ConfigFinding>(
       (retention.text ?? "0") === "0" &&
         !isBackedUp &&

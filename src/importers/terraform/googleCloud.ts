@@ -18,6 +18,7 @@ import {
 } from "./attributes.js";
 import {
   ASYNC_REPLICATION_FIELDS,
+  assumeBackups,
   countAutoscaledInstances,
   countNodesWithStandby,
   createSingleMachineGroup,
@@ -147,6 +148,7 @@ function readCloudSql(resource: TerraformResource, inventory: TerraformInventory
     managed: { zonal: "gcp-cloud-sql", redundant: "gcp-cloud-sql-ha" },
     fix: `Set ${formatSettings(resource, { availability_type: "REGIONAL" })}.`,
     failover: SYNC_REPLICATION_FIELDS,
+    assumed: isReadReplica ? [] : assumeBackups(backups),
     findings: flattenAndDropFalsy<ConfigFinding>(
       !isReadReplica &&
         (backups.text ?? "false") === "false" &&

@@ -6,8 +6,9 @@ import {
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
 } from "../shared/importedService.js";
-import { getResourceName, type ImportedSize } from "./attributes.js";
+import { explainUnknownAttribute, getResourceName, type ImportedSize } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
+import { getOriginalKey } from "./translatedResource.js";
 
 /** The machines, containers or database instances that a resource stands for, in provider-neutral terms. */
 export interface TerraformMachineGroup {
@@ -128,6 +129,12 @@ export const SYNC_REPLICATION_FIELDS: ImportedScenarioFields = {
 };
 
 export const ASYNC_REPLICATION_FIELDS: ImportedScenarioFields = { "replication.mode": { value: "async", origin: "" } };
+
+/** Lists the assumption that backups are on, if the setting that decides it cannot be evaluated. */
+export function assumeBackups(setting: YamlConfigNode): string[] {
+  const cause = explainUnknownAttribute(setting);
+  return cause ? [`backups are on, although ${getOriginalKey(setting)} could not be evaluated, because ${cause}`] : [];
+}
 
 /** Creates the finding that a setting, or its default if it is absent, turns backups off. */
 export const noBackupsFinding = (

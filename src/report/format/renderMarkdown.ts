@@ -55,12 +55,12 @@ function renderSpan({ text, tone }: Span, isInTable: boolean): string {
 }
 
 /**
- * Escapes markup, and the dollar signs that GitHub reads as math. A zero-width space after "@" keeps a name from
+ * Escapes markup, addresses that GitHub would link, and the dollar signs that it reads as math. A zero-width space after "@" keeps a name from
  * notifying somebody.
  */
 const escapeText = (text: string): string =>
   text
-    .replace(/[\\`*[\]<|~$#]|&(?=#?\w+;)|(?<![a-z\d])_|_(?![a-z\d])/gi, "\\$&")
+    .replace(/[\\`*[\]<|~$#]|&(?=#?\w+;)|(?<![a-z\d])_|_(?![a-z\d])|:(?=\/\/)|(?<=\bwww)\./gi, "\\$&")
     .replace(/(?<!\w)@(?=\w)/g, "@&#8203;");
 
 /** Escapes what would start a list, a quotation or a rule at the beginning of a line. */

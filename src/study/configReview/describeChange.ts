@@ -102,10 +102,15 @@ export function describeServiceChange(before: ImportedService, after: ImportedSe
     gained.length > 0 && `now depends on ${joinWithAnd(gained.map(describeEdge))}`,
     lost.length > 0 && `no longer depends on ${joinWithAnd(lost.map(describeEdge))}`,
   ).join("; ");
-  const at = fields.find((field) => field.at)?.at ?? gained[0]?.at;
+  // A stack has no key for the count of a store with one pod.
+  const count = getCount(before)?.value === getCount(after)?.value ? undefined : getCount(after);
+  const located = fields.find((field) => field.at);
+  const at = (REDUNDANCY_PATHS.includes(located?.path ?? "") ? undefined : count?.at) ?? located?.at ?? gained[0]?.at;
   const removedAt = fields.find(({ oldAt }) => oldAt)?.oldAt ?? lost[0]?.at;
   return !at && removedAt ? { text, at: removedAt, isRemoval: true } : { text, at: at ?? after.at };
 }
+
+const getCount = ({ fields }: ImportedService) => fields["pods.count"] ?? fields.nodes;
 
 /** Returns the values that enter the system's model, without those that follow from the service's pool. */
 const getEffectiveValues = (service: ImportedService): Described => ({

@@ -144,7 +144,8 @@ const hasNoRedundancy = ({ design, standalone, fields, findings = [] }: Imported
   ((standalone?.design ?? design) !== undefined &&
     !fields.nodes?.whyUnknown &&
     (fields["pods.count"] ?? (standalone?.fields ?? fields).nodes)?.value === 1) ||
-  // Several pods give no redundancy if all of them are needed, as shards are.
+  // Several pods or nodes give no redundancy if all of them are needed, as shards are.
+  Number(fields["service.need"]?.value) >= Number(fields.nodes?.value) ||
   Number(fields["pods.need"]?.value) >= Number(fields["pods.count"]?.value) ||
   findings.some(({ code, severity }) => SINGLE_POINT_CODES.has(code) && severity !== "note");
 

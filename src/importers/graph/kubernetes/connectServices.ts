@@ -1,6 +1,7 @@
 import { groupBy, unique } from "../../../kernel/collections.js";
 import type { KubernetesManifest } from "../../kubernetes/manifests.js";
 import type { ResolvedWorkload } from "../../kubernetes/stateful/dataStore.js";
+import { isGitOpsRelease } from "../../recognized/gitOpsReleases.js";
 import {
   type CalledAddress,
   createUnmodeledService,
@@ -236,7 +237,9 @@ export function connectKubernetesServices(
       if (!service.stub?.isUnmodeled) return service;
       const exposure = exposures.get(service.name);
       const manifest = byLocation.get(service.at);
-      const values = manifest && searchReleaseValues(manifest);
+      // The spec of an application's custom resource follows the same conventions as a chart's values.
+      const isCustomApplication = manifest && !isGitOpsRelease(manifest) && !service.engine;
+      const values = manifest && searchReleaseValues(isCustomApplication ? manifest.spec : manifest.spec.get("values"));
       const namespace = manifest && getTargetNamespace(manifest);
       const { edges } = resolve(values?.calls ?? [], values?.secrets ?? [], namespace);
       return {

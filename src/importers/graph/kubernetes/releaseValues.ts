@@ -1,3 +1,4 @@
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import type { KubernetesManifest } from "../../kubernetes/manifests.js";
 import type { CalledAddress, ImportEvidence } from "../../shared/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
@@ -20,10 +21,13 @@ interface ReleaseClues {
   exposedBy?: ImportEvidence;
 }
 
-/** Finds the addresses and Secrets that a release is given, and whether it has an Ingress. Disabled sections are skipped. */
-export function searchReleaseValues(manifest: KubernetesManifest): ReleaseClues {
+/**
+ * Finds the addresses and Secrets in a release's values or a custom resource's spec, and whether it has an Ingress.
+ * Disabled sections are skipped.
+ */
+export function searchReleaseValues(values: YamlConfigNode): ReleaseClues {
   const clues: ReleaseClues = { calls: [], secrets: [] };
-  const queue = [{ node: manifest.spec.get("values"), keys: [] as string[] }];
+  const queue = [{ node: values, keys: [] as string[] }];
   for (const { node, keys } of queue) {
     const { text, at } = node;
     const key = keys.join(".").slice(-100);

@@ -15,7 +15,7 @@ import {
 } from "./operator.js";
 import { POSTGRES_OPERATORS } from "./postgres.js";
 import { REDIS_OPERATORS } from "./redis.js";
-import { rookOperator } from "./rook.js";
+import { rookGatewayOperator, rookOperator } from "./rook.js";
 import { strimziOperator } from "./strimzi.js";
 
 const getResources = (pod: YamlConfigNode): YamlConfigNode => (pod.get("containers").items[0] ?? pod).get("resources");
@@ -202,7 +202,7 @@ const mariadb: Operator = {
 const OPERATORS = [
   ...POSTGRES_OPERATORS,
   ...REDIS_OPERATORS,
-  ...[strimziOperator, rabbitmq, eck, rookOperator, bitnamiChart],
+  ...[strimziOperator, rabbitmq, eck, rookGatewayOperator, rookOperator, bitnamiChart],
   ...[perconaXtraDb, perconaMongoDb, mongoDbCommunity, mariadb],
 ];
 

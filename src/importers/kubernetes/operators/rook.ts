@@ -3,7 +3,7 @@ import type { ConfigFinding, ImportedDependency } from "../../shared/importedSer
 import type { KubernetesManifest } from "../manifests.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";
 import type { ManifestIndex } from "../stateful/manifestIndex.js";
-import { isTrue, type Operator, pickAffinity, readNestedSettings } from "./operator.js";
+import { isTrue, type Operator, pickAffinity, readNestedSettings, readPods } from "./operator.js";
 
 /** A Ceph pool: the object that defines it, and its settings. */
 interface CephPool {
@@ -49,9 +49,6 @@ export const rookOperator: Operator = {
           },
         ],
         parts,
-        serviceNames: parts
-          .filter(({ kind }) => kind === "CephObjectStore")
-          .map((store) => `rook-ceph-rgw-${store.name}`),
         findings: [
           single &&
             reportPool(
@@ -74,6 +71,25 @@ export const rookOperator: Operator = {
               change: "Set `failureDomain: host`.",
             },
         ],
+      },
+    ];
+  },
+};
+
+/** The gateway pods through which clients reach an object store. Source: the CephObjectStore reference of rook/rook. */
+export const rookGatewayOperator: Operator = {
+  name: "Rook object gateway",
+  kind: "ceph.rook.io/CephObjectStore",
+  read({ name, namespace, spec }, index) {
+    const gateway = spec.get("gateway");
+    if (gateway.get("externalRgwEndpoints").items[0]) return [];
+    const placement = gateway.get("placement");
+    return [
+      {
+        suffix: "-rgw",
+        pods: [readPods(gateway, "instances", { scheduling: [pickAffinity(placement), placement] })],
+        serviceNames: [`rook-ceph-rgw-${name}`],
+        needs: { object: index.list("CephCluster", namespace)[0], by: spec },
       },
     ];
   },

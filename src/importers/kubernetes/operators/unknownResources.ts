@@ -23,7 +23,9 @@ export function looksLikeService(object: KubernetesManifest): boolean {
   const [group, { kind, spec }] = [getApiGroup(object), object];
   if (INFRASTRUCTURE_GROUP.test(group) || ACCESSORY_KIND.test(kind)) return false;
   return (
-    STORE_KIND.test(kind) || [spec, ...spec.entries].some((node) => COUNT_KEYS.some((key) => node.get(key).exists))
+    STORE_KIND.test(kind) ||
+    spec.get("ingress", "enabled").text === "true" ||
+    [spec, ...spec.entries].some((node) => COUNT_KEYS.some((key) => node.get(key).exists))
   );
 }
 

@@ -3,6 +3,7 @@ import { isWorker } from "../../graph/serviceTraits.js";
 import { anyWord, toWords } from "../../graph/words.js";
 import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
+import { wakesOnlyForEvents } from "../serviceTypes.js";
 import type { Dependencies } from "./dependencies.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
 import type { ServiceGraph } from "./serviceGraph.js";
@@ -19,7 +20,7 @@ function findCluster({ resources: [resource] }: CloudComponent, graph: ServiceGr
 function acceptsRequests(component: CloudComponent, graph: ServiceGraph): boolean {
   const { type, values } = component.resources[0]!;
   if (isWorker(component.service)) return false;
-  if (type === "azurerm_container_app") return values.get("ingress").items.length > 0;
+  if (type === "azurerm_container_app") return values.get("ingress").items.length > 0 && !wakesOnlyForEvents(values);
   if (type !== "aws_ecs_service") return true;
   // Without service discovery, others can reach a task only through a port of its host.
   const isOnHost = component.service.fields.managed?.value === "aws-ecs";

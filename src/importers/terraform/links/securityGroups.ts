@@ -12,7 +12,7 @@ import type { ServiceGraph } from "./serviceGraph.js";
 export interface IngressRule {
   readonly group: TerraformResource;
   readonly at: SourceLocation;
-  /** Whether it admits only SSH, RDP, a VPN or ping. */
+  /** Whether it admits only remote logins, a VPN or ping. */
   readonly isForAdmins: boolean;
   readonly isOpenToInternet: boolean;
   /** The services that it admits, by the security group that they are in. */
@@ -23,7 +23,8 @@ export interface IngressRule {
 
 const GROUP = /^aws_(?:default_)?security_group$/;
 const RULE = /^aws_(?:security_group_rule|vpc_security_group_ingress_rule)$/;
-const ADMIN_PORTS = ["22", "3389", "1194", "51820"];
+/** SSH, Mosh, RDP, WinRM, OpenVPN and WireGuard. */
+const ADMIN_PORTS = ["22", "60000", "3389", "5985", "5986", "1194", "51820"];
 /** The ports on which Prometheus scrapes exporters. */
 const METRICS_PORT = /^9(?:1\d\d|090)$/;
 
