@@ -34,9 +34,9 @@ export function heedReplicaComments<Service extends ImportedService>(
   );
 }
 
-const SHARE_STATE = "If it keeps state in memory or in local files, move that to a shared store first.";
+const SHARE_STATE = "If the service keeps state in memory or in local files, move that to a shared store first.";
 
-/** Adds to the advice to raise a container's replica count the condition that no deployment file shows. */
+/** Warns, in the fix for a single container, that replicas do not share local state. No deployment file shows such state. */
 export function cautionAboutLocalState(service: ServiceWithConfigFormat): ServiceWithConfigFormat {
   const isContainer = runsContainers(service.format) || runsOnContainerService(service);
   // An operator's proxy has no image in the files, and is made to be replicated.

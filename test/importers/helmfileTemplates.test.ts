@@ -35,7 +35,11 @@ it.each([
   ["{{ if .Values.ha }}a{{ end }}{{ if .Values.debug }}b{{ end }}{{ if .Values.zero }}c{{ end }}", "a", true],
   ["{{ if .Values.word }}a{{ end }}", "a", true],
   ['{{ if and .Values.ha (eq .Values.api.host "http://api:80") }}a{{ end }}', "a", true],
-  ["a: {{ or .Values.api.host .Values.debug }}", "a: {{ or .Values.api.host .Values.debug }}", true],
+  ["a: {{ or .Values.api.host .Values.debug }}", "a: http://api:80", true],
+  ["a: {{ or (.Values.zero) (.Values.api.replicas) }}", "a: 3", true],
+  ["a: {{ or .Values.missing .Values.api.replicas }}", "a: {{ or .Values.missing .Values.api.replicas }}", true],
+  ['{{ if eq (.Values.word) "false" }}a{{ end }}', "a", true],
+  ["{{ if .Values.debug | default true }}a{{ end }}", "", false],
   ["a: {{ .Values.lines }} {{ .Values.api }}", "a: {{ .Values.lines }} {{ .Values.api }}", true],
   ["{{ if .Values.missing }}a{{ end }}", "", false],
 ])("resolves %j with state values", (template, text, isComplete) => {

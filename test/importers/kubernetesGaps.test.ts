@@ -157,7 +157,7 @@ describe("a pod with local state", () => {
   ])("has none with %s", (container, pod) => {
     expect(listFindings(container, pod)).toEqual({
       "single-replica":
-        "Set `replicas: 2`. If it keeps state in memory or in local files, move that to a shared store first.",
+        "Set `replicas: 2`. If the service keeps state in memory or in local files, move that to a shared store first.",
     });
   });
 });

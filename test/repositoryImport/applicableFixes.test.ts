@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { writeApp } from "../importers/graphHelpers.js";
 import { importTexts, writeEcsTask } from "./systemHelpers.js";
 
-const CAUTION = "If it keeps state in memory or in local files";
+const CAUTION = "If the service keeps state in memory or in local files";
 
 const findFix = (files: Parameters<typeof importTexts>[0], code: string): string | undefined =>
   importTexts(files)
@@ -19,11 +19,12 @@ it.each([
 });
 
 it.each([
-  ["multi_az", true],
-  ["password", false],
+  ["[multi_az]", true],
+  ["all", true],
+  ["[password]", false],
 ])("says whether ignoring changes to %s keeps a fix from being applied", (name, isIgnored) => {
-  const database = `aws_db_instance.db { engine = "postgres"; lifecycle { ignore_changes = [${name}]; } }`;
-  expect(findFix(database, "no-standby")!.includes("Terraform will not update it")).toBe(isIgnored);
+  const database = `aws_db_instance.db { engine = "postgres"; lifecycle { ignore_changes = ${name}; } }`;
+  expect(findFix(database, "no-standby")!.includes("Terraform will not apply that")).toBe(isIgnored);
 });
 
 it.each([

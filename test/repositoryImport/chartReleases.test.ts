@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { createHelmFormat } from "../../src/importers/helm/format.js";
 import { writeApp, writeEnv, writeIngress } from "../importers/graphHelpers.js";
-import { isInstalled } from "../importers/kustomizeHelpers.js";
+import { createRepositoryFiles, isInstalled } from "../importers/kustomizeHelpers.js";
 import { checkAsJson, writeRepository } from "./repositoryHelpers.js";
 import { importTexts } from "./systemHelpers.js";
 
@@ -147,8 +148,11 @@ spec: {instances: 1}
   expect({ entries, edges }).toEqual({ entries: ["photos-release"], edges: ["photos-release -> photos"] });
 });
 
-it("skips a kustomization that repeats a workload which Argo CD deploys from another", () => {
-  const { entries, skipped } = importTexts({
+it.each([
+  ["acme/app", ["k8s/base"]],
+  ["acme/other", []],
+])("skips a kustomization only if it repeats a workload that Argo CD deploys: %s", (image, expected) => {
+  const { skipped } = importTexts({
     "argo/shop.yaml": {
       apiVersion: "argoproj.io/v1alpha1",
       kind: "Application",
@@ -158,7 +162,19 @@ it("skips a kustomization that repeats a workload which Argo CD deploys from ano
     "k8s/live/kustomization.yaml": { resources: ["all.yaml"] },
     "k8s/live/all.yaml": writeApp("web") + writeIngress("web"),
     "k8s/base/kustomization.yaml": { resources: ["all.yaml"] },
-    "k8s/base/all.yaml": writeApp("web") + writeApp("login") + writeIngress("login"),
+    "k8s/base/all.yaml": writeApp("web", { image }) + writeApp("login") + writeIngress("login"),
   });
-  expect({ entries, skipped }).toEqual({ entries: ["web"], skipped: ["k8s/base"] });
+  expect(skipped).toEqual(expected);
+});
+
+it("says so if an app of apps has more Applications than are read", () => {
+  const application =
+    "---\n# Source: apps/templates/all.yaml\nkind: Application\nspec: {source: {path: charts/shop}}\n";
+  const files = createRepositoryFiles({
+    ...SHOP,
+    "charts/apps/Chart.yaml": writeChart("apps"),
+    "charts/apps/templates/all.yaml": "kind: Application\n",
+  });
+  const { skipped } = createHelmFormat(() => ({ output: application.repeat(201) })).find(files);
+  expect(skipped).toMatchObject([{ file: "charts/apps/Chart.yaml" }]);
 });

@@ -91,11 +91,14 @@ it("names the tables that a policy grants but the template does not define", () 
       Transform: "AWS::Serverless-2016-10-31",
       Resources: {
         State: { Type: "AWS::DynamoDB::Table", Properties: { TableName: "state" } },
-        Api: { Type: "AWS::Serverless::Function", Properties: { Policies } },
+        Api: {
+          Type: "AWS::Serverless::Function",
+          Properties: { Policies, Environment: { Variables: { table_name: "secret" } } },
+        },
       },
     },
   });
-  expect(find("Api").otherUses!.map(({ origin }) => origin)).toEqual(["the DynamoDB table votes"]);
+  expect(find("Api").otherUses!.map(({ origin }) => origin)).toEqual(["table_name", "the DynamoDB table votes"]);
 });
 
 it("takes a test pod for no entry point", () => {

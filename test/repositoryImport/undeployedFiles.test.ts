@@ -226,6 +226,14 @@ describe("Compose files with unusual names and places", () => {
   });
 });
 
+it("reads a production file that has only stores", () => {
+  const { names } = read({
+    "docker-compose.prod.yml": { services: { db: { image: "postgres" } } },
+    "app/docker-compose.prod.yml": { services: { web: { image: "shop" } } },
+  });
+  expect(names).toEqual(expect.arrayContaining(["db", "web"]));
+});
+
 it("names the Jinja templates of a deployment, unless they are rendered beside them", () => {
   const { unsupported } = read({
     "api-cf.yml.j2": "AWSTemplateFormatVersion: 2010-09-09\n{% for a in b %}{% endfor %}\n",

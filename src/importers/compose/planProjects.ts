@@ -74,6 +74,7 @@ function servesDevelopers(path: string, production: readonly string[], applicati
   const listServices = (other: string) => applications.get(other)?.services ?? [];
   return (
     services.length > 0 &&
+    !inferEnvironment(getFolder(path).split("/").slice(-1), getFileName(path)) &&
     !runsApplication(
       services.filter((one) => !classifyAuxiliaryRole({ name: one.key, image: one.get("image").text })),
     ) &&

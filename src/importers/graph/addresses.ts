@@ -138,6 +138,8 @@ function classifyEndpoint(
   const isWebsite = scheme === "https" && port === undefined && /^[\w-]+\.[a-z]{2,4}$/.test(host ?? "");
   // A single word in place of a URL, as in `API_ENDPOINT=graphql`, may be a path.
   const mayBePath = isBareWord && /(?:ur[il]|endpoint)$/.test(key) && !host?.includes(".");
+  // A webhook belongs to whoever receives the events.
+  const isWebhook = !store && /webhook-ur[il]s?$/.test(key);
   const isCertain =
     Boolean(byScheme) ||
     isClusterHost ||
@@ -152,8 +154,8 @@ function classifyEndpoint(
       at,
       origin,
       isSoft: isSoft || undefined,
-      // TILE_CACHE_URL may as well be a website, and a webhook belongs to whoever receives the events.
-      isUncertain: !isCertain || (store === "cache" && !host) || isForBrowsers || /webhook/.test(key) || undefined,
+      // TILE_CACHE_URL may as well be a website.
+      isUncertain: !isCertain || (store === "cache" && !host) || isForBrowsers || isWebhook || undefined,
     },
   ];
 }

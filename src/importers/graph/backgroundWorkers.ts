@@ -51,7 +51,7 @@ export function listBackgroundWorkers(
 export function softenCallsToWorkers(services: readonly ServiceWithConfigFormat[]): ServiceWithConfigFormat[] {
   const workers = new Map(
     services.flatMap((one) =>
-      isApplication(one) && !one.exposedBy && /(?:^|-)(?:worker|scheduler)$/.test(toWords(one.name))
+      isApplication(one) && !one.exposedBy && /(?:^|-)worker$/.test(toWords(one.name))
         ? [[one.name, listCalledServices(one)] as const]
         : [],
     ),

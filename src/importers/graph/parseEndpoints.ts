@@ -23,14 +23,15 @@ function parseHostAndPort(text: string, scheme?: string): Endpoint[] {
     return [{ host: undefined, port: Number(rest.at(-1) ?? port) || undefined, scheme }];
   const host = name.replace(/\.$/, "");
   // What follows the colon may be a password whose "@" was not found, and then the "host" is a user.
-  const hasValidPort = port === undefined || /^\d{1,5}$/.test(port) || /^\$[({‹A-Za-z]/.test(port);
+  const hasValidPort = port === undefined || /^\d{1,5}$/.test(port) || /^\$[({‹A-Za-z][^@]*$/.test(port);
   if (!HOST.test(host) || KEYWORD.test(host) || !hasValidPort) return [];
   return [{ host, port: Number(port) || undefined, scheme }];
 }
 
 /** Parses what follows `://`. The user and password end at the last "@", because passwords are often not escaped. */
 function parseAuthority(rest: string, scheme: string): Endpoint[] {
-  const isWebPath = /^(?:http|ws)s?$/.test(scheme) && /^[\w.-]+(?::\d+)?\/[^@]*[?=/]/.test(rest);
+  const isWeb = /^https?$/.test(scheme) || (/^wss?$/.test(scheme) && /^[\w-]+\.[\w-]+\./.test(rest));
+  const isWebPath = isWeb && /^[\w.-]+(?::\d+)?\/[^@]*[?=/]/.test(rest);
   const hosts = rest.slice(isWebPath ? 0 : rest.lastIndexOf("@") + 1).replace(scheme === "dns" ? /^\// : /^tcp\(/, "");
   return hosts
     .split(/[/?#;\\]/)[0]!
@@ -70,8 +71,11 @@ const MEMBER_ID = /^\d+(?:@|:(?=[a-z][\w.-]*:\d))/;
 /** An address without `://` but with a query, after an optional driver: `minio|files:9000?accessKey=…`. */
 const ADDRESS_WITH_QUERY = /^(?:(\w{1,20})\|)?([\w.-]{1,253}(?::\d{1,5})?)(?:\/[\w/-]*)?\?\w+=[^@]*$/;
 
-/** A user and password before a host, without a scheme: `search:secret@elasticsearch:9200`. */
-const CREDENTIALS = /^[^\s:@,]{1,200}:\S*@(?=[\w.-]+(?::\d+)?(?:[,/][^@]*)?$)/;
+/**
+ * A user and password before a host and port, without a scheme: `search:secret@elasticsearch:9200`. Without the port, what
+ * follows the "@" may be the rest of a password.
+ */
+const CREDENTIALS = /^[^\s:@,;=]{1,200}:[^\s,;=]*@(?=[\w.-]+:\d+(?:[,/][^@]*)?$)/;
 
 /** Finds the hosts in a URL, a connection string, or a list of URLs or of `host:port`. */
 export function parseEndpoints(value: string): Endpoint[] {

@@ -4,6 +4,7 @@ import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { createYamlMapping, haveEqualYamlContent, relocateYamlTree } from "../../input/configFiles/yamlTreeEdits.js";
 import type { RepositoryFiles } from "../repository/project.js";
+import type { SkippedFile } from "../repository/walkTree.js";
 import { ImportDiagnostics } from "../shared/configValueReader.js";
 import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import { type Chart, getPathInChart, readFirstDocument } from "./charts.js";
@@ -25,32 +26,36 @@ const hasApplicationTemplates = (chart: Chart, { read }: RepositoryFiles): boole
 /**
  * Finds the releases of the repository's charts that these releases install through Applications. A parent that cannot
  * be rendered is reported when it is read itself.
+ * @returns those releases, and the parents that exceed a limit.
  */
 export function findChildReleases(
   releases: readonly ChartRelease[],
   charts: readonly Chart[],
   renderer: HelmRenderer,
   files: RepositoryFiles,
-): InstalledRelease[] {
-  const parents = new Set(charts.filter((chart) => hasApplicationTemplates(chart, files)));
-  const withEnvironments = new Set(releases.flatMap(({ chart, environment }) => (environment ? chart : [])));
-  return releases
-    .filter(({ chart }) => parents.has(chart))
-    .slice(0, MAX_PARENT_RELEASES)
-    .flatMap((parent) => {
-      const rendered = ignoreUnparsable(() => renderChart(parent, renderer, files, new ImportDiagnostics())) ?? [];
-      const objects = rendered.flatMap(({ documents }) => documents);
-      const sections = listSections(parent, files);
-      return readApplications(objects, charts, files, parent.chart.file)
-        .filter(({ chart }) => !parents.has(chart))
-        .slice(0, MAX_CHILD_RELEASES)
-        .map((child) => ({
-          ...child,
-          // The children of one environment together replace those of the parent's defaults. Otherwise each stands alone.
-          ...(withEnvironments.has(parent.chart) ? { environment: parent.environment } : { file: child.chart.file }),
-          inlineValues: traceValues(child.inlineValues!, sections, { file: parent.chart.file, line: 1 }),
-        }));
-    });
+): { children: InstalledRelease[]; skipped: SkippedFile[] } {
+  const parentCharts = new Set(charts.filter((chart) => hasApplicationTemplates(chart, files)));
+  const parents = releases.filter(({ chart }) => parentCharts.has(chart));
+  const withEnvironments = new Set(parents.flatMap(({ chart, environment }) => (environment ? chart : [])));
+  const tooLarge = new Set(parents.slice(MAX_PARENT_RELEASES).map(({ chart }) => chart));
+  const children = parents.slice(0, MAX_PARENT_RELEASES).flatMap((parent) => {
+    const rendered = ignoreUnparsable(() => renderChart(parent, renderer, files, new ImportDiagnostics())) ?? [];
+    const objects = rendered.flatMap(({ documents }) => documents);
+    const own = readApplications(objects, charts, files, parent.chart.file).filter(
+      ({ chart }) => !parentCharts.has(chart),
+    );
+    if (own.length > MAX_CHILD_RELEASES) tooLarge.add(parent.chart);
+    const sections = listSections(parent, files);
+    return own.slice(0, MAX_CHILD_RELEASES).map((child) => ({
+      ...child,
+      // Releases with the same `file` are variants, of which only those of one environment are read. If the parent has
+      // environments, it decides for all its children. Otherwise each child's name or values decide for that child.
+      ...(withEnvironments.has(parent.chart) ? { environment: parent.environment } : { file: child.chart.file }),
+      inlineValues: traceValues(child.inlineValues!, sections, { file: parent.chart.file, line: 1 }),
+    }));
+  });
+  const reason = `It is an app of apps, and only ${MAX_PARENT_RELEASES} of those are read, with ${MAX_CHILD_RELEASES} Applications each. Check the other charts one by one.`;
+  return { children, skipped: [...tooLarge].map(({ file }) => ({ file, reason })) };
 }
 
 /** Only this many mappings of a parent's values are searched for those of a child. */

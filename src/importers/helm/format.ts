@@ -59,10 +59,8 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
   const inferred = [...charts.map((chart) => ({ chart })), ...valuesFiles.map(toRelease)].filter(({ chart }) =>
     declared.every((release) => release.chart !== chart),
   );
-  const installed = [
-    ...declared,
-    ...(renderer ? findChildReleases([...declared, ...inferred], all, renderer, files) : []),
-  ];
+  const appsOfApps = renderer && findChildReleases([...declared, ...inferred], all, renderer, files);
+  const installed = [...declared, ...(appsOfApps?.children ?? [])];
   const used = new Set([...installed, ...helmfiles].flatMap(({ valuesFiles = [] }) => valuesFiles));
   // A Helmfile that is read only in part stays unclaimed, so that the result says how to render it.
   const partial = new Set(helmfiles.filter(({ isPartial }) => isPartial).map(({ file }) => file));
@@ -115,5 +113,5 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
   const idle = unreleased
     .filter((chart) => !managed.has(chart))
     .map(({ file }) => ({ file, reason: "a chart that the Helmfile does not release" }));
-  return { projects, claimed, unused: [...unused, ...idle] };
+  return { projects, claimed, unused: [...unused, ...idle], skipped: appsOfApps?.skipped ?? [] };
 }

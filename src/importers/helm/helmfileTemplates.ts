@@ -26,35 +26,38 @@ function createTermReader(environment: string, stateValues: YamlConfigNode | und
   };
 }
 
-/** Decides a condition of `eq`, `ne`, `and`, `or` and `not`, from its innermost parentheses outward. */
-function decide(expression: string, read: TermReader): boolean | undefined {
-  const reduced = expression.replace(/\(([^()]*)\)/g, (_, inner: string) => String(decide(inner, read)));
-  if (reduced !== expression) return decide(reduced, read);
-  const [operator = "", ...operands] = expression.trim().split(/\s+/);
-  if (!operands[0]) {
-    const value = read(operator);
-    return typeof value === "string" ? !/^0?$/.test(value) : value;
+const isTruthy = (value: Value): boolean | undefined => (typeof value === "string" ? !/^0?$/.test(value) : value);
+
+/** Applies `eq`, `ne`, `and`, `or` or `not`. As in Go, `and` and `or` return the operand that decides them. */
+function apply(operator: string, operands: readonly Value[]): Value {
+  if (operator === "and" || operator === "or") {
+    const index = operands.findIndex((value) => isTruthy(value) === (operator === "or"));
+    const isKnown = !operands.slice(0, index < 0 ? undefined : index).includes(undefined);
+    return isKnown || typeof operands[index] === "boolean" ? operands.at(index) : undefined;
   }
-  if (operator === "eq" || operator === "ne") {
-    const terms = operands.map(read);
-    return terms.includes(undefined) ? undefined : terms.includes(terms[0], 1) === (operator === "eq");
-  }
-  const values = operands.map((word) => decide(word, read));
-  if (operator === "or" && values.includes(true)) return true;
-  if (operator === "and" && values.includes(false)) return false;
-  if (values.includes(undefined)) return undefined;
-  return operator === "not" ? !values[0] : operator === "or" ? false : operator === "and" || undefined;
+  if (operands.includes(undefined)) return undefined;
+  if (operator === "not") return !isTruthy(operands[0]);
+  return /^(?:eq|ne)$/.test(operator) ? operands.includes(operands[0], 1) === (operator === "eq") : undefined;
+}
+
+function evaluate(expression: string, read: TermReader): Value {
+  const tokens: string[] = expression.match(/"[^"]*"|[()|]|[^\s()|]+/g) ?? [];
+  if (tokens.includes("|")) return undefined;
+  /** Consumes the tokens up to the parenthesis that closes the current call. */
+  const readCall = (): Value => {
+    const [operator = ""] = tokens;
+    const values: Value[] = [];
+    for (let token = tokens.shift(); token && token !== ")"; token = tokens.shift())
+      values.push(token === "(" ? readCall() : read(token));
+    return values.length > 1 ? apply(operator, values.slice(1)) : values[0];
+  };
+  return readCall();
 }
 
 /** Returns what an action prints, or undefined if that is unknown. */
 function print(action: string, read: TermReader): string | undefined {
   const [, expression = "", filter] = /^(.*?)(?:\| *(toYaml|quote))?$/.exec(action) ?? [];
-  const term = read(expression.trim());
-  // `or` and `and` print one of their operands, which is a truth value only if none is a text.
-  const hasText =
-    /^(?:or|and) /.test(expression) &&
-    expression.split(/\([^()]*\)|\s+/).some((word) => typeof read(word) === "string");
-  const value = term ?? (hasText ? undefined : decide(expression, read));
+  const value = evaluate(expression, read);
   return value === undefined ? undefined : filter === "quote" ? JSON.stringify(String(value)) : String(value);
 }
 
@@ -68,6 +71,7 @@ export function resolveForEnvironment(
   stateValues?: YamlConfigNode,
 ): { text: string; isComplete: boolean } {
   const read = createTermReader(environment, stateValues);
+  const decide = (condition: string): boolean | undefined => isTruthy(evaluate(condition, read));
   /** For each open block: whether its current branch applies, and whether a later one still can. */
   const blocks: { isActive: boolean; isOpen: boolean }[] = [];
   let [text, position, isComplete] = ["", 0, true];
@@ -85,8 +89,8 @@ export function resolveForEnvironment(
     const [, keyword, rest = ""] = /^(if|else if|else|range|with|define|end)\b(.*)/.exec(action) ?? [];
     const isActive = blocks.at(-1)?.isActive ?? true;
     if (keyword === "end") blocks.pop();
-    else if (keyword?.startsWith("else")) enter(blocks.pop()?.isOpen ?? false, decide(rest || "true", read));
-    else if (keyword) enter(isActive, keyword === "if" ? decide(rest, read) : undefined);
+    else if (keyword?.startsWith("else")) enter(blocks.pop()?.isOpen ?? false, decide(rest || "true"));
+    else if (keyword) enter(isActive, keyword === "if" ? decide(rest) : undefined);
     else if (!action.startsWith("/*")) emit(print(action, read) ?? whole);
   }
   emit(template.slice(position));

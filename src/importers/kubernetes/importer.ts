@@ -89,7 +89,9 @@ function parseServices(
   ];
   // An application's release is often named like the database that an operator runs for it.
   const releases = gitOpsReleasesToServices(withoutRenderedReleases(manifests, workloads), notes).map((release) =>
-    workloads.some(({ name }) => name === release.name) ? { ...release, name: `${release.name}-release` } : release,
+    workloads.some(({ name, software }) => name === release.name && software.hasData)
+      ? { ...release, name: `${release.name}-release` }
+      : release,
   );
   if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
   const [first = buildWorkerNodesService(nodes), ...others] = services;

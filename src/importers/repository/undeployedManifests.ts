@@ -126,7 +126,7 @@ export function findRepeatedManifests(
 
 /**
  * Beside what Flux or Argo CD deploys, finds the other kustomizations that nothing deploys, each with the reason: those
- * that cannot be built, and those that define one of its applications again.
+ * that cannot be built, and those that define one of its applications again, with the same name and image.
  */
 export function findGitOpsLeftovers(
   deployables: readonly RepositoryDeployable[],
@@ -138,7 +138,9 @@ export function findGitOpsLeftovers(
     ({ format, isGitOps, environment }) => live[0] && format === "Kustomize" && !isGitOps && !environment,
   );
   const listApplications = (item: RepositoryDeployable): string[] =>
-    measure(item).services.flatMap(({ key, namespace, isApplication }) => (isApplication ? `${namespace} ${key}` : []));
+    measure(item).services.flatMap(({ key, namespace, images: [image = ""] = [], isApplication }) =>
+      isApplication && !WEB_SERVER_IMAGE.test(image) ? `${namespace} ${key} ${getFileName(image)}` : [],
+    );
   const deployed = new Set(others[0] && live.flatMap(listApplications));
   return new Map(
     others.flatMap((item) => {

@@ -28,8 +28,8 @@ export function nameDecidingDefault({ defaults }: TerraformInventory, finding: C
 export function nameIgnoredChange(resources: readonly TerraformResource[], finding: ConfigFinding): ConfigFinding {
   const ignored = resources
     .flatMap(({ ignoredChanges = [] }) => ignoredChanges)
-    .find((name) => finding.change.includes(`\`${name} `));
+    .find((name) => finding.change.includes(name === "all" ? " = " : `\`${name} `));
   if (!ignored) return finding;
-  const caveat = `Its \`ignore_changes\` lists \`${ignored}\`, so the running resource may differ, and Terraform will not update it.`;
+  const caveat = `Terraform will not apply that while \`ignore_changes\` covers \`${ignored}\`, so change the running resource too.`;
   return { ...finding, change: `${finding.change} ${caveat}` };
 }

@@ -93,10 +93,10 @@ export const listGrants = (
 
 /** Lists the DynamoDB tables that a service's policies name in full, but that the files do not define. */
 export function listForeignTables(component: CloudComponent, graph: ServiceGraph): ImportEvidence[] {
-  const named = listPermissionSettings(component, graph).flatMap(({ key, text, at }) => {
+  const named = listPermissionSettings(component, graph).flatMap(({ key, text, at, isVariable }) => {
     const [, name] =
       (key === "table_name" ? /^([\w.-]{3,100})$/ : /:dynamodb:.*:table\/([\w.-]{3,100})$/).exec(text) ?? [];
-    return name ? { name, at } : [];
+    return name && !isVariable ? { name, at } : [];
   });
   const tables = named[0] ? graph.links.resources.filter(({ type }) => type === "aws_dynamodb_table") : [];
   // A table whose name is not known may be the one that is meant.

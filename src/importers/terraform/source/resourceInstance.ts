@@ -34,9 +34,10 @@ const META_ARGUMENTS = new Set([
   "connection",
 ]);
 
-/** Lists the top-level arguments that a resource's `ignore_changes` names as a whole. */
+/** Lists the top-level arguments that a resource's `ignore_changes` names as a whole, or just `all`. */
 function listIgnoredChanges({ blocks }: Block): string[] {
   const list = blocks.find(({ type }) => type === "lifecycle")?.attributes.get("ignore_changes");
+  if (getStaticText(list) === "all") return ["all"];
   return list?.kind === "tuple" ? list.items.flatMap((item) => getStaticText(item) ?? []) : [];
 }
 
