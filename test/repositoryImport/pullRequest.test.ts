@@ -152,6 +152,49 @@ describe("check --base", () => {
     expect(stdout).toMatch(/^### hasim: .*\(not counting api\)[\s\S]*api, still needed, but no longer modeled/);
   });
 
+  it.each([
+    ["scales an entry point to 0", { "k8s/web.yaml": workload("web", 0, { API_URL: "http://api" }) }, "web"],
+    ["scales a called service to 0", { "k8s/api.yaml": workload("api", 0) }, "api"],
+    ["removes a service that is still called", { "k8s/api.yaml": null }, "api"],
+  ])("warns first about a change that %s", async (_, files, name) => {
+    const { code, stdout } = await comment(change(files), "--fail-on new-finding");
+    expect([code, stdout]).toEqual([1, expect.stringContaining(`### hasim: takes away ${name}, which users need;`)]);
+    expect(stdout).not.toContain("Resolved");
+  });
+
+  it("does not warn if a service that users do not need is scaled to 0", async () => {
+    const folder = change({ "k8s/grafana.yaml": workload("grafana", 0, {}, "grafana/grafana") });
+    expect((await comment(folder, "--fail-on new-finding")).code).toBe(0);
+  });
+
+  it.each([
+    ["deleted", "", /^### hasim: downtime unknown, 2 new findings/],
+    ["marked down", "server b down;", /^### hasim: \+.*app has only one server/s],
+  ])("does not take an upstream's second server that is %s for an improvement", async (_, line, expected) => {
+    const write = (second: string) => ({
+      "nginx.conf": `upstream app {\nserver a;\n${second}\n}\nserver {\nlocation / {\nproxy_pass http://app;\n}\n}\n`,
+    });
+    const { code, stdout } = await comment(change(write(line), write("server b;")), "--fail-on new-finding");
+    expect([code, stdout]).toEqual([1, expect.stringMatching(expected)]);
+  });
+
+  it("blames more assumed nodes on the pods that need them", async () => {
+    const write = (pods: number) => ({
+      "k8s/web.yaml": workload("web", pods).replace("          env:", "          resources: {requests: {cpu: 1}}\n$&"),
+    });
+    const { stdout } = await comment(change(write(30), { ...SHOP, ...write(3) }));
+    expect(stdout).toContain("because of web: 3 pods → 30 pods (`k8s/web.yaml:5`)");
+  });
+
+  it("shows enough digits to tell a missed target from the result", async () => {
+    const write = (availability: string) => ({
+      "web.yaml": workload("web", 2),
+      "hasim.yaml": `objectives: {availability: 99.982%}\nservices:\n  web: {availability: ${availability}}\n`,
+    });
+    const { stdout } = await comment(change(write("99.981%"), write("99.99%")));
+    expect(stdout).toContain("availability is 99.981%; the target is 99.982%");
+  });
+
   it("names the files that it did not read, even if nothing moved", async () => {
     const { stdout } = await comment(change({ "main.bicep": "resource a 'Microsoft.Web/sites@2022-09-01' = {}\n" }));
     expect(stdout).toMatch(/^hasim: no change .* Not read: main.bicep.\n$/);

@@ -80,3 +80,45 @@ it.each([
   ]);
   expect(review.endToEnd.singlePoints).toEqual(expected);
 });
+
+const listSinglePoints = async (files) => (await checkAsJson(writeRepository(files))).review.endToEnd.singlePoints;
+
+it.each([
+  [2, ["db"]],
+  [3, []],
+])("finds the single points of %i instances that wait for one synchronous standby: %j", async (instances, points) => {
+  const db = `apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: db}\nspec:\n  instances: ${instances}\n  postgresql: {synchronous: {method: any, number: 1}}\n`;
+  expect(await listSinglePoints({ "db.yaml": db, "web.yaml": workload("web", 2, { DB_HOST: "db-rw" }) })).toEqual(
+    points,
+  );
+});
+
+it("counts the service that authorizes each request of an Ingress", async () => {
+  const ingress = `apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: shop
+  annotations: {nginx.ingress.kubernetes.io/auth-url: "http://gate.sso.svc.cluster.local/check"}
+spec: {defaultBackend: {service: {name: web}}}
+`;
+  const gate = workload("gate", 1).replaceAll("metadata: {name: gate}", "metadata: {name: gate, namespace: sso}");
+  expect(gate).toContain("namespace: sso");
+  expect(await listSinglePoints({ "in.yaml": ingress, "web.yaml": workload("web", 2), "gate.yaml": gate })).toEqual([
+    "gate",
+  ]);
+});
+
+it.each([
+  ["location", "google_container_cluster.main { location = var.x; initial_node_count = 1; }"],
+  ["max_instance_count", "google_cloud_run_v2_service.web { template { scaling { max_instance_count = var.x; }; }; }"],
+  [
+    "zone_balancing_enabled",
+    `azurerm_service_plan.plan { sku_name = "P1v3"; worker_count = 3; zone_balancing_enabled = var.x; }
+azurerm_linux_web_app.web { service_plan_id = azurerm_service_plan.plan.id; }`,
+  ],
+])("names the variable that leaves %s unknown", async (setting, code) => {
+  const folder = writeRepository({ "main.tf": toHcl(code), "variables.tf": 'variable "x" {}' });
+  expect((await runIn(folder, "check . --details")).stdout.replace(/\s+/g, " ")).toContain(
+    `no loss of redundancy from ${setting}, which is unknown because var.x has no default`,
+  );
+});

@@ -8,7 +8,7 @@ import {
 import { firstExistingConfigNode, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { getFolder } from "../repository/paths.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../shared/classifyContainerImage.js";
-import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { type ImportDiagnostics, SCALED_TO_ZERO } from "../shared/configValueReader.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../shared/importedService.js";
 import { extractLeadingIdentifier, groupByKey, joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeApplication } from "./loadApplication.js";
@@ -202,7 +202,7 @@ function sortByLifetime(
   const hasEnabled = !containers.every(isDisabled);
   const findSkipReason = (container: ComposeContainer): string | undefined => {
     const { name, get, replicas, software } = container;
-    if (replicas.value === 0) return "scaled to 0";
+    if (replicas.value === 0) return SCALED_TO_ZERO;
     if ((hasDefault || (hasEnabled && isDisabled(container))) && lacksProfile(container))
       return "started only with a profile";
     if (get("deploy", "restart_policy", "delay").text?.includes("h")) return "periodic job";

@@ -9,7 +9,7 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { findIngressControllerKind } from "../graph/auxiliaryRoles.js";
 import { connectKubernetesServices } from "../graph/kubernetes/connectServices.js";
 import { gitOpsReleasesToServices, isGitOpsRelease, RELEASE_ANNOTATION } from "../recognized/gitOpsReleases.js";
-import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { type ImportDiagnostics, SCALED_TO_ZERO } from "../shared/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../shared/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "../shared/importerInterface.js";
 import { assignZonesRoundRobin, formatDistinctNames, joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
@@ -270,7 +270,7 @@ function filterServingWorkloads(
   );
   omit(
     where(({ replicas }) => replicas.value === 0),
-    "scaled to 0",
+    SCALED_TO_ZERO,
   );
   const finite = where(isBatchJob);
   omit([...finite, ...unread.filter(({ kind }) => kind.endsWith("Job"))], "batch job");

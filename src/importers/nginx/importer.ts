@@ -62,7 +62,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   const { upstreams, routes } = collectNginxBlocks(sources.map(parseNginxConfig));
   const routesByTarget = groupBy(routes, ({ target }) => target);
   const serving = filterServingUpstreams(upstreams, routesByTarget, notes);
-  if (!serving.some((upstream) => listNginxServers(upstream).length > 1))
+  if (!serving.some((upstream) => upstream.findAll("server").length > 1))
     throw new UnparsableFileError(
       sources[0]!,
       "is an nginx config file that passes no requests to an upstream of several servers, so there is no failover to analyze; if another file defines the upstream, pass both",

@@ -104,3 +104,6 @@ const roundOff = (value: number): number => Number(value.toPrecision(12));
 
 /** The part of a problem's message by which the check of a repository recognizes an unfilled placeholder. */
 export const IS_PLACEHOLDER = "is a template placeholder";
+
+/** The reason why a service without instances is omitted. */
+export const SCALED_TO_ZERO = "scaled to 0";

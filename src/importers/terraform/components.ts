@@ -5,7 +5,7 @@ import { memoize } from "../../kernel/memoize.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
 import { anyWord, toWords } from "../graph/words.js";
 import { findTopFolder, getFileName, getFolder, getRelativePath } from "../repository/paths.js";
-import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { type ImportDiagnostics, SCALED_TO_ZERO } from "../shared/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../shared/importedService.js";
 import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";
@@ -35,6 +35,7 @@ import type { ServiceKind } from "./serviceKind.js";
 import { findServiceType, guessStoreType, type ServiceType } from "./serviceTypes.js";
 import { checkStoreRedundancy } from "./storeRedundancy.js";
 import { TABLE_REPLICA } from "./tableReplicas.js";
+import { listUnknownRedundancySettings } from "./unknownSettings.js";
 
 /** A root module, a plan, a state or a CloudFormation template. */
 export interface TerraformRoot {
@@ -174,7 +175,7 @@ function readMachineGroups(
 
 function findSkipReason({ nodes, role }: TerraformMachineGroup, { values }: TerraformResource): string | false {
   if (!values.exists && (role !== "machines" || nodes.isAssumed)) return "the file has only its name";
-  return nodes.value === 0 && "scaled to 0";
+  return nodes.value === 0 && SCALED_TO_ZERO;
 }
 
 /** Reports a plan that destroys a database. Cluster instances are exempt, because they hold no data of their own. */
@@ -318,6 +319,7 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
       assumptions: unique([
         ...(service.assumptions ?? []),
         ...resources.flatMap(({ assumptions = [] }) => assumptions),
+        ...resources.flatMap((resource) => listUnknownRedundancySettings(resource, root.inventory)),
       ]),
     },
   };

@@ -8,6 +8,7 @@ import type {
   ConfigReviewFinding,
   RevisionComparison,
 } from "../../results/configImportAndReviewSchemas.js";
+import { SERVICE_LOST } from "../../study/configReview/checkLostServices.js";
 import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
 import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
 import {
@@ -87,7 +88,9 @@ export function buildComparisonSections(
       formatCostChange(change.costPerYear, currency),
   );
   const targets = [...newlyMissedTargets, ...newlyMetTargets];
-  const newlyUnknown = changes.filter(({ subject }) => unknown.has(subject)).map(({ subject }) => subject);
+  const lost = newFindings.filter(({ code }) => code === SERVICE_LOST).map(({ service }) => service);
+  const newlyUnknown =
+    lost.length > 0 ? lost : changes.filter(({ subject }) => unknown.has(subject)).map(({ subject }) => subject);
   const { unsupported = [], unreadable = [] } = review.repository ?? {};
   const unread = [...unreadable, ...unsupported].map(({ file }) => file);
   // The change may be in one of these files.
@@ -103,7 +106,9 @@ export function buildComparisonSections(
     return [[paragraph(flattenAndDropFalsy(unchanged, development, notRead).join(" "))]];
   const summary = flattenAndDropFalsy(
     (downtime ? `${downtime} of downtime` : describeUnchangedDowntime(downtimePerYear)) +
-      (newlyUnknown.length > 0 ? ` (not counting ${formatDistinctNames(newlyUnknown)})` : ""),
+      (newlyUnknown.length > 0 && downtimePerYear.after !== null
+        ? ` (not counting ${formatDistinctNames(newlyUnknown)})`
+        : ""),
     cost,
     newlyMissedTargets.length > 0 && `${formatCountWithNoun(newlyMissedTargets.length, "target")} missed`,
     newFindings.length > 0 &&
@@ -113,6 +118,10 @@ export function buildComparisonSections(
       ),
     resolvedFindings.length > 0 && `${formatCountWithNoun(resolvedFindings.length, "finding")} resolved`,
   );
+  const lostNotice =
+    lost.length > 0 && downtimePerYear.after !== null
+      ? `takes away ${formatDistinctNames(lost)}, which users need; `
+      : "";
   const known = review.findings.length - newFindings.length;
   const footer = flattenAndDropFalsy(
     `Estimates for ${nameEntryPoints(review.endToEnd!) || "the system"}${where}, from default failure rates and prices.`,
@@ -120,7 +129,7 @@ export function buildComparisonSections(
     notRead,
   );
   return [
-    [headline(`hasim: ${summary.join(", ")}`), ...(development ? [paragraph(development)] : [])],
+    [headline(`hasim: ${lostNotice}${summary.join(", ")}`), ...(development ? [paragraph(development)] : [])],
     [buildTotalsTable(comparison, currency)],
     flattenAndDropFalsy(
       list(

@@ -19,6 +19,11 @@ const RULES: Readonly<Record<string, readonly [title: string, description: strin
     "The file is invalid, a template or of an unknown format, so it was not analyzed.",
     "Correct the reported line.",
   ],
+  "needed-service-lost": [
+    "A service that users need is gone",
+    "Compared with the base revision, a service that users need is scaled to 0 or no longer defined.",
+    "Restore it, or remove what refers to it.",
+  ],
   "failover-exceeds-rto": [
     "Failover is slower than your RTO",
     "Failover takes longer than the RTO.",

@@ -100,7 +100,14 @@ function listChanges(before: EstimatedSystem, after: EstimatedSystem): SystemCha
   const pools = listImportedPools(after.services).flatMap((pool): SystemChange[] => {
     const previous = oldPools.get(pool.name);
     const difference = previous && describePoolChange(previous, pool);
-    return difference ? [{ subject: pool.name, ...difference, apply: (system) => withPool(system, pool) }] : [];
+    if (!difference) return [];
+    // No line sets the number of assumed nodes. It follows from the pods on them.
+    const cause =
+      pool.fields.hosts?.isAssumed && countHosts(pool) !== countHosts(previous)
+        ? [...added, ...modified].find(({ subject }) => now.get(subject)!.pool?.name === pool.name)
+        : undefined;
+    const blamed = cause && { ...cause, text: `${difference.text}, because of ${cause.subject}: ${cause.text}` };
+    return [{ ...(blamed ?? difference), subject: pool.name, apply: (system) => withPool(system, pool) }];
   });
   const moved = [...now.keys()]
     .filter((name) => old.has(name) && oldEntries.has(name) !== entries.has(name))

@@ -10,6 +10,7 @@ import type {
 import type { ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { attributeChanges } from "./attributeChanges.js";
+import { checkLostServices } from "./checkLostServices.js";
 import { matchRenames } from "./matchRenames.js";
 import { createSystemReviewer } from "./reviewSystem.js";
 import type { EstimatedSystem } from "./systemEstimator.js";
@@ -28,10 +29,12 @@ export function compareRevisions(
 ): { readonly review: ConfigReview; readonly comparison: RevisionComparison } {
   const reviewer = createSystemReviewer(system, catalog, rto);
   // The current revision comes first, so that its figures are the same with and without a comparison.
-  const review = reviewer.review(system, progress);
+  const current = reviewer.review(system, progress);
   const { system: baseSystem, oldNames } = matchRenames(base.system, system);
   const earlier = reviewer.review(baseSystem);
-  const unreadable = { before: listBrokenFiles(earlier, review), after: listBrokenFiles(review, earlier) };
+  const unreadable = { before: listBrokenFiles(earlier, current), after: listBrokenFiles(current, earlier) };
+  const lost = unreadable.after.length > 0 ? [] : checkLostServices(baseSystem, system);
+  const review = { ...current, findings: [...lost, ...current.findings] };
   const [before, after] = [earlier.endToEnd!, review.endToEnd!];
   const [old, now] = withSamePrices(baseSystem, system);
   const estimateCost = (version: EstimatedSystem): number | null => {
@@ -40,8 +43,10 @@ export function compareRevisions(
     return "failure" in estimate ? null : estimate.costPerYear;
   };
   const newFindings = subtractFindings(review.findings, earlier.findings);
-  // Advice on how to spread replicas is not resolved by removing all but one.
-  const reduced = new Set(newFindings.filter(({ code }) => code === "single-replica").map(({ service }) => service));
+  // Advice on how to spread replicas is not resolved by removing all of them, or all but one.
+  const reduced = new Set(
+    [...lost, ...newFindings.filter(({ code }) => code === "single-replica")].map(({ service }) => service),
+  );
   const isSameTarget = (a: ReviewedTarget, b: ReviewedTarget): boolean =>
     a.objective === b.objective && a.service === b.service;
   const wasMissed = (target: ReviewedTarget): boolean =>
@@ -61,7 +66,8 @@ export function compareRevisions(
     newlyMissedTargets: after.targets.filter((target) => !target.isMet && !wasMissed(target)),
     newlyMetTargets: after.targets.filter((target) => target.isMet && wasMissed(target)),
   };
-  return { review, comparison: unreadable.after.length > 0 ? withoutDifferences(comparison) : comparison };
+  const isComparable = unreadable.after.length === 0 && (lost.length === 0 || system.services.length > 0);
+  return { review, comparison: isComparable ? comparison : withoutDifferences(comparison) };
 }
 
 /** One cloud resource selects cloud prices for a whole system, so adding the first must not reprice all the rest. */
@@ -83,7 +89,7 @@ function listBrokenFiles({ repository }: ConfigReview, other: ConfigReview): str
   return unique(repository?.unreadable.map(({ file }) => file) ?? []).filter((file) => readable.has(file));
 }
 
-/** What a broken file describes would seem to be removed, and its downtime and findings with it. */
+/** What hasim can no longer read would seem to be removed, and its downtime and findings with it. */
 const withoutDifferences = (comparison: RevisionComparison): RevisionComparison => ({
   ...comparison,
   downtimePerYear: { ...comparison.downtimePerYear, after: null },

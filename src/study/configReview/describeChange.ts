@@ -19,7 +19,14 @@ export interface ChangeDescription {
 
 type Described = Pick<ImportedService, "fields" | "domains">;
 
-const formatValue = (value: unknown): string => (typeof value === "string" ? value : JSON.stringify(value));
+/** Formats a value of a scenario as words: `{cores: 2, memory: "4GB"}` becomes "2 cores and 4GB". */
+function formatValue(value: unknown): string {
+  if (typeof value !== "object" || value === null) return String(value);
+  if ("cores" in value && "memory" in value)
+    return `${value.cores} ${value.cores === 1 ? "core" : "cores"} and ${value.memory}`;
+  const parts = Array.isArray(value) ? value : Object.entries(value).flat();
+  return parts.map(formatValue).join(" ") || "default";
+}
 
 const listValues = (item: Described): Map<string, string> =>
   new Map(
@@ -93,8 +100,10 @@ export function describeServiceChange(before: ImportedService, after: ImportedSe
   const [oldSummary, summary] = [summarizeImportedService(before), summarizeImportedService(after)];
   // A summary gives counts and redundancy, but no instance type.
   const resized = fields.filter(({ path, setting, at }) => /(^|\.)size$/.test(path) && setting && at);
-  const own =
-    oldSummary === summary
+  const hasMoved = oldSummary === summary && before.pool?.name !== after.pool?.name;
+  const own = hasMoved
+    ? `now runs on ${after.pool?.summary ?? "nodes of its own"}`
+    : oldSummary === summary
       ? listFieldChanges(fields)
       : flattenAndDropFalsy(describeTextChange(oldSummary, summary), resized.length > 0 && listFieldChanges(resized));
   const text = flattenAndDropFalsy(
@@ -102,6 +111,7 @@ export function describeServiceChange(before: ImportedService, after: ImportedSe
     gained.length > 0 && `now depends on ${joinWithAnd(gained.map(describeEdge))}`,
     lost.length > 0 && `no longer depends on ${joinWithAnd(lost.map(describeEdge))}`,
   ).join("; ");
+  if (hasMoved) return { text, at: after.at };
   // A stack has no key for the count of a store with one pod.
   const count = getCount(before)?.value === getCount(after)?.value ? undefined : getCount(after);
   const located = fields.find((field) => field.at);

@@ -138,6 +138,8 @@ const SINGLE_POINT_CODES: ReadonlySet<string> = new Set([
   "no-standby",
   "no-automatic-failover",
   "one-host",
+  "strict-without-spare",
+  "unreplicated-topics",
 ]);
 
 const hasNoRedundancy = ({ design, standalone, fields, findings = [] }: ImportedService): boolean =>

@@ -192,6 +192,11 @@ export function connectKubernetesServices(
     if (!isRouted() && isGateway(service.name) && !inferEngine(workload))
       gaps.push({ at: service.at, origin: "its routes, which hasim did not find" });
     const exposure = exposures.get(service.name);
+    if (exposure?.authorizer) {
+      const authorized = resolve([exposure.authorizer], [], workload.manifest.namespace, workload.manifest);
+      edges.push(...authorized.edges.filter(({ name }) => name !== service.name));
+      calls.push(...authorized.calls);
+    }
     const hostPort = inferEngine(workload) ? undefined : findHostPort(workload);
     const auxiliaryRole = mounted.has(service.name)
       ? undefined

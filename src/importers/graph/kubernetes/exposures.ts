@@ -7,7 +7,7 @@ import { isService, type ServiceDirectory } from "./serviceDirectory.js";
 
 /** How users reach a workload. */
 type Exposure = ImportEvidence &
-  Partial<Pick<ExternalRoute, "controller">> & {
+  Partial<Pick<ExternalRoute, "controller" | "authorizer">> & {
     /** The Service, and all workloads that it selects. */
     readonly service: string;
     readonly names: readonly string[];

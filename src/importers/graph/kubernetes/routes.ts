@@ -1,6 +1,6 @@
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import type { KubernetesManifest } from "../../kubernetes/manifests.js";
-import type { ImportEvidence } from "../../shared/importedService.js";
+import type { CalledAddress, ImportEvidence } from "../../shared/importedService.js";
 import { formatIngressHost } from "../hostNames.js";
 
 /** A way from outside the cluster to a Service. */
@@ -11,6 +11,8 @@ export interface ExternalRoute extends ImportEvidence {
   readonly controller: string | undefined;
   /** The host names under which users reach it. */
   readonly domains: readonly string[];
+  /** The service that the controller asks to authorize each request. */
+  readonly authorizer: CalledAddress | undefined;
 }
 
 /** Follows a path through mappings and, at `*`, through every item of a list. */
@@ -100,6 +102,12 @@ function listDomains(spec: YamlConfigNode, rule: YamlConfigNode): string[] {
     .flatMap((host) => host?.toLowerCase() ?? []);
 }
 
+function findAuthorizer({ metadata, name }: KubernetesManifest): CalledAddress | undefined {
+  const { text = "", at } = metadata.get("annotations", "nginx.ingress.kubernetes.io/auth-url");
+  const host = /^https?:\/\/([a-z\d][a-z\d.-]{0,252})(?::\d+)?(?:\/[^@]*)?$/.exec(text)?.[1];
+  return host === undefined ? undefined : { host, at, origin: `auth-url of Ingress ${name}` };
+}
+
 /** Lists the backends of Ingresses, of Gateway API routes, and of the ingress controllers' own kinds. */
 export function listExternalRoutes(manifests: readonly KubernetesManifest[]): ExternalRoute[] {
   const gatewayClasses = new Map(
@@ -126,6 +134,7 @@ export function listExternalRoutes(manifests: readonly KubernetesManifest[]): Ex
             origin: `${manifest.kind} ${manifest.name}`,
             controller,
             domains,
+            authorizer: findAuthorizer(manifest),
           }));
       });
     });

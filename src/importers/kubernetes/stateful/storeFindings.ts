@@ -75,7 +75,7 @@ export function reportStrictSync(
       code: "strict-without-spare",
       severity: "warning",
       at,
-      text: `With this ${key}, ${name} commits only when ${standbys === 1 ? "its only standby has" : `all ${standbys} standbys have`} confirmed. Writes block while any pod is down.`,
+      text: `With this ${key}, ${name} commits only when ${standbys === 1 ? "its only standby has" : `all ${standbys} standbys have`} confirmed. Writes block while any pod is down${pods > 2 ? ", which the estimate does not include" : ""}.`,
       change: `Run ${pods + 1} instances.`,
       effect:
         pods === 2 ? { metric: "downtime", conditions: { domains: [] }, fixed: { fields: { nodes: 3 } } } : undefined,
