@@ -186,6 +186,17 @@ describe("check --base", () => {
     expect(stdout).toContain("because of web: 3 pods → 30 pods (`k8s/web.yaml:5`)");
   });
 
+  it("says where a service runs that is confined to one of the cluster's zones", async () => {
+    const place = (name: string, rule: string) => workload(name, 3).replace("      containers:", `      ${rule}\n$&`);
+    const spread =
+      "topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, labelSelector: {}}]";
+    const folder = change(
+      { "api.yaml": place("api", "nodeSelector: {topology.kubernetes.io/zone: us-east-1a}") },
+      { "web.yaml": place("web", spread), "api.yaml": place("api", spread) },
+    );
+    expect((await comment(folder)).stdout).toContain("api, now runs on nodes of its own in us-east-1a");
+  });
+
   it("shows enough digits to tell a missed target from the result", async () => {
     const write = (availability: string) => ({
       "web.yaml": workload("web", 2),

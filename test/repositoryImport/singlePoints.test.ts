@@ -122,3 +122,31 @@ azurerm_linux_web_app.web { service_plan_id = azurerm_service_plan.plan.id; }`,
     `no loss of redundancy from ${setting}, which is unknown because var.x has no default`,
   );
 });
+
+it.each([
+  ["db-pooler", ["db-pooler"]],
+  ["db", []],
+])("counts a Zalando pooler with one pod only if the client connects to it: %s", async (host, points) => {
+  const db = `apiVersion: acid.zalan.do/v1\nkind: postgresql\nmetadata: {name: db}\nspec:\n  numberOfInstances: 2\n  connectionPooler: {numberOfInstances: 1}\n`;
+  const { review } = await checkAsJson(
+    writeRepository({ "db.yaml": db, "web.yaml": workload("web", 2, { DB_HOST: host }) }),
+  );
+  expect(review.endToEnd.singlePoints).toEqual(points);
+  expect(review.endToEnd.entryPoints.map(({ name }) => name)).toEqual(["web"]);
+  expect(review.endToEnd.dependencies).toContainEqual(
+    expect.objectContaining({ from: "web", to: host, fallbacks: [] }),
+  );
+});
+
+it.each([
+  ['availability_zone_name = "us-east-1a";', ["zonal-storage"]],
+  ["", []],
+])("reports an EFS file system with `%s` as %j", async (setting, codes) => {
+  const { review } = await checkAsJson(
+    writeRepository({
+      "main.tf": toHcl(`aws_efs_file_system.files { ${setting} }
+aws_lambda_function.app { file_system_config { arn = aws_efs_file_system.files.arn; }; }`),
+    }),
+  );
+  expect(review.findings.map(({ code }) => code)).toEqual(codes);
+});

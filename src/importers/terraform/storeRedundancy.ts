@@ -1,5 +1,5 @@
 import type { ConfigFinding } from "../shared/importedService.js";
-import { formatSettings, getAttribute, readChoice } from "./attributes.js";
+import { dropUnknown, formatSettings, getAttribute, readChoice } from "./attributes.js";
 import type { TerraformResource } from "./parseResources.js";
 
 /** Reports a store whose settings show that it is not redundant, although its figure, if it has one, does not. */
@@ -34,6 +34,13 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
       return /^(?:BASIC_(?:HDD|SSD)|STANDARD|PREMIUM|ZONAL|HIGH_SCALE_SSD)$/.test(text)
         ? report("zonal-storage", at, `is in the tier ${text}, ${oneZone}`, { tier: "REGIONAL" })
         : [];
+    }
+    case "aws_efs_file_system": {
+      const { text, at = resource.at } = dropUnknown(values.get("availability_zone_name")) ?? {};
+      if (!text) return [];
+      const problem = `${name} uses One Zone storage, so it is down whenever that zone fails. That comes on top of its estimate, which is for a regional file system.`;
+      const change = "Copy the data to a file system without an availability zone.";
+      return [{ code: "zonal-storage", severity: "warning", at, text: problem, change }];
     }
     case "aws_mq_broker": {
       const { value, at } = readChoice(values.get("deployment_mode"), "SINGLE_INSTANCE");

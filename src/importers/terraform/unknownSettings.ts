@@ -6,7 +6,7 @@ import { getOriginalKey } from "./translatedResource.js";
 
 /** The settings that can confine a resource to one zone or one instance, and that raise no finding if they are unknown. */
 const REDUNDANCY_SETTING =
-  /^(?:(?:availability_)?zones|availability_zone|node_locations|preferred_cache_cluster_azs|subnets|vpc_zone_identifier|zone_(?:redundant|balancing_enabled|redundancy_enabled)|max_instance_count|account_replication_type)$/;
+  /^(?:(?:availability_)?zones|availability_zone(?:_name)?|node_locations|preferred_cache_cluster_azs|subnets|vpc_zone_identifier|zone_(?:redundant|balancing_enabled|redundancy_enabled)|max_instance_count|account_replication_type)$/;
 
 /** The resources that decide the zones of those that refer to them. */
 const PLACEMENT_TYPE = /^(?:azurerm_(?:service_plan|container_app_environment)|aws_subnet)$/;

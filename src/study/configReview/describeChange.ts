@@ -1,3 +1,4 @@
+import { isImportedWorkload } from "../../importers/pooledServices.js";
 import type { ImportedDependency, ImportedPool, ImportedService } from "../../importers/shared/importedService.js";
 import {
   getStackFields,
@@ -100,9 +101,11 @@ export function describeServiceChange(before: ImportedService, after: ImportedSe
   const [oldSummary, summary] = [summarizeImportedService(before), summarizeImportedService(after)];
   // A summary gives counts and redundancy, but no instance type.
   const resized = fields.filter(({ path, setting, at }) => /(^|\.)size$/.test(path) && setting && at);
-  const hasMoved = oldSummary === summary && before.pool?.name !== after.pool?.name;
+  const hasMoved =
+    oldSummary === summary &&
+    (before.pool?.name !== after.pool?.name || isImportedWorkload(before) !== isImportedWorkload(after));
   const own = hasMoved
-    ? `now runs on ${after.pool?.summary ?? "nodes of its own"}`
+    ? describePlacement(after)
     : oldSummary === summary
       ? listFieldChanges(fields)
       : flattenAndDropFalsy(describeTextChange(oldSummary, summary), resized.length > 0 && listFieldChanges(resized));
@@ -118,6 +121,12 @@ export function describeServiceChange(before: ImportedService, after: ImportedSe
   const at = (REDUNDANCY_PATHS.includes(located?.path ?? "") ? undefined : count?.at) ?? located?.at ?? gained[0]?.at;
   const removedAt = fields.find(({ oldAt }) => oldAt)?.oldAt ?? lost[0]?.at;
   return !at && removedAt ? { text, at: removedAt, isRemoval: true } : { text, at: at ?? after.at };
+}
+
+function describePlacement(service: ImportedService): string {
+  if (isImportedWorkload(service)) return `now runs on ${service.pool!.summary}`;
+  const zones = (service.domains ?? []).filter(({ kind }) => kind === "zone").map(({ name }) => name);
+  return `now runs on nodes of its own${zones.length > 0 ? ` in ${joinWithAnd(zones)}` : ""}`;
 }
 
 const getCount = ({ fields }: ImportedService) => fields["pods.count"] ?? fields.nodes;

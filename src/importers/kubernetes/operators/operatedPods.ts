@@ -19,7 +19,7 @@ function parsePodCount({ count, defaultCount = 1 }: OperatedPods): ImportedValue
 /** Builds the workload that an operator creates for a set of pods: a StatefulSet, or a Deployment for a proxy. */
 export function buildOperatedWorkload(
   object: KubernetesManifest,
-  { product, nameLabel }: OperatedStore,
+  { product, nameLabel, suffix = "" }: OperatedStore,
   pods: OperatedPods,
   index: ManifestIndex,
   notes: ImportDiagnostics,
@@ -38,7 +38,10 @@ export function buildOperatedWorkload(
     at,
   );
   const budgets = nameLabel ? index.list("PodDisruptionBudget", object.namespace) : [];
-  const manifest = { ...object, kind: product ? "StatefulSet" : "Deployment", spec };
+  // A proxy does not answer to the name of the store behind it.
+  const manifest = product
+    ? { ...object, kind: "StatefulSet", spec }
+    : { ...object, kind: "Deployment", name: object.name + suffix, spec };
   return { ...parseKubernetesWorkloads([manifest, ...budgets], notes)[0]!, replicas };
 }
 

@@ -22,6 +22,8 @@ export interface Operator {
 export interface OperatedStore extends Pick<DataStore, "serviceNames" | "secretNames" | "fixes"> {
   /** What follows the object's name in the name of its service. */
   readonly suffix?: string;
+  /** What a proxy is, if the operator's name does not say so. */
+  readonly title?: string;
   /** Absent for a stateless proxy. */
   readonly product?: DataProduct;
   readonly type?: ClusterTypeName | undefined;

@@ -11,6 +11,7 @@ import {
   pickAffinity,
   pickKeys,
   readNestedSettings,
+  readPods,
   reportNoBackups,
 } from "./operator.js";
 
@@ -106,6 +107,7 @@ const zalando: Operator = {
       "Configure WAL archiving in the operator, or set `enableLogicalBackup: true`.",
     );
     const users = ["postgres", ...spec.get("users").entries.map(({ key }) => key.replaceAll("_", "-"))];
+    const poolers = readZalandoPooler(object);
     return [
       {
         product: "postgres",
@@ -123,15 +125,33 @@ const zalando: Operator = {
             config: readNestedSettings(spec.get("patroni")),
           },
         ],
-        serviceNames: appendSuffixes(name, "", "-repl", "-pooler", "-pooler-repl"),
+        serviceNames: appendSuffixes(name, "", "-repl", "-pooler-repl", ...(poolers[0] ? [] : ["-pooler"])),
         secretNames: users.map((user) => `${user}.${name}.credentials.postgresql.acid.zalan.do`),
         // The operator's own configuration may archive every cluster, and is often kept elsewhere.
         findings: [!hasBackups && { ...noBackups, severity: "note" }],
         fixes: { "not-spread": "Set `enable_pod_antiaffinity: true` in the operator's configuration." },
       },
+      ...poolers,
     ];
   },
 };
+
+/** Reads the pooler in front of the primary, which its own section turns on unless `enableConnectionPooler` is false. */
+function readZalandoPooler(object: KubernetesManifest): OperatedStore[] {
+  const [enabled, pooler] = [object.spec.get("enableConnectionPooler"), object.spec.get("connectionPooler")];
+  if (!(enabled.exists ? isTrue(enabled) : pooler.exists)) return [];
+  const count = pooler.get("numberOfInstances").withKey("connectionPooler.numberOfInstances");
+  return [
+    {
+      suffix: "-pooler",
+      title: "PgBouncer",
+      pods: [readPods(pooler, "numberOfInstances", { count, defaultCount: 2 })],
+      serviceNames: [`${object.name}-pooler`],
+      needs: { object, by: firstExistingConfigNode(enabled, pooler) },
+      fixes: { "not-spread": "Set `enable_pod_antiaffinity: true` in the operator's configuration." },
+    },
+  ];
+}
 
 /** What PGO adds to the constraints of each instance set, which also spreads the instances over zones. */
 const PGO_SPREAD = ["kubernetes.io/hostname", "topology.kubernetes.io/zone"].map((topologyKey) => ({

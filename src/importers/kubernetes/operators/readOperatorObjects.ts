@@ -86,7 +86,7 @@ function buildWorkloads(store: OperatedStore, context: ObjectContext): ResolvedW
   });
   const [first, ...others] = members.toSorted((a, b) => Number(b.holdsData) - Number(a.holdsData));
   if (!first) return [];
-  const summary = `${operator.name} with ${formatCountWithNoun(first.workload.replicas.value, "pod")}`;
+  const summary = `${store.title ?? operator.name} with ${formatCountWithNoun(first.workload.replicas.value, "pod")}`;
   const workloads: ResolvedWorkload[] = product
     ? buildStoreWorkloads({ name, type, members: [first, ...others], operator: operator.name }, notes)
     : [{ ...first.workload, store: { summary, engine: undefined, findings: [], members: [] } }];
