@@ -7,7 +7,7 @@ export const END_OF_CORE = "try{END_OF_CORE()}catch{}";
 const STRING = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`(?:[^`\\]|\\.)*`/.source;
 const ZOD_SCHEMAS = /zod.v4.classic.schemas\.js$/;
 /** The methods of zod's schemas that hasim does not call. */
-const UNUSED_ZOD_METHODS = `and catch prefault nonoptional exactOptional readonly superRefine multipleOf step lowercase uppercase
+const UNUSED_ZOD_METHODS = `and catch prefault nonoptional readonly superRefine multipleOf step lowercase uppercase
   includes startsWith endsWith normalize slugify keyof merge required validate (?:safe)?(?:[eE]n|[dD]e)code \\w+Async`;
 
 /** Inlines the presets as JSON, which parses faster than code. Only `hasim models` shows their notes. */
