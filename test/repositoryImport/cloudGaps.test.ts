@@ -185,6 +185,8 @@ it.each([
   "google_sql_database_instance.db { settings { backup_configuration { enabled = var.backups; }; } }",
 ])("says that it assumes backups if their setting cannot be evaluated: %s", (database) => {
   const { services, codes } = read(`variable "backups" {}\n${database}`);
-  expect(services[0]!.assumptions).toContainEqual(expect.stringMatching(/^backups are on, .* var\.backups/));
+  expect(services[0]!.assumptions).toContainEqual(
+    expect.stringMatching(/^backups are on \(.* is unknown, because var\.backups/),
+  );
   expect(codes).not.toContain("no-backups");
 });

@@ -158,8 +158,39 @@ describe("check --base", () => {
     ["removes a service that is still called", { "k8s/api.yaml": null }, "api"],
   ])("warns first about a change that %s", async (_, files, name) => {
     const { code, stdout } = await comment(change(files), "--fail-on new-finding");
-    expect([code, stdout]).toEqual([1, expect.stringContaining(`### hasim: takes away ${name}, which users need;`)]);
+    expect([code, stdout]).toEqual([
+      1,
+      expect.stringContaining(`### hasim: this change takes away ${name}, which users need;`),
+    ]);
     expect(stdout).not.toContain("Resolved");
+  });
+
+  it.each([
+    [
+      "compose.yaml",
+      "web",
+      (n: number) =>
+        `services:\n  web: {image: shop/web, ports: ["80:80"], deploy: {replicas: ${n}}}\n  api: {image: shop/api, ports: ["81:80"]}\n`,
+    ],
+    [
+      "all.yaml",
+      "shop/web",
+      (n: number) =>
+        [
+          ["shop", n],
+          ["blog", 2],
+        ]
+          .map(([namespace, pods]) =>
+            workload("web", Number(pods)).replaceAll(
+              "metadata: {name: web}",
+              `metadata: {name: web, namespace: ${namespace}}`,
+            ),
+          )
+          .join("\n---\n"),
+    ],
+  ])("warns if %s scales %s to 0", async (file, name, write) => {
+    const { stdout } = await comment(change({ [file]: write(0) }, { [file]: write(2) }));
+    expect(stdout).toContain(`this change takes away ${name}, which users need;`);
   });
 
   it("does not warn if a service that users do not need is scaled to 0", async () => {

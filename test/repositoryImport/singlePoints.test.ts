@@ -150,3 +150,17 @@ aws_lambda_function.app { file_system_config { arn = aws_efs_file_system.files.a
   );
   expect(review.findings.map(({ code }) => code)).toEqual(codes);
 });
+
+it.each([
+  ["false", ["db", "db-pooler"]],
+  ["true", []],
+])("spreads a Zalando pooler as its fix says: enable_pod_antiaffinity %s", async (flag, unspread) => {
+  const { review } = await checkAsJson(
+    writeRepository({
+      "db.yaml": `apiVersion: acid.zalan.do/v1\nkind: postgresql\nmetadata: {name: db}\nspec: {numberOfInstances: 2, enableConnectionPooler: true}\n`,
+      "operator.yaml": `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: postgres-operator}\ndata: {enable_pod_antiaffinity: "${flag}"}\n`,
+    }),
+  );
+  const found = review.findings.filter(({ code }) => code === "not-spread").map(({ service }) => service);
+  expect(found.sort()).toEqual(unspread);
+});

@@ -133,7 +133,7 @@ export const ASYNC_REPLICATION_FIELDS: ImportedScenarioFields = { "replication.m
 /** Lists the assumption that backups are on, if the setting that decides it cannot be evaluated. */
 export function assumeBackups(setting: YamlConfigNode): string[] {
   const cause = explainUnknownAttribute(setting);
-  return cause ? [`backups are on, although ${getOriginalKey(setting)} could not be evaluated, because ${cause}`] : [];
+  return cause ? [`backups are on (${getOriginalKey(setting)} is unknown, because ${cause})`] : [];
 }
 
 /** Creates the finding that a setting, or its default if it is absent, turns backups off. */

@@ -39,7 +39,7 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
       const { text, at = resource.at } = dropUnknown(values.get("availability_zone_name")) ?? {};
       if (!text) return [];
       const problem = `${name} uses One Zone storage, so it is down whenever that zone fails. That comes on top of its estimate, which is for a regional file system.`;
-      const change = "Copy the data to a file system without an availability zone.";
+      const change = "Move the data to a Regional file system.";
       return [{ code: "zonal-storage", severity: "warning", at, text: problem, change }];
     }
     case "aws_mq_broker": {

@@ -11,7 +11,7 @@ const REDUNDANCY_SETTING =
 /** The resources that decide the zones of those that refer to them. */
 const PLACEMENT_TYPE = /^(?:azurerm_(?:service_plan|container_app_environment)|aws_subnet)$/;
 
-/** A variable or parameter without a value. What is computed at apply time, such as the ID of a subnet, is not meant. */
+/** Matches a variable or parameter without a value, but not a value computed at apply time, such as a subnet ID. */
 const MISSING_INPUT = / has no default$/;
 
 /** Two nested blocks, each of which is a list with one item. */

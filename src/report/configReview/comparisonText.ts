@@ -120,7 +120,7 @@ export function buildComparisonSections(
   );
   const lostNotice =
     lost.length > 0 && downtimePerYear.after !== null
-      ? `takes away ${formatDistinctNames(lost)}, which users need; `
+      ? `this change takes away ${formatDistinctNames(lost)}, which users need; `
       : "";
   const known = review.findings.length - newFindings.length;
   const footer = flattenAndDropFalsy(

@@ -77,10 +77,9 @@ export function describeTarget({ objective, service, target, result, required }:
   const subject = service === null ? "" : ` of ${service}`;
   // A bound would not show whether a target beyond it is met.
   const formatResult = target > MAX_CREDIBLE_AVAILABILITY ? formatAvailability : formatPredictedAvailability;
-  const isClose = formatResult(result) === formatAvailability(target);
-  const [actual, wanted] = isClose
-    ? [result, target].map((value) => `${Number((100 * value).toFixed(5))}%`)
-    : [formatResult(result), formatAvailability(target)];
+  const rounded = [formatResult(result), formatAvailability(target)];
+  // Rounding must not hide the difference.
+  const [actual, wanted] = rounded[0] === rounded[1] ? [formatPercent(result), formatPercent(target)] : rounded;
   return objective === "availability"
     ? `availability${subject} is ${actual}; the target is ${wanted}`
     : `the ${objective.toUpperCase()}${subject} of ${formatDuration(target)} is met in ${formatPercent(result)} of cases; the target is ${formatPercent(required)}`;

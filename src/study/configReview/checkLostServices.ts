@@ -6,6 +6,8 @@ import type { ConfigReviewFinding } from "../../results/configImportAndReviewSch
 
 export const SERVICE_LOST = "needed-service-lost";
 
+type Loss = Pick<ConfigReviewFinding, "file" | "line" | "text" | "change">;
+
 /**
  * Reports the services that users needed in the base, and that a change takes away without replacing them. Their downtime
  * and findings leave the estimate with them, so the change would otherwise look like an improvement.
@@ -17,11 +19,9 @@ export function checkLostServices(base: ImportedSystem, system: ImportedSystem):
   const unmodeled = listNeededUnmodeledServices(system).filter(({ name }) => !oldUnmodeled.has(name));
   const scaledDown = system.omissions.filter(({ text }) => text.includes(SCALED_TO_ZERO));
 
-  function describeLoss({
-    name,
-    at,
-  }: ImportedService): (Pick<ConfigReviewFinding, "text" | "change"> & typeof at) | undefined {
-    const scaled = scaledDown.find(({ text }) => text.split(/,? /).includes(name));
+  function describeLoss({ name, at }: ImportedService): Loss | undefined {
+    // An omission names a workload without its namespace or kind.
+    const scaled = scaledDown.find(({ text }) => text.split(/,? /).includes(name.split("/").at(-1)!));
     if (scaled)
       return {
         ...scaled.at,
@@ -33,7 +33,7 @@ export function checkLostServices(base: ImportedSystem, system: ImportedSystem):
     if (remnant)
       return {
         ...remnant.at,
-        text: `Users still need ${remnant.name}, but hasim no longer finds a definition of it that it can model. The estimates leave it out.`,
+        text: `Users still need ${remnant.name}, but the files no longer define it in a form that hasim can model. The estimates leave it out.`,
         change: "Restore it, or remove the reference. If it now runs elsewhere, give its availability in hasim.yaml.",
       };
     if (modeled.size > 0) return undefined;

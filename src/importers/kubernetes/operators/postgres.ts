@@ -6,12 +6,12 @@ import {
   isFalse,
   isTrue,
   listTexts,
+  type OperatedPods,
   type OperatedStore,
   type Operator,
   pickAffinity,
   pickKeys,
   readNestedSettings,
-  readPods,
   reportNoBackups,
 } from "./operator.js";
 
@@ -88,6 +88,8 @@ const cloudNativePgPooler: Operator = {
   },
 };
 
+const ZALANDO_FIXES = { "not-spread": "Set `enable_pod_antiaffinity: true` in the operator's configuration." };
+
 /** Source: the cluster manifest and operator parameter references of zalando/postgres-operator. */
 const zalando: Operator = {
   name: "Zalando operator",
@@ -107,7 +109,11 @@ const zalando: Operator = {
       "Configure WAL archiving in the operator, or set `enableLogicalBackup: true`.",
     );
     const users = ["postgres", ...spec.get("users").entries.map(({ key }) => key.replaceAll("_", "-"))];
-    const poolers = readZalandoPooler(object);
+    const antiAffinity = isTrue(getParameter("kubernetes", "enable_pod_antiaffinity")) && {
+      topologyKey: getParameter("kubernetes", "pod_antiaffinity_topology_key").text,
+      isRequired: !isTrue(getParameter("kubernetes", "pod_antiaffinity_preferred_during_scheduling")),
+    };
+    const poolers = readZalandoPooler(object, antiAffinity);
     return [
       {
         product: "postgres",
@@ -116,10 +122,7 @@ const zalando: Operator = {
           {
             count: spec.get("numberOfInstances"),
             scheduling: [pickAffinity(spec), spec],
-            antiAffinity: isTrue(getParameter("kubernetes", "enable_pod_antiaffinity")) && {
-              topologyKey: getParameter("kubernetes", "pod_antiaffinity_topology_key").text,
-              isRequired: !isTrue(getParameter("kubernetes", "pod_antiaffinity_preferred_during_scheduling")),
-            },
+            antiAffinity,
             resources: spec.get("resources"),
             storageClass: spec.get("volume", "storageClass"),
             config: readNestedSettings(spec.get("patroni")),
@@ -129,15 +132,21 @@ const zalando: Operator = {
         secretNames: users.map((user) => `${user}.${name}.credentials.postgresql.acid.zalan.do`),
         // The operator's own configuration may archive every cluster, and is often kept elsewhere.
         findings: [!hasBackups && { ...noBackups, severity: "note" }],
-        fixes: { "not-spread": "Set `enable_pod_antiaffinity: true` in the operator's configuration." },
+        fixes: ZALANDO_FIXES,
       },
       ...poolers,
     ];
   },
 };
 
-/** Reads the pooler in front of the primary, which its own section turns on unless `enableConnectionPooler` is false. */
-function readZalandoPooler(object: KubernetesManifest): OperatedStore[] {
+/**
+ * Reads the pooler in front of the primary. A `connectionPooler` section turns it on unless `enableConnectionPooler` is
+ * false. Source: pkg/cluster/connection_pooler.go of zalando/postgres-operator.
+ */
+function readZalandoPooler(
+  object: KubernetesManifest,
+  antiAffinity: NonNullable<OperatedPods["antiAffinity"]>,
+): OperatedStore[] {
   const [enabled, pooler] = [object.spec.get("enableConnectionPooler"), object.spec.get("connectionPooler")];
   if (!(enabled.exists ? isTrue(enabled) : pooler.exists)) return [];
   const count = pooler.get("numberOfInstances").withKey("connectionPooler.numberOfInstances");
@@ -145,10 +154,18 @@ function readZalandoPooler(object: KubernetesManifest): OperatedStore[] {
     {
       suffix: "-pooler",
       title: "PgBouncer",
-      pods: [readPods(pooler, "numberOfInstances", { count, defaultCount: 2 })],
+      pods: [
+        {
+          count,
+          defaultCount: 2,
+          scheduling: [pickAffinity(object.spec), object.spec],
+          antiAffinity,
+          resources: pooler.get("resources"),
+        },
+      ],
       serviceNames: [`${object.name}-pooler`],
       needs: { object, by: firstExistingConfigNode(enabled, pooler) },
-      fixes: { "not-spread": "Set `enable_pod_antiaffinity: true` in the operator's configuration." },
+      fixes: ZALANDO_FIXES,
     },
   ];
 }
