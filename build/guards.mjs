@@ -1,10 +1,10 @@
 // Checks that fail the build when a name or a pattern in the build scripts no longer fits the code it was written for.
 
-/** Records which text patches and plugin filters matched, because a stale one would otherwise do nothing silently. */
+/** Records which text patches matched, because a stale one would otherwise do nothing silently. */
 export class PatchTracker {
   #unmatched;
 
-  /** @param names the patches and filters that must each match at least once. */
+  /** @param names the patches that must each match at least once. */
   constructor(names) {
     this.#unmatched = new Set(names);
   }

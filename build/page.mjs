@@ -1,30 +1,38 @@
 // Builds the web page as one self-contained HTML file.
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
 import { inspect } from "node:util";
-import { dropUnusedDeclarations } from "./dropUnusedDeclarations.mjs";
 import { writeAtomically } from "./files.mjs";
-import { PatchTracker } from "./guards.mjs";
-import { createPagePlugins, END_OF_CORE, PAGE_PATCH_NAMES } from "./pagePatches.mjs";
 
 const PACKAGE_FOLDER = /^[^?]*node_modules\/(?:@[^/]+\/)?[^/]+/;
 
-/** Bundles a classic browser script with the presets inlined. Adds the folders of the bundled packages to `packages`. */
-async function bundleScript(input, define, packages, patches) {
+/** Replaces the two modules that a browser cannot run. */
+const browserModules = {
+  name: "browser modules",
+  load: {
+    filter: { id: /dist.(api.presetCatalog|solvers.simulation.engine.compiled)\.js$/ },
+    handler(id) {
+      // The page's Content Security Policy forbids compiling WebAssembly.
+      if (id.endsWith("compiled.js")) return 'export const ENGINE_WASM_BASE64 = "";';
+      return `const presets = JSON.parse(${JSON.stringify(readFileSync("dist/presets.json", "utf8"))});
+        const catalog = { presets: new Map(presets.map((preset) => [preset.id, preset])) };
+        export const loadPresetCatalog = () => catalog;`;
+    },
+  },
+};
+
+/** Bundles a classic browser script. Adds the folders of the bundled packages to `packages`. */
+async function bundleScript(input, define, packages) {
   const { rolldown } = await import("rolldown");
-  const plugins = createPagePlugins(patches);
-  // The index of seedrandom adds six generators that hasim does not use.
-  const resolve = { alias: { seedrandom: createRequire(import.meta.url).resolve("seedrandom/seedrandom.js") } };
-  const options = { platform: "browser", resolve, plugins, transform: { define }, checks: { pluginTimings: false } };
-  const bundle = await rolldown({ input, ...options });
-  const [{ code, moduleIds }] = (await bundle.generate({ format: "iife", minify: false, comments: false })).output;
+  const options = { platform: "browser", plugins: [browserModules], checks: { pluginTimings: false } };
+  const bundle = await rolldown({ input, transform: { define }, ...options });
+  const [{ code, moduleIds }] = (await bundle.generate({ format: "iife", strict: true, minify: true, comments: false }))
+    .output;
   await bundle.close();
   for (const folder of moduleIds.flatMap((id) => PACKAGE_FOLDER.exec(id.replaceAll("\\", "/")) ?? []))
     packages.add(folder);
-  const { minifySync } = await import("rolldown/utils");
-  return minifySync("script.js", await dropUnusedDeclarations(code)).code;
+  return code;
 }
 
 /** Writes plain data as JavaScript. JSON would lose infinite numbers. */
@@ -49,40 +57,30 @@ function readLicense(folder) {
 
 /** Writes the page without a scenario, by filling the placeholders of `src/web/hasim.html`. */
 export async function buildPage() {
-  const patches = new PatchTracker(PAGE_PATCH_NAMES);
   const packages = new Set();
-  // These import modules of `dist/`, which the build has only just written.
-  const { packScripts } = await import("./pack.mjs");
+  // This imports a module of `dist/`, which the build has only just written.
   const { computeFirstScreen } = await import("../dist/web/engine/firstScreen.js");
   const define = { FIRST_SCREEN: toLiteral(computeFirstScreen()) };
-  const [loader, ...scripts] = await Promise.all(
-    ["packing/loader", "main", "engine/fullWorker"].map((name) =>
-      bundleScript(`dist/web/${name}.js`, define, packages, patches),
-    ),
+  const [view, engine] = await Promise.all(
+    ["main", "engine/worker"].map((name) => bundleScript(`dist/web/${name}.js`, define, packages)),
   );
-  patches.assertAllMatched("build/pagePatches.mjs");
-  const { view, core, extension } = packScripts(scripts, END_OF_CORE);
   const style = bundleStyles();
   const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
   const licences = [...packages]
     .sort()
     .map((folder) => `${folder.split("node_modules/").at(-1)}\n${readLicense(folder)}`);
   const values = {
-    loader,
-    loaderHash: hash(loader),
+    view,
     viewHash: hash(view),
     style,
     styleHash: hash(style),
-    core,
-    extension,
+    // Either of these sequences would change where the HTML parser ends the element.
+    engine: JSON.stringify(engine).replace(/<(?=!--|\/script)/gi, "\\u003c"),
     licences: [`hasim\n${readLicense(".")}`, ...licences].join("\n"),
   };
-  const placeholders = new PatchTracker(Object.keys(values));
   const html = readFileSync("src/web/hasim.html", "utf8").replace(/\{\{(\w+)\}\}/g, (placeholder, name) => {
     if (!(name in values)) throw new Error(`build/page.mjs has no value for the placeholder ${placeholder}`);
-    placeholders.markMatched(name);
     return values[name];
   });
-  placeholders.assertAllMatched("build/page.mjs");
   writeAtomically("dist/page/hasim.html", html);
 }

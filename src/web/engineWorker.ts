@@ -1,11 +1,17 @@
-import type { FullEngineWorkerApi } from "./engine/fullWorker.js";
-import type { EngineWorkerApi } from "./engine/worker.js";
-import type { WorkerCalls } from "./engine/workerCalls.js";
-import type { EngineEdition } from "./packing/loader.js";
+import type { EngineWorkerApi as Api } from "./engine/worker.js";
+
+let engineUrl: string | undefined;
+
+/** Returns the URL of the workers' script, which the page holds as a JSON string. */
+function getEngineUrl(): string {
+  engineUrl ??= URL.createObjectURL(
+    new Blob([JSON.parse(document.getElementById("engine")!.textContent)], { type: "text/javascript;charset=utf-8" }),
+  );
+  return engineUrl;
+}
 
 /** Runs the engine in a Web Worker, which responds to calls in order. */
-export class EngineWorker<Api extends WorkerCalls = EngineWorkerApi> {
-  protected readonly edition: EngineEdition = "core";
+export class EngineWorker {
   private worker: Worker | undefined;
   private pending: { resolve(value: never): void; reject(error: Error): void }[] = [];
 
@@ -27,7 +33,7 @@ export class EngineWorker<Api extends WorkerCalls = EngineWorkerApi> {
 
   private start(): Worker {
     // Use a classic worker: in a page opened from disk, a module worker hangs without an error.
-    const worker = new Worker(getEngineUrl(this.edition));
+    const worker = new Worker(getEngineUrl());
     worker.onmessage = ({ data }) => {
       if (worker !== this.worker) return;
       const { resolve, reject } = this.pending.shift()!;
@@ -40,9 +46,4 @@ export class EngineWorker<Api extends WorkerCalls = EngineWorkerApi> {
     };
     return worker;
   }
-}
-
-/** A worker that also has the planner and the importers. Its first call unpacks them. */
-export class FullEngineWorker extends EngineWorker<EngineWorkerApi & FullEngineWorkerApi> {
-  protected override readonly edition = "full";
 }

@@ -10,9 +10,7 @@ const readExample = (name: string) => readFileSync(join(FOLDER, name), "utf8");
 const open = (name: string, text = readExample(name)) => ({ name, bytes: new TextEncoder().encode(text) });
 
 describe("the page's import of config files", () => {
-  const names = readdirSync(FOLDER).filter(
-    (name) => !["outages.csv", "sloth.yml", "cloudformation.yml"].includes(name),
-  );
+  const names = readdirSync(FOLDER).filter((name) => !["outages.csv", "sloth.yml"].includes(name));
 
   it.each(names)("derives a scenario without secrets from the text of %s", (name) => {
     const { problems, scenario } = importConfigFiles([open("pasted-1", readExample(name))]);
@@ -20,13 +18,6 @@ describe("the page's import of config files", () => {
     expect(scenario).not.toContain("hunter2");
     expect(parseScenarioOrThrow(scenario).scenario.title).toBeTruthy();
     expect(findConfigText([readExample(name)])).toBeDefined();
-  });
-
-  it("refers a CloudFormation template to the command line", () => {
-    expect(importConfigFiles([open("cloudformation.yml")]).problems).toEqual([
-      expect.stringMatching(/^cloudformation\.yml: is a CloudFormation template.*`hasim explore DIR`/),
-    ]);
-    expect(findConfigText([readExample("cloudformation.yml")])).toBeDefined();
   });
 
   it("says why each bad file is left out, without quoting it, and reads the others", () => {

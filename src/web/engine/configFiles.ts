@@ -1,6 +1,5 @@
 import { unwrapOrThrowInputError } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
-import { isCloudFormationTemplate } from "../../importers/cloudformation/template.js";
 import { detectImporter, type ImportedSystem, importSystemFromFiles } from "../../importers/importSystem.js";
 import { recognizeUnsupportedFile } from "../../importers/recognized/unsupportedFiles.js";
 import type { FindingBeforeAfterSpec, ImportedService } from "../../importers/shared/importedService.js";
@@ -45,10 +44,6 @@ const isTerraformSource = ({ file, text }: ImportedTextFile): boolean =>
   /\.(tf|tofu|tfvars)(\.json)?$|^terragrunt\.hcl$/.test(file) ||
   /^(resource "[\w-]+"|module|provider|variable) "[\w-]+" *\{/m.test(text);
 
-/** Names the format of a file whose evaluator is too large for the page. */
-const nameCommandLineFormat = (source: ImportedTextFile): string | false =>
-  isTerraformSource(source) ? "Terraform source" : isCloudFormationTemplate(source.text) && "a CloudFormation template";
-
 const isScenario = (source: ImportedTextFile): boolean =>
   textHasScenarioMarkerKey(source.text) ||
   (/^\w+:/m.test(source.text) &&
@@ -60,14 +55,13 @@ export const findConfigText = (texts: readonly string[]): string | undefined =>
   texts.find((text) => {
     const source = createImportedTextFile("", text);
     if (!/^[ \t]*[^\s#]/m.test(text) || isScenario(source)) return false;
-    return nameCommandLineFormat(source) || detectImporter(source) || recognizeUnsupportedFile(source);
+    return isTerraformSource(source) || detectImporter(source) || recognizeUnsupportedFile(source);
   });
 
 /** Reports a file that the command line reads, but the page does not read as a config file. */
 function rejectFile(source: ImportedTextFile): Problem[] {
-  const format = nameCommandLineFormat(source);
-  const message = format
-    ? `is ${format}, which the page does not read; run \`hasim explore DIR\` on its folder instead`
+  const message = isTerraformSource(source)
+    ? "is Terraform source, which the page does not read; run `hasim explore DIR` on its folder instead"
     : isScenario(source) && "is a scenario, not a config file; open it by itself";
   return message ? [{ file: source.file, path: "", message }] : [];
 }
@@ -75,7 +69,7 @@ function rejectFile(source: ImportedTextFile): Problem[] {
 /** Imports files as one system, leaving out those that have problems. */
 export function importConfigFiles(files: readonly OpenedFile[]): ConfigFilesImport {
   let sources = files.map(toSource);
-  if (sources.length === 1 && !nameCommandLineFormat(sources[0]!) && isScenario(sources[0]!))
+  if (sources.length === 1 && !isTerraformSource(sources[0]!) && isScenario(sources[0]!))
     return { read: [], problems: [], scenario: decodeLeniently(files[0]!.bytes), isScenarioFile: true };
   const problems = sources.flatMap(rejectFile);
   const isWithoutProblems = ({ file }: ImportedTextFile) => problems.every((problem) => problem.file !== file);

@@ -3,15 +3,11 @@ import { EXAMPLES } from "../examples.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
 
-/**
- * Computes the playback and the first estimate of the example that the page starts with. To save space, the playback
- * lacks what only its JSON download needs.
- */
+/** Computes the playback and the first estimate of the example that the page starts with. */
 export function computeFirstScreen() {
   const { setting } = EXAMPLES[0];
-  const play = simulateExperimentPlayback(setting)!;
   return {
-    play: { ...play, json: "", result: { ...play.result, assumptions: [], notes: [] } },
+    play: simulateExperimentPlayback(setting)!,
     metrics: computeDisplayedMetrics(setting.scenario, QUICK_ESTIMATE_RUN_OPTIONS),
   };
 }

@@ -1,10 +1,14 @@
 import "../../input/disableZodJit.js";
+import { InputError } from "../../api/inputError.js";
+import { formatInputError } from "../../input/diagnostics/inputProblem.js";
 import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
+import { buildFixedScenario, findConfigText, importConfigFiles } from "./configFiles.js";
+import { reviewConfigFiles } from "./configFindings.js";
 import { applyDesignControlToScenario } from "./designControls.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
 import { buildPlannerQuestionnaire } from "./plannerForm.js";
-import { registerCalls } from "./workerCalls.js";
+import { computePlannerRecommendation } from "./plannerRecommendation.js";
 
 function timeLimit(milliseconds: number): WallClockLimit {
   const end = performance.now() + milliseconds;
@@ -25,7 +29,21 @@ const CALLS = {
   computeRefinedMetrics,
   computeWebAvailabilityMetrics: computeDisplayedMetrics,
   buildPlannerQuestionnaire,
+  computePlannerRecommendation,
+  buildFixedScenario,
+  importConfigFiles,
+  findConfigText,
+  reviewConfigFiles,
 };
 export type EngineWorkerApi = typeof CALLS;
 
-registerCalls(CALLS);
+self.onmessage = ({ data: [name, args] }: MessageEvent<[keyof EngineWorkerApi, never[]]>) => {
+  try {
+    const call: (...args: never[]) => unknown = CALLS[name];
+    postMessage({ value: call(...args) });
+  } catch (error) {
+    const problem =
+      error instanceof InputError ? error.problems.map(formatInputError).join("\n") : (error as Error).message;
+    postMessage({ problem });
+  }
+};

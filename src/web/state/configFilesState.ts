@@ -1,7 +1,7 @@
 import { batch, signal } from "@preact/signals";
 import type { ConfigFilesImport, FixedScenarios, OpenedFile, ScenarioFix } from "../engine/configFiles.js";
 import type { DisplayedReview } from "../engine/configFindings.js";
-import { FullEngineWorker } from "../engineWorker.js";
+import { EngineWorker } from "../engineWorker.js";
 import { currentPlayback } from "./playbackState.js";
 import {
   applyScenarioText,
@@ -29,8 +29,8 @@ const FILE_HEADER = /^==> (.+) <==\r?\n/m;
 /** Fewer new lines in the scenario editor are an edit, even if their keys are those of a config file. */
 const MIN_INSERTED_LINES = 5;
 
-const thread = new FullEngineWorker();
-const editorThread = new FullEngineWorker();
+const thread = new EngineWorker();
+const editorThread = new EngineWorker();
 /** Counts the checks, so that one that was overtaken stops. */
 let latestCheck = 0;
 

@@ -1,12 +1,12 @@
 import { signal } from "@preact/signals";
 import type { PlannerRecommendation } from "../engine/plannerRecommendation.js";
-import { FullEngineWorker } from "../engineWorker.js";
+import { EngineWorker } from "../engineWorker.js";
 
 export const plannerFormAnswers = signal<Readonly<Record<string, string>>>({});
 /** The planner's recommendation, or a message that says why there is none yet. */
 export const plannerRecommendation = signal<PlannerRecommendation | string>("");
 
-const thread = new FullEngineWorker();
+const thread = new EngineWorker();
 
 export function clearPlannerRecommendation(): void {
   thread.cancel();

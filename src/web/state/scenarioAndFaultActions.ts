@@ -82,12 +82,8 @@ export function showFirstScreen({ play, metrics }: FirstScreen): void {
   storeScenarioMetrics(play.setting.scenario, metrics);
   currentPlayback.value = play;
   startPlaybackAt(0);
-  // Changes wait for this, but the page is not busy with it.
-  queue = new Promise((resume) => setTimeout(resume))
-    .then(async () => {
-      currentPlayback.value = (await quickCallEngineWorker.call("simulateExperimentPlayback", play.setting))!;
-    })
-    .catch(showError);
+  // Start the worker once the page is drawn, so that it is ready for the first change.
+  setTimeout(() => quickCallEngineWorker.call("ping").catch(showError));
 }
 
 /** Handles a scenario that has needs but no design, by playing the recommended design once the planner has found it. */
