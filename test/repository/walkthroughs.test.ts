@@ -58,10 +58,15 @@ async function followPage(page: string, folder: string, scenario = "orders.yaml"
   return codes;
 }
 
-it("the README shows what its commands print", { tags: "deep" }, async () => {
+it.each([
+  ["README.md", [0, 0, 0, 0, 1]],
+  ["docs/guides/compare.md", [0, 0, 0]],
+  ["docs/guides/capacity.md", [0, 0, 0]],
+  ["docs/guides/pull-requests.md", [0]],
+])("%s shows what its commands print", { tags: "deep" }, async (page, codes) => {
   const clone = createTempFolder();
   cpSync(join(root, "scenarios"), join(clone, "scenarios"), { recursive: true });
-  expect(await followPage("README.md", commitAll(clone))).toEqual([1, 0, 1, 0, 0, 0]);
+  expect(await followPage(page, commitAll(clone))).toEqual(codes);
 });
 
 it("the guide to whole applications shows what its commands print", { tags: "deep" }, async () => {

@@ -119,7 +119,7 @@ export const COMMAND_HELP: Readonly<Record<CommandName, CommandHelp>> = {
     commonFlags: "arch nodes platform cause outage run seed format",
   },
   explore: {
-    summary: "Write an interactive web page that animates a failover",
+    summary: "Write a web page to fail, compare and plan designs",
     examples: [
       ["Start with a pair of servers", "hasim explore"],
       ["Start with a 3-node etcd cluster", "hasim explore --arch quorum --platform etcd"],
