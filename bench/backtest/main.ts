@@ -12,7 +12,7 @@ import {
 
 /*
  * Scores hasim's forecasts against the outage records of real services: `npm run bench:backtest -- FOLDER [HELD_OUT_FOLDER]`.
- * docs/background/validation.md describes the tables, the method and the results.
+ * README.md describes the tables, and docs/background/validation.md the method and the results.
  */
 const hasim = (await import(
   resolve(import.meta.dirname, "../../../../dist/index.js")
@@ -20,7 +20,7 @@ const hasim = (await import(
 
 const USAGE = `usage: npm run bench:backtest -- FOLDER [HELD_OUT_FOLDER]
 Name the folder with the outage records, or set HASIM_FIELD_DATA to it.
-The records are not part of this repository; docs/background/validation.md lists them.`;
+The records are not part of this repository; bench/backtest/README.md lists them.`;
 
 const HOUR = 3600;
 const DAYS_PER_YEAR = 365.25;
@@ -167,7 +167,7 @@ function runBacktest(folder: string, heldOutFolder: string | undefined): void {
   console.log(`Error: median factor between forecast and record. Score: mean interval score on
 the log scale; lower is better. Naive and refitted forecasts never see the
 service they predict. hasim's presets and the drift of fit --forecast were set
-on the records that docs/background/validation.md lists, which flatters its score on them.`);
+on the records that bench/backtest/README.md lists, which flatters its score on them.`);
 }
 
 // npm runs scripts in the package's root; a relative path is meant from where it was called.

@@ -69,7 +69,7 @@ function readTable(
   const file = join(folder, name);
   if (!existsSync(file)) {
     if (isOptional) return [];
-    throw new DataError(`${file} does not exist; docs/background/validation.md lists the tables`);
+    throw new DataError(`${file} does not exist; bench/backtest/README.md lists the tables`);
   }
   let rows: Row[];
   try {
