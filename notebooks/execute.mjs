@@ -21,6 +21,17 @@ const read = (file) => JSON.parse(readFileSync(file, "utf8"));
 /** Serializes a notebook as Jupyter does, so that saving it in Jupyter changes nothing. */
 const serialize = (notebook) => `${JSON.stringify(notebook, null, 1)}\n`;
 
+/**
+ * Deno's kernel reports that it is idle without waiting until a cell's result has been sent, and nbconvert drops a result
+ * that arrives later. This code runs before the first cell, and gives each result a head start.
+ */
+const WAIT_AFTER_RESULTS = `{
+  const { jupyter } = Deno[Deno.internal];
+  const { broadcastResult } = jupyter;
+  jupyter.broadcastResult = (...args) => broadcastResult(...args).then(() => new Promise((done) => setTimeout(done, 250)));
+}
+`;
+
 const tempFolder = mkdtempSync(join(tmpdir(), "hasim-notebooks-"));
 try {
   process.exitCode = await run();
@@ -34,7 +45,7 @@ try {
 /** Runs the selected notebooks and returns the exit code. */
 async function run() {
   let failed = await execute(names);
-  // Under load the kernel sometimes crashes or drops a cell's output (every cell has some), so retry those notebooks.
+  // Under extreme load the kernel can still crash or lose a cell's output (every cell has some), so retry those notebooks.
   const needsRetry = (name) => failed.has(name) || hasMissingOutput(name);
   for (let attempt = 0; attempt < 3 && names.some(needsRetry); attempt++)
     failed = await execute(names.filter(needsRetry), 1);
@@ -70,11 +81,17 @@ async function execute(names, concurrency = availableParallelism()) {
 
 /** Executes one notebook; resolves to whether that worked. */
 function executeNotebook(name) {
-  const flags = ["--log-level=WARN", "--to=notebook", "--execute", `--output-dir=${tempFolder}`];
-  const child = spawn("jupyter-nbconvert", [...flags, join(folder, name)], {
+  const notebook = read(join(folder, name));
+  const first = notebook.cells.find(({ cell_type }) => cell_type === "code");
+  first.source = [WAIT_AFTER_RESULTS, first.source].flat();
+  const flags = ["--log-level=WARN", "--to=notebook", "--execute", "--stdin", `--output-dir=${tempFolder}`];
+  const child = spawn("jupyter-nbconvert", [...flags, `--output=${name}`], {
+    cwd: folder,
     env: { ...process.env, JUPYTER_PATH: tempFolder, NO_COLOR: "1" },
-    stdio: "inherit",
+    stdio: ["pipe", "inherit", "inherit"],
   });
+  // If nbconvert ends before it has read the notebook, its exit code says so.
+  child.stdin.on("error", () => {}).end(JSON.stringify(notebook));
   return new Promise((resolve, reject) => {
     child.on("error", ({ message }) =>
       reject(new Error(`${message}: apt install jupyter-nbconvert, or pip install nbconvert`)),
