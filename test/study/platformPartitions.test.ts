@@ -177,11 +177,13 @@ describe("network faults on a platform in the long run", () => {
   it("do not affect a primary that loses only the link to its standby's room", () => {
     const racks = ["a", "b"].map((name) => ({ name, nodes: 1 }));
     const document = { nodes: 2, network: { racks, link: { life: "1y", repair: "1h" } } };
-    const [patroni, keepalived] = ["patroni", "keepalived"].map((platform) => run({ ...document, platform }));
-    // The link fails once a year.
+    // The link fails once a year, and the primary's hardware once in 10,000. An interval from so few outages needs a long run.
+    const patroni = run({ ...document, platform: "patroni" }, { replications: 2000 });
     expect(patroni.splitBrain.incidentsPerYear.low).toBe(0);
-    expect(patroni.splitBrain.incidentsPerYear.high).toBeLessThan(0.1);
-    expect(patroni.outagesPerYear.high).toBeLessThan(0.1);
+    expect(patroni.splitBrain.incidentsPerYear.high).toBeLessThan(0.01);
+    expect(patroni.outagesPerYear.high).toBeLessThan(0.01);
+    expect(run({ ...document, platform: "patroni" }, { method: "exact" }).outagesPerYear.mean).toBeCloseTo(1e-4, 8);
+    const keepalived = run({ ...document, platform: "keepalived" });
     expect(keepalived.splitBrain.secondsPerYear.low).toBeLessThan(3600);
     expect(keepalived.splitBrain.secondsPerYear.high).toBeGreaterThan(3590);
   });
