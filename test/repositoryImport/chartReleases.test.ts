@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createHelmFormat } from "../../src/importers/helm/format.js";
 import { writeApp, writeEnv, writeIngress } from "../importers/graphHelpers.js";
 import { createRepositoryFiles, isInstalled } from "../importers/kustomizeHelpers.js";
-import { checkAsJson, writeRepository } from "./repositoryHelpers.js";
+import { reviewWithoutFigures, writeRepository } from "./repositoryHelpers.js";
 import { importTexts } from "./systemHelpers.js";
 
 const writeChart = (name: string, more = "") => `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n${more}`;
@@ -19,8 +19,8 @@ const BLOG = Object.fromEntries(
   Object.entries(SHOP).map((file) => file.map((text) => text.replace(/shop|web/g, "blog"))),
 );
 
-const review = async (files: Record<string, string>, flags = "") =>
-  (await checkAsJson(writeRepository(files), `--render ${flags}`)).review;
+const review = (files: Record<string, string>, env?: string) =>
+  reviewWithoutFigures(writeRepository(files), { render: true, env });
 
 const listEdges = ({ endToEnd }) => endToEnd.dependencies.map(({ from, to }) => `${from} -> ${to}`);
 
@@ -51,7 +51,7 @@ spec:
   });
 
   it("keeps the environments of an app of apps apart", async () => {
-    const result = await review(appOfApps, "--env staging");
+    const result = await review(appOfApps, "staging");
     expect(listEdges(result)).toEqual(["store -> staging-db"]);
     expect(result.services).toMatchObject([{ understood: "Kubernetes Deployment with 4 pods" }]);
   });

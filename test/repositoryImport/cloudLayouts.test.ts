@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { checkAsJson, writeRepository } from "./repositoryHelpers.js";
+import { reviewWithoutFigures, writeRepository } from "./repositoryHelpers.js";
 import { importTexts, writeEcsService, writeEcsTask } from "./systemHelpers.js";
 
 describe("an address that the files do not hold", () => {
@@ -81,7 +81,7 @@ it("reads the quoted names of Terraform 0.11", async () => {
     create = "1h"
   }
 }`;
-  const { services, findings } = (await checkAsJson(writeRepository({ "main.tf": text }))).review;
+  const { services, findings } = await reviewWithoutFigures(writeRepository({ "main.tf": text }));
   expect(services[0].understood).toContain("Multi-AZ");
   expect(findings.map(({ code }) => code)).not.toContain("cannot-be-read");
 });
@@ -367,7 +367,7 @@ aws_lambda_permission.logs { function_name = aws_lambda_function.forwarder.arn; 
 
 it("skips Terraform files that git-crypt has locked", async () => {
   const folder = writeRepository({ "main.tf": 'resource "aws_instance" "web" {}', "secrets.tf": "\0GITCRYPT\0{{" });
-  const { unreadable, skipped } = (await checkAsJson(folder)).review.repository;
+  const { unreadable, skipped } = (await reviewWithoutFigures(folder)).repository;
   expect({ unreadable, skipped }).toEqual({
     unreadable: [],
     skipped: [{ file: "secrets.tf", reason: "encrypted with git-crypt" }],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { MINUTE } from "../../src/input/units/timeConstants.js";
-import { checkAsJson, writeRepository } from "./repositoryHelpers.js";
+import { checkAsJson, reviewWithoutFigures, writeRepository } from "./repositoryHelpers.js";
 import { importTexts, writeEcsService, writeEcsTask } from "./systemHelpers.js";
 
 const DATABASE = 'aws_db_instance.orders { engine = "postgres"; instance_class = "db.t3.small" }\n';
@@ -323,7 +323,7 @@ it("does not mix production with a folder that names two stages", () => {
 
 it("says that it found no database for a function", async () => {
   const folder = writeRepository({ "main.tf": 'resource "aws_lambda_function" "api" {}' });
-  expect((await checkAsJson(folder)).review.endToEnd.lacksDatabase).toBe(true);
+  expect((await reviewWithoutFigures(folder)).endToEnd.lacksDatabase).toBe(true);
 });
 
 it("does not take the database of an analytics product for optional", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { writeApp, writeEnv, writeIngress, writeObject } from "../importers/graphHelpers.js";
-import { checkAsJson, runIn, writeRepository } from "./repositoryHelpers.js";
+import { reviewWithoutFigures, runIn, writeRepository } from "./repositoryHelpers.js";
 import { importTexts } from "./systemHelpers.js";
 
 const importManifests = (...texts: string[]) => importTexts({ "app.yaml": texts.join("") });
@@ -186,7 +186,7 @@ it("names a database of an unknown operator that nothing is seen to use", async 
   const store = writeObject("MongoDB", "mongo", "spec: {members: 3}").replace("v1", "mongodb.com/v1");
   const review = async (names: string[]) => {
     const text = store + names.map((name) => writeApp(name) + writeIngress(name)).join("");
-    return (await checkAsJson(writeRepository({ "app.yaml": text }))).review.endToEnd;
+    return (await reviewWithoutFigures(writeRepository({ "app.yaml": text }))).endToEnd;
   };
   expect((await review(["web"])).unmodeled).toMatchObject([{ name: "mongo" }]);
   expect((await review(["a", "b", "c", "d"])).gaps).toMatchObject([{ names: ["mongo"] }]);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { abridgeNameLists } from "../../src/report/configReview/nameLists.js";
-import { checkAsJson, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { checkAsJson, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const CALLERS = ["cart", "orders", "prices", "search"];
 
@@ -41,7 +41,7 @@ describe("the dependency tree", () => {
         web: {image: shop/web, labels: [traefik.enable=true], depends_on: [db]}
         db: {image: postgres}`,
     });
-    const { dependencies } = (await checkAsJson(folder)).review.endToEnd;
+    const { dependencies } = (await reviewWithoutFigures(folder)).endToEnd;
     expect(dependencies.filter(({ from }: { from: string }) => from === "web")).toMatchObject([
       { to: "db", kind: "call" },
       { to: "proxy", kind: "proxy" },

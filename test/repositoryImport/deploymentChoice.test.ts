@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { checkAsJson, commitAll, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { checkAsJson, commitAll, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 type Files = Record<string, string>;
 
-const review = async (files: Files, flags = "") => (await checkAsJson(writeRepository(files), flags)).review;
+const review = (files: Files, env?: string) => reviewWithoutFigures(writeRepository(files), { env });
 
-const listNames = async (files: Files, flags = ""): Promise<string[]> =>
-  (await review(files, flags)).services.map(({ name }: { name: string }) => name).sort();
+const listNames = async (files: Files, env?: string): Promise<string[]> =>
+  (await review(files, env)).services.map(({ name }: { name: string }) => name).sort();
 
 const kustomization = (folder: string, namespace: string, manifests: string): Files => ({
   [`${folder}/kustomization.yaml`]: `namespace: ${namespace}\nresources: [all.yaml]\n`,
@@ -23,7 +23,7 @@ describe("a kustomization without an environment beside the production overlay",
     const files = beside(workload("web", 2), `${workload("site", 2, {}, "shop/web:2")}---\n${workload("api", 2)}`);
     expect(await listNames(files)).toEqual(["web"]);
     expect((await review(files)).repository.environment).toMatchObject({ name: "prod", others: ["tuned"] });
-    expect(await listNames(files, "--env tuned")).toEqual(["api", "site"]);
+    expect(await listNames(files, "tuned")).toEqual(["api", "site"]);
   });
 
   it.each([
@@ -169,7 +169,7 @@ module "web" {
     ["behind Front Door", frontDoor, "data.azurerm_cdn_frontdoor_profile.shared", "compose.yaml"],
     ["in a remote module", remoteModule, "web", "compose.prod.yaml"],
   ])("%s is not replaced by a Compose file for development", async (_, files, name, file) => {
-    const { endToEnd, repository } = await review(files);
+    const { endToEnd, repository } = (await checkAsJson(writeRepository(files))).review;
     expect(endToEnd.entryPoints).toMatchObject([{ name, file: "infra/main.tf" }]);
     expect(endToEnd.downtimePerYear).toBeNull();
     expect(repository.environment.name).toBe("prod");

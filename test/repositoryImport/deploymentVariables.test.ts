@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { isInstalled } from "../importers/kustomizeHelpers.js";
-import { checkAsJson, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
-async function describeServices(files: Record<string, string>, variables?: string, flags = ""): Promise<string> {
+async function describeServices(files: Record<string, string>, variables?: string, flags = {}): Promise<string> {
   const folder = writeRepository({ ...files, "hasim.yaml": variables ? `variables: {${variables}}` : "" });
-  const { services } = (await checkAsJson(folder, flags)).review;
+  const { services } = await reviewWithoutFigures(folder, flags);
   return services.map(({ name, understood }) => `${name}: ${understood}`).join("\n");
 }
 
@@ -60,7 +60,7 @@ Resources:
       ".env": "DB=old",
       "hasim.yaml": "variables: {DB: new}",
     };
-    const { dependencies } = (await checkAsJson(writeRepository(files))).review.endToEnd;
+    const { dependencies } = (await reviewWithoutFigures(writeRepository(files))).endToEnd;
     expect(
       dependencies.filter(({ to, kind, isAssumed }) => /old|new/.test(to) && kind === "call" && !isAssumed),
     ).toMatchObject([{ from: "web", to: "new", evidence: "DB_HOST" }]);
@@ -72,7 +72,7 @@ Resources:
       "values.yaml": "web: {replicas: 1}",
       "templates/web.yaml": withReplicas("{{ .Values.web.replicas }}"),
     };
-    expect(await describeServices(files, "web.replicas: 4", "--render")).toContain("4 pods");
+    expect(await describeServices(files, "web.replicas: 4", { render: true })).toContain("4 pods");
   });
 
   it("leave the arguments of a Terraform template alone", async () => {
@@ -127,7 +127,7 @@ it("reports a file that variables would inflate, and reads the rest", async () =
     "big.yaml": `${workload("api", 2)}# ${"$X ".repeat(200)}`,
     "hasim.yaml": `variables: {X: ${"x".repeat(1000)}}`,
   });
-  const { services, repository } = (await checkAsJson(folder)).review;
+  const { services, repository } = await reviewWithoutFigures(folder);
   expect(services.map(({ name }) => name)).toEqual(["web"]);
   expect(repository.unreadable).toMatchObject([{ file: "big.yaml" }]);
 });

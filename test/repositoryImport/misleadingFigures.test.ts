@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { MINUTE } from "../../src/input/units/timeConstants.js";
-import { checkAsJson, commitAll, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { checkAsJson, commitAll, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const writeNodes = (count: number): string =>
   JSON.stringify({
@@ -94,7 +94,9 @@ describe("an availability above six nines", () => {
 
 describe("a database that no application is seen to use", () => {
   const listEdges = async (files: Record<string, string>) =>
-    (await checkAsJson(writeRepository(files))).review.endToEnd.dependencies.map(({ from, to }) => `${from} -> ${to}`);
+    (await reviewWithoutFigures(writeRepository(files))).endToEnd.dependencies.map(
+      ({ from, to }) => `${from} -> ${to}`,
+    );
   const postgres = (name: string) => workload(name, 1, {}, "postgres:17");
 
   it.each([
@@ -126,7 +128,7 @@ it.each(["minio/minio", "rustfs/rustfs", "chrislusf/seaweedfs"])(
   web: {image: shop/web, ports: ["80:80"], environment: ["S3_HOST=\${S3_HOST}"]}
   files: {image: ${image}}
 `;
-    const { endToEnd } = (await checkAsJson(writeRepository({ "compose.yaml": compose }))).review;
+    const { endToEnd } = await reviewWithoutFigures(writeRepository({ "compose.yaml": compose }));
     expect(endToEnd.dependencies).toContainEqual(expect.objectContaining({ from: "web", to: "files" }));
     expect(endToEnd.unmodeled).toEqual([]);
   },

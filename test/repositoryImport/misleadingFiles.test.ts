@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { checkAsJson, commitAll, git, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { commitAll, git, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const listNames = async (files: Record<string, string>): Promise<string[]> =>
-  (await checkAsJson(writeRepository(files))).review.services.map(({ name }) => name).sort();
+  (await reviewWithoutFigures(writeRepository(files))).services.map(({ name }) => name).sort();
 
 describe("a Compose file that may be for development", () => {
   const compose = (line = "") => `services:\n  web:\n    image: shop/web\n    ports: ["80:80"]\n    ${line}\n`;
@@ -14,7 +14,7 @@ describe("a Compose file that may be for development", () => {
 
   it("may be named for production if cloud code deploys that too", async () => {
     const files = { ...cloud, "compose.prod.yaml": compose("volumes:\n      - .:/app") };
-    expect((await checkAsJson(writeRepository(files))).review.repository).toMatchObject({
+    expect((await reviewWithoutFigures(writeRepository(files))).repository).toMatchObject({
       developmentCompose: { file: "compose.prod.yaml", reason: "it mounts the source code" },
       environment: { name: "prod" },
     });
@@ -46,7 +46,7 @@ describe("a Compose file that may be for development", () => {
     ["compose.yaml", "volumes:\n      - ./data:/app/data", undefined],
     ["compose.prod.yaml", "command: npm run dev", undefined],
   ])("is judged in %s by %j", async (file, line, reason) => {
-    const { review } = await checkAsJson(writeRepository({ [file]: compose(line) }));
+    const review = await reviewWithoutFigures(writeRepository({ [file]: compose(line) }));
     expect(review.repository.developmentCompose).toEqual(reason && { file, reason });
   });
 });
@@ -97,7 +97,7 @@ describe("a ConfigMap that several services import", () => {
     ["backend", ["backend"]],
     ["worker", ["frontend", "worker"]],
   ])("beside a front end and a %s links the database to %j", async (other, callers) => {
-    const { review } = await checkAsJson(
+    const review = await reviewWithoutFigures(
       writeRepository({
         "config.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shared}\ndata: {DB_HOST: postgres}\n",
         "frontend.yaml": importing("frontend"),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { writeApp, writeEnv } from "../importers/graphHelpers.js";
 import { isInstalled } from "../importers/kustomizeHelpers.js";
-import { checkAsJson, workload, writeRepository } from "./repositoryHelpers.js";
+import { reviewWithoutFigures, workload, writeRepository } from "./repositoryHelpers.js";
 
 it.skipIf(!isInstalled("helm"))("renders a chart that takes a host name from a missing dependency", async () => {
   const folder = writeRepository({
@@ -12,7 +12,7 @@ it.skipIf(!isInstalled("helm"))("renders a chart that takes a host name from a m
       '{{ template "postgresql.v1.primary.fullname" .Subcharts.postgresql }}',
     ),
   });
-  const { dependencies } = (await checkAsJson(folder, "--render")).review.endToEnd;
+  const { dependencies } = (await reviewWithoutFigures(folder, { render: true })).endToEnd;
   expect(dependencies).toMatchObject([{ from: "web", to: "shop-postgresql" }]);
 });
 
@@ -25,7 +25,7 @@ describe.skipIf(!isInstalled("helm"))("a chart whose dependencies are not commit
       "values.yaml": values,
       "templates/web.yaml": template,
     });
-    return (await checkAsJson(folder, "--render")).review;
+    return await reviewWithoutFigures(folder, { render: true });
   };
   const writeDeployment = (
     host: string,
@@ -90,7 +90,7 @@ describe.skipIf(!isInstalled("helm"))("a chart", () => {
         .map((name) => writeWorkload(name, `{{ .Values.${name}.replicas }}`))
         .join("---\n"),
     });
-    const { findings } = (await checkAsJson(folder, "--render")).review;
+    const { findings } = await reviewWithoutFigures(folder, { render: true });
     const { line, change } = findings.find(({ service, code }) => service === "shop-api" && code === "single-replica");
     expect({ line, change }).toEqual({ line: 2, change: expect.stringContaining("api.replicas: 2") });
   });
@@ -102,7 +102,7 @@ describe.skipIf(!isInstalled("helm"))("a chart", () => {
       "prod-env.yaml": "web: {replicas: 4}\nnfs: {}",
       "templates/web.yaml": writeWorkload("web", "{{ .Values.web.replicas }}"),
     });
-    expect((await checkAsJson(folder, "--render")).review.services[0].understood).toContain("4 pods");
+    expect((await reviewWithoutFigures(folder, { render: true })).services[0].understood).toContain("4 pods");
   });
 
   it.each([
@@ -111,7 +111,7 @@ describe.skipIf(!isInstalled("helm"))("a chart", () => {
   ])("that reads a value without a default is rendered with the settings %j", async (settings, pods) => {
     const template = writeWorkload("web", '{{ if contains "prod" .Values.site.stage }}3{{ else }}1{{ end }}');
     const folder = writeRepository({ ...CHART, "templates/web.yaml": template, "hasim.yaml": settings });
-    expect((await checkAsJson(folder, "--render")).review.services[0].understood).toContain(pods);
+    expect((await reviewWithoutFigures(folder, { render: true })).services[0].understood).toContain(pods);
   });
 });
 
@@ -121,6 +121,6 @@ it.skipIf(!isInstalled("helm"))("names the key of a dependency in the fix for it
       "apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: rabbitmq, version: 1.0.0, repository: https://charts.bitnami.com/bitnami}]",
     "templates/web.yaml": workload("web", 2, { AMQP_URL: "amqp://shop-rabbitmq" }),
   });
-  const { findings } = (await checkAsJson(folder, "--render")).review;
+  const { findings } = await reviewWithoutFigures(folder, { render: true });
   expect(findings[0].change).toBe("Under `rabbitmq` in the chart's values, set `replicaCount: 3`.");
 });

@@ -1,6 +1,13 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { expect } from "vitest";
+import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
+import { openDiskTree } from "../../src/cli/repository/diskTree.js";
+import { readRepository } from "../../src/cli/repository/readRepository.js";
+import { restoreSecondaryServices } from "../../src/importers/secondaryServices.js";
+import { formatJson } from "../../src/results/json.js";
+import { createSystemReviewer } from "../../src/study/configReview/reviewSystem.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 
 /** Writes files into a folder, by default a new one. Null deletes a file. */
@@ -36,6 +43,32 @@ export const runIn = (folder: string, command: string) => runHasim(command.split
 
 export const checkAsJson = async (folder: string, flags = "") =>
   JSON.parse((await runIn(folder, `check . --json ${flags}`.trim())).stdout);
+
+/** The keys of a review whose values come from evaluating the system. */
+const EVALUATED_KEYS = new Set([
+  ...["downtimePerYear", "failover", "effect", "whyNotEstimated", "targets", "sharedCauses"],
+  ...["costPerYear", "staffCostPerYear", "downtimeCostPerYear", "currency"],
+]);
+
+/**
+ * Returns the `review` of `check . --json`, without the evaluation that takes most of its time. Use it for services,
+ * edges and findings. Reading a figure throws, and findings are not ranked by what their fixes would save.
+ */
+export async function reviewWithoutFigures(folder: string, flags: { env?: string; render?: boolean } = {}) {
+  const openAsCurrentFolder = () => ({ ...openDiskTree(folder), root: "." });
+  const system = restoreSecondaryServices(await readRepository([folder], flags, openAsCurrentFolder));
+  const evaluator = { downtime: () => undefined, splitBrains: () => undefined, failover: () => undefined };
+  const estimator = () => ({ failure: "not evaluated" });
+  const review = createSystemReviewer(system, loadPresetCatalog(), undefined, evaluator, estimator).review(system);
+  const json = JSON.parse(formatJson(review));
+  for (const part of [json.endToEnd, ...json.endToEnd.entryPoints, ...json.services, ...json.findings])
+    for (const key of Object.keys(part).filter((name) => EVALUATED_KEYS.has(name)))
+      Object.defineProperty(part, key, {
+        enumerable: false,
+        get: () => expect.unreachable(`${key} needs checkAsJson`),
+      });
+  return json;
+}
 
 /** A Deployment and its Service. `replicas` is on line 5 and the first variable on line 14. */
 export const workload = (

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { checkAsJson, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { checkAsJson, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const GROUP = `resource "aws_autoscaling_group" "web" {
   min_size           = 2
@@ -39,7 +39,7 @@ describe("findings with the same effect", () => {
       "ads.yaml": workload("ads", 1),
       "users.yaml": workload("users", 1),
     });
-    const { findings } = (await checkAsJson(folder)).review;
+    const { findings } = await reviewWithoutFigures(folder);
     expect(findings.filter(({ code }) => code === "single-replica").map(({ service }) => service)).toEqual([
       "users",
       "ads",
@@ -61,6 +61,10 @@ services:
   green: {dependsOn: [store]}
 `,
     });
-    expect((await checkAsJson(folder)).review.endToEnd.singlePoints.sort()).toEqual(["Docker host", "front", "store"]);
+    expect((await reviewWithoutFigures(folder)).endToEnd.singlePoints.sort()).toEqual([
+      "Docker host",
+      "front",
+      "store",
+    ]);
   });
 });

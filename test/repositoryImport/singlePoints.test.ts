@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { toHcl } from "../importers/terraformSystemHelpers.js";
-import { checkAsJson, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 describe("a web app whose plan is not in the files", () => {
   const files = {
@@ -24,7 +24,7 @@ azurerm_linux_web_app.shop { app_settings = { COSMOS_URL = azurerm_cosmosdb_acco
 });
 
 it("reports a cluster of one node as one host, and not as a workload without replicas", async () => {
-  const { review } = await checkAsJson(
+  const review = await reviewWithoutFigures(
     writeRepository({
       "web.yaml": workload("web", 2),
       "main.tf": toHcl("aws_eks_node_group.main { scaling_config { desired_size = 1; min_size = 1; max_size = 1; }; }"),
@@ -44,7 +44,7 @@ it("names the files that it read if none of them runs anything", async () => {
 it("does not take a bucket for the database of a function", async () => {
   const source = `aws_s3_bucket.files { }
 aws_lambda_function.api { environment { variables = { BUCKET = aws_s3_bucket.files.id }; }; }`;
-  const { review } = await checkAsJson(writeRepository({ "main.tf": toHcl(source) }));
+  const review = await reviewWithoutFigures(writeRepository({ "main.tf": toHcl(source) }));
   expect(review.endToEnd.lacksDatabase).toBe(true);
 });
 
@@ -56,7 +56,7 @@ it.each([
 controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093
 default.replication.factor=3
 min.insync.replicas=${minimum}`;
-  const { review } = await checkAsJson(writeRepository({ "server.properties": properties }));
+  const review = await reviewWithoutFigures(writeRepository({ "server.properties": properties }));
   expect(review.endToEnd.singlePoints).toEqual(expected);
 });
 
@@ -66,7 +66,7 @@ it.each([
 ])("counts a Rook object store with %i gateways as %j", async (instances, expected) => {
   const write = (kind: string, name: string, spec: string) =>
     `---\napiVersion: ceph.rook.io/v1\nkind: ${kind}\nmetadata: {name: ${name}}\nspec: ${spec}\n`;
-  const { review } = await checkAsJson(
+  const review = await reviewWithoutFigures(
     writeRepository({
       "web.yaml": workload("web", 2, { S3_ENDPOINT: "http://rook-ceph-rgw-files" }),
       "ceph.yaml":
@@ -81,7 +81,7 @@ it.each([
   expect(review.endToEnd.singlePoints).toEqual(expected);
 });
 
-const listSinglePoints = async (files) => (await checkAsJson(writeRepository(files))).review.endToEnd.singlePoints;
+const listSinglePoints = async (files) => (await reviewWithoutFigures(writeRepository(files))).endToEnd.singlePoints;
 
 it.each([
   [2, ["db"]],
@@ -128,7 +128,7 @@ it.each([
   ["db", []],
 ])("counts a Zalando pooler with one pod only if the client connects to it: %s", async (host, points) => {
   const db = `apiVersion: acid.zalan.do/v1\nkind: postgresql\nmetadata: {name: db}\nspec:\n  numberOfInstances: 2\n  connectionPooler: {numberOfInstances: 1}\n`;
-  const { review } = await checkAsJson(
+  const review = await reviewWithoutFigures(
     writeRepository({ "db.yaml": db, "web.yaml": workload("web", 2, { DB_HOST: host }) }),
   );
   expect(review.endToEnd.singlePoints).toEqual(points);
@@ -142,7 +142,7 @@ it.each([
   ['availability_zone_name = "us-east-1a";', ["zonal-storage"]],
   ["", []],
 ])("reports an EFS file system with `%s` as %j", async (setting, codes) => {
-  const { review } = await checkAsJson(
+  const review = await reviewWithoutFigures(
     writeRepository({
       "main.tf": toHcl(`aws_efs_file_system.files { ${setting} }
 aws_lambda_function.app { file_system_config { arn = aws_efs_file_system.files.arn; }; }`),
@@ -155,7 +155,7 @@ it.each([
   ["false", ["db", "db-pooler"]],
   ["true", []],
 ])("spreads a Zalando pooler as its fix says: enable_pod_antiaffinity %s", async (flag, unspread) => {
-  const { review } = await checkAsJson(
+  const review = await reviewWithoutFigures(
     writeRepository({
       "db.yaml": `apiVersion: acid.zalan.do/v1\nkind: postgresql\nmetadata: {name: db}\nspec: {numberOfInstances: 2, enableConnectionPooler: true}\n`,
       "operator.yaml": `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: postgres-operator}\ndata: {enable_pod_antiaffinity: "${flag}"}\n`,

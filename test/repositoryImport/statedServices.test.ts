@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { toHcl } from "../importers/terraformSystemHelpers.js";
-import { checkAsJson, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { checkAsJson, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 import { writeEcsService } from "./systemHelpers.js";
 
-const check = async (settings: string, ...manifests: string[]) =>
-  (await checkAsJson(writeRepository({ "app.yaml": manifests.join("---\n"), "hasim.yaml": settings }))).review;
+const write = (settings: string, ...manifests: string[]) =>
+  writeRepository({ "app.yaml": manifests.join("---\n"), "hasim.yaml": settings });
+const check = (settings: string, ...manifests: string[]) => reviewWithoutFigures(write(settings, ...manifests));
 
 const WEB = workload("web", 2);
 
@@ -18,7 +19,8 @@ describe("a service that hasim.yaml describes", () => {
     ["managed: AWS RDS", "no-standby"],
     ["managed: gcp-memorystore", "no-standby"],
   ])("is a single point of failure with %s", async (kind, code) => {
-    const { endToEnd, findings } = await check(`services:\n  web: {dependsOn: [db]}\n  db: {${kind}}`, WEB);
+    const folder = write(`services:\n  web: {dependsOn: [db]}\n  db: {${kind}}`, WEB);
+    const { endToEnd, findings } = (await checkAsJson(folder)).review;
     expect(endToEnd.singlePoints).toEqual(["db"]);
     const { effect, ...finding } = findings.find(({ service }) => service === "db");
     expect(finding).toMatchObject({ code, file: "hasim.yaml", line: 3 });
@@ -79,7 +81,9 @@ aws_lambda_function.nightly { }
 aws_cloudwatch_event_target.timer { arn = aws_lambda_function.nightly.arn }`),
     "hasim.yaml": "services: {aws_lambda_function.nightly: {dependsOn: [aws_db_instance.db]}}",
   });
-  expect((await checkAsJson(folder)).review.endToEnd.backgroundWork).toMatchObject([{ uses: ["aws_db_instance.db"] }]);
+  expect((await reviewWithoutFigures(folder)).endToEnd.backgroundWork).toMatchObject([
+    { uses: ["aws_db_instance.db"] },
+  ]);
 });
 
 it("names the unreadable file that may define an unknown service", async () => {
@@ -96,7 +100,7 @@ it("asks for no redundancy within the alternatives that hasim.yaml names", async
     "hasim.yaml":
       "services: {aws_ecs_service.web: {dependsOn: [{anyOf: [aws_instance.dns_main, aws_instance.dns_spare]}]}}",
   });
-  expect((await checkAsJson(folder)).review.findings.map(({ code }) => code)).not.toContain("single-replica");
+  expect((await reviewWithoutFigures(folder)).findings.map(({ code }) => code)).not.toContain("single-replica");
 });
 
 it("counts a bucket that was left out once hasim.yaml names its user", async () => {
@@ -104,7 +108,7 @@ it("counts a bucket that was left out once hasim.yaml names its user", async () 
     "main.tf": toHcl(`${writeEcsService("web")}aws_s3_bucket.media { }`),
     "hasim.yaml": "services: {aws_ecs_service.web: {dependsOn: [aws_s3_bucket.media]}}",
   });
-  const { services } = (await checkAsJson(folder)).review.endToEnd;
+  const { services } = (await reviewWithoutFigures(folder)).endToEnd;
   expect(services).toContainEqual({ name: "aws_s3_bucket.media", isNeeded: true, role: null });
 });
 
@@ -113,9 +117,9 @@ it("keeps a missing standby in view when hasim.yaml gives that service an availa
     "main.tf": toHcl(`${writeEcsService("web", { SEARCH_URL: "aws_opensearch_domain.search.endpoint" })}
 aws_opensearch_domain.search { cluster_config { instance_count = 1; } }`),
   });
-  const before = (await checkAsJson(folder)).review;
+  const before = await reviewWithoutFigures(folder);
   writeRepository({ "hasim.yaml": "services: {aws_opensearch_domain.search: {availability: 99.5%}}" }, folder);
-  for (const { findings, endToEnd } of [before, (await checkAsJson(folder)).review]) {
+  for (const { findings, endToEnd } of [before, await reviewWithoutFigures(folder)]) {
     expect(findings.map(({ code }) => code)).toContain("no-standby");
     expect(endToEnd.singlePoints).toEqual(["aws_opensearch_domain.search"]);
   }

@@ -48,9 +48,13 @@ export interface SystemReviewer {
 }
 
 /** @param typical the version whose size sets the effort for each service. */
-export function createSystemReviewer(typical: ImportedSystem, catalog: PresetCatalog, rto?: number): SystemReviewer {
-  const evaluator = createImportedServiceEvaluator(catalog, typical.services);
-  const estimateSystem = createSystemEstimator(catalog);
+export function createSystemReviewer(
+  typical: ImportedSystem,
+  catalog: PresetCatalog,
+  rto?: number,
+  evaluator: ImportedServiceEvaluator = createImportedServiceEvaluator(catalog, typical.services),
+  estimateSystem: SystemEstimator = createSystemEstimator(catalog),
+): SystemReviewer {
   const listFindings = (service: ImportedService): ConfigFinding[] => {
     const late =
       rto === undefined || getServiceNodeCount(service) < 2
