@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { dirname, join, relative, resolve } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { defineConfig } from "vitest/config";
 import type { Reporter } from "vitest/node";
@@ -53,30 +54,24 @@ const built = {
  */
 const server = { deps: { external: [/\/dist\/.*\.js$/] } };
 
+/** The files that are tagged as a whole. Vitest would import each of them only to skip its tests, so `npm test` leaves them out by name. */
+const taggedFiles = readdirSync(join(import.meta.dirname, "test"), { recursive: true, encoding: "utf8" })
+  .map((file) => `test/${file.replaceAll(sep, "/")}`)
+  .filter((file) => file.endsWith(".test.ts"))
+  .filter((file) => readFileSync(join(import.meta.dirname, file), "utf8").startsWith("// @module-tag deep\n"));
+const isolatedFiles = "test/**/*.deep.test.ts";
+
+// Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed.
+const inSharedProcess = { isolate: false, testTimeout: 120_000, hookTimeout: 120_000 };
+
 export default defineConfig({
   test: {
     maxWorkers: availableParallelism(),
     projects: [
-      {
-        plugins: [built],
-        test: {
-          name: "fast",
-          server,
-          tags,
-          include: ["test/**/*.test.ts"],
-          exclude: ["test/**/*.deep.test.ts"],
-          // Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed.
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
-          isolate: false,
-        },
-      },
-      // Files that contain only slow tests. Each gets its own process and a longer timeout.
-      {
-        plugins: [built],
-        test: { name: "deep", server, tags, include: ["test/**/*.deep.test.ts"], testTimeout: 300_000 },
-      },
-    ],
+      { name: "fast", include: ["test/**/*.test.ts"], exclude: taggedFiles, ...inSharedProcess },
+      { name: "deep", include: taggedFiles, exclude: [isolatedFiles], ...inSharedProcess },
+      { name: "isolated", include: [isolatedFiles], testTimeout: 300_000 },
+    ].map((project) => ({ plugins: [built], test: { server, tags, ...project } })),
     reporters: report ? ["default", skips, ["json", { outputFile: report }]] : ["default", skips],
   },
 });
