@@ -6,6 +6,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { buildCli } from "./build/cli.mjs";
 import { listFiles, writeAtomically } from "./build/files.mjs";
+import { bundleLibrary, writeLibraryTypes } from "./build/library.mjs";
 import { buildModules } from "./build/modules.mjs";
 import { buildPage } from "./build/page.mjs";
 
@@ -46,10 +47,11 @@ await runIfStale("dist/.built", async () => {
   await buildModules();
   writeAtomically("dist/build.txt", computeBuildId());
   runNode("dist/cli/compilePresets.js");
-  await Promise.all([buildCli(), buildPage()]);
+  await Promise.all([buildCli(), bundleLibrary(), buildPage()]);
 });
 if (process.argv.includes("--types")) {
-  await runIfStale("dist/.typed", () =>
-    runNode("node_modules/@typescript/native/bin/tsc", "-b", "tsconfig.build.json", "--checkers", "1"),
-  );
+  await runIfStale("dist/.typed", async () => {
+    runNode("node_modules/@typescript/native/bin/tsc", "-b", "tsconfig.build.json", "--checkers", "1");
+    await writeLibraryTypes();
+  });
 }

@@ -1,6 +1,6 @@
 // Transpiles the library: one module in `dist/` for each in `src/`.
 import { readFileSync, rmSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { listFiles, writeAtomically } from "./files.mjs";
 import { buildEngineModule } from "./webAssembly.mjs";
 
@@ -28,12 +28,12 @@ export async function buildModules() {
   writeAtomically(ENGINE, await buildEngineModule(ENGINE));
   // The compiled engine includes AssemblyScript's arrays and allocator.
   const notices = ["NOTICE", "LICENSE"].map((name) => readFileSync(join("node_modules/assemblyscript", name), "utf8"));
-  writeAtomically(join(dirname(ENGINE), "LICENSES.txt"), notices.join("\n"));
+  writeAtomically("dist/lib/LICENSES.txt", notices.join("\n"));
   // The grammar's package also builds a native binding, so users get only these two files of it.
   for (const name of ["tree-sitter-hcl.wasm", "LICENSE"])
     writeAtomically(join("dist/grammars", name), readFileSync(join(HCL_GRAMMAR, name)));
   // Remove output whose source was deleted, so that nothing keeps importing it.
-  for (const file of listFiles("dist").filter((file) => /\.[jt]s$/.test(file) && !file.startsWith(join("dist/bin/")))) {
+  for (const file of listFiles("dist").filter((file) => /\.[jt]s$/.test(file) && !/^dist.(bin|lib)\b/.test(file))) {
     const source = file.replace(/^dist/, "src").replace(/(\.d)?\.[jt]s$/, ".ts");
     if (!sources.has(source) && !sources.has(`${source}x`)) rmSync(file);
   }

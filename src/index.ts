@@ -282,6 +282,7 @@ export type {
   /** @deprecated Use `ScenarioOverrides`. */
   ScenarioOverrides as Overrides,
 } from "./scenario/commandLineOverrides.js";
+export type { ScenarioDocument } from "./scenario/scenarioDocument.js";
 export {
   generateMarkovChain,
   /** @deprecated Use `generateMarkovChain`. */

@@ -9,6 +9,7 @@ import { isObject, listEntries } from "../kernel/collections.js";
 import type { PlanRequest } from "../planner/planRequest.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseScenario } from "../scenario/parseScenario.js";
+import type { ScenarioDocument } from "../scenario/scenarioDocument.js";
 import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
 import {
   DEFAULT_RUN_OPTIONS,
@@ -20,8 +21,8 @@ import { InputError } from "./inputError.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "./resolveScenarioDesigns.js";
 
-/** A scenario as YAML or JSON text, or as the equivalent object. */
-export type ScenarioInput = string | object;
+/** A scenario as YAML or JSON text, or as the equivalent object. Any object compiles; `ScenarioDocument` is strict. */
+export type ScenarioInput = string | ScenarioDocument | object;
 
 /**
  * Thrown by library functions for invalid input: the scenario, the overrides or the options. `problems` lists

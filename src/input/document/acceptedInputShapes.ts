@@ -12,6 +12,8 @@ import {
 export interface AcceptedInputShapes {
   /** Literal words and numbers, by folded spelling and synonym. */
   readonly literals: ReadonlyMap<string, unknown>;
+  /** The synonyms that the schema declares for its literals. */
+  readonly synonyms: SynonymTable;
   readonly blocks: readonly AcceptedObjectShape[];
   /** The value schema, if the field accepts a block with arbitrary keys. */
   readonly record: z.core.$ZodType | undefined;
@@ -64,6 +66,7 @@ function collectForms(branches: readonly Branch[]): AcceptedInputShapes {
   const blocks: AcceptedObjectShape[] = [];
   const forms: { -readonly [K in keyof AcceptedInputShapes]: AcceptedInputShapes[K] } = {
     literals: new Map(),
+    synonyms,
     blocks,
     record: undefined,
     list: undefined,

@@ -180,7 +180,7 @@ function normalizeBlock(
 }
 
 /** Sections for features that are off without them, so that yes means `{}` and no means the same as leaving them out. */
-const SWITCHABLE_SECTIONS: ReadonlySet<string> = new Set([
+export const SWITCHABLE_SECTIONS: ReadonlySet<string> = new Set([
   ...["fencing", "witness", "backup", "autoscaling", "commonCause", "operator", "workingHours", "spareParts"],
   ...["corruption", "cascade", "stalls", "stragglers", "stream", "batch", "requests", "repeats"],
   ...["ransomware", "silentCorruption", "immutable"],

@@ -5,7 +5,7 @@ import { foldCaseAndSeparators } from "./foldCaseAndSeparators.js";
 export type SynonymTable = Readonly<Record<string, readonly string[]>>;
 
 /** Synonyms of keys. Each applies only where its key is allowed. */
-const KEY_SYNONYMS: SynonymTable = {
+export const KEY_SYNONYMS: SynonymTable = {
   life: ["MTBF", "MTTF", "mean time between failures", "mean time to failure"],
   repair: ["MTTR", "mean time to repair"],
   takeover: ["failover"],
@@ -38,7 +38,7 @@ export const getPreferredKey = (key: string): string => PREFERRED_KEYS.get(key) 
  * Synonyms of values. Each applies only where its value is allowed. Failure modes have none, because any new name
  * defines a new mode.
  */
-const WORD_SYNONYMS: SynonymTable = {
+export const WORD_SYNONYMS: SynonymTable = {
   hot: ["hot standby"],
   warm: ["warm standby"],
   cold: ["cold standby"],
