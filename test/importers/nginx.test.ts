@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { nginxProjectFormat } from "../../src/importers/nginx/projectFormat.js";
 import {

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { log } from "../../src/kernel/math/deterministicMath.js";
 import { type Comparison, findMismatches, type SampledTimes } from "./goodnessOfFit.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { reviewFiles } from "../../src/index.js";
 import { diffConfigReviews } from "../../src/report/configReview/baselineDiff.js";

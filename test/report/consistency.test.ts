@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { compare, plan, simulate } from "../../src/index.js";
 import { createCostComparisonChart } from "../../src/report/charts/designComparisonCharts.js";

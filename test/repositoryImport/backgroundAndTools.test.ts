@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { reviewRepository } from "../../src/api/importConfigFiles.js";
 import { writeApp, writeEnv, writeIngress } from "../importers/graphHelpers.js";

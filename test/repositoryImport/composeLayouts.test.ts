@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { writeApp } from "../importers/graphHelpers.js";
 import { runIn, writeRepository } from "./repositoryHelpers.js";

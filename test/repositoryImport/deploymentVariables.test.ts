@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { isInstalled } from "../importers/kustomizeHelpers.js";
 import { reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";

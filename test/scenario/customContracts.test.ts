@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";

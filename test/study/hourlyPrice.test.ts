@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { compare, simulate, solve } from "../../src/index.js";
 import type { Estimate } from "../../src/results/runResult.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { rackClusterScenario } from "../../bench/sizes.js";
 import type { RunResult } from "../../src/results/runResult.js";

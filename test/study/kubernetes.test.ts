@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { findArchitecture } from "../../src/architectures/registry.js";
 import type { RunResult } from "../../src/results/runResult.js";

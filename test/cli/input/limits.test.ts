@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../../src/index.js";
 import { decodeShareLink, encodeShareLink } from "../../../src/web/shareLink.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 import { evaluate, expectCovered, MONTE_CARLO } from "./helpers.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { plan, simulate, solve } from "../../../src/index.js";
 import { YEAR } from "../../../src/input/units/timeConstants.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, test } from "vitest";
 import { createPlan } from "../../../src/planner/createPlan.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";

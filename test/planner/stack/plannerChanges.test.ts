@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { applyStackPatches, getServiceFields } from "../../../src/planner/stack/applyStackPatches.js";
 import { createConflictTest } from "../../../src/planner/stack/changeConflicts.js";

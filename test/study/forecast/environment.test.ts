@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { ARCHITECTURES } from "../../../src/architectures/registry.js";
 import { check, simulate, solve, stack } from "../../../src/index.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../../src/api/resolveScenarioDesigns.js";
 import { chooseRecommendation } from "../../../src/planner/createPlan.js";
