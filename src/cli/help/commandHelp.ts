@@ -211,12 +211,16 @@ export const COMMAND_HELP: Readonly<Record<CommandName, CommandHelp>> = {
       ],
     ],
     commonFlags: "to out arch nodes mtbf mttr phases max-states",
-    note: "In PRISM files, times are in hours and rates are per hour. As in hasim solve, other distributions become exponential ones of the same mean, and the files list them. PRISM (prismmodelchecker.org) should then give the same results as hasim solve:",
+    note: "In PRISM files, times are in hours and rates are per hour. Other distributions become exponential ones of the same mean, and the files list them. PRISM (prismmodelchecker.org) gives the results of hasim solve with one phase for each of those, as in --phases repair=1:",
     recipe: [
-      ["After --to prism", "prism pair.sm pair.props -sparse -gs -epsilon 1e-12 -maxiters 1000000"],
       [
-        "After --to prism-explicit",
-        "prism -ctmc -importmodel pair.all pair.props -sparse -gs -epsilon 1e-12 -maxiters 1000000",
+        "Long-run results, after --to prism",
+        "prism pair.sm pair.props -explicit -gs -epsilon 1e-12 -maxiters 1000000 -prop 1,2,3,4,8",
+      ],
+      ["Results over the simulated period", "prism pair.sm pair.props -explicit -epsilon 1e-9 -prop 5,6,7"],
+      [
+        "Long-run results, after --to prism-explicit",
+        "prism -ctmc -importmodel pair.all pair.props -explicit -gs -epsilon 1e-12 -maxiters 1000000 -prop 1,2,3,4,8",
       ],
     ],
   },

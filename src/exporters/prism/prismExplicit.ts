@@ -15,7 +15,7 @@ export interface PrismExplicitFile {
 /**
  * Exports a Markov chain in PRISM's explicit format (manual, appendix "Explicit model files"): transitions with rates
  * per hour, states, labels (init is state 0), and a state reward file each for down, served, outages (per hour) and
- * time. Reward files are numbered from 1 and named in their first line.
+ * time. Reward files are numbered from 1 and named in their first line, without the colon that PRISM's importer does not accept.
  */
 export function exportPrismExplicit(chain: MarkovChain): PrismExplicitFile[] {
   const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
@@ -62,5 +62,5 @@ function formatLabels({ states, firstEdge }: MarkovChain, down: Float64Array, de
 
 function formatStateRewards(name: string, values: Float64Array): string {
   const rows = Array.from(values, (value, s) => (value === 0 ? "" : `${s} ${value}`)).filter((row) => row !== "");
-  return joinLines([`# Reward structure: "${name}"`, "# State rewards", `${values.length} ${rows.length}`, ...rows]);
+  return joinLines([`# Reward structure "${name}"`, "# State rewards", `${values.length} ${rows.length}`, ...rows]);
 }

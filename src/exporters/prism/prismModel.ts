@@ -11,6 +11,7 @@ import {
 } from "./guardedCommands.js";
 import { formatPrismQuorumModel } from "./quorumModel.js";
 import {
+  formatDouble,
   formatPrismConstants,
   formatPrismServedDemandFormula,
   listPrismRateConstants,
@@ -103,7 +104,8 @@ function exportQuorumModel(config: ClusterConfig, plan: MembershipConfig, title:
       ...noteReplacedDistributions(rates),
     ]),
   );
-  return { model, properties: `${formatPrismProperties(title, horizon)}"partitioned": S=? [ "partitioned" ];\n` };
+  const partitioned = '"partitionedShare": S=? [ "partitioned" ];\n';
+  return { model, properties: formatPrismProperties(title, horizon) + partitioned };
 }
 
 function formatHeader(
@@ -196,22 +198,24 @@ function formatRewards({ hosting }: ClusterConfig, commands: readonly PrismGuard
 
 /**
  * Formats the PRISM properties that correspond to hasim's metrics, for a model with the exported labels and rewards.
+ * No property may share a name with a part of the model: PRISM refuses one that is named like a label.
  * @param notes additional comment lines about the model.
  */
 export function formatPrismProperties(title: string, horizon: number, notes: readonly string[] = []): string {
+  // The time bound is written inline, because PRISM fails on a constant in the properties of an imported model.
+  const hours = formatDouble(horizon / HOUR);
   return `${[
     `// ${oneLine(title)}`,
     "// hasim's metrics as PRISM properties. Rates are per hour, and times are in hours.",
     ...notes.map((note) => `// ${oneLine(note)}`),
-    `const double T = ${horizon / HOUR}; // simulated period`,
     "",
     '"unavailability": S=? [ "down" ];',
     '"degradedShare": S=? [ "degraded" ];',
-    '"served": R{"served"}=? [ S ];',
+    '"servedShare": R{"served"}=? [ S ];',
     '"outagesPerHour": R{"outages"}=? [ S ];',
-    '"missionDowntime": R{"down"}=? [ C<=T ];',
-    '"missionOutages": R{"outages"}=? [ C<=T ];',
-    '"unreliability": P=? [ F<=T "down" ];',
+    `"missionDowntime": R{"down"}=? [ C<=${hours} ];`,
+    `"missionOutages": R{"outages"}=? [ C<=${hours} ];`,
+    `"unreliability": P=? [ F<=${hours} "down" ];`,
     '"mttf": R{"time"}=? [ F "down" ];',
   ].join("\n")}\n`;
 }

@@ -95,7 +95,7 @@ export function formatPrismRateConstant({ name, distribution, description }: Pri
 }
 
 /** Formats a number for PRISM. Integers beyond its integer range are written as doubles. */
-function formatDouble(x: number): string {
+export function formatDouble(x: number): string {
   return Number.isInteger(x) && Math.abs(x) >= 2 ** 31 && x < 1e21 ? `${x}.0` : `${x}`;
 }
 

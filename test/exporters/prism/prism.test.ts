@@ -8,7 +8,7 @@ import { isMultiSiteArchitecture } from "../../../src/cluster/architectureTraits
 import type { ClusterConfig } from "../../../src/cluster/clusterConfig.js";
 import type { ClusterModel } from "../../../src/cluster/clusterModel.js";
 import { exportPrismExplicit } from "../../../src/exporters/prism/prismExplicit.js";
-import { exportPrismModel } from "../../../src/exporters/prism/prismModel.js";
+import { exportPrismModel, formatPrismProperties } from "../../../src/exporters/prism/prismModel.js";
 import { immediate } from "../../../src/kernel/distributions/immediate.js";
 import type { Model } from "../../../src/kernel/stochasticModel.js";
 import { generateMarkovChain, TooManyStatesError } from "../../../src/solvers/markov/stateSpace/generateChain.js";
@@ -36,7 +36,7 @@ function reference(name: string) {
 }
 
 /** Properties not checked on the explicit model: those over a horizon are slow, and it has no partition label. */
-const NON_EXPLICIT_PROPERTIES = /const double T[^\n]*|"(?:mission\w*|unreliability|partitioned)":[^\n]*/g;
+const NON_EXPLICIT_PROPERTIES = ["missionDowntime", "missionOutages", "unreliability", "partitionedShare"];
 
 describe("the PRISM export, read by an independent parser", () => {
   it("has reference scenarios to test", () => expect(references.length).toBeGreaterThan(10));
@@ -51,9 +51,11 @@ describe("the PRISM export, read by an independent parser", () => {
     it("matches hasim as an explicit model", () => {
       if ("blockers" in text) throw new Error("cannot be written");
       const files = new Map(exportPrismExplicit(generateMarkovChain(model)).map(({ suffix, text }) => [suffix, text]));
-      const properties = parsePrismProperties(text.properties.replaceAll(NON_EXPLICIT_PROPERTIES, ""));
-      expect(properties.properties.size).toBe(5);
-      expectSameMetrics(evaluatePrismProperties(readPrismExplicit(files), properties), ours, 1e-9);
+      const chain = readPrismExplicit(files);
+      const all = parsePrismProperties(text.properties, ["s", ...chain.labels.keys(), ...chain.rewards.keys()]);
+      const properties = new Map([...all].filter(([property]) => !NON_EXPLICIT_PROPERTIES.includes(property)));
+      expect(properties.size).toBe(5);
+      expectSameMetrics(evaluatePrismProperties(chain, properties), ours, 1e-9);
     });
   });
 
@@ -176,6 +178,23 @@ describe("a mutated PRISM model", () => {
   ])("is rejected for %s", (_, from, to) => {
     expect(text.model).toContain(from);
     expect(() => metrics(text.model.replace(from, to))).toThrow();
+  });
+
+  it.each([
+    ["the name of a label", '"mttf"', '"degraded"', /is taken/],
+    ["the name of a variable", '"mttf"', '"act"', /is taken/],
+    ["the name of a constant", '"mttf"', '"lam"', /is taken/],
+    ["the name of a reward structure", '"mttf"', '"outages"', /is taken/],
+    ["a reserved name", '"mttf"', '"rate"', /is taken/],
+    ["a constant", '"mttf"', 'const double T = 1; "mttf"', /const should be in quotes/],
+    ["a time bound that is a name", /C<=\d+/, "C<=T", /is no number/],
+  ])("is rejected for a property with %s", (_, from, to, error) => {
+    expect(() => solvePrismExport({ ...text, properties: text.properties.replace(from, to) })).toThrow(error);
+  });
+
+  it.each([1e-4, 90, 1e14, 1e26])("has valid time bounds for a period of %s s", (horizon) => {
+    const { bound } = parsePrismProperties(formatPrismProperties("x", horizon), []).get("unreliability")!;
+    expect(bound).toBe(horizon / HOUR);
   });
 });
 

@@ -1,7 +1,8 @@
 import type { BuiltChain } from "./prismSolver.js";
 
 /**
- * Parses the explicit model files of a chain, keyed by suffix, in the format of PRISM's manual.
+ * Parses the explicit model files of a chain, keyed by suffix, as PRISM's importer does. Its manual also shows a
+ * colon after "Reward structure", with which the importer ignores the name.
  * @throws Error if a file is missing or malformed.
  */
 export function readPrismExplicit(files: ReadonlyMap<string, string>): BuiltChain {
@@ -38,7 +39,7 @@ export function readPrismExplicit(files: ReadonlyMap<string, string>): BuiltChai
   const rewards = new Map<string, Float64Array>();
   for (const suffix of [...files.keys()].filter((key) => key.endsWith(".srew"))) {
     const [head, kind, sizes, ...values] = rows(suffix);
-    const [, name] = /^# Reward structure: "(\w+)"$/.exec(head) ?? [];
+    const [, name] = /^# Reward structure "(\w+)"$/.exec(head) ?? [];
     if (name === undefined || kind !== "# State rewards" || sizes !== `${states} ${values.length}`)
       throw new Error(suffix);
     const reward = new Float64Array(states);

@@ -11,7 +11,8 @@ const YEAR_HOURS = 8766;
 /** Solves an exported model with the independent reader. */
 export function solvePrismExport(text: PrismExport): Map<string, number> {
   if ("blockers" in text) throw new Error(text.blockers.join("; "));
-  return evaluatePrismProperties(buildPrismChain(parsePrismModel(text.model)), parsePrismProperties(text.properties));
+  const model = parsePrismModel(text.model);
+  return evaluatePrismProperties(buildPrismChain(model), parsePrismProperties(text.properties, model.names));
 }
 
 /** Metrics by property name. */
@@ -32,13 +33,13 @@ export function computeHasimMetrics(model: Model, horizon: number, maxStates = 3
   return new Map([
     ["unavailability", unavailability.mean],
     ["degradedShare", degraded.mean],
-    ["served", served.mean],
+    ["servedShare", served.mean],
     ["outagesPerHour", Number(outagesPerYear.mean) / YEAR_HOURS],
     ["missionDowntime", mission && Number(mission.downtime.mean) / HOUR],
     ["missionOutages", mission?.outages.mean],
     ["unreliability", mission?.unreliability.mean],
     ["mttf", mttf ? Number(mttf.mean) / HOUR : Number.POSITIVE_INFINITY],
-    ["partitioned", figures.partitioned?.mean],
+    ["partitionedShare", figures.partitioned?.mean],
   ]);
 }
 

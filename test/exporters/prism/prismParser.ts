@@ -38,6 +38,8 @@ export interface ParsedModel {
   readonly commands: readonly Command[];
   readonly labels: ReadonlyMap<string, Expression>;
   readonly rewards: ReadonlyMap<string, readonly RewardItem[]>;
+  /** The names of everything in the model. */
+  readonly names: readonly string[];
 }
 
 /** A P, S or R query over a label or a reward structure. `bound` is a time. */
@@ -45,13 +47,11 @@ interface Property {
   readonly asks: "S label" | "S reward" | "C reward" | "F label" | "F reward";
   readonly label: string;
   readonly reward: string;
-  readonly bound: Expression | null;
+  readonly bound: number | null;
 }
 
-export interface ParsedProperties {
-  readonly constants: ParsedModel["constants"];
-  readonly properties: ReadonlyMap<string, Property>;
-}
+/** Properties by name. */
+export type ParsedProperties = ReadonlyMap<string, Property>;
 
 const WORD = /[A-Za-z_]\w*/y;
 const TOKEN_PATTERNS = [
@@ -97,11 +97,15 @@ export function parsePrismModel(text: string): ParsedModel {
 }
 
 /**
- * Parses PRISM properties.
- * @throws Error at the first syntax error.
+ * Parses PRISM properties. Constants are rejected, because PRISM 4.10 crashes on them if the model is imported.
+ * @param modelNames the names that the model uses. PRISM refuses a property named like a label; this refuses them all.
+ * @throws Error at the first syntax error or name collision.
  */
-export function parsePrismProperties(text: string): ParsedProperties {
-  return new Parser(text).properties();
+export function parsePrismProperties(text: string, modelNames: readonly string[]): ParsedProperties {
+  const properties = new Parser(text).properties();
+  for (const name of properties.keys())
+    if (RESERVED.has(name) || modelNames.includes(name)) throw new Error(`the property name "${name}" is taken`);
+  return properties;
 }
 
 class Parser {
@@ -131,17 +135,14 @@ class Parser {
       else throw new Error(`"${part}" begins no part of a model`);
     }
     checkModules(variables, commands);
-    return { constants, formulas, variables, commands, labels, rewards };
+    const names = [...this.names, ...labels.keys(), ...rewards.keys(), ...commands.map(({ action }) => action)];
+    return { constants, formulas, variables, commands, labels, rewards, names };
   }
 
   properties(): ParsedProperties {
-    const constants: Map<string, { type: string; value: Expression }> = new Map();
     const properties = new Map<string, Property>();
-    while (this.at < this.tokens.length) {
-      if (this.accept("const")) constants.set(...this.constant());
-      else properties.set(this.quoted(properties), this.property());
-    }
-    return { constants, properties };
+    while (this.at < this.tokens.length) properties.set(this.quoted(properties), this.property());
+    return properties;
   }
 
   private property(): Property {
@@ -162,7 +163,7 @@ class Parser {
   }
 
   private query(operator: string, reward: string): Property {
-    const is = (asks: Property["asks"], label: string, bound: Expression | null = null): Property => ({
+    const is = (asks: Property["asks"], label: string, bound: number | null = null): Property => ({
       asks,
       label,
       reward,
@@ -180,9 +181,11 @@ class Parser {
     throw new Error(`"${operator} ${path}" asks nothing`);
   }
 
-  private bound(): Expression {
+  private bound(): number {
     this.take("<=");
-    return this.primary();
+    const token = this.next();
+    if (!/^\d/.test(token)) throw new Error(`the time bound "${token}" is no number`);
+    return parseNumber(token);
   }
 
   private constant(): [string, { type: string; value: Expression }] {

@@ -39,7 +39,7 @@ const PUBLISHED = {
   Q1: [7.1260314437316e-5, 0.00099498932837683, 0.62376120648384, 0.22671756504037, 34059.965369258],
   Q2: [1.344994405729e-5, 0.0009989689066709, 0.11775088358361, 0.080221400358724, 104717.5915204],
 } as const;
-const NAMES = ["unavailability", "partitioned", "missionDowntime", "unreliability", "mttf"];
+const NAMES = ["unavailability", "partitionedShare", "missionDowntime", "unreliability", "mttf"];
 
 describe.each(["Q1", "Q2"] as const)("the PRISM export of %s", (name) => {
   const { scenario, design } = reference(name);
@@ -288,7 +288,7 @@ describe("the export of any quorum cluster", () => {
         const { model } = quorumArchitecture.design(buildSpec(draft));
         const ours = computeHasimMetrics(model, 300 * HOUR);
         if (!Number(ours.get("mttf"))) return; // It is down in its initial state.
-        if (Number(ours.get("partitioned")) > 0) partitioned++;
+        if (Number(ours.get("partitionedShare")) > 0) partitioned++;
         expectSameMetrics(solvePrismExport(exportOrThrow((model as ClusterModel).cluster.config)), ours, 1e-9);
       }),
       { seed: 7, numRuns: 40, examples: EDGE_CASES.map((draft) => [draft]) },

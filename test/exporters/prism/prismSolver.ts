@@ -100,10 +100,8 @@ export function buildPrismChain(model: ParsedModel): BuiltChain {
 }
 
 /** Returns the value of each property, with times in hours. */
-export function evaluatePrismProperties(chain: BuiltChain, text: ParsedProperties): Map<string, number> {
-  const constants = evaluateConstants({ constants: text.constants });
-  const bound = (of: Expression | null) =>
-    asNumber(evaluate(of ?? fail("no bound"), (name) => constants.get(name) ?? fail(name)));
+export function evaluatePrismProperties(chain: BuiltChain, properties: ParsedProperties): Map<string, number> {
+  const bound = (of: number | null) => of ?? fail("no bound");
   const label = (name: string) => chain.labels.get(name) ?? fail(`no label "${name}"`);
   const reward = (name: string) => chain.rewards.get(name) ?? fail(`no rewards "${name}"`);
   const entering = (name: string) => {
@@ -113,7 +111,7 @@ export function evaluatePrismProperties(chain: BuiltChain, text: ParsedPropertie
     return { inside, rates, edges: chain.edges.filter(({ from }) => !inside[from]) };
   };
   const values = new Map<string, number>();
-  for (const [name, query] of text.properties) {
+  for (const [name, query] of properties) {
     switch (query.asks) {
       case "S label":
         values.set(name, referenceSteadyStateMean(chain, Float64Array.from(label(query.label))));
