@@ -1,6 +1,6 @@
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
-import { DAY, HOUR } from "../../input/units/timeConstants.js";
+import { DAY, HOUR, YEAR } from "../../input/units/timeConstants.js";
 import { gamma } from "../../kernel/distributions/gamma.js";
 import { exp, expm1, log, log1p } from "../../kernel/math/deterministicMath.js";
 import { inverseLnNormalSurvival, lnNormalSurvival } from "../../kernel/math/special/cdfsAndQuantiles.js";
@@ -49,9 +49,15 @@ const PRIOR = {
 };
 
 /**
+ * The narrowest interval, as factors of the recorded downtime plus `offset`, a share of time. Real services vary this
+ * much from one period to the next: it contains the naive interval of the backtest in docs/background/validation.md.
+ */
+const MIN_INTERVAL = { below: 18, above: 21, offset: (0.1 * HOUR) / YEAR };
+
+/**
  * Forecasts the downtime of the period after a history: its median and a 95% prediction interval, from the posterior
- * predictive distribution of Poisson outages with lognormal durations, widened for drift. For a fleet it is the
- * downtime of the average member.
+ * predictive distribution of Poisson outages with lognormal durations, widened for drift and to at least
+ * `MIN_INTERVAL`. For a fleet it is the downtime of the average member.
  * @param horizon the length of that period in calendar seconds.
  */
 export function forecastDowntimeFromHistory(
@@ -61,7 +67,15 @@ export function forecastDowntimeFromHistory(
 ): DowntimeForecastFromHistory {
   const seconds = horizon * serviceHoursShare(serviceHours);
   const outages = timelines.flatMap((timeline) => timeline.outages).filter((outage) => timeSpanDuration(outage) > 0);
-  const downtime = medianAndPredictionInterval(drawPeriods(timelines, outages, seconds, draws));
+  const { median, low, high } = medianAndPredictionInterval(drawPeriods(timelines, outages, seconds, draws));
+  const fittedDowntime = (seconds * sumTimeSpanDurations(outages)) / sumTimeSpanDurations(timelines);
+  const offset = MIN_INTERVAL.offset * seconds;
+  const scale = (factor: number): number => Math.min(seconds, Math.max(0, (fittedDowntime + offset) * factor - offset));
+  const downtime = {
+    median,
+    low: Math.min(low, scale(1 / MIN_INTERVAL.below)),
+    high: Math.max(high, scale(MIN_INTERVAL.above)),
+  };
   const recorded = sumTimeSpanDurations(timelines) / timelines.length;
   const open = outages.filter(({ isOpen }) => isOpen).length;
   return {
@@ -73,7 +87,7 @@ export function forecastDowntimeFromHistory(
       low: 1 - downtime.high / seconds,
       high: 1 - downtime.low / seconds,
     },
-    fittedDowntime: (seconds * sumTimeSpanDurations(outages)) / sumTimeSpanDurations(timelines),
+    fittedDowntime,
     notes: flattenAndDropFalsy(
       outages.length === 0 && "The history has no outages, so the forecast assumes that an outage lasts about an hour.",
       outages.length > 0 &&

@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
@@ -104,6 +105,49 @@ describe("a forecast from a history", () => {
     });
     expect(stderr).toContain(message);
     expect(code).toBe(2);
+  });
+});
+
+describe("the prediction interval of any history", () => {
+  const histories = fc.record({
+    lengths: fc.array(
+      fc.integer({ min: 0, max: 27 }).map((step) => 1.6 ** step),
+      { maxLength: 8 },
+    ),
+    recordDays: fc.constantFrom(31, 90, 365, 2000),
+    days: fc.integer({ min: 1, max: 1000 }),
+  });
+
+  /** Checks a claim about the interval and the record, both as shares of time. */
+  const forAnyHistory = (check: (low: number, high: number, recorded: number) => void) =>
+    fc.assert(
+      fc.property(histories, ({ lengths, recordDays, days }) => {
+        const outages = lengths.map((to) => ({ from: 0, to, isOpen: false, isCensored: false, cause: undefined }));
+        const history = { timelines: [{ from: 0, to: recordDays * DAY, outages }], serviceHours: undefined };
+        const { low, median, high } = forecastDowntimeFromHistory(history, days * DAY, 80).downtime;
+        expect([0, low, median, high, days * DAY]).toEqual([0, low, median, high, days * DAY].sort((a, b) => a - b));
+        check(low / (days * DAY), high / (days * DAY), lengths.reduce((sum, one) => sum + one, 0) / (recordDays * DAY));
+      }),
+      { seed: 1, numRuns: 100 },
+    );
+
+  // The widest leave-one-out interval of the backtest reaches from 1/17.04 to 20.41 times (hours a year + 0.1).
+  it("contains the naive interval of the backtest", () => {
+    const offset = 0.1 / 8766;
+    forAnyHistory((low, high, recorded) => {
+      expect(low).toBeLessThanOrEqual(Math.max(0, (recorded + offset) / 17.04 - offset));
+      expect(high).toBeGreaterThanOrEqual(Math.min(1, (recorded + offset) * 20.41 - offset));
+    });
+  });
+
+  it("has no limit on its upper end but the length of the period", () => {
+    const seen = { wholePeriod: 0, farAboveNaive: 0 };
+    forAnyHistory((_, high, recorded) => {
+      if (recorded > 1 / 20) expect(high).toBe(1);
+      if (high === 1) seen.wholePeriod++;
+      if (high > 50 * (recorded + 0.1 / 8766)) seen.farAboveNaive++;
+    });
+    expect(Math.min(seen.wholePeriod, seen.farAboveNaive)).toBeGreaterThan(0);
   });
 });
 
