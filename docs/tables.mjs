@@ -2,6 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { parse } from "csv-parse/sync";
 import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import { IMPORTERS } from "../dist/importers/registry.js";
 import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
@@ -17,6 +18,19 @@ const hasim = (...args) =>
 const schema = JSON.parse(hasim("schema"), (_, value) =>
   value?.$comment?.startsWith("older name of ") ? undefined : value,
 );
+
+/** The number of recorded trials on real daemons, by platform and then by case: a combination of settings and fault. */
+const trialsByPlatform = new Map();
+for (const name of ["failovers", "loopback", "standbys", "voters"]) {
+  const text = readFileSync(new URL(`../test/fixtures/${name}.csv`, here), "utf8");
+  for (const record of parse(text, { columns: true, comment: "#" })) {
+    const platform = record.platform ?? record.system.split(" ")[0].replace("redis_", "");
+    const key = [record.system, record.setting, record.fault, record.lasts].join();
+    const cases = trialsByPlatform.get(platform) ?? new Map();
+    const trials = record.seconds?.split(" ").length ?? 1;
+    trialsByPlatform.set(platform, cases.set(key, (cases.get(key) ?? 0) + trials));
+  }
+}
 
 /** Formats a Markdown table row, escaping the pipes in its cells. */
 const row = (...cells) => `| ${cells.map((cell) => String(cell).replaceAll("|", "\\|")).join(" | ")} |`;
@@ -196,12 +210,13 @@ const tables = {
     ),
   releases: () =>
     table(
-      ["`--platform`", "Defaults match", "Measured", "Sources"],
+      ["`--platform`", "Defaults match", "Trials", "Largest case", "Sources"],
       Object.keys(PLATFORMS).map((name) => {
         const release = loadPresetCatalog().presets.get(`platforms.${name}.release`);
         if (!release) throw new Error(`models/platforms/: platforms.${name}.release is missing`);
-        const { value, grade, source } = release;
-        return [formatCode(name), value, grade === "measured" ? "yes" : "no", source];
+        const cases = [...(trialsByPlatform.get(name)?.values() ?? [])];
+        const trials = cases.length === 0 ? ["none", ""] : [cases.reduce((a, b) => a + b), Math.max(...cases)];
+        return [formatCode(name), release.value, ...trials, release.source];
       }),
     ),
   disks: () =>
