@@ -7,7 +7,7 @@ failures:
       value: {exponential: {rate: 2.9%/y}}
       low: {exponential: {rate: 2%/y}}
       high: {exponential: {rate: 8%/y}}
-      grade: measured
+      grade: derived
       source: more than 5 of 64,000 servers fail each day at Amazon, as quoted alongside Jeff Dean's list of first-year failures
       note: Covers any hardware fault that stops the server. Other sources report crash rates of 2 to 4% a year, and 8% is the highest we know of. Large mixed fleets look exponential, but a single young cluster may not (try a Weibull shape of 0.7). Compute nodes at Los Alamos (1995 to 2005) had 0.7 hardware failures a year. For GPU servers, use the failure mode gpu.
     crew:
@@ -153,7 +153,7 @@ failures:
       value: {weibull: {mean: 189h, shape: 0.45}}
       low: {weibull: {mean: 24h, shape: 0.45}}
       high: {weibull: {mean: 250h, shape: 0.45}}
-      grade: measured
+      grade: derived
       source: "InfiniteHBD trace, from fault to return to service: median 33h, mean 189h, sigma 2.9. This Weibull distribution matches all three"
       note: The data comes from one operator, so the low and high values are assumed. A scenario's own repair time or repairContract overrides it.
     crew:

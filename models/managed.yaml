@@ -9,11 +9,11 @@ managed:
   # too few to tell services or providers apart, and providers differ in what they post, so they are pooled.
   incidents:
     instances:
-      every: {value: 60y, low: 150y, high: 10y, grade: measured, source: "AWS (2018-22) and Google Cloud (2022-24) status pages: 7 incidents in 422 region-years of five database and cache services (selection model-labelled)", note: "All five at AWS concerned Aurora. Most hit only some instances, and incidents that were never posted are missing. Azure is assumed to be alike."}
-      outage: {value: {lognormal: {mean: 4h, sigma: 1}}, low: {lognormal: {mean: 1h, sigma: 1}}, high: {lognormal: {mean: 8h, sigma: 1}}, grade: measured, source: "those 7 incidents lasted 4.1h on average. Sigma is that of zone outages"}
+      every: {value: 60y, low: 150y, high: 10y, grade: derived, source: "AWS (2018-22) and Google Cloud (2022-24) status pages: 7 incidents in 422 region-years of five database and cache services (selection model-labelled)", note: "All five at AWS concerned Aurora. Most hit only some instances, and incidents that were never posted are missing. Azure is assumed to be alike."}
+      outage: {value: {lognormal: {mean: 4h, sigma: 1}}, low: {lognormal: {mean: 1h, sigma: 1}}, high: {lognormal: {mean: 8h, sigma: 1}}, grade: derived, source: "those 7 incidents lasted 4.1h on average. Sigma is that of zone outages"}
     shared:
-      every: {value: 9y, low: 25y, high: 2y, grade: measured, source: "AWS (2018-22) and Google Cloud (2022-24) status pages: a region was hit 122 times in 1,126 region-years of 13 multi-tenant services (selection model-labelled)", note: "Most raised the error rate without stopping the service, and incidents that were never posted are missing. DNS and CDNs, which had 7 partial outages in 15 years, are assumed to be alike."}
-      outage: {value: {lognormal: {mean: 3.4h, sigma: 1}}, low: {lognormal: {mean: 1h, sigma: 1}}, high: {lognormal: {mean: 8h, sigma: 1}}, grade: measured, source: "those incidents lasted 3.4h on average. Sigma is that of zone outages"}
+      every: {value: 9y, low: 25y, high: 2y, grade: derived, source: "AWS (2018-22) and Google Cloud (2022-24) status pages: a region was hit 122 times in 1,126 region-years of 13 multi-tenant services (selection model-labelled)", note: "Most raised the error rate without stopping the service, and incidents that were never posted are missing. DNS and CDNs, which had 7 partial outages in 15 years, are assumed to be alike."}
+      outage: {value: {lognormal: {mean: 3.4h, sigma: 1}}, low: {lognormal: {mean: 1h, sigma: 1}}, high: {lognormal: {mean: 8h, sigma: 1}}, grade: derived, source: "those incidents lasted 3.4h on average. Sigma is that of zone outages"}
   staffHours:
     instances: {value: 10, grade: assumed, source: "hours a year for upgrades, settings and restore tests; as much as for one self-run server"}
     shared: {value: 4, grade: assumed, source: "hours a year for configuration and quotas"}

@@ -11,7 +11,7 @@ network:
       value: {lognormal: {p50: 5min, p95: 4h}}
       low: {lognormal: {p50: 2min, p95: 20min}}
       high: {lognormal: {p50: 30min, p95: 24h}}
-      grade: measured
+      grade: assumed
       source: a median of about 5 min and a maximum of a week in several Microsoft data centers (Gill et al. 2011, as cited in Kingsbury and Bailis, "The Network is Reliable"). The p95 is assumed
   switch:
     life:
@@ -24,8 +24,8 @@ network:
       value: {lognormal: {mean: 3h, sigma: 0.6}}
       low: {lognormal: {mean: 1h, sigma: 0.6}}
       high: {lognormal: {mean: 6h, sigma: 0.6}}
-      grade: measured
-      source: "Jeff Dean, first year of a cluster at Google: a failed rack is down for 1 to 6h"
+      grade: assumed
+      source: "taken to be like a failed rack, which is down for 1 to 6h (Jeff Dean, first year of a cluster at Google)"
   partition:
     life:
       value: {exponential: 5y}

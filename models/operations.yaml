@@ -17,7 +17,7 @@ operations:
     value: 97.5%
     low: 90%
     high: 99.9%
-    grade: measured
+    grade: assumed
     source: "Amazon EC2/EBS outage of April 2011: 2.5% of Multi-AZ databases did not fail over"
   takeoverFailed:
     value: goes back

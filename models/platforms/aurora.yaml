@@ -20,12 +20,12 @@ platforms:
       source: half of the minimum failover time. AWS does not publish how long it waits before failing over
     orderedFrom:
       value: 7s
-      grade: measured
+      grade: derived
       source: "zatoima.github.io/en/aws-aurora-failover-time-test: writes to Aurora PostgreSQL stopped for 13, 11, 16, 10 and 12s"
       note: The value excludes the 3s that DNS and the next retry add on average. The clients settings cover those.
     orderedTo:
       value: 13s
-      grade: measured
+      grade: derived
       source: "zatoima.github.io/en/aws-aurora-failover-time-test: writes to Aurora PostgreSQL stopped for 13, 11, 16, 10 and 12s"
       note: The value excludes the 3s that DNS and the next retry add on average. The clients settings cover those.
     clients:

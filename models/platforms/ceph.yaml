@@ -3,7 +3,7 @@ platforms:
   ceph:
     release:
       value: Ceph 16
-      grade: measured
+      grade: vendor
       source: OSD.cc, Paxos.cc and ElectionLogic.cc, and 84 faults measured on 16.2.15
     struck:
       value: osd

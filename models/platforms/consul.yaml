@@ -3,7 +3,7 @@ platforms:
   consul:
     release:
       value: Consul 1.20 and later
-      grade: measured
+      grade: vendor
       source: hashicorp/raft 1.7 raft.go and config.go, Consul's agent configuration, and 3 graceful shutdowns measured on Consul 1.7.3
     servers:
       value: 3

@@ -3,7 +3,7 @@ platforms:
   corosync:
     release:
       value: Corosync 3.1 and later
-      grade: measured
+      grade: vendor
       source: exec/totemconfig.c, exec/totemsrp.c, and 95 failovers measured on Corosync 3.1.7
     nodes:
       value: 3

@@ -3,7 +3,7 @@ platforms:
   elasticsearch:
     release:
       value: Elasticsearch 7 and later, OpenSearch
-      grade: measured
+      grade: vendor
       source: LeaderChecker.java and Publication.java, and kills and freezes measured on OpenSearch 3.5.0. Elasticsearch itself was not measured
     struck:
       value: master
@@ -37,7 +37,7 @@ platforms:
       source: "Elasticsearch FsHealthService.java: refresh_interval 120s (60s in OpenSearch)"
     promotion:
       value: 1s
-      grade: measured
+      grade: derived
       source: fitted to kills of an OpenSearch 3.5.0 data node with three shards, on a loaded machine
     clients:
       attached:

@@ -3,7 +3,7 @@ platforms:
   etcd:
     release:
       value: etcd 3.5 and later
-      grade: measured
+      grade: vendor
       source: raft/raft.go and server/embed/config.go, and 160 failovers measured on etcd 3.4.23
     members:
       value: 3

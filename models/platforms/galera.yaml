@@ -3,7 +3,7 @@ platforms:
   galera:
     release:
       value: Galera 26.4
-      grade: measured
+      grade: vendor
       source: gcomm/src/evs_proto.cpp, defaults.cpp, and 4 failovers measured on garbd 26.4.23
     keepalive:
       value: 1s

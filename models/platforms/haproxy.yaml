@@ -3,7 +3,7 @@ platforms:
   haproxy:
     release:
       value: HAProxy 2.6 and later
-      grade: measured
+      grade: vendor
       source: doc/configuration.txt, and 127 failovers measured on HAProxy 2.6.12
     inter:
       value: 2s

@@ -3,7 +3,7 @@ platforms:
   innodb-cluster:
     release:
       value: MySQL 8.0.21 and later
-      grade: measured
+      grade: vendor
       source: gcs_xcom_control_interface.cc, and 4 failovers measured on MySQL 9.5.0
     unreachable:
       value: 5s

@@ -3,7 +3,7 @@ platforms:
   keepalived:
     release:
       value: keepalived 2.0 and later
-      grade: measured
+      grade: vendor
       source: vrrp.c, vrrp_parser.c, RFC 5798, and 130 failovers measured on keepalived 2.2.7
     version:
       value: 2

@@ -3,7 +3,7 @@ platforms:
   mongodb:
     release:
       value: MongoDB 4.4 and later
-      grade: measured
+      grade: vendor
       source: replication_coordinator_impl.cpp, topology_coordinator.cpp, and 14 failovers measured on MongoDB 8.3.7
     members:
       value: 3

@@ -3,7 +3,7 @@ platforms:
   nats:
     release:
       value: nats-server 2.8.3 and later
-      grade: measured
+      grade: vendor
       source: server/raft.go, and kills, freezes and graceful shutdowns measured on nats-server 2.15.1
       note: The election timeout is fixed at 4 to 9s. Up to 2.8.2, it was 2 to 5s.
     replicas:

@@ -3,7 +3,7 @@ platforms:
   nomad-servers:
     release:
       value: Nomad 1.9 and later
-      grade: measured
+      grade: vendor
       source: hashicorp/raft 1.7 (with pre-vote), nomad/leader.go, and kills, freezes and graceful shutdowns measured on Nomad 1.11.3
     servers:
       value: 3

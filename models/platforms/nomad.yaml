@@ -3,7 +3,7 @@ platforms:
   nomad:
     release:
       value: Nomad 1.11 and later
-      grade: measured
+      grade: vendor
       source: nomad/heartbeat.go, and the time until a node is marked down, measured by killing, freezing and stopping Nomad 1.11.3 client agents
     nodes:
       value: 3

@@ -3,7 +3,7 @@ platforms:
   pacemaker:
     release:
       value: Pacemaker 2.1 and later
-      grade: measured
+      grade: vendor
       source: daemons/controld, lib/common/options.c, and 40 failovers measured on Pacemaker 2.1.5
     ring:
       nodes:

@@ -3,7 +3,7 @@ platforms:
   patroni:
     release:
       value: Patroni 3.2 and later
-      grade: measured
+      grade: vendor
       source: patroni/ha.py, patroni/dcs and patroni/config.py of 4.1, and 39 failovers measured on Patroni 3.0.2
     store:
       value: etcd

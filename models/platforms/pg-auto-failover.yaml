@@ -3,7 +3,7 @@ platforms:
   pg-auto-failover:
     release:
       value: pg_auto_failover 2.0 to 2.2
-      grade: measured
+      grade: vendor
       source: group_state_machine.c and health_check_worker.c, and 72 faults measured on 2.0
     period:
       value: 5s

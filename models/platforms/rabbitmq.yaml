@@ -3,7 +3,7 @@ platforms:
   rabbitmq:
     release:
       value: RabbitMQ 4.2 and later
-      grade: measured
+      grade: vendor
       source: rabbitmq/ra ra_server_proc.erl, rabbitmq/aten, and kills, freezes and graceful shutdowns measured on RabbitMQ 4.2.5
     members:
       value: 3

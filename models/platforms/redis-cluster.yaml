@@ -3,7 +3,7 @@ platforms:
   redis-cluster:
     release:
       value: Redis 5 and later
-      grade: measured
+      grade: vendor
       source: src/cluster_legacy.c, and 8 failovers measured on Redis 8.8.0
     masters:
       value: 3

@@ -3,7 +3,7 @@ platforms:
   repmgr:
     release:
       value: repmgr 4.0 and later
-      grade: measured
+      grade: vendor
       source: repmgrd-physical.c, dbutils.c and repmgr.conf.sample of 5.5, and 38 faults measured on 5.3.3
     monitor:
       value: 2s

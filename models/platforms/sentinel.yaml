@@ -3,8 +3,8 @@ platforms:
   sentinel:
     release:
       value: Redis 6.2 and later
-      grade: measured
-      source: src/sentinel.c, and 125 failovers measured on Redis 7.0.15
+      grade: vendor
+      source: src/sentinel.c, 125 failovers measured on Redis 7.0.15, and 88 on Valkey 9.1.0
     sentinels:
       value: 3
       grade: vendor

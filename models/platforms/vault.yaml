@@ -3,7 +3,7 @@ platforms:
   vault:
     release:
       value: Vault 1.18 and later
-      grade: measured
+      grade: vendor
       source: hashicorp/raft 1.7, physical/raft/raft.go, physical/consul/consul.go, Consul's api/lock.go, and kills, freezes and graceful shutdowns measured on Vault 2.0.1 with integrated storage
       note: A standby that has just been unsealed has a first timeout three times as long. That is not modeled.
     storage:

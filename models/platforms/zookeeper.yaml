@@ -3,7 +3,7 @@ platforms:
   zookeeper:
     release:
       value: ZooKeeper 3.4 and later
-      grade: measured
+      grade: vendor
       source: FastLeaderElection.java, Learner.java, and 55 failovers measured on ZooKeeper 3.8.0
     servers:
       value: 3

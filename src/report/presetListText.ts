@@ -1,6 +1,6 @@
 import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { formatPresetValue, type Preset } from "../input/presets/catalog.js";
-import { GRADE_LABELS } from "./format/assumptionsAndProvenance.js";
+import { formatGrade } from "./format/assumptionsAndProvenance.js";
 import { code, headline, list, paragraph, type Section, table, titledSection } from "./format/document.js";
 
 /** How a platform treats an invalid value of a setting. */
@@ -14,9 +14,10 @@ export interface ListedRule {
 export type ListedPreset = Preset & { readonly rules?: readonly ListedRule[] };
 
 const GRADE_MEANINGS: Readonly<Record<string, string>> = {
-  measured: "based on published data or on tests of the real software",
+  measured: "from published data or from tests of the real software",
+  derived: "fitted, or based on rough, second-hand or model-labelled data",
   vendor: "from the vendor's documentation, source code or price list",
-  assumed: "a plausible assumption, not a measurement",
+  estimate: "a plausible assumption, not a measurement",
 };
 
 /** The meanings of the last words of preset names, where those are not the field's terms. */
@@ -47,8 +48,8 @@ export function buildPresetListSections(
 ): Section[] {
   const count = formatCountWithNoun(presets.length, "default value");
   const grades = Object.entries(GRADE_MEANINGS).map(([grade, meaning]) => [
-    GRADE_LABELS[grade]!,
-    String(presets.filter((preset) => preset.grade === grade).length),
+    grade,
+    String(presets.filter((preset) => formatGrade(preset) === grade).length),
     meaning,
   ]);
   const names = Object.entries(NAME_MEANINGS).filter(([name]) => presets.some(({ id }) => id.endsWith(`.${name}`)));
@@ -67,13 +68,13 @@ export function buildPresetListSections(
 }
 
 function buildPresetSection(preset: ListedPreset, description: string | undefined): Section {
-  const { id, value, low, high, grade, source, note, per, rules = [] } = preset;
+  const { id, value, low, high, source, note, per, rules = [] } = preset;
   // The price of an asset has a unit, but its depreciation period does not.
   const unit = per && String(value).startsWith("$") ? ` per ${per}` : "";
   const details = [
     description,
     low !== undefined && `Plausible range: ${formatPresetValue(low)} to ${formatPresetValue(high)}.`,
-    `Source (${GRADE_LABELS[grade]}): ${source}.`,
+    `Source (${formatGrade(preset)}): ${source}.`,
     note,
     ...formatRules(rules),
   ];

@@ -25,6 +25,12 @@ const STACK_1_2 = {
   ...RESULT_1_2,
   adds: `${RESULT_1_2.adds}, pools, unmodeled, failureDomains, objectives.service, and for a service count, cost, rto, rpo, managed, pool, dependsOn.failover, dependsOn.failoverSuccess and dependsOn.recoveryTime`,
 };
+const WITH_DERIVED = { since: "0.4.0", adds: "assumptions.derived" };
+const RESULT_1_3 = { ...WITH_DERIVED, version: "1.3" };
+const SINCE_0_3_0_WITH_DERIVED = [
+  { ...INITIAL_VERSION, since: "0.3.0" },
+  { ...WITH_DERIVED, version: "1.1" },
+];
 
 /**
  * The version history of every format that users store or parse, the current version last. If a format's shape differs
@@ -48,13 +54,19 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       adds: "mtbf, node.mtbf, node.mttr, mttrIsOutage, the aliases mtbf (life), mttr (repair), failover (takeover) and distribution (law), environment, changes, practices, calibration, slo, objectives.covers, backup.success, storage.count, size, managed in a service of a stack, instance sizes under prices, stack.pools, stack.unmodeled, the keys pool, cores, memory, priority, replicas, perHost, pinnedTo, need, count, price, objectives, downtimeCost and recoveryTime of a service, failover, failoverSuccess and recoveryTime of a dependency, needs.upgrades, needs.constraints.keep, needs.constraints.downgrades, needs.safeguards, ransomware, silentCorruption, backup.retention, backup.dailyChange, backup.immutable, dataSize, dataLossCost, dataValue, needs.dataValue, needs.immutableCopy, needs.constraints.newPractices, more kinds of disruptions, and platform settings for planned stops and for configuration that failover depends on, such as switchover and failover",
     },
   ],
-  result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2],
-  stack: [INITIAL_VERSION, { version: "1.1", since: "0.2.0", adds: "longestInTenYears, history" }, STACK_1_2],
-  compare: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2],
+  result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3],
+  stack: [
+    INITIAL_VERSION,
+    { version: "1.1", since: "0.2.0", adds: "longestInTenYears, history" },
+    STACK_1_2,
+    RESULT_1_3,
+  ],
+  compare: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3],
   drill: [
     INITIAL_VERSION,
     { version: "1.1", since: "0.2.0", adds: "failovers, riddenOut, affected, oldLeader, reaction" },
     { version: "1.2", since: "0.3.0", adds: "twoWriters, warnings" },
+    { ...WITH_DERIVED, version: "1.3" },
   ],
   plan: [
     INITIAL_VERSION,
@@ -64,13 +76,18 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       since: "0.3.0",
       adds: "backupProtection, environment, measures, notCovered, practices, safeguards, obstacle.waiver, comparison",
     },
+    { ...WITH_DERIVED, version: "1.3" },
   ],
-  "stack-plan": [{ ...INITIAL_VERSION, since: "0.3.0" }],
-  "stack-compare": [{ ...INITIAL_VERSION, since: "0.3.0" }],
-  "stack-sweep": [{ ...INITIAL_VERSION, since: "0.3.0" }],
-  sweep: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2],
-  capacity: [INITIAL_VERSION, { version: "1.1", since: "0.3.0", adds: "capacityPerNode, minimumServed" }],
-  "pool-capacity": [{ ...INITIAL_VERSION, since: "0.3.0" }],
+  "stack-plan": SINCE_0_3_0_WITH_DERIVED,
+  "stack-compare": SINCE_0_3_0_WITH_DERIVED,
+  "stack-sweep": SINCE_0_3_0_WITH_DERIVED,
+  sweep: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3],
+  capacity: [
+    INITIAL_VERSION,
+    { version: "1.1", since: "0.3.0", adds: "capacityPerNode, minimumServed" },
+    { ...WITH_DERIVED, version: "1.2" },
+  ],
+  "pool-capacity": SINCE_0_3_0_WITH_DERIVED,
   verify: [INITIAL_VERSION],
   check: [
     INITIAL_VERSION,

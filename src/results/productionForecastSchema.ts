@@ -1,6 +1,18 @@
 import { z } from "zod";
 import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 
+/** A default that a result used. */
+export const assumptionSchema = z.object({
+  what: stringSchema,
+  value: stringSchema,
+  grade: z.enum(["measured", "vendor", "assumed"]),
+  derived: z
+    .literal(true)
+    .exactOptional()
+    .describe("Present if a value graded measured was derived from data instead of being measured directly."),
+  source: stringSchema,
+});
+
 const range = z
   .object({
     mean: numberSchema.describe("The long-run mean of a typical service of this design."),
@@ -41,16 +53,7 @@ export const productionDowntimeForecastSchema = z
         }),
       )
       .describe("Objectives that the cluster meets and the forecast misses. They do not change the exit code."),
-    assumptions: z
-      .array(
-        z.object({
-          what: stringSchema,
-          value: stringSchema,
-          grade: z.enum(["measured", "vendor", "assumed"]),
-          source: stringSchema,
-        }),
-      )
-      .describe("Presets that only the forecast uses."),
+    assumptions: z.array(assumptionSchema).describe("Presets that only the forecast uses."),
   })
   .meta({ id: "Forecast", description: "What users should expect in production: the cluster and its environment." });
 

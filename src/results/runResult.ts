@@ -16,7 +16,7 @@ import { METRIC_SCHEMAS } from "../metrics/metricRegistry.js";
 import { objectiveRowSchema, rpoResultSchema, rtoResultSchema } from "../objectives/objectiveResultSchemas.js";
 import { dataThreatsSchema } from "./dataThreatSchemas.js";
 import { modelVsHistorySchema } from "./outageHistoryFitResult.js";
-import { productionDowntimeForecastSchema } from "./productionForecastSchema.js";
+import { assumptionSchema, productionDowntimeForecastSchema } from "./productionForecastSchema.js";
 import { sloResultSchema } from "./sloResultSchema.js";
 
 export type { DurationQuantiles, Estimate } from "../kernel/statistics/estimateArithmetic.js";
@@ -128,14 +128,7 @@ export const runResultSchema = z
     splitBrain,
     figures,
     notes,
-    assumptions: z.array(
-      z.object({
-        what: stringSchema,
-        value: stringSchema,
-        grade: z.enum(["measured", "vendor", "assumed"]),
-        source: stringSchema,
-      }),
-    ),
+    assumptions: z.array(assumptionSchema),
     settingChanges,
     notModelled: stringListSchema.describe("Risks that the results do not include."),
     yearlyDowntime: yearlyDowntimeDistributionSchema

@@ -7,10 +7,23 @@ describe("hasim models", () => {
   it("opens with a sentence, and counts and explains the grades", async () => {
     const { stdout } = await runHasim(["models", "platforms.etcd"]);
     expect(stdout.split("\n")[0]).toBe('hasim has 8 default values matching "platforms.etcd".');
-    expect(unwrap(stdout)).toMatch(/measured 1 based on .* vendor 5 from the .* estimate 2 a plausible assumption/);
+    expect(unwrap(stdout)).toMatch(/measured 0 from .* derived 0 .* vendor 6 from the .* estimate 2 a plausible/);
     expect(unwrap(stdout)).toContain("Setting: Number of voting members, including the leader.");
     expect(unwrap(stdout)).toContain("Setting: Initial delay before a client retries");
     expect(stdout).not.toContain("{default}");
+  });
+
+  it("shows the grade derived, which JSON has beside the released grade", async () => {
+    const run = async (...args: string[]) => (await runHasim(args)).stdout;
+    const solve = ["solve", "--arch", "single"];
+    const graded = { grade: "measured", derived: true };
+    expect(unwrap(await run("models", "failures.hardware.life"))).toMatch(/derived 1 .* Source \(derived\)/);
+    expect(JSON.parse(await run("models", "failures.hardware.life", "--json"))).toMatchObject([graded]);
+    expect(JSON.parse(await run("models", "failures.gpu.life", "--json"))[0]).not.toHaveProperty("derived");
+    expect(unwrap(await run(...solve, "--details"))).toContain("(derived: more than 5 of 64,000 servers");
+    const { assumptions, forecast } = JSON.parse(await run(...solve, "--json"));
+    for (const used of [assumptions, forecast.assumptions])
+      expect(used).toContainEqual(expect.objectContaining(graded));
   });
 
   it("explains only the terms that occur in the list", async () => {

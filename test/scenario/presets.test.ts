@@ -22,6 +22,19 @@ describe("the shipped presets", () => {
     }
   });
 
+  test("none is called measured if its source is fitted, assumed, second-hand, model-labelled or a talk", () => {
+    const measured = [...shippedCatalog.presets.values()].filter((one) => one.grade === "measured" && !one.derived);
+    const indirect = /derived|fitted|assumed|as (quoted|cited|reported)|model-labelled|Jeff Dean/i;
+    expect(measured.length).toBeGreaterThan(0);
+    expect(measured.filter(({ id, source }) => indirect.test(source) || id.endsWith(".release"))).toEqual([]);
+  });
+
+  test("no price is derived, which a line of costs could not show", () => {
+    const prices = [...shippedCatalog.presets.values()].filter(({ value }) => String(value).startsWith("$"));
+    expect(prices.length).toBeGreaterThan(10);
+    expect(prices.filter(({ derived }) => derived)).toEqual([]);
+  });
+
   test("there are four repair contracts, each with a repair distribution and crews", () => {
     const contracts = listPresetNames(shippedCatalog, "repair");
     expect(contracts).toEqual(["four-hour", "next-business-day", "spare-on-shelf", "cloud-replace"]);

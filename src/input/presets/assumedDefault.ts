@@ -1,5 +1,5 @@
 import { formatCountWithNoun } from "../format/wordingHelpers.js";
-import type { PresetEvidenceGrade } from "./catalog.js";
+import type { Preset, PresetEvidenceGrade } from "./catalog.js";
 
 /** A default that was used because the scenario does not specify the field. */
 export interface AssumedDefault {
@@ -10,10 +10,18 @@ export interface AssumedDefault {
   readonly low?: string | undefined;
   readonly high?: string | undefined;
   readonly grade: PresetEvidenceGrade;
+  readonly derived?: true;
   readonly source: string;
   /** The id of the preset that it comes from, which `overridePreset` can change. */
   readonly preset: string;
 }
+
+/** Returns the assumption that a field has a preset's value. Returns undefined if the scenario gave that value. */
+export const assumePreset = (
+  { id, grade, derived, source }: Preset,
+  shown: Pick<AssumedDefault, "value" | "low" | "high">,
+): Omit<AssumedDefault, "what"> | undefined =>
+  grade === "given" ? undefined : { ...shown, grade, ...(derived && { derived }), source, preset: id };
 
 /**
  * Describes how many of the distinct defaults used are neither measured nor published. Returns null if there are none.

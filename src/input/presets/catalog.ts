@@ -18,6 +18,8 @@ export interface Preset {
   readonly high?: unknown;
   /** "given" means that the scenario specifies the value, so nothing is assumed. */
   readonly grade: PresetEvidenceGrade | "given";
+  /** Marks the grade "derived" of the preset files. Its `grade` is "measured", because the released grades are fixed. */
+  readonly derived?: true;
   readonly source: string;
   readonly note?: string | undefined;
   /** The unit that a price applies to. */
@@ -35,7 +37,7 @@ const presetSchema = strictObjectSchema({
   value: z.unknown().refine((value) => value !== undefined, "is missing"),
   low: z.unknown().optional(),
   high: z.unknown().optional(),
-  grade: z.enum(["measured", "vendor", "assumed"]),
+  grade: z.enum(["measured", "derived", "vendor", "assumed"]),
   source: z.string().min(1),
   note: z.string().optional(),
   per: z.enum(["node", "cluster", "terabyte", "hour"]).optional(),
@@ -72,7 +74,9 @@ function collectPresets(
   }
   const parsed = presetSchema.safeParse(node, { reportInput: true });
   if (!parsed.success) return report(zodIssuesToFindings(parsed.error.issues, path));
-  presets.set(path.join("."), { id: path.join("."), ...parsed.data });
+  const { grade } = parsed.data;
+  const graded = grade === "derived" ? ({ grade: "measured", derived: true } as const) : { grade };
+  presets.set(path.join("."), { id: path.join("."), ...parsed.data, ...graded });
   const error = checkPresetRange(parsed.data);
   if (error !== undefined) report([{ path: [...path, "value"], message: error }]);
 }

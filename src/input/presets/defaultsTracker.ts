@@ -14,7 +14,7 @@ import { formatYearlyRate } from "../format/numbers.js";
 import { formatDuration } from "../units/duration.js";
 import { formatPercent } from "../units/fraction.js";
 import { YEAR } from "../units/timeConstants.js";
-import type { AssumedDefault } from "./assumedDefault.js";
+import { type AssumedDefault, assumePreset } from "./assumedDefault.js";
 import type { Preset, PresetCatalog } from "./catalog.js";
 
 /** Looks up defaults in the preset catalog and records each one used, so that a report can list the assumptions. */
@@ -106,14 +106,10 @@ const cache = new WeakMap<Preset, ParsedPreset<unknown>>();
 function parsePresetCached<T>(preset: Preset, schema: z.ZodType<T>, format: (value: T) => string): ParsedPreset<T> {
   const cached = cache.get(preset);
   if (cached?.schema === schema) return cached as ParsedPreset<T>;
-  const { id, grade, source } = preset;
   const value = parsePresetValue(schema, preset, preset.value);
   const formatEnd = (end: unknown) => (end === undefined ? undefined : format(parsePresetValue(schema, preset, end)));
-  const assumption =
-    grade === "given"
-      ? undefined
-      : { value: format(value), low: formatEnd(preset.low), high: formatEnd(preset.high), grade, source, preset: id };
-  const parsed = { schema, value, assumption };
+  const shown = { value: format(value), low: formatEnd(preset.low), high: formatEnd(preset.high) };
+  const parsed = { schema, value, assumption: assumePreset(preset, shown) };
   cache.set(preset, parsed);
   return parsed;
 }

@@ -11,12 +11,9 @@ import { capitalize } from "./labels.js";
 /** The assumptions, omissions and notes that qualify a result's metrics. */
 export type ResultCaveats = Pick<RunResult, "assumptions" | "notes"> & Partial<Pick<RunResult, "notModelled">>;
 
-/** The word for each grade of evidence. JSON keeps "assumed". */
-export const GRADE_LABELS: Readonly<Record<string, string>> = {
-  measured: "measured",
-  vendor: "vendor",
-  assumed: "estimate",
-};
+/** Returns the word that users see for a grade of evidence. */
+export const formatGrade = ({ grade, derived }: { readonly grade: string; readonly derived?: true }): string =>
+  derived ? "derived" : grade === "assumed" ? "estimate" : grade;
 
 /** Matches the keys that do not say what they set, and have no preferred name that does. */
 const UNCLEAR_KEY = /\b(coverage|takeoverFailed|found|mended|latent|beta)$/;
@@ -24,10 +21,10 @@ const UNCLEAR_KEY = /\b(coverage|takeoverFailed|found|mended|latent|beta)$/;
 /** Lists defaults by their scenario paths, each with its value, its grade and its source. */
 export const buildAssumptionList = (assumptions: readonly ReportedAssumption[]): Block =>
   list(
-    assumptions.map(({ what, value, grade, source }) => [
+    assumptions.map(({ what, value, source, ...graded }) => [
       code(what.replace(/\w+$/, getPreferredKey)),
       `${UNCLEAR_KEY.test(what) ? ` (${describeDefaultName(what)})` : ""}: ${value} `,
-      muted(`(${GRADE_LABELS[grade]}${source === "" ? "" : `: ${source}`})`),
+      muted(`(${formatGrade(graded)}${source === "" ? "" : `: ${source}`})`),
     ]),
   );
 

@@ -3,7 +3,7 @@ import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { CostResult, RunResult } from "../../results/runResult.js";
-import { GRADE_LABELS } from "../format/assumptionsAndProvenance.js";
+import { formatGrade } from "../format/assumptionsAndProvenance.js";
 import { code, type Inline, type Section, table, titledSection } from "../format/document.js";
 
 /** Builds the section on the annual cost: by item, including downtime, and in a bad year. */
@@ -49,7 +49,7 @@ function infrastructureRows({ lines, infrastructure, currency }: CostResult): st
     ...lines.map(({ what, perYear, source, grade }) => [
       formatCostItemLabel(what),
       formatMoneyAmount(perYear, currency),
-      `${GRADE_LABELS[grade] ?? grade}: ${source}`,
+      `${formatGrade({ grade })}: ${source}`,
     ]),
     ["Infrastructure cost", formatMoneyAmount(infrastructure, currency)],
   ];

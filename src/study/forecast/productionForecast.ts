@@ -74,7 +74,7 @@ export function forecastProductionDowntime(
     clusterDowntimePerYear: cluster * YEAR,
     causes: apportion(perService.downtimePerYear.mean, causes),
     atRisk: isModeled ? [] : listTargetsMissedInProduction(scenario, modeled, perService.availability.mean, outages),
-    assumptions: assumptions.map(({ what, value, grade, source }) => ({ what, value, grade, source })),
+    assumptions: assumptions.map(({ low: _low, high: _high, preset: _preset, ...reported }) => reported),
   };
 }
 

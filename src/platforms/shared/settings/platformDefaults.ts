@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { zodIssuesToFindings } from "../../../input/diagnostics/zodIssues.js";
-import type { AssumedDefault } from "../../../input/presets/assumedDefault.js";
+import { type AssumedDefault, assumePreset } from "../../../input/presets/assumedDefault.js";
 import { formatPresetValue, type Preset, type PresetCatalog } from "../../../input/presets/catalog.js";
 import { isObject } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
@@ -90,9 +90,8 @@ export function listDefaultedPlatformSettings(
   catalog: PresetCatalog,
 ): AssumedDefault[] {
   const specified = new Set(listSettingPaths(given));
-  return listPresets(name, catalog).flatMap(([path, { value, grade, source, id }]): AssumedDefault[] =>
-    specified.has(path) || grade === "given"
-      ? []
-      : [{ what: path, value: formatPresetValue(value), grade, source, preset: id }],
-  );
+  return listPresets(name, catalog).flatMap(([path, preset]): AssumedDefault[] => {
+    const assumption = assumePreset(preset, { value: formatPresetValue(preset.value) });
+    return assumption && !specified.has(path) ? [{ what: path, ...assumption }] : [];
+  });
 }
