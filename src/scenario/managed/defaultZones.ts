@@ -1,4 +1,5 @@
 import { flattenFailureDomains, type RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
+import type { RawPool } from "../stack/poolSchema.js";
 import type { RawServiceStack, RawStackService } from "../stack/stackSchema.js";
 import { serviceDefinesCluster } from "../stack/stackSpec.js";
 
@@ -32,20 +33,26 @@ export function withDefaultZones(stack: RawServiceStack): RawServiceStack {
   const domains = flattenFailureDomains(stack.sites ?? []).map(({ domain }) => domain);
   const regions = new Set(domains.filter(lacksZones).map(({ name }) => name));
   if (regions.size === 0) return stack;
-  const spread = <T extends Pick<RawStackService, "in">>(entry: T, nodes: number | undefined): T => {
-    if (!entry.in) return entry;
-    const counts = Array.isArray(entry.in) ? divideEvenly(nodes!, entry.in) : Object.entries(entry.in);
+  const listZones = (name: string): string[] => (regions.has(name) ? nameZones(name) : [name]);
+  const spread = (entry: RawStackService): RawStackService => {
+    if (!entry.in || !serviceDefinesCluster(entry)) return entry;
+    const counts = Array.isArray(entry.in) ? divideEvenly(entry.nodes!, entry.in) : Object.entries(entry.in);
     if (!counts.some(([name]) => regions.has(name))) return entry;
-    const zones = counts.flatMap(([name, count]) => divideEvenly(count, regions.has(name) ? nameZones(name) : [name]));
+    const zones = counts.flatMap(([name, count]) => divideEvenly(count, listZones(name)));
     return { ...entry, in: Object.fromEntries(zones) };
+  };
+  // Hosts go to a pool's sites in turn, so each turn takes the next zone of every region.
+  const spreadHosts = (pool: RawPool): RawPool => {
+    const { in: named = [], hosts } = pool;
+    if (!named.some((name) => regions.has(name))) return pool;
+    const turns = ZONE_LETTERS.flatMap((_, turn) => named.map((name) => listZones(name)[turn] ?? name));
+    return { ...pool, in: turns.slice(0, hosts) };
   };
   return {
     ...stack,
     sites: addDefaultZones(stack.sites!),
-    services: mapValues(stack.services, (service) =>
-      serviceDefinesCluster(service) ? spread(service, service.nodes) : service,
-    ),
-    ...(stack.pools && { pools: mapValues(stack.pools, (pool) => spread(pool, pool.hosts)) }),
+    services: mapValues(stack.services, spread),
+    ...(stack.pools && { pools: mapValues(stack.pools, spreadHosts) }),
   };
 }
 
