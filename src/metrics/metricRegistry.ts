@@ -1,3 +1,4 @@
+import { DOWNTIME_PHASES } from "../cluster/nodeRolesAndEventKinds.js";
 import { YEAR } from "../input/units/timeConstants.js";
 import {
   complementEstimate,
@@ -82,9 +83,15 @@ export const METRIC_DEFINITIONS = {
   }),
   perService: perServiceDowntimeMetric,
   downtimeByPhase: defineMeasuredMetric({
-    description: "Downtime per year in seconds, by phase of the outage, such as detection or failover.",
+    description:
+      "Downtime per year in seconds, by phase of the outage, such as detection or failover. A phase without observed downtime has 0.",
     schema: estimateMapSchema,
-    measure: (source) => source.causes("phase"),
+    measure(source) {
+      const phases = { ...source.causes("phase") };
+      const { level } = source.share("down");
+      for (const phase of DOWNTIME_PHASES) phases[phase] ??= { mean: 0, low: 0, high: 0, level };
+      return phases;
+    },
   }),
   downtimeByOrigin: defineMeasuredMetric({
     description: "Downtime per year in seconds, by the fault that caused the outage.",

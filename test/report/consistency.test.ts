@@ -28,8 +28,8 @@ describe("a comparison of single servers, pairs and n+1", () => {
     expect(readAppendices(report)).toMatch(/Data loss Design Worst case single all data/);
   });
 
-  it("gives a single server no failover phase", () => {
-    expect(Object.keys(comparison.results[0]!.downtimeByPhase)).not.toContain("failover");
+  it("gives a single server no downtime in the failover phase", () => {
+    expect(comparison.results[0]!.downtimeByPhase.failover).toMatchObject({ mean: 0, high: 0 });
   });
 
   it("is priced per service in the page's side panel too", () => {
@@ -56,9 +56,9 @@ horizon: 50y`;
 node: {failures: {os: {life: 30d, repair: 5min}}}
 coverage: 50%
 manualRecovery: ${manual}`).downtimeByPhase;
-    expect(Object.keys(pair("2h"))).toContain("restart");
-    expect(Object.keys(pair("2h"))).not.toContain("manualRecovery");
-    expect(Object.keys(pair("1min"))).toContain("manualRecovery");
+    expect(pair("2h").restart!.mean).toBeGreaterThan(0);
+    expect(pair("2h").manualRecovery!.mean).toBe(0);
+    expect(pair("1min").manualRecovery!.mean).toBeGreaterThan(0);
   });
 
   it("a reboot that ends before anyone declares a disaster is not a manual recovery", () => {

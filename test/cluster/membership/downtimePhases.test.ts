@@ -1,5 +1,8 @@
 import { expect, it } from "vitest";
-import { simulate, solve } from "../../../src/index.js";
+import { type RunResult, simulate, solve } from "../../../src/index.js";
+
+const listPhasesWithDowntime = ({ downtimeByPhase }: RunResult): string[] =>
+  Object.keys(downtimeByPhase).filter((phase) => downtimeByPhase[phase]!.mean !== 0);
 
 it("a quorum cluster with immediate failover is down only for lack of quorum, even with undetected failures", () => {
   const text = `
@@ -12,7 +15,7 @@ takeover: immediate
 coverage: 100%
 `;
   const exact = solve(text);
-  expect(Object.keys(exact.downtimeByPhase)).toEqual(["quorumLost"]);
+  expect(listPhasesWithDowntime(exact)).toEqual(["quorumLost"]);
   const simulated = simulate(text, {}, { method: "crude", maxEvents: 300_000 });
-  expect(Object.keys(simulated.downtimeByPhase)).toEqual(["quorumLost"]);
+  expect(listPhasesWithDowntime(simulated)).toEqual(["quorumLost"]);
 });

@@ -205,7 +205,7 @@ describe("a pair with fencing", () => {
     const shared = solve(
       pair({ fencing: { ...fencing, failsWith: ["hardware"], confirm: perHour(1) }, network: undefined }),
     );
-    expect(reliable.downtimeByPhase.manualRecovery).toBeUndefined();
+    expect(reliable.downtimeByPhase.manualRecovery.mean).toBe(0);
     expect(shared.downtimeByPhase.manualRecovery!.mean!).toBeGreaterThan(1000);
     expect(shared.unavailability.mean!).toBeGreaterThan(reliable.unavailability.mean!);
   });

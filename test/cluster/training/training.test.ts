@@ -157,7 +157,8 @@ describe("a training job that is interrupted by one failure a day", () => {
       Object.values(causes).reduce((sum, { mean }) => sum + mean!, 0);
     expect(total(exact.downtimeByPhase) / exact.downtimePerYear.mean!).toBeCloseTo(1, 9);
     expect(total(exact.downtimeByOrigin) / exact.downtimePerYear.mean!).toBeCloseTo(1, 9);
-    expect(Object.keys(exact.downtimeByPhase)).toEqual(["capacityLost", "restart"]);
+    const phases = Object.entries(exact.downtimeByPhase).filter(([, { mean }]) => mean !== 0);
+    expect(phases.map(([name]) => name)).toEqual(["capacityLost", "restart"]);
   });
 });
 

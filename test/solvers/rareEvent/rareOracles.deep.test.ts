@@ -119,9 +119,9 @@ describe("its metrics match those of the exact solver", () => {
         ["degraded", found.degraded, exact.degraded],
         ["outagesPerYear", found.outagesPerYear, exact.outagesPerYear],
         ["perService", found.perService.outagesPerYear, exact.perService.outagesPerYear],
-        ...Object.entries(exact.downtimeByPhase).map(
-          ([cause, value]) => [cause, found.downtimeByPhase[cause], value] as const,
-        ),
+        ...Object.entries(exact.downtimeByPhase)
+          .filter(([, { mean }]) => mean !== 0)
+          .map(([cause, value]) => [cause, found.downtimeByPhase[cause], value] as const),
         ...Object.entries(exact.downtimeByOrigin).map(
           ([cause, value]) => [cause, found.downtimeByOrigin[cause], value] as const,
         ),
