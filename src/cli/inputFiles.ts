@@ -13,6 +13,7 @@ import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { parsePresetCatalog } from "../input/presets/catalog.js";
 import { undefinedIfThrows } from "../kernel/undefinedIfThrows.js";
 import { writeFileAtomically } from "./outputs/atomicWrite.js";
+import { followRenamedExample } from "./renamedExamples.js";
 
 /** Parses and validates `models/`, and writes the presets for `loadPresetCatalog`. This is a build step. */
 export function compilePresets(): void {
@@ -38,6 +39,9 @@ const importedScenarios = new Map<string, string>();
 /** Makes `file` read as `scenario` for the rest of this invocation. */
 export const substituteScenarioForFile = (file: string, scenario: string): void =>
   void importedScenarios.set(file, scenario);
+
+/** Checks whether `file` reads as a scenario that was imported or selected from it. */
+export const isSubstituted = (file: string): boolean => importedScenarios.has(file);
 
 /** Removes the line number from a problem in an imported scenario, whose lines are not those of the original file. */
 export const stripLineNumberIfImported = (problem: Problem): Problem =>
@@ -96,6 +100,8 @@ export function readInputBytes(file: string, maxBytes = MAX_FILE_BYTES): Uint8Ar
   } catch (error) {
     if (!(error instanceof Error && "code" in error)) throw error;
     const isAbsent = error.code === "ENOENT" || error.code === "ENOTDIR";
+    const renamed = isAbsent ? followRenamedExample(file) : file;
+    if (renamed !== file) return readInputBytes(renamed, maxBytes);
     if (isAbsent) throw createInputError(file, "there is no such file", findSimilarFile(file));
     throw createInputError(
       file,
