@@ -1,6 +1,7 @@
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { createPlan } from "../planner/createPlan.js";
 import { checkStackPlanRequest, createStackPlan } from "../planner/stack/createStackPlan.js";
+import { addClusterKeys } from "../results/addClusterKeys.js";
 import type { ComparisonResult } from "../results/comparisonResultSchema.js";
 import type { PlatformDrillResult } from "../results/drillResult.js";
 import type { PlanResult } from "../results/planResultSchema.js";
@@ -27,11 +28,14 @@ import {
   toScenarioText,
   unwrapOrThrowScenarioError,
 } from "./argumentValidation.js";
+import { selectUserFacingCluster } from "./selectStackService.js";
 import { createVerifyRunOptions, verifyScenarioTask } from "./verifyExpectationsTask.js";
 
 /**
  * Simulates a cluster and returns its availability, downtime, recovery times and cost, as `hasim run` does. Small
- * Markov chains are also solved exactly. For services that depend on one another, use `stack`.
+ * Markov chains are also solved exactly. For services that depend on one another, use `stack`. If a stack's only
+ * user-facing service is a cluster, as when `importFiles` finds the etcd server of a Patroni cluster, the result has the
+ * keys of both functions.
  * @param overrides scenario fields by path, as text in the notation of a scenario file. Default: none.
  * @param options by default, the method is chosen automatically, intervals have 95% confidence, and the run stops at a
  * relative precision of 5% or after 3,000,000 events.
@@ -45,6 +49,8 @@ export function simulate(
   options: Partial<SolverRunOptions> = {},
 ): RunResult {
   const runOptions = resolveRunOptions(options);
+  const main = selectUserFacingCluster(parseScenarioInput(scenario, overrides).scenario, toScenarioText(scenario));
+  if (main) return addClusterKeys(stack(scenario, overrides, options), simulate(main, overrides, options));
   const query = parseScenarioWithDesign(scenario, overrides);
   return addSloAssessment(evaluateDesign(query.scenario, query.design, runOptions), query, runOptions);
 }

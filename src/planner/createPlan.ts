@@ -3,6 +3,7 @@ import { describeUnsourcedDefaultCount } from "../input/presets/assumedDefault.j
 import { memoize } from "../kernel/memoize.js";
 import { currentTaskPool } from "../kernel/tasks/taskPool.js";
 import { readTargetsFromOtherSections } from "../objectives/registry.js";
+import { CURRENT_RELEASE } from "../results/formatVersions.js";
 import type { PlanResult, ShortlistingStatistics } from "../results/planResultSchema.js";
 import { findFirstNonzeroCostRate } from "../scenario/prices/escalatingDowntimeCost.js";
 import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../study/ambiguousInputWarnings.js";
@@ -63,8 +64,8 @@ import {
   describeNodeCountSearchLimit,
   listPlanCaveats,
   listPrunedCandidateNotes,
+  listSensitivityNotes,
   listShortlistNotes,
-  SENSITIVITY_SKIPPED_NOTE,
 } from "./explanation/planCaveats.js";
 import { compareOptions } from "./options/compareOptions.js";
 import {
@@ -85,6 +86,7 @@ import { explainDataSafeguardAssumptions } from "./safeguards/explainSafeguards.
 import { findUnfencedAlternative } from "./safeguards/unfencedAlternative.js";
 import { shortlistCandidates } from "./selection/shortlist.js";
 import { findBreakEvenPoints } from "./sensitivity/breakEvenPoints.js";
+import { analyzeClusterAloneSensitivity } from "./sensitivity/clusterAloneSensitivity.js";
 import { explainInfeasibility } from "./sensitivity/explainInfeasibility.js";
 import { findConstraintRelaxations } from "./sensitivity/relaxConstraints.js";
 import {
@@ -164,6 +166,7 @@ export function createPlan(
   const mentioned = [...factors.flatMap(({ rival }) => rival ?? []), ...options.keys(), ...(closest ? [closest] : [])];
   return {
     formatVersion: "1.0",
+    release: CURRENT_RELEASE,
     scenario: context.base.title,
     seed: context.base.seed,
     currency: context.base.prices.currency,
@@ -192,7 +195,7 @@ export function createPlan(
     notes: [
       ...listShortlistNotes(search),
       ...listPrunedCandidateNotes(prunedCount),
-      ...(recommendation?.insight === null ? [SENSITIVITY_SKIPPED_NOTE] : []),
+      ...listSensitivityNotes(recommendation),
       ...listPlanCaveats(context, assessments),
       ...(subject ? listExternalOutageNotes(subject) : []),
       ...(chosen
@@ -307,6 +310,8 @@ function buildRecommendation(
   const sensitivity = currentTaskPool.submit(downtimeSensitivityTask(candidate.design));
   const because = factors.map(({ decides, instead, text }) => ({ decides, instead, text }));
   const variesModel = !candidateSet.isShortlist;
+  const wouldChangeIf = findBreakEvenPoints(candidateSet, chosen, others, requirements, variesModel, onProgress);
+  const insight = sensitivity.result();
   return {
     candidate: extractCandidateIdentity(candidate),
     scenario: exportCandidateScenario(context, candidate),
@@ -327,8 +332,8 @@ function buildRecommendation(
         ({ code }) => code !== AMBIGUOUS_INPUT_WARNING_CODE,
       ),
     ],
-    wouldChangeIf: findBreakEvenPoints(candidateSet, chosen, others, requirements, variesModel, onProgress),
-    insight: sensitivity.result(),
+    wouldChangeIf,
+    ...(insight ? { insight } : { insight: analyzeClusterAloneSensitivity(candidate), insightCovers: "cluster" }),
     ties: others
       .filter((other) => other.feasible && isTiedWithRecommendation(candidateSet, chosen, other, requirements))
       .map((assessment) => assessment.candidate.id),

@@ -7,11 +7,13 @@ import {
   type RevisionComparison,
   revisionComparisonSchema,
 } from "./configImportAndReviewSchemas.js";
+import { CURRENT_RELEASE, releaseSchema } from "./formatVersions.js";
 import { formatJson } from "./json.js";
 
 /** The schema of the `--json` output of `hasim check`. */
 export const checkCommandResultSchema = z.object({
   formatVersion: z.literal("1.0"),
+  release: releaseSchema,
   problems: z
     .array(
       z.object({
@@ -46,5 +48,6 @@ export function formatProblemsJson(
       return { file, line, column, path, value, message, suggestion };
     },
   );
-  return formatJson({ formatVersion: "1.0", problems: entries, review, moved, comparison });
+  const release = review && CURRENT_RELEASE;
+  return formatJson({ formatVersion: "1.0", release, problems: entries, review, moved, comparison });
 }

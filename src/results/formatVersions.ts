@@ -1,3 +1,13 @@
+import { z } from "zod";
+
+/** The version in package.json. Saved plans and baselines state it, because each release's model gives other figures. */
+export const CURRENT_RELEASE = "0.4.0";
+
+export const releaseSchema = z
+  .string()
+  .exactOptional()
+  .describe("The version of hasim that computed the figures. Absent before 0.4.0.");
+
 const INITIAL_VERSION = { version: "1.0", since: "0.1.0", adds: "everything" };
 /** From this version on, stored files identify themselves in `format`: "plan 1.1". */
 const WITH_FORMAT_KEY = { version: "1.1", since: "0.2.0", adds: "format" };
@@ -59,7 +69,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     INITIAL_VERSION,
     { version: "1.1", since: "0.2.0", adds: "longestInTenYears, history" },
     STACK_1_2,
-    RESULT_1_3,
+    { ...RESULT_1_3, adds: `${RESULT_1_3.adds}, cluster` },
   ],
   compare: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3],
   drill: [
@@ -76,9 +86,12 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       since: "0.3.0",
       adds: "backupProtection, environment, measures, notCovered, practices, safeguards, obstacle.waiver, comparison",
     },
-    { ...WITH_DERIVED, version: "1.3" },
+    { ...WITH_DERIVED, version: "1.3", adds: `${WITH_DERIVED.adds}, release, recommendation.insightCovers` },
   ],
-  "stack-plan": SINCE_0_3_0_WITH_DERIVED,
+  "stack-plan": [
+    { ...INITIAL_VERSION, since: "0.3.0" },
+    { ...WITH_DERIVED, version: "1.1", adds: `${WITH_DERIVED.adds}, release` },
+  ],
   "stack-compare": SINCE_0_3_0_WITH_DERIVED,
   "stack-sweep": SINCE_0_3_0_WITH_DERIVED,
   sweep: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3],
@@ -93,6 +106,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     INITIAL_VERSION,
     { version: "1.1", since: "0.2.0", adds: "review, moved" },
     { version: "1.2", since: "0.3.0", adds: "review.repository, review.endToEnd, comparison" },
+    { version: "1.3", since: "0.4.0", adds: "release" },
   ],
   import: [
     { ...INITIAL_VERSION, since: "0.2.0" },

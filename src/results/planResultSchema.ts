@@ -11,6 +11,7 @@ import { objectiveRowSchema, verdictSchema } from "../objectives/objectiveResult
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
 import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js";
 import { backupProtectionSchema } from "./dataThreatSchemas.js";
+import { releaseSchema } from "./formatVersions.js";
 import {
   downtimeReductionTableSchema,
   hostingEnvironmentSummarySchema,
@@ -227,6 +228,7 @@ const search = z.object({
 export const planResultSchema = z
   .object({
     formatVersion: z.literal("1.0"),
+    release: releaseSchema,
     scenario: stringSchema,
     seed: stringSchema,
     currency: stringSchema,
@@ -253,6 +255,12 @@ export const planResultSchema = z
         warnings: runResultSchema.shape.warnings,
         wouldChangeIf: z.array(breakEvenPoint),
         insight: runResultSchema.shape.insight,
+        insightCovers: z
+          .literal("cluster")
+          .exactOptional()
+          .describe(
+            "Present if the whole Markov chain is too large, so that insight leaves out failure domains, quorum, fencing and storage.",
+          ),
         ties: stringListSchema.describe("Ids of options whose total cost does not differ significantly from it."),
       })
       .nullable(),

@@ -5,6 +5,7 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { releaseSchema } from "./formatVersions.js";
 import { runResultSchema } from "./runResult.js";
 import { serviceStructureSchema, stackResultSchema } from "./serviceStackResult.js";
 
@@ -86,6 +87,7 @@ const breakEvenPoint = z.object({
 export const stackPlanResultSchema = z
   .object({
     formatVersion: runResultSchema.shape.formatVersion,
+    release: releaseSchema,
     scenario: runResultSchema.shape.scenario,
     seed: runResultSchema.shape.seed,
     currency: stringSchema,

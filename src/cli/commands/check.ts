@@ -7,7 +7,7 @@ import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { sha256Hex } from "../../parallel/serializedTask.js";
 import { checkStackPlanRequest } from "../../planner/stack/createStackPlan.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
-import { diffConfigReviews } from "../../report/configReview/baselineDiff.js";
+import { type Baseline, diffConfigReviews } from "../../report/configReview/baselineDiff.js";
 import { buildComparisonSections } from "../../report/configReview/comparisonText.js";
 import { buildConfigReviewSections } from "../../report/configReview/reviewText.js";
 import { formatSarif } from "../../report/configReview/sarif.js";
@@ -17,8 +17,7 @@ import {
   type ValidFile,
 } from "../../report/configReview/scenarioCheckText.js";
 import { renderDocument } from "../../report/format/renderDocument.js";
-import { formatProblemsJson } from "../../results/checkResultSchema.js";
-import { type ConfigReview, configReviewSchema } from "../../results/configImportAndReviewSchemas.js";
+import { checkCommandResultSchema, formatProblemsJson } from "../../results/checkResultSchema.js";
 import { formatJson } from "../../results/json.js";
 import { listAmbiguousInputWarnings } from "../../study/ambiguousInputWarnings.js";
 import { listPreEvaluationWarnings } from "../../study/resultWarnings.js";
@@ -168,10 +167,12 @@ const findUnusedFlags = (flags: Flags): Problem[] =>
  * Reads a review that `--save` or `--json` wrote.
  * @throws InputError
  */
-function readSavedReview(file: string): ConfigReview {
+function readSavedReview(file: string): Baseline {
   const text = readInputText(file);
-  const saved = undefinedIfThrows(() => configReviewSchema.parse(JSON.parse(text).review));
-  if (saved) return saved;
+  const saved = undefinedIfThrows(() =>
+    checkCommandResultSchema.pick({ release: true, review: true }).parse(JSON.parse(text)),
+  );
+  if (saved?.review) return { ...saved.review, release: saved.release };
   throw createInputError(file, "is not a baseline; create one with hasim check --save");
 }
 

@@ -1,15 +1,17 @@
 import type { Argv } from "yargs";
-import { createInputError, runStepsCollectingProblemsAsync } from "../../api/inputError.js";
+import { createInputError, InputError, runStepsCollectingProblemsAsync } from "../../api/inputError.js";
 import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
 import { formatResultsCsv } from "../../report/csv.js";
 import { listReproductionFlags } from "../../report/format/assumptionsAndProvenance.js";
 import { formatRunResultDetails } from "../../report/run/detailsText.js";
 import { formatRunResultSummary } from "../../report/run/summaryText.js";
 import { formatServiceStackDetails, formatServiceStackSummary } from "../../report/serviceStackOutput.js";
+import { addClusterKeys, stackWithClusterSchema } from "../../results/addClusterKeys.js";
 import { createJsonFormatter } from "../../results/json.js";
 import { meetsAllObjectives } from "../../results/namedRunResults.js";
 import { type RunResult, runResultSchema } from "../../results/runResult.js";
 import { stackResultSchema } from "../../results/serviceStackResult.js";
+import { TooManyStatesError } from "../../solvers/markov/stateSpace/generateChain.js";
 import { evaluateDesign } from "../../study/evaluateDesign.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../../study/method/solverRunOptions.js";
 import { analyzeInputUncertainty, type PresetRangeVariants } from "../../study/presetUncertaintyAnalysis.js";
@@ -17,11 +19,13 @@ import { addSloAssessment, addStackSloAssessment } from "../../study/slo/addSloM
 import { evaluateStack } from "../../study/stack/evaluateStack.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
+import { type Flags, listRepeatedFlagValues } from "../flags/flagHelpers.js";
 import { readOutageHistoryFileFlag, withModelVsHistoryFlags } from "../flags/outageHistoryFlags.js";
 import { withOutputFlags } from "../flags/outputFlags.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
 import { withSloFlags } from "../flags/sloFlags.js";
+import { isFolder, isSubstituted, readInputText, substituteScenarioForFile } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
@@ -95,8 +99,10 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
         options,
       );
   const result = withHistory?.(evaluated, isCluster ? request.baseline.scenario : request.scenario) ?? evaluated;
+  const cluster = !isCluster && (flags.json || csv) ? await evaluateMainCluster(flags, options) : undefined;
   clearProgressLine();
-  const write = csv && (() => writeFileAtomically(csv, formatResultsCsv([result])));
+  const complete = cluster && "services" in result ? addClusterKeys(result, cluster) : result;
+  const write = csv && (() => writeFileAtomically(csv, formatResultsCsv([complete])));
   if ("services" in result)
     await writeFilesAndPrint(
       [write, () => writeChartAndReportFiles(visuals, "stack", result, { scenarios: [file] })],
@@ -104,7 +110,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
         formatCommandOutput(
           flags,
           result,
-          createJsonFormatter(stackResultSchema),
+          () => createJsonFormatter(cluster ? stackWithClusterSchema : stackResultSchema)(complete),
           flags.details ? formatServiceStackDetails : formatServiceStackSummary,
         ),
     );
@@ -136,6 +142,24 @@ function evaluateCluster(variations: PresetRangeVariants, options: SolverRunOpti
     ...addSloAssessment(evaluated, request, withShareOfRemainingTime(options, MAIN_TIME_SHARE)),
     ...analyzeInputUncertainty(variations, evaluated, options),
   };
+}
+
+/** Evaluates the main cluster of named config files that read as a stack. Returns undefined for any other input. */
+async function evaluateMainCluster(flags: Flags, options: SolverRunOptions): Promise<RunResult | undefined> {
+  const files = [flags.scenario, flags.files].flatMap(listRepeatedFlagValues);
+  const [file] = files;
+  if (file === undefined || !isSubstituted(file) || files.some(isFolder)) return undefined;
+  const stack = readInputText(file);
+  try {
+    await (await import("../configImport.js")).importAsScenario(files, flags, "cluster");
+    const request = loadStackOrClusterScenario(file, readScenarioOverrides(flags));
+    return "baseline" in request ? evaluateCluster(request, options) : undefined;
+  } catch (error) {
+    if (error instanceof InputError || error instanceof TooManyStatesError) return undefined;
+    throw error;
+  } finally {
+    substituteScenarioForFile(file, stack);
+  }
 }
 
 /** Returns exit code 1 if an objective is missed or inconclusive, otherwise 0. */

@@ -1,15 +1,20 @@
 import { formatNumber } from "../../input/format/numbers.js";
 import { formatPercent } from "../../input/units/fraction.js";
-import type { ShortlistingStatistics } from "../../results/planResultSchema.js";
+import type { PlanResult, ShortlistingStatistics } from "../../results/planResultSchema.js";
 import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import { listDomainKindsWithRtoRpo } from "../candidates/choices/nodePlacement.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import type { CandidateAssessment } from "../evaluation/assessCandidate.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
 
-/** The note shown if the recommendation's Markov chain is too large for a sensitivity analysis. */
-export const SENSITIVITY_SKIPPED_NOTE =
-  "There is no sensitivity analysis, because the Markov chain of the recommendation is too large to solve.";
+/** Returns a note if the recommendation's Markov chain is too large for a full sensitivity analysis. */
+export function listSensitivityNotes(recommendation: PlanResult["recommendation"]): string[] {
+  if (!recommendation?.insightCovers) return [];
+  const limit = recommendation.insight
+    ? "The sensitivity analysis covers the cluster alone, without failure domains, quorum, fencing and storage"
+    : "There is no sensitivity analysis";
+  return [`${limit}, because the Markov chain of the recommendation is too large to solve.`];
+}
 
 /** Returns notes on how the shortlist was made; none if there was no race. */
 export function listShortlistNotes(search: ShortlistingStatistics | null): string[] {

@@ -1,5 +1,6 @@
 import type { InvalidInputResult, Problem } from "../../input/diagnostics/inputProblem.js";
 import { groupBy } from "../../kernel/collections.js";
+import { CURRENT_RELEASE } from "../../results/formatVersions.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import type { PlanRequest } from "../planRequest.js";
@@ -108,6 +109,7 @@ export function createStackPlan(
   );
   return {
     formatVersion: "1.0",
+    release: CURRENT_RELEASE,
     scenario: scenario.title,
     seed: scenario.seed,
     currency: scenario.prices.currency,

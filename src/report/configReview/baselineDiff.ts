@@ -3,28 +3,34 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { ConfigReview, ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import type { Estimate } from "../../results/runResult.js";
 import { list, paragraph, type Section, titledSection } from "../format/document.js";
+import { explainOtherRelease } from "../format/otherRelease.js";
 import { formatDowntime, formatFailoverTime } from "./findingText.js";
 import { describeConfigReviewRule } from "./ruleDescriptions.js";
 
 type Service = ConfigReview["services"][number];
 
+/** A saved review, with the release that its file states. */
+export type Baseline = ConfigReview & { readonly release?: string | undefined };
+
 /**
  * Describes how a review differs from a saved baseline, in one line per change. A finding that only moved to another
- * line is not a change.
+ * line is not a change. If another release saved the baseline, the first line says so.
  */
-export function diffConfigReviews(before: ConfigReview, now: ConfigReview): string[] {
+export function diffConfigReviews(before: Baseline, now: ConfigReview): string[] {
+  const note = explainOtherRelease("baseline", before.release);
   const findService = ({ services }: ConfigReview, { name }: Service) => services.find((one) => one.name === name);
   const wasUnmodeled = ({ name }: Service): boolean =>
     before.leftOut.some(({ text }) => text.toLowerCase().startsWith(`outages of ${name.toLowerCase()},`));
-  return [
+  const changes = [
     ...diffFindings(before.findings, now.findings),
     ...now.services.flatMap((service) => {
       const old = findService(before, service);
-      if (old) return diffService(old, service);
+      if (old) return diffService(old, service, note === undefined);
       return `${wasUnmodeled(service) ? "Now modeling" : "New service"} ${service.name}: ${service.understood}`;
     }),
     ...before.services.filter((old) => !findService(now, old)).map(({ name }) => `Removed service ${name}`),
   ];
+  return note && changes.length > 0 ? [note, ...changes] : changes;
 }
 
 export const buildBaselineDiffSection = (changes: readonly string[]): Section =>
@@ -71,16 +77,17 @@ function diffFindings(before: readonly ConfigReviewFinding[], now: readonly Conf
   ];
 }
 
-function diffService(old: Service, now: Service): string[] {
+/** @param isSameRelease if false, a value that only one side has shows what a release reads, and is left out. */
+function diffService(old: Service, now: Service, isSameRelease: boolean): string[] {
   const change = (what: string, from: string, to: string) => from !== to && `${now.name}: ${what} ${from} → ${to}`;
   const metric = (what: string, key: "downtimePerYear" | "failover", format: (metric: Estimate) => string) => {
     const [from, to] = [old[key], now[key]];
     return change(what, from ? format(from) : "not estimated", to ? format(to) : "not estimated");
   };
   return flattenAndDropFalsy(
-    ...Object.keys({ ...old.values, ...now.values }).map((path) =>
-      change(path, formatValue(old.values[path]), formatValue(now.values[path])),
-    ),
+    ...Object.keys({ ...old.values, ...now.values })
+      .filter((path) => isSameRelease || (path in old.values && path in now.values))
+      .map((path) => change(path, formatValue(old.values[path]), formatValue(now.values[path]))),
     metric("downtime/year", "downtimePerYear", formatDowntime),
     metric("mean failover time", "failover", formatFailoverTime),
   );

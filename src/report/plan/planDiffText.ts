@@ -6,6 +6,7 @@ import { flattenToValuesByPath } from "../../planner/rawScenarioFields.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 import { headline, list, paragraph, type Section, table, titledSection } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
+import { explainOtherRelease } from "../format/otherRelease.js";
 import { renderDocument, type TerminalStyle } from "../format/renderDocument.js";
 import { findRecommendedResult } from "./decision.js";
 import { formatTotalAnnualCost } from "./planCosts.js";
@@ -41,18 +42,22 @@ function describeRecommendationChange(before: PlanResult, after: PlanResult): st
   return `The recommendation is now ${now}. ${then === null ? "Before, no option met the requirements." : `It was ${then}.`}`;
 }
 
-/** Builds the list of the inputs that differ between two plans. */
+/** Builds the list of the inputs that differ between two plans, and says if different releases computed them. */
 export function buildChangedInputsSection(
-  before: Pick<PlanResult, "asked">,
+  before: Pick<PlanResult, "asked" | "release">,
   after: Pick<PlanResult, "asked">,
 ): Section {
   const [then, now] = [flattenToValuesByPath(before.asked), flattenToValuesByPath(after.asked)];
   const changes = [...new Set([...then.keys(), ...now.keys()])]
     .filter((path) => then.get(path) !== now.get(path) && !path.startsWith("expect"))
     .map((path) => `${path}: ${then.get(path) ?? "not set"} → ${now.get(path) ?? "not set"}`);
-  return changes.length > 0
-    ? titledSection("Changed inputs", list(changes))
-    : [paragraph("The inputs have not changed.")];
+  const note = explainOtherRelease("plan", before.release);
+  return [
+    ...(note ? [paragraph(note)] : []),
+    ...(changes.length > 0
+      ? titledSection("Changed inputs", list(changes))
+      : [paragraph("The inputs have not changed.")]),
+  ];
 }
 
 function listMetricRows(before: PlanResult, after: PlanResult): string[][] {
