@@ -3,7 +3,8 @@ import { resolve } from "node:path";
 import ts from "typescript";
 
 /** The modules whose functions return the results of commands. */
-const COMMAND_MODULES = /\/api\/(libraryCommands|importConfigFiles|outageHistory)\.d\.ts$/;
+const COMMAND_MODULES =
+  /\/api\/(libraryCommands|importConfigFiles|fitAndCompareHistory|sweepAndCompareStacks|capacityAndTrace|sloImport)\.d\.ts$/;
 
 /**
  * Formats the return types of the library's commands, and all types that they refer to, as TypeScript source. String
@@ -37,12 +38,19 @@ function formatResultTypes(entry) {
     }
     return named.get(type).name;
   };
+  /** The anonymous types that are being formatted. One that contains itself needs a name. */
+  const open = new Set();
   const formatType = (type) => {
     const plain = PLAIN.find(([flags]) => type.flags & flags);
     if (plain) return plain[1];
     if (type.isUnion()) return [...new Set(type.types.map(formatType))].join(" | ");
     if (checker.isArrayLikeType(type)) return `readonly (${formatType(type.getNumberIndexType())})[]`;
-    return type.isClassOrInterface() ? getInterfaceName(type) : formatMembers(type);
+    if (type.isClassOrInterface()) return getInterfaceName(type);
+    if (open.has(type)) return getInterfaceName(type, "Recursive");
+    open.add(type);
+    const members = formatMembers(type);
+    open.delete(type);
+    return members;
   };
   const formatMembers = (type) => {
     const others = checker
@@ -61,8 +69,10 @@ function formatResultTypes(entry) {
     .flatMap((symbol) => checker.getTypeOfSymbol(symbol).getCallSignatures());
   if (signatures.length === 0) throw new Error(`${entry} exports nothing from ${COMMAND_MODULES}`);
   // Types that are derived from a schema are anonymous, so they take the name in the signature, or else the function's.
-  const names = signatures.map((signature) => {
-    const type = signature.getReturnType();
+  const names = signatures.flatMap((signature) => {
+    const type = checker.getAwaitedType(signature.getReturnType());
+    // A union is made of the results of other signatures.
+    if (type.isUnion()) return [];
     const declaration = signature.getDeclaration();
     const name = declaration.type.getText().match(/^(\w+)(\[\])?$/)?.[1] ?? `${declaration.name.text}Result`;
     return getInterfaceName(checker.isArrayType(type) ? checker.getTypeArguments(type)[0] : type, name);

@@ -1,15 +1,15 @@
 // @module-tag deep
 import { spawnSync } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { beforeAll, describe, expect, it } from "vitest";
 import { FILE_FORMAT_VERSION_HISTORY } from "../../src/results/formatVersions.js";
-import { runHasim } from "../cli/runCli.js";
+import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { listLostTypes } from "./outputShapes.mjs";
+import { RELEASES, readCommands, readFiles, readLines } from "./releaseFolders.mjs";
 
 const root = join(import.meta.dirname, "../..");
-const releases = readdirSync(import.meta.dirname, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-const readLines = (file: string): string[] => readFileSync(file, "utf8").trim().split("\n");
 
 /** The folder with this build's interface, recorded in the same form as a release's. */
 const now = join(root, ".cache/released/now");
@@ -34,7 +34,7 @@ function listFlags(folder: string): string[] {
 }
 
 describe("formats that changed since the last release", () => {
-  const last = join(import.meta.dirname, releases.at(-1)!.name);
+  const last = join(import.meta.dirname, RELEASES.at(-1)!);
   const formats = readLines(join(last, "flags.txt")).find((line) => line.startsWith("schema "))!;
   const published = formats
     .split(" ")[1]!
@@ -48,7 +48,7 @@ describe("formats that changed since the last release", () => {
       return file.endsWith(".json") ? JSON.parse(text) : text;
     };
     const { since } = FILE_FORMAT_VERSION_HISTORY[format].at(-1)!;
-    const isReleased = releases.some(({ name }) => name === since);
+    const isReleased = RELEASES.includes(since);
     if (isReleased) expect(shape(now), `a new version of ${format} in formats.ts is missing`).toEqual(shape(last));
   });
 });
@@ -56,21 +56,24 @@ describe("formats that changed since the last release", () => {
 const outcomes = new Map<string, ReturnType<typeof runHasim>>();
 
 /** Runs a command, unless an earlier release has run the same one on the same files. */
-function runOnce(args: readonly string[], files: Readonly<Record<string, string>>): ReturnType<typeof runHasim> {
-  const key = JSON.stringify(args.map((word) => [word, files[word]]));
-  if (!outcomes.has(key)) outcomes.set(key, runHasim(args, files));
+function runOnce(args: readonly string[], folder: string): ReturnType<typeof runHasim> {
+  const files = readFiles(folder);
+  const key = JSON.stringify(args.map((word) => [word, word === "repository" ? folder : files[word]]));
+  if (!outcomes.has(key)) {
+    const cwd = createTempFolder();
+    cpSync(join(folder, "files"), cwd, { recursive: true });
+    outcomes.set(key, runHasim(args, {}, cwd));
+  }
   return outcomes.get(key)!;
 }
 
-describe.each(releases.map(({ name }) => name))("the interface of release %s", (release) => {
+/** The values that a corrected result no longer has, as the start of a command and of a path. */
+const corrected = readLines(join(import.meta.dirname, "corrected.txt")).map((line) => line.split(/ {2,}/));
+
+describe.each(RELEASES)("the interface of release %s", (release) => {
   const folder = join(import.meta.dirname, release);
-  const files = Object.fromEntries(
-    readdirSync(join(folder, "files")).map((name) => [name, readFileSync(join(folder, "files", name), "utf8")]),
-  );
-  const commands = readLines(join(folder, "commands.txt"))
-    .filter((line) => !line.startsWith("#"))
-    .map((line) => line.split(/ +/))
-    .map(([exit, schema, ...args]) => ({ exit: Number(exit), schema: schema!, words: args, typed: args.join(" ") }));
+  const commands = readCommands(folder);
+  const shapes = new Map<string, unknown>(readLines(join(folder, "outputs.jsonl")).map((line) => JSON.parse(line)));
 
   it("still has every command, flag and choice", () => {
     const offered = new Set(listFlags(now));
@@ -89,11 +92,17 @@ describe.each(releases.map(({ name }) => name))("the interface of release %s", (
     expect(untested).toEqual([]);
   });
 
-  const keepsWorking = async ({ exit, schema, words: args }: (typeof commands)[number]) => {
-    const { code, stdout, stderr } = await runOnce(args, files);
+  const keepsWorking = async ({ exit, schema, words: args, typed }: (typeof commands)[number]) => {
+    const { code, stdout, stderr } = await runOnce(args, folder);
     expect(code, stderr).toBe(exit);
     if (schema === "-") return;
     const output: unknown = JSON.parse(stdout);
+    if (args[0] === "schema") return;
+    expect(shapes.has(typed), "outputs.jsonl lacks this command").toBe(true);
+    const isCorrected = (type: string) =>
+      corrected.some(([of, command, path]) => of === release && typed.startsWith(command!) && type.startsWith(path!));
+    const lost = listLostTypes(shapes.get(typed), output).filter((type) => !isCorrected(type));
+    expect(lost, "values that the release printed are absent, null or of another type").toEqual([]);
     if (schema === "json") return;
     const published = JSON.parse(readFileSync(join(folder, "schemas", `${schema}.json`), "utf8")) as object;
     const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(published);
@@ -106,9 +115,9 @@ describe.each(releases.map(({ name }) => name))("the interface of release %s", (
 
 it("the programs that use each release's whole library still compile and run", { tags: "deep" }, () => {
   const out = join(root, ".cache/released");
-  const programs = releases.map(({ name }) => join(import.meta.dirname, name, "program.ts"));
+  const programs = RELEASES.map((name) => join(import.meta.dirname, name, "program.ts"));
   node("build.mjs", "--types");
   const options = "--ignoreConfig --strict --skipLibCheck --module nodenext --target es2022 --types node".split(" ");
   node("node_modules/typescript/bin/tsc", ...options, "--rootDir", import.meta.dirname, "--outDir", out, ...programs);
-  for (const { name } of releases) node(join(out, name, "program.js"));
+  for (const name of RELEASES) node(join(out, name, "program.js"));
 });

@@ -8,8 +8,10 @@ import { formatJson } from "../../src/results/json.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { listTypes } from "./outputShapes.mjs";
+import { RELEASES, readFiles } from "./releaseFolders.mjs";
 
-const releases = readdirSync(import.meta.dirname).filter((name) => existsSync(join(import.meta.dirname, name, "keep")));
+const releases = RELEASES.filter((name) => existsSync(join(import.meta.dirname, name, "keep")));
 
 const SWEEP = "sweep known.yaml --vary crews=1,2 --method crude --replications 20";
 /** The commands whose shards a release stores as NAME-part-N.json. */
@@ -18,24 +20,39 @@ const SHARDED = {
   drill: "drill drill.yaml",
 };
 
-/** Lists the path and JSON type of every value that is not null. The items of a list share one path. */
-function listTypes(value: unknown, path = ""): string[] {
-  if (value === null) return [];
-  if (typeof value !== "object") return [`${path}: ${typeof value}`];
-  return Object.entries(value).flatMap(([key, part]) => listTypes(part, `${path}.${Array.isArray(value) ? "*" : key}`));
-}
-
 describe.each(releases)("files that %s stored", (release) => {
   const folder = join(import.meta.dirname, release);
-  const files = Object.fromEntries(
-    readdirSync(join(folder, "files")).map((name) => [name, readFileSync(join(folder, "files", name), "utf8")]),
-  );
+  const files = readFiles(folder);
   const parse = (name: string) => JSON.parse(files[name]!);
   const run = (command: string, cwd?: string, others = {}) =>
     runHasim(command.split(" "), { ...files, ...others }, cwd);
 
-  it("a saved plan opens with all its content", () => {
-    expect(JSON.parse(formatJson(parseSavedPlan(files["plan.json"]!)!))).toMatchObject(parse("plan.json"));
+  const listStored = (...names: string[]) => names.filter((name) => name in files);
+
+  it.each(listStored("plan.json", "stack-plan.json"))("the saved %s opens with all its content", (name) => {
+    expect(JSON.parse(formatJson(parseSavedPlan(files[name]!)!))).toMatchObject(parse(name));
+  });
+
+  it.each([
+    ["plan.json", "plan plan.yaml"],
+    ...listStored("stack-plan.json").map((name) => [name, "plan upgrades.yaml"]),
+  ])("--diff %s blames the release, and not the inputs", { tags: "deep" }, async (name, command) => {
+    const text = (await run(`${command} --diff ${name}`)).stdout.replace(/\s+/g, " ");
+    expect(text).toMatch(/ saved by an earlier release of hasim\. The model changed .* The inputs have not changed\./);
+  });
+
+  it("check --diff of an unchanged manifest reports no changed setting, and explains any changed figure", async () => {
+    const { moved } = JSON.parse((await run("check deployment.yml --diff deployment-check.json --json")).stdout);
+    const [first = "The baseline was saved by", ...others] = moved;
+    expect(first).toMatch(/^The baseline was saved by/);
+    expect(others.filter((line: string) => /^web: (?!downtime|mean failover)/.test(line))).toEqual([]);
+  });
+
+  it("check --diff still reports a changed setting", async () => {
+    const changed = { "patroni.yml": files["patroni.yml"]!.replace("ttl: 25", "ttl: 40") };
+    const { moved } = JSON.parse((await run("check patroni.yml --diff check.json --json", undefined, changed)).stdout);
+    expect(moved[0]).toMatch(/^The baseline was saved by an earlier release of hasim\. The model changed/);
+    expect(moved).toContain("orders: platform.settings.ttl 25s → 40s");
   });
 
   it("a drill history keeps its lines and accepts another", async () => {
@@ -79,6 +96,15 @@ describe.each(releases)("files that %s stored", (release) => {
     expect(moved.filter((line: string) => /^(New|Changed|Resolved|Removed) /.test(line))).toEqual([]);
     const withoutRto = JSON.parse((await run("check patroni.yml --diff check.json --json")).stdout);
     expect(withoutRto.moved).toContainEqual(expect.stringMatching(/^Resolved error .*failover-exceeds-rto/));
+  });
+
+  it.each(listStored("repository-check.json"))("%s opens with all its content, and is a baseline", async (name) => {
+    const { review } = parse(name);
+    expect(configReviewSchema.parse(review)).toMatchObject(review);
+    const cwd = createTempFolder();
+    cpSync(join(folder, "files/repository"), join(cwd, "repository"), { recursive: true });
+    const { moved } = JSON.parse((await run(`check repository --diff ${name} --json`, cwd)).stdout);
+    expect(moved.filter((line: string) => /^(New|Changed|Resolved|Removed) /.test(line))).toEqual([]);
   });
 
   it("a saved check is a baseline for a folder too", async () => {
@@ -125,4 +151,17 @@ describe.each(releases)("files that %s stored", (release) => {
     const list = (parent: string) => readdirSync(join(parent, "keep"), { recursive: true });
     expect(list(cwd)).toEqual(expect.arrayContaining(list(folder)));
   });
+});
+
+it("files that this build saves state the version of the package, and --diff then blames no release", async () => {
+  const { version } = JSON.parse(readFileSync(join(import.meta.dirname, "../../package.json"), "utf8"));
+  const [files, cwd] = [readFiles(join(import.meta.dirname, releases.at(-1)!)), createTempFolder()];
+  for (const command of ["plan upgrades.yaml", "check patroni.yml"]) {
+    const run = (flags: string) => runHasim(`${command} ${flags}`.split(" "), files, cwd);
+    await run("--save new.json");
+    expect(JSON.parse(readFileSync(join(cwd, "new.json"), "utf8")).release).toBe(version);
+    const { stdout } = await run("--diff new.json");
+    expect(stdout).toMatch(/The inputs have not changed|No changes since the baseline/);
+    expect(stdout).not.toContain("was saved by");
+  }
 });
