@@ -11,6 +11,6 @@ expect:
   - {figure: recommendation.strategy, equals: dr}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
   - {figure: options.0.is.1, equals: leastChange}
-  - {figure: options.0.changes.0, equals: backup-and-restore instead of single}
+  - {figure: options.0.changes.0, equals: switch to backup-and-restore}
   - {figure: options.1.is.0, equals: today}
   - {figure: options.1.objectives.0.verdict, equals: missed}

@@ -2,7 +2,12 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { expectRunToMatchPlan, findRecommendation } from "./recommendationHelpers.js";
+import { plan } from "../../src/index.js";
+import { findRecommendedResult } from "../../src/report/plan/decision.js";
+import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
+import { checkExpectedMetricValues } from "../../src/study/verify/checkExpectations.js";
+import { parseValidScenario } from "../scenario/fixtures.js";
+import { expectRunToMatchPlan, findRecommendation, type Recommended } from "./recommendationHelpers.js";
 import { expectOneWriter, expectSafeguards, listExportedCandidates } from "./safeguardHelpers.js";
 
 const folder = new URL("../../scenarios/decisions/", import.meta.url);
@@ -13,13 +18,36 @@ const clusterPlans = readdirSync(folder).filter((name) => {
   return needs !== undefined && stack === undefined;
 });
 
+/** The figures that are known once the recommendation is chosen. The others need the whole plan, which takes longer. */
+const CHOICE_FIGURE = /^recommendation\.(candidate|strategy|scenario|safeguards)\b/;
+
+/** Computes as much of a plan as its expected values need, and checks them. */
+function verifyPlan(text: string): Recommended | null {
+  const expectations = parseValidScenario(text).expect;
+  const { recommended, result } = expectations.every(({ figure }) => CHOICE_FIGURE.test(figure))
+    ? chooseOnly(text)
+    : planInFull(text);
+  const checks = checkExpectedMetricValues(expectations, result, null);
+  expect(checks.length).toBeGreaterThan(0);
+  expect(checks.filter(({ verdict }) => verdict !== "pass")).toEqual([]);
+  return recommended;
+}
+
+function chooseOnly(text: string) {
+  const recommended = findRecommendation(text);
+  return { recommended, result: { recommendation: recommended?.recommendation } };
+}
+
+function planInFull(text: string) {
+  const result = plan(text);
+  const found = findRecommendedResult(result);
+  return { recommended: found ? { ...found, out: formatRecommendedScenario(result)! } : null, result };
+}
+
 describe("a shipped decision is as expected and safe to build, and running its scenario gives the plan's downtime and cost", () => {
   it.each(clusterPlans)("%s", (name) => {
     const text = readText(name);
-    const expected: { figure: string; equals?: string }[] = parse(text).expect;
-    const recommended = findRecommendation(text);
-    const architecture = expected.find(({ figure }) => figure === "recommendation.candidate.architecture")?.equals;
-    expect(recommended?.architecture).toBe(architecture);
+    const recommended = verifyPlan(text);
     if (recommended) expectRunToMatchPlan(recommended);
 
     // Every candidate must have its safeguards, even if `environment: none` waives them by default.

@@ -3,7 +3,7 @@ import { parse } from "yaml";
 import { simulate } from "../../src/index.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
 import { chooseRecommendation } from "../../src/planner/createPlan.js";
-import { buildCandidateResult } from "../../src/planner/explanation/candidateResult.js";
+import { buildCandidateResult, extractCandidateIdentity } from "../../src/planner/explanation/candidateResult.js";
 import { exportCandidateScenario } from "../../src/planner/purchase/exportScenario.js";
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
 import type { CandidateResult } from "../../src/results/planResultSchema.js";
@@ -13,6 +13,8 @@ import { shippedCatalog } from "../scenario/fixtures.js";
 /** What a plan reports of its recommendation, and the scenario that `--out` writes. */
 export interface Recommended extends CandidateResult {
   readonly out: string;
+  /** The keys of the plan's `recommendation` that need no explanation. */
+  readonly recommendation?: object;
 }
 
 /** Finds a plan's recommendation without the search for what would change it, which takes most of the time. Null if there is none. */
@@ -22,8 +24,15 @@ export function findRecommendation(text: string): Recommended | null {
   const { context, evaluated, chosen, requirements } = outcome;
   if (!chosen) return null;
   const { candidate } = chosen;
-  const recommendation = { candidate, scenario: exportCandidateScenario(context, candidate), takesForGranted: [] };
+  const recommendation = {
+    candidate: extractCandidateIdentity(candidate),
+    strategy: candidate.strategy,
+    scenario: exportCandidateScenario(context, candidate),
+    safeguards: candidate.safeguards,
+    takesForGranted: [],
+  };
   return {
+    recommendation,
     ...buildCandidateResult(evaluated, chosen, chosen, requirements),
     out: formatRecommendedScenario({ scenario: "x", recommendation })!,
   };

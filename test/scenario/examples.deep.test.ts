@@ -4,9 +4,16 @@ import { resolve } from "node:path";
 import { expect, it } from "vitest";
 import { runHasim } from "../cli/runCli.js";
 
-const examples = readdirSync("scenarios")
+/** These folders have tests of their own, and so have the plans in decisions/. Every other `expect:` is verified here. */
+const VERIFIED_ELSEWHERE = /^scenarios\/(drills|essay|measured|reference|stack)\/[^/]+$/;
+
+const examples = readdirSync("scenarios", { recursive: true })
   .map((name) => `scenarios/${name}`)
-  .filter((file) => file.endsWith(".yaml") && /^expect:/m.test(readFileSync(file, "utf8")));
+  .filter((file) => /\.ya?ml$/.test(file) && !VERIFIED_ELSEWHERE.test(file))
+  .filter((file) => {
+    const text = readFileSync(file, "utf8");
+    return /^expect:/m.test(text) && !(file.startsWith("scenarios/decisions/") && /^needs:/m.test(text));
+  });
 
 it.each(examples)("%s meets its expectations", async (file) => {
   const { stdout, code } = await runHasim(["verify", resolve(file)]);

@@ -19,7 +19,7 @@ describe("a shipped plan for a stack is as expected, and a simulation of its sce
     const plan = planStack(readText(name));
     const checks = "scenario" in parsed ? checkExpectedMetricValues(parsed.scenario.expect, plan, null) : [];
     expect(checks.length).toBeGreaterThan(0);
-    expect(checks.filter(({ verdict }) => verdict === "miss")).toEqual([]);
+    expect(checks.filter(({ verdict }) => verdict !== "pass")).toEqual([]);
 
     const { scenario, downtimePerYear } = plan.recommendation!;
     const { low, high } = stack(scenario, {}, { method: "crude", level: 0.999, maxEvents: 300_000 }).downtimePerYear;
