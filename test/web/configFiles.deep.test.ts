@@ -55,6 +55,22 @@ describe.skipIf(skipBrowserTests)("config files on the page", () => {
     return page;
   }
 
+  it.each(["cloudformation.yml", "cib.xml"])("derives the same scenario from %s as the command", async (name) => {
+    const page = await openPage();
+    await page.locator("input[type=file]").setInputFiles([toUpload(name)]);
+    await waitForStatus(page, name);
+    const { stdout } = await runHasim(["explore", name], { [name]: readExample(name) });
+    const html = readFileSync(new URL(/file:\S+/.exec(stdout)[0]), "utf8");
+    expect(await readScenario(page)).toBe(JSON.parse(/id="given">(.*?)<\/script>/.exec(html)[1]).setting.scenario);
+  });
+
+  it("says where a misplaced key of a scenario belongs", async () => {
+    const page = await openPage();
+    await page.getByLabel("Scenario text").fill("architecture: quorum\nrto: 1min\n");
+    await findButton(page, "Apply changes").click();
+    await page.locator(".notice", { hasText: "objectives" }).waitFor();
+  });
+
   it.each([
     ["clicks", mouseInput, { colorScheme: "light" }],
     ["keys alone, on a dark phone", keyboardInput, { colorScheme: "dark", viewport: { width: 360, height: 740 } }],
