@@ -1,3 +1,4 @@
+// @module-tag deep
 import { readFileSync } from "node:fs";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { COMMAND_NAMES, type CommandName, isCommandName, loadCommand } from "../../src/cli/commandRegistry.js";

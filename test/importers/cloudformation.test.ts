@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { cloudFormationImporter, translateTemplates } from "../../src/importers/cloudformation/importer.js";
 import { cloudFormationProjectFormat } from "../../src/importers/cloudformation/project.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";

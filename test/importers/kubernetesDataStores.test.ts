@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { parseKubernetesManifests } from "../../src/importers/kubernetes/manifests.js";
 import { resolveDataStores } from "../../src/importers/kubernetes/stateful/resolveDataStores.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { describeGraph, writeApp, writeIngress, writeObject } from "./graphHelpers.js";
 import { readRepository } from "./repositoryHelpers.js";

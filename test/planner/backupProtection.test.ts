@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { formatPlanSummary } from "../../src/report/plan/planText.js";
 import { evaluateLongRun } from "../scenario/evaluateScenario.js";

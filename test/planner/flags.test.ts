@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, test } from "vitest";
 import { planRequirementsSchema } from "../../src/scenario/prices/planRequirementsSchema.js";
 import { runHasim } from "../cli/runCli.js";

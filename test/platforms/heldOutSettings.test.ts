@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { clopperPearsonInterval } from "../../src/kernel/statistics/proportions/clopperPearson.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";

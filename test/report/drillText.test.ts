@@ -1,3 +1,4 @@
+// @module-tag deep
 import { readdirSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../../src/cli/scenarioLoading.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { writeApp, writeEnv, writeIngress, writeObject } from "../importers/graphHelpers.js";
 import { reviewWithoutFigures, runIn, writeRepository } from "./repositoryHelpers.js";

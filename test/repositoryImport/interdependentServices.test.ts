@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { range } from "../../src/kernel/collections.js";
 import { checkAsJson, writeRepository } from "./repositoryHelpers.js";

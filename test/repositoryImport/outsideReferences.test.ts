@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { isAssumedEvidence } from "../../src/importers/shared/importedService.js";
 import { importTexts, writeEcsService } from "./systemHelpers.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { InputError } from "../../src/api/inputError.js";
 import { parseSweepAxisFlags } from "../../src/cli/flags/sweepAxisFlags.js";

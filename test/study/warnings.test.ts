@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { exactEstimate } from "../../src/kernel/statistics/estimateArithmetic.js";
 import { computeExactMetrics } from "../../src/metrics/fromMarkovChain.js";

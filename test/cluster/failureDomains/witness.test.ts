@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";

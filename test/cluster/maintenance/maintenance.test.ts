@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import type { Estimate } from "../../../src/results/runResult.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";

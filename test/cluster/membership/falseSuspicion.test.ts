@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { buildClusterModel, type ClusterModel } from "../../../src/cluster/clusterModel.js";
 import { buildFaultInjectionModel } from "../../../src/cluster/faultInjectionModel.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { convolve } from "../../../src/kernel/distributions/composite/convolution.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
 import { createPlan } from "../../../src/planner/createPlan.js";

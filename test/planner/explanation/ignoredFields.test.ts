@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { cachedPlan } from "../planHelpers.js";
 

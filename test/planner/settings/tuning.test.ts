@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, test } from "vitest";
 import { check, solve } from "../../../src/index.js";
 import { formatRecommendedScenario } from "../../../src/report/plan/recommendedScenario.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";

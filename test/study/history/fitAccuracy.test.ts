@@ -1,3 +1,4 @@
+// @module-tag deep
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { fit as fitted, simulate, solve } from "../../../src/index.js";

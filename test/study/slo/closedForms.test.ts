@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, test } from "vitest";
 import { type Ask, type Estimate, type SloResult, simulate, solve, stack } from "../../../src/index.js";
 

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { HOUR, YEAR } from "../../../src/input/units/timeConstants.js";
 import { formatServiceStackSummary } from "../../../src/report/serviceStackOutput.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { formatSimulationTrace } from "../../../src/report/drill/traceText.js";
 import {

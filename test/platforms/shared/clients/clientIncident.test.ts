@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../../../src/api/platformsWithDefaults.js";
 import { deterministic } from "../../../../src/kernel/distributions/deterministic.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { generateMarkovChain, TooManyStatesError } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
 import { probeExceedsStateLimit } from "../../../../src/solvers/markov/stateSpace/stateLimitProbe.js";

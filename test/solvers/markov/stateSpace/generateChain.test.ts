@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import type { ClusterConfig } from "../../../../src/cluster/clusterConfig.js";
 import { buildClusterModel, type ClusterModel } from "../../../../src/cluster/clusterModel.js";
