@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { reviewFiles } from "../../src/index.js";
 import { diffConfigReviews } from "../../src/report/configReview/baselineDiff.js";
 import { describeFindingEffect } from "../../src/report/configReview/findingText.js";
+import { CURRENT_RELEASE } from "../../src/results/formatVersions.js";
 import { runHasim } from "../cli/runCli.js";
 import { readExampleFile } from "../importers/importHelpers.js";
 
@@ -56,7 +57,8 @@ describe("the effect of a fix", () => {
 describe("a baseline", () => {
   const review = reviewFiles({ "zoo.cfg": "tickTime=2000\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n" });
   const [initLimit, syncLimit] = review.findings;
-  const diff = (before, now) => diffConfigReviews({ ...review, findings: before }, { ...review, findings: now });
+  const diff = (before, now) =>
+    diffConfigReviews({ ...review, release: CURRENT_RELEASE, findings: before }, { ...review, findings: now });
 
   it("matches findings of one rule one to one", () => {
     expect(diff([initLimit, syncLimit], [syncLimit, { ...initLimit, line: 9 }])).toEqual([]);

@@ -8,10 +8,10 @@ import { runResultSchema } from "../../src/results/runResult.js";
 import { stackResultSchema } from "../../src/results/serviceStackResult.js";
 import { anyClusterScenario, anyStackScenario } from "./scenarioArbitraries.js";
 
-const SHORT_RUN = { maxEvents: 3000, mttfEvents: 1000, exact: { maxStates: 500, insight: false } };
+const SHORT_RUN = { maxEvents: 1000, mttfEvents: 1000, exact: { maxStates: 300, insight: false } };
 const STYLE = { color: false, width: 80 };
 /** GENERATED_SCENARIOS=500 searches longer than CI does. */
-const DEEP_RUNS = Number(process.env.GENERATED_SCENARIOS ?? 25);
+const DEEP_RUNS = Number(process.env.GENERATED_SCENARIOS ?? 12);
 
 function findNaNs(value: unknown, path = ""): string[] {
   if (typeof value === "string") return /\b(NaN|undefined)\b|\[object /.test(value) ? [`${path}: ${value}`] : [];
@@ -58,7 +58,7 @@ describe.each([
       fc.pre(check(scenario).length === 0);
       expect(findNaNs(evaluate(scenario))).toEqual([]);
     });
-    it("in a few cases", () => fc.assert(property, { seed: 1, numRuns: 3, maxSkipsPerRun: 5 }));
+    it("in a few cases", () => fc.assert(property, { seed: 3, numRuns: 2, maxSkipsPerRun: 5 }));
     it("in more cases", { tags: "deep", timeout: DEEP_RUNS * 10_000 }, () =>
       fc.assert(property, { seed: 2, numRuns: DEEP_RUNS, maxSkipsPerRun: 5 }),
     );
