@@ -1,3 +1,4 @@
+// @module-tag deep
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, test } from "vitest";
 import { buildScenarioJsonSchema, scenarioSchema } from "../../src/scenario/schema.js";
