@@ -23,7 +23,7 @@ import { parseStartDate } from "./startDate.js";
 
 /** The options of `capacity` for a single cluster. */
 export interface CapacityOptions {
-  /** Also works out the nodes needed to survive the loss of one of this many zones. At least 2. */
+  /** Spreads the nodes over this many zones, whose outages then count. At least 2. */
   readonly zones?: number;
   /** The start date, such as "2027-01-15". Each step then has a calendar date. */
   readonly from?: string;

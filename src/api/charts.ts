@@ -6,6 +6,7 @@ import { applyChartTheme, type ChartTheme } from "../report/charts/style/theme.j
 import type { Chart } from "../report/charts/vegaLitePrimitives.js";
 import type { StackComparisonResult } from "../results/comparisonResultSchema.js";
 import type { OutageHistoryFitResult } from "../results/outageHistoryFitResult.js";
+import { upgradeStoredResult } from "../results/upgradeStoredResult.js";
 import { createArgumentError } from "./argumentValidation.js";
 import { identifyResult, type ReportableResult } from "./identifyResult.js";
 import { withNotebookDisplay } from "./notebookDisplay.js";
@@ -34,7 +35,7 @@ export function charts(result: ChartableResult): Readonly<Record<string, Chart>>
 
 function createCharts(result: ChartableResult): ChartsByName {
   const kind = identifyResult(result);
-  if (kind !== undefined) return getChartAndReportBuilders<ChartableResult>(kind).charts(result);
+  if (kind !== undefined) return getChartAndReportBuilders<ChartableResult>(kind).charts(upgradeStoredResult(result));
   if ("months" in Object(result)) return createOutageHistoryCharts(result as OutageHistoryFitResult);
   throw createArgumentError("result", "has no charts; pass the result of a function such as simulate or compare");
 }

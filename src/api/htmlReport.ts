@@ -3,6 +3,7 @@ import { getChartAndReportBuilders } from "../report/chartAndReportBuilders.js";
 import { preformatted } from "../report/format/document.js";
 import { appendix } from "../report/html/reportDocument.js";
 import { renderReportHtml } from "../report/html/reportHtml.js";
+import { upgradeStoredResult } from "../results/upgradeStoredResult.js";
 import { createArgumentError, type ScenarioInput, toScenarioText } from "./argumentValidation.js";
 import { identifyResult, type ReportableResult } from "./identifyResult.js";
 
@@ -22,7 +23,7 @@ export async function report(result: ReportableResult, scenario?: ScenarioInput)
       "has no report; pass the result of simulate, solve, stack, compare, compareStacks, sweep, plan, planStack, capacity or drill",
     );
   const builders = getChartAndReportBuilders<ReportableResult>(kind);
-  const escaped = escapeControlCharsDeep(result);
+  const escaped = escapeControlCharsDeep(upgradeStoredResult(result));
   const { appendices, ...document } = builders.report(escaped);
   const lines = scenario === undefined ? [] : escapeControlCharsDeep(toScenarioText(scenario).trimEnd().split("\n"));
   const input = appendix("Scenario", lines.length > 0 ? [preformatted(() => lines)] : []);

@@ -6,6 +6,7 @@ import { parseDuration } from "../input/units/duration.js";
 import type { ConfigReview, ImportResult } from "../results/configImportAndReviewSchemas.js";
 import { HOSTING_ENVIRONMENT_NAMES, type HostingEnvironmentName } from "../scenario/environment/environmentSchema.js";
 import { reviewImportedSystem } from "../study/configReview/reviewSystem.js";
+import { withDefaultScope } from "../study/configReview/systemScope.js";
 import { convertSystemToScenario } from "../study/configReview/systemToScenario.js";
 import { createArgumentError, unwrapOrThrowScenarioError, validateFileTextsArgument } from "./argumentValidation.js";
 import { explainEmptyRepository, importFileTrees, isEmptyRepository } from "./importFileTrees.js";
@@ -34,7 +35,7 @@ export function importFiles(
       "environment",
       `${quoteValueForMessage(environment)} is not one of ${HOSTING_ENVIRONMENT_NAMES.join(", ")}`,
     );
-  return convertSystemToScenario(parseSystem(files), environment);
+  return convertSystemToScenario(parseSystem(files), { environment });
 }
 
 /**
@@ -70,7 +71,7 @@ export async function reviewRepository(
   });
   const isEmpty = "services" in imported && isEmptyRepository(imported);
   const system = unwrapOrThrowScenarioError(isEmpty ? { problems: explainEmptyRepository(imported) } : imported);
-  return reviewImportedSystem(system, loadPresetCatalog());
+  return reviewImportedSystem(withDefaultScope(system), loadPresetCatalog());
 }
 
 const listFileTexts = (files: FileTextsByName): ReturnType<typeof validateFileTextsArgument> =>

@@ -20,8 +20,10 @@ import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { sumBy } from "../kernel/collections.js";
 import { formatConfigImportHeader } from "../report/configReview/importText.js";
+import { resolveScope } from "../scenario/environment/scope.js";
 import { STACK_SCENARIO_TOP_LEVEL_KEYS } from "../scenario/stack/stackChecks.js";
 import { MAX_STACK_SERVICES } from "../scenario/stack/stackSchema.js";
+import { withEnvironmentAndScope } from "../study/configReview/systemScope.js";
 import { buildImportSummaryAndScenario } from "../study/configReview/systemToScenario.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
 import { readScenarioOverrides, rejectFolderFlags } from "./flags/scenarioFlags.js";
@@ -127,7 +129,16 @@ export async function importAsScenario(
   const others = system.services.filter((service) => !services.includes(service)).map(({ name }) => name);
   const adapted = services.map((service) => (scope === "needs" && !isStack ? asCurrentDesign(service) : service));
   const changed = adapted.map((service) => applyValidOverrides(withPlatform(service, flags.platform), flags));
-  const imported = buildImportSummaryAndScenario({ ...system, services: changed }, [], !isStack);
+  const selected = { ...system, services: changed };
+  // A valid --environment overrides the file's in any case, and decides only whether production is the default.
+  const given =
+    flags.environment === undefined ? {} : { scope: resolveScope({ environment: String(flags.environment) }) };
+  const isJudged = listFolders(files).length > 0 && (scope === "stack" || scope === "needs");
+  const imported = buildImportSummaryAndScenario(
+    isJudged ? withEnvironmentAndScope(selected, given) : selected,
+    [],
+    !isStack,
+  );
   substituteScenarioForFile(files[0]!, imported.scenario);
   // The header has no color, because it may go to standard error or into a shard file.
   const style = { ...detectTerminalStyle(), color: false, markdown: flags.format === "markdown" };

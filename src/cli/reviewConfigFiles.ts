@@ -6,8 +6,10 @@ import { parseDuration } from "../input/units/duration.js";
 import type { ConfigReview, RevisionComparison } from "../results/configImportAndReviewSchemas.js";
 import { compareRevisions } from "../study/configReview/compareRevisions.js";
 import { reviewImportedSystem } from "../study/configReview/reviewSystem.js";
+import { withDefaultScope } from "../study/configReview/systemScope.js";
 import { readSystemFromConfigFiles, restrictToService } from "./configImport.js";
 import type { Flags } from "./flags/flagHelpers.js";
+import { readScopeFlags } from "./flags/scopeFlag.js";
 import { applyOverridesToSystem } from "./importOverrides.js";
 import { resolveBaseCommit } from "./repository/gitTree.js";
 import { readBaseRevision } from "./repository/readBaseRevision.js";
@@ -31,8 +33,9 @@ export async function reviewConfigFiles(
 ): Promise<SystemReview | { readonly scenarios: readonly string[] }> {
   const [catalog, rto, progress] = [loadPresetCatalog(), parseRtoFlag(flags), createProgressLine("services")];
   const [folder] = listFolders(paths);
+  const place = (system: ImportedSystem): ImportedSystem => withDefaultScope(system, readScopeFlags(flags));
   const review = (system: ImportedSystem): SystemReview => ({
-    review: reviewImportedSystem(applyOverridesToSystem(system, flags), catalog, rto, progress),
+    review: reviewImportedSystem(place(applyOverridesToSystem(system, flags)), catalog, rto, progress),
   });
   try {
     if (folder === undefined) return review(await readSystemFromConfigFiles(paths, flags));
@@ -51,8 +54,8 @@ export async function reviewConfigFiles(
         "cannot be used with --base, which compares whole systems; put corrections in hasim.yaml",
       );
     return compareRevisions(
-      { name: nameRevision(String(flags.base)), commit: commit!, system: before },
-      system,
+      { name: nameRevision(String(flags.base)), commit: commit!, system: place(before) },
+      place(system),
       catalog,
       rto,
       progress,

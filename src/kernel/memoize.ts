@@ -35,3 +35,12 @@ export class BoundedCache<Value> extends Map<string, Value> {
     return super.set(key, value);
   }
 }
+
+/** Returns a function that computes a value when it is first called, and then keeps it. */
+export function lazily<Value extends object>(compute: () => Value): () => Value {
+  let value: Value | undefined;
+  return () => {
+    value ??= compute();
+    return value;
+  };
+}

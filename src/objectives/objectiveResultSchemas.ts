@@ -136,3 +136,6 @@ export type DataLossByCause = NonNullable<RpoResult["causes"][DataLossCause]>;
 
 /** One row of an objectives table: the target (`asked`), the result (`got`) and the verdict. */
 export interface ObjectiveRow extends InferReadonlySchemaType<typeof objectiveRowSchema> {}
+
+/** The objectives that a stack can have. */
+export const STACK_OBJECTIVE_NAMES = ["availability", "rto", "rpo", "degraded"] as const;

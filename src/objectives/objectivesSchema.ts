@@ -28,7 +28,7 @@ export const objectivesSchema = strictObjectSchema({
     .enum(["all", "cluster"])
     .optional()
     .describe(
-      "Which outages the RTO and RPO apply to. With cluster, they exclude the outages added by environment: and changes:. Default: all.",
+      "Which outages the RTO and RPO apply to. With cluster, they exclude the outages added by environment: and changes:. Default: cluster in the infrastructure scope and in a plan, otherwise all.",
     ),
   compliance: z
     .union([

@@ -53,7 +53,10 @@ export function listObjectiveRows(
   {
     objectives,
     spec,
-  }: { readonly objectives: ObjectiveComplianceOptions & object; readonly spec: ObjectiveTargetSources["spec"] },
+  }: {
+    readonly objectives: ObjectiveComplianceOptions & { readonly rpo?: unknown };
+    readonly spec: ObjectiveTargetSources["spec"];
+  },
 ): ObjectiveRow[] {
   const targets: Readonly<Record<string, unknown>> = {
     ...objectives,

@@ -27,6 +27,7 @@ import { isDisruptionClassUnmodeled, listModeledDisruptionClasses, type RtoRpoCo
 
 const NO_COPY = "no replica or backup to recover from";
 const NO_LOSS = "no data loss in this model";
+export const NO_DATA_TO_LOSE = "stateless, so there is no data to lose";
 
 /**
  * The recovery point objective: the most work that a disruption may undo. It is judged by the fraction of disruptions
@@ -42,15 +43,20 @@ export const rpoObjective = {
       ),
   },
   flags: { rpo: "Recovery point objective, such as 5m, or node=0s,corruption=1d for each kind of failure." },
-  clusterOnlyFields: ["rpo"],
-  rows: (_, { rpo: result }, { compliance }) =>
-    buildRtoRpoTableRows(result, compliance, {
+  rows(objective, { rpo: result }, { compliance }) {
+    // Only a stateless service has no result.
+    if (!result)
+      return [
+        { name: "rpo", asked: formatRtoRpoObjective(objective, compliance), got: NO_DATA_TO_LOSE, verdict: "met" },
+      ];
+    return buildRtoRpoTableRows(result, compliance, {
       name: "rpo",
       until: "",
       observation: "measurement",
       unknown: NO_COPY,
       never: NO_LOSS,
-    }),
+    });
+  },
 
   basis: "figures",
   explainStaticMiss(_, candidate) {
@@ -76,7 +82,11 @@ export const rpoObjective = {
           asked: stale
             ? `at most ${listRtoRpoTargets(objective).map(formatRtoRpoTarget).join(", ")}`
             : formatRtoRpoObjective(objective, compliance),
-          got: !result || hasNoCopy ? NO_COPY : formatOutcome(objective, result, lost, misses.length === 0, compliance),
+          got: !result
+            ? NO_DATA_TO_LOSE
+            : hasNoCopy
+              ? NO_COPY
+              : formatOutcome(objective, result, lost, misses.length === 0, compliance),
           verdict: misses.length === 0 && !explainNoStandbyReplica(evidence) ? "met" : missVerdict,
         },
       ],

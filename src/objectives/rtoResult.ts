@@ -41,7 +41,7 @@ export interface RtoViolationStats {
 }
 
 /** The metrics that recoveries are judged by. */
-interface RecoveryMetrics extends Pick<MetricsWithRtoRpoResults, "perService"> {
+export interface RecoveryMetrics extends Pick<MetricsWithRtoRpoResults, "perService"> {
   /** Returns the annual rate of disruptions of a class that affect a service's infrastructure. */
   incidents(of: DisruptionClass): ConfidenceInterval;
   /** Null if individual outages were not tracked. */

@@ -118,15 +118,16 @@ function judgeWithUncertainty(
 
 type TaggedObservations = MeasuredDurationSample & { readonly isTimeToFailure: boolean };
 
+/** The variations of a stack have most parts in common, so each part is searched once. */
 const findAllObservations: (inputs: object) => TaggedObservations[] = memoize(
-  (inputs: object) => searchForObservations(inputs, ""),
+  (inputs: object) => Object.entries(inputs).flatMap(([name, inner]) => searchForObservations(inner, name)),
   new WeakMap(),
 );
 
 function searchForObservations(value: unknown, key: string): TaggedObservations[] {
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return [];
   if (!("cumulativeHazard" in value)) {
-    return Object.entries(value).flatMap(([name, inner]) => searchForObservations(inner, name));
+    return findAllObservations(value);
   }
   // Replication lag determines how much data is lost, not how long the service is down.
   if (key === "lag") return [];

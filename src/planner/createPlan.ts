@@ -33,8 +33,13 @@ import {
 } from "./candidates/recommendationSearch.js";
 import { findNextNodeCountsToEvaluate } from "./candidates/refineNodeCounts.js";
 import { listUncoveredDisruptions } from "./coverageGaps/uncoveredDisruptions.js";
-import { chooseExternalOutageSources, rejectRtoRpoOnExternalOutages } from "./environment/assumedHostingEnvironment.js";
+import {
+  chooseExternalOutageSources,
+  getPlanScope,
+  rejectRtoRpoOnExternalOutages,
+} from "./environment/assumedHostingEnvironment.js";
 import { getCandidateBeforePractices } from "./environment/candidateBeforePractices.js";
+import { listPracticesForProduction } from "./environment/practicesForProduction.js";
 import { comparePracticesWithHardware } from "./environment/practicesVersusHardware.js";
 import {
   listExternalOutageAssumptions,
@@ -50,6 +55,7 @@ import {
 import { createCandidateEvaluator, meanOrUpperBound } from "./evaluation/candidateEvaluator.js";
 import { downtimeSensitivityTask } from "./evaluation/candidateSolver.js";
 import { findJobCheckpointSchedule } from "./evaluation/jobCheckpointSchedule.js";
+import { assessRecommendation } from "./explanation/assessRecommendation.js";
 import {
   buildCandidateResult,
   extractCandidateIdentity,
@@ -80,7 +86,7 @@ import {
   parsePlanRequest,
 } from "./planRequest.js";
 import { listBillOfMaterials } from "./purchase/billOfMaterials.js";
-import { exportCandidateScenario } from "./purchase/exportScenario.js";
+import { exportCandidateScenario, parseExportedScenario } from "./purchase/exportScenario.js";
 import { scheduleNodePurchases } from "./purchase/purchaseSchedule.js";
 import { explainDataSafeguardAssumptions } from "./safeguards/explainSafeguards.js";
 import { findUnfencedAlternative } from "./safeguards/unfencedAlternative.js";
@@ -159,7 +165,10 @@ export function createPlan(
   const losesData = [...results.values()].some(({ dataLossCost }) => dataLossCost);
   const subject = chosen?.candidate ?? considered[0];
   const environmentAssumptions = subject ? listExternalOutageAssumptions(context, subject) : [];
-  const measures = chosen && comparePracticesWithHardware(context, candidateSet, considered, chosen.candidate);
+  const exported = recommendation && parseExportedScenario(context, recommendation.scenario);
+  const practices = exported ? listPracticesForProduction(context, recommendation.scenario, exported) : [];
+  const measures =
+    chosen && comparePracticesWithHardware(context, candidateSet, considered, chosen.candidate, practices);
   const notCovered = chosen ? listUncoveredDisruptions(context, requirements, chosen.candidate) : [];
   const backupProtection = subject && explainBackupProtection(context, subject, requirements, chosen !== null);
   const closest = assessments.find(({ candidate }) => candidate.id === obstacle?.relaxations[0]?.to)?.candidate;
@@ -172,6 +181,8 @@ export function createPlan(
     currency: context.base.prices.currency,
     services: context.services,
     asked: context.document,
+    scope: getPlanScope(context),
+    assessment: chosen && assessRecommendation(candidateSet.evaluator, chosen, requirements, exported!),
     recommendation,
     ...(subject && { environment: summarizeHostingEnvironment(context, subject, chosen !== null) }),
     ...(measures && { measures }),

@@ -137,7 +137,12 @@ export function deriveCandidateScenario(
       ...(days !== undefined && { days }),
     },
   };
-  const clusterOnly = context.environment && { environment: undefined, changes: undefined, practices: undefined };
+  const clusterOnly = context.environment && {
+    environment: undefined,
+    scope: undefined,
+    changes: undefined,
+    practices: undefined,
+  };
   const merged: RawScenarioFields = {
     ...context.document,
     ...clusterOnly,

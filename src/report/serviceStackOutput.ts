@@ -6,9 +6,9 @@ import {
   formatYearlyRateEstimate,
 } from "../input/format/estimates.js";
 import { formatMoneyAmount, formatRoughMoney } from "../input/format/numbers.js";
-import { flattenAndDropFalsy, joinWithAnd } from "../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../input/format/wordingHelpers.js";
 import { formatAvailability } from "../input/units/fraction.js";
-import { addIndependentEstimates, exactEstimate, shiftEstimate } from "../kernel/statistics/estimateArithmetic.js";
+import { sumAnnualCost } from "../results/assessmentSchema.js";
 import type { Estimate } from "../results/runResult.js";
 import {
   ENVIRONMENT_SERVICE_DESCRIPTION,
@@ -19,7 +19,7 @@ import {
 import {
   buildForecastAssumptionsSection,
   buildForecastDetailsSection,
-  buildForecastTable,
+  buildResultScopeTable,
   withScope,
 } from "./forecast/terminalText.js";
 import {
@@ -38,13 +38,7 @@ import { getHeadlineVerdict } from "./run/conclusion.js";
 import { describeAnnualCost } from "./run/costText.js";
 import { buildDataThreatsSection } from "./run/dataThreatsText.js";
 import { buildRtoComplianceRows } from "./run/objectiveVerdictText.js";
-import {
-  buildHistorySections,
-  buildKeyFactSections,
-  buildSummaryWarningsSection,
-  describeOutages,
-  listAvailabilityRows,
-} from "./run/summaryText.js";
+import { buildHistorySections, buildSummaryWarningsSection, describeOutages } from "./run/summaryText.js";
 import { buildSloSections } from "./sloSections.js";
 import { buildManagedServicesSection } from "./stack/managedServicesTable.js";
 import { buildPoolSections } from "./stack/poolsTable.js";
@@ -52,7 +46,7 @@ import { buildServicesSection, isPortfolio, listOwnServices } from "./stack/serv
 import { buildStackTargetsSection, listStackConclusions } from "./stack/stackConclusions.js";
 
 /** The maximum number of services that the default output lists. */
-const MAX_SERVICES = 10;
+const MAX_SERVICES = 6;
 
 /** Builds the verdict and what it rests on. A portfolio has no end-to-end figures here, since nobody needs all of it. */
 const buildOpeningSections = (result: StackResult, max?: number): Section[] => [
@@ -62,8 +56,8 @@ const buildOpeningSections = (result: StackResult, max?: number): Section[] => [
     paragraph(`${result.understood}.`),
   ],
   [paragraph(listStackConclusions(result).join(" "))],
+  isPortfolio(result) ? [] : buildResultScopeTable(result),
   buildStackTargetsSection(result, max && 2 * max),
-  isPortfolio(result) ? [] : buildForecastTable(result),
   ...buildSloSections(result),
   buildServicesSection(result, max),
   ...Object.entries(result.services)
@@ -72,16 +66,18 @@ const buildOpeningSections = (result: StackResult, max?: number): Section[] => [
     .map(([name, { dataThreats, count = 1 }]) =>
       buildDataThreatsSection(dataThreats, result.cost.currency, count > 1 ? `each ${name}` : name),
     ),
-  buildManagedServicesSection(result, max),
-  ...buildPoolSections(result),
 ];
 
 /** Builds the default output for a stack: the end-to-end result, then the services that cause the most downtime. */
 const buildStackSummarySections = (result: StackResult): Section[] => [
   ...buildOpeningSections(result, MAX_SERVICES),
-  ...(isPortfolio(result)
-    ? [[table(listCostRows(result))]]
-    : buildKeyFactSections(result, listStackKeyFactRows(result))),
+  [
+    table([
+      ...(isPortfolio(result) ? [] : listStackKeyFactRows(result)),
+      ...listPoolRows(result),
+      ...listCostRows(result),
+    ]),
+  ],
   flattenAndDropFalsy(describeEstimatedDefaults(result.assumptions)).map((text) => paragraph(text)),
   buildSummaryWarningsSection(result),
   ...buildHistorySections(result),
@@ -121,29 +117,37 @@ export const buildStackAppendixSections = (result: StackResult): Section[] => [
 /** Formats the detailed output for a stack, with every service, assumption and note. */
 export const formatServiceStackDetails = createDocumentFormatter<StackResult>((result) => [
   ...buildOpeningSections(result),
+  buildManagedServicesSection(result),
+  ...buildPoolSections(result),
   buildWarningsSection(result.warnings),
   ...buildHistorySections(result),
   result.history ? buildOutlookSection(result.history) : [],
   ...buildStackAppendixSections(result),
 ]);
 
-/** Lists the labeled rows with a stack's outages, its single points of failure and its cost. */
+/** Lists the labeled rows with a stack's outages and its single points of failure. */
 function listStackKeyFactRows(result: StackResult) {
   const outages = describeOutages(result);
   const none = result.unmodeled ? "unknown, because a needed service is not modeled" : "none found";
   return [
-    ...(result.forecast ? [] : listAvailabilityRows(result)),
     ...(outages ? [["Outages", outages]] : []),
     ["Single points of failure", formatAbridgedList(listSinglePoints(result)) || none],
     ...listCeilingRows(result),
-    ...listCostRows(result),
   ];
 }
 
+/** Lists one row for each pool, with the host failures that it has room for. */
+const listPoolRows = ({ pools = {} }: StackResult): string[][] =>
+  Object.entries(pools)
+    .slice(0, MAX_SERVICES)
+    .map(([name, { hosts, toleratedFailures }]) => [
+      `Pool ${name}`,
+      `${formatCountWithNoun(hosts, "host")}, with room for ${formatCountWithNoun(toleratedFailures, "host failure")}`,
+    ]);
+
 function listCostRows(result: StackResult) {
-  const { infrastructure, outage, credits, dataLoss = 0, currency } = result.cost;
-  const losses = outage && credits ? addIndependentEstimates(outage, credits) : (outage ?? credits);
-  const total = losses || dataLoss > 0 ? shiftEstimate(losses ?? exactEstimate(0), infrastructure + dataLoss) : null;
+  const { infrastructure, dataLoss = 0, currency } = result.cost;
+  const total = sumAnnualCost(result.cost);
   return total || infrastructure > 0
     ? [["Annual cost", describeAnnualCost({ infrastructure, total, dataLoss, currency })]]
     : [];

@@ -5,6 +5,7 @@ import {
   numberSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { assessmentField } from "./assessmentSchema.js";
 import { runResultSchema } from "./runResult.js";
 
 const range = z
@@ -22,7 +23,16 @@ export const capacityPlanResultSchema = z.object({
       "How the load is divided. shared: all nodes serve all of it. pooled: one shard per node, with shared spares. own: one cluster per shard.",
     ),
   availability: numberSchema.describe("The availability target."),
-  unavailability: estimateSchema.describe("At the last step, simulated or solved."),
+  unavailability: estimateSchema.describe("At the last step and in the scope that decides, simulated or solved."),
+  assessment: assessmentField.describe("Of the nodes that are needed now."),
+  outOfReach: z
+    .object({
+      nodesInZones: numberSchema
+        .nullable()
+        .describe("The nodes that would meet it now in 3 zones. Null if none would."),
+    })
+    .exactOptional()
+    .describe("Present if no number of nodes meets the target. The steps then count only the cluster's own failures."),
   horizon: numberSchema.describe("The planning period, in seconds."),
   growth: numberSchema.describe("Annual growth of the demand, as a fraction."),
   currency: stringSchema,

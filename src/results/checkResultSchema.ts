@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { numberSchema, stringListSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
+import { assessmentSchema } from "./assessmentSchema.js";
 import {
   type ConfigReview,
   configReviewSchema,
@@ -29,6 +30,9 @@ export const checkCommandResultSchema = z.object({
       }),
     )
     .describe("The input errors in all files, in source order. Empty if every file is valid."),
+  assessment: assessmentSchema
+    .optional()
+    .describe("Of the system in the config files, if its downtime could be estimated."),
   review: configReviewSchema
     .optional()
     .describe("The review of the config files, if any were given and could be read."),
@@ -49,5 +53,13 @@ export function formatProblemsJson(
     },
   );
   const release = review && CURRENT_RELEASE;
-  return formatJson({ formatVersion: "1.0", release, problems: entries, review, moved, comparison });
+  return formatJson({
+    formatVersion: "1.0",
+    release,
+    problems: entries,
+    assessment: review?.assessment,
+    review,
+    moved,
+    comparison,
+  });
 }

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { addIndependentEstimates, shiftEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
+import { sumAnnualCost } from "./assessmentSchema.js";
 import type { RunResult } from "./runResult.js";
 import { stackResultSchema } from "./serviceStackResult.js";
 
@@ -50,12 +50,11 @@ export const includesStack = (results: readonly (ComparableResult | ClusterOrSta
 export function toComparableResult(result: ClusterOrStackResult): ComparableResult {
   if (!("services" in result)) return result;
   const { unavailability, downtimePerYear, outagesPerYear, cost } = result;
-  const { infrastructure, outage, credits } = cost;
-  const losses = outage && credits ? addIndependentEstimates(outage, credits) : (outage ?? credits);
+
   return {
     ...result,
     architecture: "stack",
     perService: { services: 1, needed: 1, unavailability, downtimePerYear, outagesPerYear },
-    cost: { ...cost, total: losses && shiftEstimate(losses, infrastructure) },
+    cost: { ...cost, total: sumAnnualCost(cost) },
   };
 }

@@ -6,6 +6,7 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { assessmentSchema } from "./assessmentSchema.js";
 import { endToEndReviewSchema, repositorySummarySchema, targetCheckSchema } from "./systemReviewSchemas.js";
 
 const location = { file: stringSchema, line: numberSchema };
@@ -72,6 +73,7 @@ export const configReviewSchema = importSummary.extend({
   ),
   findings: z.array(finding).describe("The findings, most severe first."),
   endToEnd: endToEndReviewSchema.optional(),
+  assessment: assessmentSchema.optional(),
 });
 
 const beforeAndAfter = z.object({ before: numberSchema.nullable(), after: numberSchema.nullable() });

@@ -35,11 +35,11 @@ const STACK_1_2 = {
   ...RESULT_1_2,
   adds: `${RESULT_1_2.adds}, pools, unmodeled, failureDomains, objectives.service, and for a service count, cost, rto, rpo, managed, pool, dependsOn.failover, dependsOn.failoverSuccess and dependsOn.recoveryTime`,
 };
-const WITH_DERIVED = { since: "0.4.0", adds: "assumptions.derived" };
-const RESULT_1_3 = { ...WITH_DERIVED, version: "1.3" };
-const SINCE_0_3_0_WITH_DERIVED = [
+const WITH_ASSESSMENT = { since: "0.4.0", adds: "assessment, assumptions.derived" };
+const RESULT_1_3 = { ...WITH_ASSESSMENT, version: "1.3" };
+const SINCE_0_3_0 = [
   { ...INITIAL_VERSION, since: "0.3.0" },
-  { ...WITH_DERIVED, version: "1.1" },
+  { ...WITH_ASSESSMENT, version: "1.1" },
 ];
 
 /**
@@ -63,6 +63,11 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       since: "0.3.0",
       adds: "mtbf, node.mtbf, node.mttr, mttrIsOutage, the aliases mtbf (life), mttr (repair), failover (takeover) and distribution (law), environment, changes, practices, calibration, slo, objectives.covers, backup.success, storage.count, size, managed in a service of a stack, instance sizes under prices, stack.pools, stack.unmodeled, the keys pool, cores, memory, priority, replicas, perHost, pinnedTo, need, count, price, objectives, downtimeCost and recoveryTime of a service, failover, failoverSuccess and recoveryTime of a dependency, needs.upgrades, needs.constraints.keep, needs.constraints.downgrades, needs.safeguards, ransomware, silentCorruption, backup.retention, backup.dailyChange, backup.immutable, dataSize, dataLossCost, dataValue, needs.dataValue, needs.immutableCopy, needs.constraints.newPractices, more kinds of disruptions, and platform settings for planned stops and for configuration that failover depends on, such as switchover and failover",
     },
+    {
+      version: "1.3",
+      since: "0.4.0",
+      adds: "scope, stack.otherCosts, objectives.rpo of a stack, and backup and objectives.rpo of a managed data store or a workload on a pool",
+    },
   ],
   result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3],
   stack: [
@@ -76,7 +81,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     INITIAL_VERSION,
     { version: "1.1", since: "0.2.0", adds: "failovers, riddenOut, affected, oldLeader, reaction" },
     { version: "1.2", since: "0.3.0", adds: "twoWriters, warnings" },
-    { ...WITH_DERIVED, version: "1.3" },
+    { version: "1.3", since: "0.4.0", adds: "assumptions.derived" },
   ],
   plan: [
     INITIAL_VERSION,
@@ -86,27 +91,27 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       since: "0.3.0",
       adds: "backupProtection, environment, measures, notCovered, practices, safeguards, obstacle.waiver, comparison",
     },
-    { ...WITH_DERIVED, version: "1.3", adds: `${WITH_DERIVED.adds}, release, recommendation.insightCovers` },
+    { ...RESULT_1_3, adds: `${RESULT_1_3.adds}, scope, measures.rows.scope, release, recommendation.insightCovers` },
   ],
   "stack-plan": [
     { ...INITIAL_VERSION, since: "0.3.0" },
-    { ...WITH_DERIVED, version: "1.1", adds: `${WITH_DERIVED.adds}, release` },
+    { ...WITH_ASSESSMENT, version: "1.1", adds: `${WITH_ASSESSMENT.adds}, scope, measures, release` },
   ],
-  "stack-compare": SINCE_0_3_0_WITH_DERIVED,
-  "stack-sweep": SINCE_0_3_0_WITH_DERIVED,
+  "stack-compare": SINCE_0_3_0,
+  "stack-sweep": SINCE_0_3_0,
   sweep: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3],
   capacity: [
     INITIAL_VERSION,
     { version: "1.1", since: "0.3.0", adds: "capacityPerNode, minimumServed" },
-    { ...WITH_DERIVED, version: "1.2" },
+    { ...WITH_ASSESSMENT, version: "1.2", adds: `${WITH_ASSESSMENT.adds}, outOfReach` },
   ],
-  "pool-capacity": SINCE_0_3_0_WITH_DERIVED,
+  "pool-capacity": SINCE_0_3_0,
   verify: [INITIAL_VERSION],
   check: [
     INITIAL_VERSION,
     { version: "1.1", since: "0.2.0", adds: "review, moved" },
     { version: "1.2", since: "0.3.0", adds: "review.repository, review.endToEnd, comparison" },
-    { version: "1.3", since: "0.4.0", adds: "release" },
+    { version: "1.3", since: "0.4.0", adds: "assessment, review.assessment, release" },
   ],
   import: [
     { ...INITIAL_VERSION, since: "0.2.0" },

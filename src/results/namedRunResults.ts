@@ -87,10 +87,6 @@ export const getOverallVerdict = (output: Pick<RunResult, "objectives">): Object
   (["missed", "undecided", "met"] as const).find((verdict) => listObjectivesByVerdict(output, verdict).length > 0) ??
   "none";
 
-/** Whether every stated objective is met. */
-export const meetsAllObjectives = (row: Pick<RunResult, "objectives">): boolean =>
-  row.objectives.every(({ verdict }) => verdict === "met");
-
 /** Lists each distinct warning with the rows that it applies to. */
 export function groupRunResultsByWarning(
   rows: readonly NamedRunResult[],

@@ -7,7 +7,7 @@ export const hostingEnvironmentSummarySchema = z.object({
   isIncluded: z
     .boolean()
     .describe(
-      "Whether the plan's results include the environment. False with environment: none, and with your own failure data.",
+      "Whether the plan's results include the environment. False with environment: none, and in the cluster scope.",
     ),
   isSpecified: z.boolean().describe("True if the input has an environment key."),
   downtimePerYear: numberSchema.describe(
@@ -28,6 +28,10 @@ const measure = z.object({
     "Downtime saved in seconds per year, with everything else as recommended. Negative if it adds downtime.",
   ),
   isChosen: z.boolean(),
+  scope: z
+    .literal("production")
+    .exactOptional()
+    .describe("Present if the saving is in production only, so that the plan neither buys nor counts it."),
 });
 /** A practice or hardware addition, with its annual cost and the downtime that it saves. */
 export type DowntimeReductionOption = InferReadonlySchemaType<typeof measure>;

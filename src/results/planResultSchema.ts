@@ -10,6 +10,7 @@ import {
 import { objectiveRowSchema, verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
 import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js";
+import { planAssessmentFields } from "./assessmentSchema.js";
 import { backupProtectionSchema } from "./dataThreatSchemas.js";
 import { releaseSchema } from "./formatVersions.js";
 import {
@@ -234,6 +235,7 @@ export const planResultSchema = z
     currency: stringSchema,
     services: numberSchema,
     asked: document.describe("The request as it was parsed, including flags."),
+    ...planAssessmentFields,
     recommendation: z
       .object({
         candidate: candidateName,

@@ -5,6 +5,8 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { STACK_OBJECTIVE_NAMES } from "../objectives/objectiveResultSchemas.js";
+import { assessmentField } from "./assessmentSchema.js";
 import { poolHeadroomFields, poolResultSchema } from "./poolResultSchema.js";
 import { stackResultSchema } from "./serviceStackResult.js";
 
@@ -19,10 +21,10 @@ const size = z.object({
     .array(
       z.object({
         service: stringSchema.nullable().describe("Null for a target of the whole stack."),
-        objective: z.enum(["availability", "rto", "rpo"]),
+        objective: z.enum(STACK_OBJECTIVE_NAMES),
       }),
     )
-    .describe("The targets that are missed."),
+    .describe("The targets that are missed or inconclusive."),
   cost: z
     .object({
       hosts: numberSchema,
@@ -63,6 +65,7 @@ export const poolCapacityResultSchema = z.object({
   currency: stringSchema,
   targets: numberSchema.describe("Number of targets of the stack and its services."),
   pools: z.array(pool),
+  assessment: assessmentField.describe("Of the stack with the recommended size of each pool."),
   warnings: stackResultSchema.shape.warnings,
   notes: stringListSchema.describe("How the pools are modeled, and what is left out."),
   assumptions: stackResultSchema.shape.assumptions,

@@ -29,7 +29,7 @@ export const productionDowntimeForecastSchema = z
     environment: z.enum(["cloud", "datacenter", "server-room"]),
     isModeled: z
       .boolean()
-      .describe("True if the scenario sets environment. All other metrics and the verdicts then include it."),
+      .describe("True if the scope is production. All other metrics and the verdicts then include it."),
     covers: z.enum(["all", "cluster"]).describe("With cluster, the RTO and RPO are evaluated without the environment."),
     ...downtime,
     perService: z.object(downtime).describe("The same metrics per service, for a cluster that hosts several."),

@@ -14,6 +14,7 @@ import {
 } from "../metrics/analysisAndProvenanceSchemas.js";
 import { METRIC_SCHEMAS } from "../metrics/metricRegistry.js";
 import { objectiveRowSchema, rpoResultSchema, rtoResultSchema } from "../objectives/objectiveResultSchemas.js";
+import { assessmentField } from "./assessmentSchema.js";
 import { dataThreatsSchema } from "./dataThreatSchemas.js";
 import { modelVsHistorySchema } from "./outageHistoryFitResult.js";
 import { assumptionSchema, productionDowntimeForecastSchema } from "./productionForecastSchema.js";
@@ -167,6 +168,7 @@ export const runResultSchema = z
       )
       .describe("The defaults in use, ranked by their effect on downtime, largest first."),
     cost,
+    assessment: assessmentField,
     forecast: productionDowntimeForecastSchema
       .exactOptional()
       .describe("The production forecast. Absent with environment: none."),

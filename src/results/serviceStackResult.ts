@@ -184,6 +184,7 @@ export const stackResultSchema = z
     notModelled: runFields.notModelled,
     notes: runFields.notes,
     assumptions: z.array(runFields.assumptions.element.extend({ services: stringListSchema })),
+    assessment: runFields.assessment,
     forecast: runFields.forecast,
     slo: runFields.slo,
     history: runFields.history,

@@ -5,7 +5,10 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { STACK_OBJECTIVE_NAMES } from "../objectives/objectiveResultSchemas.js";
+import { planAssessmentFields } from "./assessmentSchema.js";
 import { releaseSchema } from "./formatVersions.js";
+import { downtimeReductionTableSchema } from "./planEnvironmentSchemas.js";
 import { runResultSchema } from "./runResult.js";
 import { serviceStructureSchema, stackResultSchema } from "./serviceStackResult.js";
 
@@ -13,7 +16,7 @@ const changeIds = stringListSchema.describe("The ids of its changes. Empty for t
 
 const target = z.object({
   service: stringSchema.nullable().describe("Null for a target of the whole stack."),
-  objective: z.enum(["availability", "rto", "rpo"]),
+  objective: z.enum(STACK_OBJECTIVE_NAMES),
   target: numberSchema.describe("The availability as a fraction, or the RTO or RPO in seconds."),
   result: numberSchema.describe("The availability, or the share of incidents or years in which the RTO or RPO is met."),
   required: numberSchema.describe("The lowest result that meets the target."),
@@ -98,6 +101,10 @@ export const stackPlanResultSchema = z
         "What the recommendation minimizes within the budget and the targets. total is infrastructure plus loss, and cost is infrastructure alone.",
       ),
     budget: numberSchema.nullable().describe("The most that the changes may add to the annual infrastructure cost."),
+    ...planAssessmentFields,
+    measures: downtimeReductionTableSchema
+      .exactOptional()
+      .describe("The practices that would help in production, which a plan in a narrower scope does not buy."),
     today: detailedChangeSet,
     recommendation: detailedChangeSet
       .extend({

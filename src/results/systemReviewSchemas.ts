@@ -7,6 +7,7 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { STACK_OBJECTIVE_NAMES } from "../objectives/objectiveResultSchemas.js";
 import { failureDomainResultSchema } from "./failureDomainResult.js";
 
 const location = { file: stringSchema, line: numberSchema };
@@ -33,7 +34,7 @@ export const repositorySummarySchema = z
   .describe("An account of the files, if a folder was given.");
 
 export const targetCheckSchema = z.object({
-  objective: z.enum(["availability", "rto", "rpo"]),
+  objective: z.enum(STACK_OBJECTIVE_NAMES),
   service: stringSchema.nullable().describe("Null for a target of the whole system."),
   target: numberSchema.describe("The availability as a fraction, or the RTO or RPO in seconds."),
   result: numberSchema.describe("The availability, or the share of incidents in which the RTO or RPO is met."),

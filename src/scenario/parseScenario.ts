@@ -246,7 +246,8 @@ function buildScenario(raw: RawScenario, fileName: string, catalog: PresetCatalo
     { nodes, isStateful, isRented: list === "cloud", usesManagedServices: stack?.usesManagedServices },
     catalog,
   );
-  const { isModeled, modeledOutages, simulatedCauses } = expansion.environment;
+  const { scope, modeledOutages, simulatedCauses } = expansion.environment;
+  const isModeled = scope !== "cluster";
   const buildSpec = (withAdditions: boolean, from: PresetDefaultsTracker) =>
     buildClusterSpec(withAdditions ? { ...raw, ...expansion.sections } : raw, nodes, {
       defaults: from,

@@ -1,5 +1,6 @@
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import type { FailureDomainList } from "../cluster/failureDomains/failureDomainSpec.js";
+import type { BackupSchedule } from "../cluster/repair/backupSection.js";
 import type { ScenarioWarning } from "../cluster/scenarioSection.js";
 import type { HostPool, PoolWorkload } from "../cluster/stack/pools/hostPool.js";
 import type { ServiceDependencyGraph } from "../cluster/stack/serviceDependencies.js";
@@ -87,6 +88,8 @@ export interface ServiceStackSpec extends ServiceDependencyGraph {
   readonly sites: FailureDomainList;
   /** The pools of hosts that services share. Absent if there are none. */
   readonly pools?: readonly StackPoolSpec[] | undefined;
+  /** The annual amounts of `stack.otherCosts`, by name. Absent if there are none. */
+  readonly otherCosts?: Readonly<Record<string, number>> | undefined;
   /** The services that users need but that the stack does not describe. Absent if there are none. */
   readonly unmodeled?: readonly string[] | undefined;
   /** The defaults used for external services. Each cluster lists its own. Without `service`, `what` begins with it. */
@@ -102,8 +105,18 @@ export interface StackServiceSpec {
   readonly downtimeCost?: EscalatingDowntimeCost | undefined;
   /** The annual cost that the scenario states, which replaces the estimate. */
   readonly price?: number | undefined;
+  /** The copies of its data, if it stores any and is not a cluster. */
+  readonly store?: StoredData | undefined;
   /** The part of the service that can fail by itself; null if the service only combines its dependencies. */
   readonly own: ClusterService | ExternalService | PooledService | null;
+}
+
+/** How a managed data store or a workload on a pool keeps its data. */
+export interface StoredData {
+  /** True if every write is in several zones before it is acknowledged. */
+  readonly isReplicated: boolean;
+  /** Undefined if the scenario does not describe its backups. */
+  readonly backup: BackupSchedule | undefined;
 }
 
 /** A service that is a cluster, described by a standalone scenario. */
@@ -117,6 +130,8 @@ export interface ClusterService {
    * True if its failure domains are the stack's, so that a domain with the same name fails for all services at once.
    */
   readonly sharesSites: boolean;
+  /** The same cluster with the network partitions of a typical environment. Absent if they cannot matter. */
+  readonly withPartitions?: Scenario | undefined;
   /** The index in `ServiceStackSpec.pools` of the pool on which its nodes take room. They fail independently of the hosts. */
   readonly pool?: number | undefined;
 }

@@ -8,8 +8,9 @@ import {
 } from "../cluster/failureDomains/failureDomainSpec.js";
 import { YEAR } from "../input/units/timeConstants.js";
 import { sumBy } from "../kernel/collections.js";
-import { exactEstimate, shiftEstimate } from "../kernel/statistics/estimateArithmetic.js";
+import { shiftEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
+import { sumAnnualCost } from "../results/assessmentSchema.js";
 import type { CostResult } from "../results/runResult.js";
 import type { PriceListItem, Purchase, Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { countDataSafeguardPurchases } from "./dataSafeguardCosts.js";
@@ -19,6 +20,7 @@ import {
   BAD_YEAR_QUANTILE,
   computeOutageCosts,
   estimateCostWeightedDowntime,
+  estimateFailedRequestShare,
   estimateTrainingTimeLostShare,
   expectedShortfall,
 } from "./outageCost.js";
@@ -43,25 +45,22 @@ export function computeAnnualCost(
   const lines = listInfrastructureCosts(scenario, design);
   const infrastructure = lines.reduce((sum, line) => sum + line.perYear, 0);
   const { downtimeCost } = scenario;
-  const { outage, credits, both } = computeOutageCosts(
-    scenario,
-    estimateCostWeightedDowntime(scenario, metrics),
-    metrics,
-  );
+  const { outage, credits } = computeOutageCosts(scenario, estimateCostWeightedDowntime(scenario, metrics), metrics);
   const isDataPriced = scenario.state === "stateful" && (scenario.dataLossCost ?? scenario.dataValue) !== undefined;
   const counted = { recoveryPoint: design.recoveryPoint, dataLosses: metrics.dataLosses };
   const dataLoss = isDataPriced ? estimateYearlyDataLossCost(scenario, counted) : 0;
-  const losses = both ?? (isDataPriced ? exactEstimate(0) : null);
-  // Single years count downtime only. Lost data and a job's lost work are added at their means.
+  const parts = { infrastructure, outage, credits, ...(isDataPriced && { dataLoss }) };
+  // Single years count downtime only. Lost data, failed requests and a job's lost work are added at their means.
   const everyYear =
-    infrastructure + dataLoss + estimateTrainingTimeLostShare(metrics) * YEAR * (downtimeCost?.perSecond ?? 0);
+    infrastructure +
+    dataLoss +
+    (estimateTrainingTimeLostShare(metrics) + estimateFailedRequestShare(scenario, metrics)) *
+      YEAR *
+      (downtimeCost?.perSecond ?? 0);
   const years = metrics.yearlyCost !== null && metrics.yearlyCost.count > 0 ? metrics.yearlyCost : null;
   return {
-    infrastructure,
-    outage,
-    credits,
-    ...(isDataPriced && { dataLoss }),
-    total: losses && shiftEstimate(losses, infrastructure + dataLoss),
+    ...parts,
+    total: sumAnnualCost(parts),
     total95: years && shiftEstimate(years.quantileInterval(BAD_YEAR_QUANTILE, level), everyYear),
     shortfall95: years && shiftEstimate(expectedShortfall(years, level), everyYear),
     perMinuteDown: downtimeCost ? 60 * downtimeCost.perSecond : null,

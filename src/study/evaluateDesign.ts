@@ -1,8 +1,8 @@
 import type { ClusterDesign, DesignValidationError } from "../architectures/architecture.js";
 import { buildClusterDesign, findArchitecture } from "../architectures/registry.js";
-import { DISRUPTION_CLASSES } from "../cluster/disruption/disruptionClass.js";
 import { autoFailoverSuccessProbability } from "../cluster/replication/replicationSection.js";
-import { UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
+import { lazily } from "../kernel/memoize.js";
+import { complementEstimate, UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
 import { computeExactMetrics, type ExactSolverOptions } from "../metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../metrics/fromMonteCarlo.js";
 import { computeRareEventMetrics } from "../metrics/fromRareEventSample.js";
@@ -18,7 +18,6 @@ import { collectMeasuredRecoveryTimes } from "../objectives/empiricalRecoveryTim
 import { listObjectiveRows } from "../objectives/registry.js";
 import { computeClientReroutingCompliance, explainSlowRerouting } from "../objectives/reroutingRtoCompliance.js";
 import { computeRtoResult } from "../objectives/rtoResult.js";
-import { getRecoveryTargetForDisruption } from "../objectives/rtoRpoTargets.js";
 import { warnOfSmallSample } from "../objectives/smallSampleVerdicts.js";
 import { listModeledDisruptionClasses } from "../objectives/verdict.js";
 import { formatPlatformName } from "../platforms/productNames.js";
@@ -28,31 +27,27 @@ import type { SimulationMeasurementSpec } from "../solvers/simulation/observers/
 import { warnIfRtoRpoMetOnlyPerYear } from "./ambiguousInputWarnings.js";
 import { anyFailureNeedsBackupRestore, computeAnnualCost } from "./annualCost.js";
 import { applyPlatformFailoverTiming } from "./applyPlatformTiming.js";
+import { assessSystem } from "./assessment/assessSystem.js";
+import type { EvaluatedService } from "./assessment/evaluatedSystem.js";
 import { summarizeDataThreats } from "./dataThreats/summarizeDataThreats.js";
 import { evaluateRpo } from "./evaluateRpo.js";
-import { forecastClusterDowntime } from "./forecast/clusterForecast.js";
+import { splitClusterDowntime } from "./forecast/clusterForecast.js";
 import { listModeledEnvironmentOutages } from "./forecast/environmentOutages.js";
+import { forecastProductionDowntime } from "./forecast/productionForecast.js";
 import {
   removeEnvironmentOutages,
   rtoAndRpoExcludeEnvironment,
   withoutHostingEnvironment,
 } from "./forecast/removeEnvironmentOutages.js";
+import { buildMeasurementSpec } from "./method/buildMeasurementSpec.js";
 import { chooseSolverMethod, type SolverMethodChoice } from "./method/chooseSolverMethod.js";
 import { ImportanceSamplingRun } from "./method/rareEventRun.js";
 import { explainShortenedRun, getShortenedObservationLength } from "./method/replicationLengthLimits.js";
 import { runMonteCarloReplications, type SequentialMonteCarloRun } from "./method/runMonteCarlo.js";
-import { type SolverRunOptions, withShareOfRemainingTime } from "./method/solverRunOptions.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions, withShareOfRemainingTime } from "./method/solverRunOptions.js";
 import { measureModelForSolverChoice } from "./method/solverSelectionMetrics.js";
 import { estimateMttfFromSample, simulateMttf } from "./method/timeToFirstOutage.js";
-import {
-  computeDefaultWarmup,
-  findLongestMeanRepair,
-  findLongestPeriodicInterval,
-  hasOnlyNodeFailures,
-  hasSynchronizedAging,
-} from "./method/warmup.js";
 import { listModelingAssumptionNotes } from "./modelingAssumptionNotes.js";
-import { buildOutagePricingSpec } from "./outageCost.js";
 import { listResultWarnings, listUnmodeledEffects } from "./resultWarnings.js";
 import { simulateSiteFailover, summarizeClusterLayout } from "./siteLayoutAndFailoverTimes.js";
 import { evaluateStorageGroups, withStorageGroupOutages } from "./storageGroups.js";
@@ -314,26 +309,6 @@ export function buildMeasurementSpecWithWorkload(scenario: Scenario, design: Clu
     : { ...buildMeasurementSpec(scenario), accounts: trackers };
 }
 
-/** Builds the specification of what each replication of a scenario records. */
-export function buildMeasurementSpec(scenario: Scenario): SimulationMeasurementSpec {
-  const { spec, objectives } = scenario;
-  return {
-    warmup: scenario.warmup ?? computeDefaultWarmup(spec),
-    cycle: findLongestPeriodicInterval(spec),
-    randomAges: hasSynchronizedAging(spec),
-    horizon: scenario.horizon,
-    unseenOutage: findLongestMeanRepair(spec),
-    unseenHitsOneService: hasOnlyNodeFailures(spec),
-    rto: DISRUPTION_CLASSES.map(
-      (disruption) => getRecoveryTargetForDisruption(objectives.rto, disruption) ?? Number.POSITIVE_INFINITY,
-    ),
-    rtoFrom: objectives.rtoFrom,
-    rtoTargetShare:
-      objectives.rto !== undefined && typeof objectives.compliance === "number" ? objectives.compliance : undefined,
-    charges: buildOutagePricingSpec(scenario),
-  };
-}
-
 function buildResult(
   scenario: Scenario,
   design: ClusterDesign,
@@ -357,9 +332,29 @@ function buildResult(
     }),
   );
   const extra = { ...metrics.figures, ...storageGroups?.figures, ...metrics.work, ...inHours };
-  const { rto, rpo } = judgeRecovery(scenario, design, metrics, options);
+  const isJudgedAlone = rtoAndRpoExcludeEnvironment(scenario);
+  const getAlone = lazily(() => evaluateClusterAlone(scenario, isJudgedAlone ? options : withDefaultEffort(options)));
+  const { rto, rpo } = isJudgedAlone ? getAlone() : judgeRecovery(scenario, design, metrics);
   const objectives = listObjectiveRows({ ...metrics, figures: extra, rto, rpo }, scenario);
-  const forecast = forecastClusterDowntime(scenario, metrics, { objectives, rto }, buildMeasurementSpec);
+  const cost = computeAnnualCost(scenario, design, metrics, level);
+  const { presetShare, ...split } = splitClusterDowntime(scenario, metrics);
+  // A sample that suffices for the environment's outages is too small for those of the cluster, which are far shorter.
+  const isSwamped =
+    metrics.method !== "exact" && scenario.environment.scope !== "cluster" && scenario.environment.name !== "none";
+  const whole: EvaluatedService = {
+    ...split,
+    ...(isSwamped && { ownUnavailability: getAlone().perService.unavailability }),
+    objectives: scenario.objectives,
+    rows: objectives,
+    unavailability: metrics.perService.unavailability,
+    unavailabilityInHours:
+      hours && metrics.work?.availabilityInHours && complementEstimate(metrics.work.availabilityInHours),
+    inputs: scenario.spec,
+    rto,
+    incidents: metrics.incidents,
+    judgeClusterAlone: () => getAlone().objectives,
+  };
+  const forecast = forecastProductionDowntime(scenario, { whole }, metrics.unavailability, presetShare);
   const dataThreats = summarizeDataThreats(scenario);
   return {
     formatVersion: "1.0",
@@ -402,29 +397,19 @@ function buildResult(
     checkpoints: buildCheckpointEfficiencyCurve(scenario.spec.checkpoints, design.model),
     inputUncertainty: null,
     defaultsThatMatter: [],
-    cost: computeAnnualCost(scenario, design, metrics, level),
+    cost,
+    assessment: assessSystem({ environment: scenario.environment, whole, cost }),
     ...(forecast && { forecast }),
     ...(storageGroups && { storageGroups: storageGroups.summary }),
   };
 }
 
-/**
- * Judges the RTO and the RPO on these metrics, or on those of the cluster alone if the objectives do not cover the
- * environment.
- */
+/** Judges the RTO and the RPO on these metrics. */
 function judgeRecovery(
   scenario: Scenario,
   design: ClusterDesign,
   metrics: ModelMetrics,
-  options: SolverRunOptions,
 ): Pick<RunResult, "rto" | "rpo"> {
-  if (rtoAndRpoExcludeEnvironment(scenario)) {
-    const cluster = withoutHostingEnvironment(scenario);
-    return evaluateDesign(cluster, buildClusterDesign(cluster.architecture, cluster.spec), {
-      ...options,
-      progress: undefined,
-    });
-  }
   const rto = computeRtoResult(
     scenario,
     {
@@ -436,6 +421,22 @@ function judgeRecovery(
     listModeledDisruptionClasses(design.model),
   );
   return { rto, rpo: evaluateRpo(scenario, design, metrics) };
+}
+
+/** Limits the effort of a further evaluation to that of a default run, however many runs the main one has. */
+const withDefaultEffort = (options: SolverRunOptions): SolverRunOptions => ({
+  ...options,
+  replications: "auto",
+  maxEvents: Math.min(options.maxEvents, DEFAULT_RUN_OPTIONS.maxEvents),
+  mttfEvents: 1,
+});
+
+function evaluateClusterAlone(scenario: Scenario, options: SolverRunOptions): RunResult {
+  const cluster = withoutHostingEnvironment(scenario);
+  return evaluateDesign(cluster, buildClusterDesign(cluster.architecture, cluster.spec), {
+    ...options,
+    progress: undefined,
+  });
 }
 
 function warnOfSlowRerouting({ objectives }: Scenario, { model }: ClusterDesign): RunResult["warnings"] {

@@ -32,7 +32,6 @@ interface OutageCosts {
   readonly outage: Estimate | null;
   /** The SLA credits paid to customers. */
   readonly credits: Estimate | null;
-  readonly both: Estimate | null;
 }
 
 /** Describes how the price of downtime varies with the hour; undefined if it does not. */
@@ -49,7 +48,8 @@ export function getHourlyDowntimeCostProfile({
 
 /**
  * Estimates the share of time that is paid for at the average price of downtime: downtime weighted by its price at the
- * hour it occurs, plus, for a training job, the time spent on checkpoints, lost work and slow nodes.
+ * hour it occurs, plus the requests that fail while the service is up, or the time that a training job spends on
+ * checkpoints, lost work and slow nodes.
  */
 export function estimateCostWeightedDowntime(scenario: Scenario, metrics: ModelMetrics): Estimate {
   const { perService, figures, work } = metrics;
@@ -64,7 +64,8 @@ export function estimateCostWeightedDowntime(scenario: Scenario, metrics: ModelM
           hourly.peakFactor,
         )
       : down;
-  if (!work?.effectiveTime || work.effectiveTime.mean === null) return priced;
+  if (!work?.effectiveTime || work.effectiveTime.mean === null)
+    return addFailedRequests(priced, estimateFailedRequestShare(scenario, metrics));
   return priced === down
     ? complementEstimate(work.effectiveTime)
     : shiftEstimate(priced, estimateTrainingTimeLostShare(metrics));
@@ -90,7 +91,7 @@ export function computeOutageCosts(
   const flat = downtimeCost ? scaleEstimate(down, YEAR * downtimeCost.perSecond) : null;
   const outage = flat && downtimeCost?.later ? sumDependentEstimates([flat, sampled.dearer ?? UNKNOWN_ESTIMATE]) : flat;
   const credits = slaCredit ? (sampled.credits ?? UNKNOWN_ESTIMATE) : null;
-  return { outage, credits, both: outage && credits ? sumDependentEstimates([outage, credits]) : (outage ?? credits) };
+  return { outage, credits };
 }
 
 /** Builds the outage pricing that a simulation needs; undefined if outages have no price. */
@@ -132,3 +133,25 @@ export function expectedShortfall(years: DurationHistogram, level: number): Esti
   const shortfall = q + mean / (1 - BAD_YEAR_QUANTILE);
   return { mean: shortfall, low: Math.max(q, shortfall - half), high: shortfall + half, level };
 }
+
+/**
+ * Estimates the share of requests that fail while the service counts as up, such as those sent to a dead node until it
+ * is detected. It is 0 where work waits instead of failing, and where `service.minimum` accepts a share of the load.
+ */
+export function estimateFailedRequestShare(
+  { spec }: Pick<Scenario, "spec">,
+  { served, perService }: ModelMetrics,
+): number {
+  const mayWait = (spec.stream ?? spec.batch ?? spec.checkpoints) !== undefined;
+  if (mayWait || served.mean === null || perService.services > 1 || (spec.load?.minimum ?? 1) < 1) return 0;
+  const down = perService.unavailability.mean ?? 0;
+  const failed = 1 - served.mean - down;
+  return failed > ROUNDING_ERROR * down + Number.EPSILON ? failed : 0;
+}
+
+/** The relative difference up to which a solver's two rewards for the same downtime may differ. */
+const ROUNDING_ERROR = 1e-4;
+
+/** Adds a share of failed requests to an unavailability, which then has a mean even if no outage was observed. */
+export const addFailedRequests = (down: Estimate, failed: number): Estimate =>
+  failed > 0 ? shiftEstimate({ ...down, mean: down.mean ?? 0 }, failed) : down;

@@ -9,7 +9,8 @@ import type { DefaultAffectingDowntime, RunResult } from "../results/runResult.j
 import { nullIfTooManyStates } from "../solvers/markov/stateSpace/generateChain.js";
 import type { RareEventPilotResult } from "../solvers/rareEvent/pilotRun.js";
 import { ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
-import { buildMeasurementSpec, type ScenarioWithDesign, simulateDesign } from "./evaluateDesign.js";
+import { type ScenarioWithDesign, simulateDesign } from "./evaluateDesign.js";
+import { buildMeasurementSpec } from "./method/buildMeasurementSpec.js";
 import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "./method/rareEventRun.js";
 import { isOutOfTime, type SolverRunOptions } from "./method/solverRunOptions.js";
 import { estimateMinChainStates, hasLargeStateVector } from "./method/stateSpaceSize.js";

@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import fc, { type Arbitrary } from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ClusterDesign } from "../../src/architectures/architecture.js";
@@ -6,7 +7,8 @@ import { computeRareEventMetrics } from "../../src/metrics/fromRareEventSample.j
 import type { ModelMetrics } from "../../src/metrics/solverMetricsResult.js";
 import type { Estimate } from "../../src/results/runResult.js";
 import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
-import { buildDesignFromScenario, buildMeasurementSpec, evaluateDesign } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../src/study/evaluateDesign.js";
+import { buildMeasurementSpec } from "../../src/study/method/buildMeasurementSpec.js";
 import { ImportanceSamplingRun } from "../../src/study/method/rareEventRun.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { isExactlySolvable } from "../../src/study/method/solverSelectionMetrics.js";

@@ -59,7 +59,7 @@ const DOWNTIME_COST = {
 const ENVIRONMENT: InitQuestion = {
   path: ["environment"],
   question: "Where does the service run?",
-  comment: "cloud, datacenter or server-room adds typical site, network and release outages",
+  comment: "cloud, datacenter or server-room selects the typical outages around the service",
   answer: [
     { value: "datacenter", label: "Data center with redundant power and cooling" },
     { value: "cloud", label: "Public cloud" },

@@ -1,5 +1,7 @@
 import { formatFieldPath, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { type CommentedYamlField, formatCommentedYaml } from "../../input/yaml/commentedYaml.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
+import { SCOPE_COMMENT } from "../../scenario/environment/scope.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { InputError } from "../inputError.js";
 import { loadPresetCatalog } from "../presetCatalog.js";
@@ -35,7 +37,20 @@ export function formatInitScenario(goal: InitGoal, fields: readonly CommentedYam
       : []),
   ];
   const lacksNeeds = goal === "plan" && !fields.some(({ path }) => path[0] === "needs");
-  return formatCommentedYaml(lacksNeeds ? [...fields, { path: ["needs"], value: {} }] : fields, heading);
+  const all = fields.flatMap((field) => (field.path[0] === "environment" ? [field, chooseScope(fields)] : field));
+  return formatCommentedYaml(lacksNeeds ? [...all, { path: ["needs"], value: {} }] : all, heading);
+}
+
+/** Chooses the scope that goes with the answer about the environment. Only production counts all outages. */
+function chooseScope(fields: readonly CommentedYamlField[]): CommentedYamlField {
+  const has = (key: string, answer: string) =>
+    fields.some(({ path, value }) => path.at(-1) === key && value === answer);
+  const value: DowntimeScope = has("environment", "none")
+    ? "cluster"
+    : has("covers", "all")
+      ? "production"
+      : "infrastructure";
+  return { path: ["scope"], value, comment: SCOPE_COMMENT };
 }
 
 /**

@@ -26,6 +26,7 @@ import { isGateFailed, parseFailOnFlag } from "../checkGate.js";
 import { booleanFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
+import { SCOPE_FLAG } from "../flags/scopeFlag.js";
 import { readFileLines, readInputText } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
@@ -49,6 +50,7 @@ export const builder = (yargs: Argv): Argv =>
         "A repository's folder, scenario files, or the config files, manifests or Terraform plans of one system.",
       demandOption: true,
     })
+    .option("scope", SCOPE_FLAG)
     .option("rto", stringFlag("Findings:", "Report a failover that takes longer than this, such as 30s."))
     .option("nodes", stringFlag("Input:", "The number of nodes, if the config files do not say."))
     .option("set", stringFlag("Input:", "Override a platform setting, such as sentinels=3. Can be repeated."))
@@ -155,7 +157,7 @@ async function checkFiles(flags: Flags, files = flags.scenarios as readonly stri
 }
 
 const findUnusedFlags = (flags: Flags): Problem[] =>
-  ["service", "rto", "save", "diff", "nodes", "set", "env", "render", "base"]
+  ["service", "scope", "rto", "save", "diff", "nodes", "set", "env", "render", "base"]
     .filter((flag) => flags[flag] !== undefined)
     .map((flag) => ({
       file: `--${flag}`,

@@ -8,9 +8,9 @@ import {
 import { formatComparisonDetails } from "../../report/comparison/detailsText.js";
 import { formatComparisonSummary } from "../../report/comparison/summaryText.js";
 import { formatResultsCsv } from "../../report/csv.js";
+import { meetsTargets } from "../../results/assessmentSchema.js";
 import { stackComparisonResultSchema } from "../../results/comparisonResultSchema.js";
 import { createJsonFormatter } from "../../results/json.js";
-import { meetsAllObjectives } from "../../results/namedRunResults.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import type { EqualWorkloadSizing } from "../../study/compare/clusterCountForWorkload.js";
 import { compareDesigns } from "../../study/compare/compareDesigns.js";
@@ -66,7 +66,7 @@ export async function handler(flags: Flags): Promise<number> {
         flags.details ? formatComparisonDetails : formatComparisonSummary,
       ),
   );
-  return comparison.results.every(meetsAllObjectives) ? ExitCode.DONE : ExitCode.MISSED;
+  return comparison.results.every(({ assessment }) => meetsTargets(assessment)) ? ExitCode.DONE : ExitCode.MISSED;
 }
 
 /** Lists the scenario files on the command line. */

@@ -9,11 +9,13 @@ import {
   HOSTING_ENVIRONMENT_NAMES,
   type HostingEnvironmentName,
 } from "../../scenario/environment/environmentSchema.js";
-import { convertSystemToScenario, inferHostingEnvironment } from "../../study/configReview/systemToScenario.js";
+import { inferHostingEnvironment } from "../../study/configReview/systemScope.js";
+import { convertSystemToScenario } from "../../study/configReview/systemToScenario.js";
 import { listImportedConfigFindings, readSystemForStack } from "../configImport.js";
 import { choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
+import { readScopeFlags, SCOPE_FLAG } from "../flags/scopeFlag.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
@@ -34,6 +36,7 @@ export const builder = (yargs: Argv): Argv =>
       ...stringFlag("Input:", "Where the system runs. Default: cloud if the files indicate one, otherwise datacenter."),
       ...choiceFlag(HOSTING_ENVIRONMENT_NAMES),
     })
+    .option("scope", SCOPE_FLAG)
     .option("out", stringFlag("Output:", "Write the scenario to this .yaml file instead of printing it."))
     .option("json", JSON_FLAG);
 
@@ -50,7 +53,7 @@ export async function handler(flags: Flags): Promise<number> {
   }
   const system = await readSystemForStack(files, flags);
   const environment = flags.environment as HostingEnvironmentName | undefined;
-  const imported = convertSystemToScenario(system, environment);
+  const imported = convertSystemToScenario(system, readScopeFlags(flags));
   const { name, why } = inferHostingEnvironment(system, environment);
   const chosen = `${name} (${why})${environment ? "" : ". Change it with --environment."}`;
   await writeFilesAndPrint([out && (() => writeFileAtomically(out, imported.scenario))], () =>

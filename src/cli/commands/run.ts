@@ -7,8 +7,8 @@ import { formatRunResultDetails } from "../../report/run/detailsText.js";
 import { formatRunResultSummary } from "../../report/run/summaryText.js";
 import { formatServiceStackDetails, formatServiceStackSummary } from "../../report/serviceStackOutput.js";
 import { addClusterKeys, stackWithClusterSchema } from "../../results/addClusterKeys.js";
+import { meetsTargets } from "../../results/assessmentSchema.js";
 import { createJsonFormatter } from "../../results/json.js";
-import { meetsAllObjectives } from "../../results/namedRunResults.js";
 import { type RunResult, runResultSchema } from "../../results/runResult.js";
 import { stackResultSchema } from "../../results/serviceStackResult.js";
 import { TooManyStatesError } from "../../solvers/markov/stateSpace/generateChain.js";
@@ -163,5 +163,5 @@ async function evaluateMainCluster(flags: Flags, options: SolverRunOptions): Pro
 }
 
 /** Returns exit code 1 if an objective is missed or inconclusive, otherwise 0. */
-export const getObjectivesExitCode = (result: Pick<RunResult, "objectives">): number =>
-  meetsAllObjectives(result) ? ExitCode.DONE : ExitCode.MISSED;
+export const getObjectivesExitCode = (result: Pick<RunResult, "assessment">): number =>
+  meetsTargets(result.assessment) ? ExitCode.DONE : ExitCode.MISSED;

@@ -69,7 +69,7 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
     environment: {
       field: "environment",
       describe:
-        "Where the system runs: cloud, datacenter or server-room. Adds the outages typical of that environment to the model. Use none to turn off the production forecast.",
+        "Where the system runs: cloud, datacenter or server-room, or none for nothing around the cluster. Naming one makes production the default scope.",
     },
   },
   "Load:": {
@@ -115,11 +115,16 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
     },
   },
   "Targets:": {
+    scope: {
+      field: "scope",
+      describe:
+        "Which causes of downtime decide: cluster (what the scenario describes), infrastructure (plus racks, zones, network and storage) or production (plus releases, config changes, overload and dependencies). Default: infrastructure for plan, capacity and folders, otherwise cluster.",
+    },
     ...objectiveFlags,
     covers: {
       field: "objectives.covers",
       describe:
-        "Outages that the RTO and RPO apply to: all, or cluster to exclude those of the environment. Default: all.",
+        "Outages that the RTO and RPO apply to: all, or cluster to exclude those of the environment. Default: cluster in the infrastructure scope and in a plan, otherwise all.",
     },
     compliance: {
       field: "objectives.compliance",

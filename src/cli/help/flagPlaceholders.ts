@@ -29,7 +29,7 @@ const FLAGS_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
   "from-to": "hours",
   "i/n": "shard",
   order: "dates",
-  scope: "covers",
+  scope: "covers scope",
   size: "data-size",
   text: "seed",
   url: "queue",

@@ -2,6 +2,7 @@ import yargs from "yargs";
 import { listArchitectureNames } from "../../architectures/registry.js";
 import { PLATFORM_REGISTRY } from "../../platforms/registry.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
+import { SCOPES } from "../../scenario/environment/scope.js";
 import { COMMAND_NAMES, isCommandName, loadCommand } from "../commandRegistry.js";
 import { getPreferredChoiceName } from "../flags/flagHelpers.js";
 import { COMMAND_HELP } from "./commandHelp.js";
@@ -12,6 +13,7 @@ const SCENARIO_FLAG_VALUES: Readonly<Record<string, readonly string[]>> = {
   arch: listArchitectureNames(() => true),
   platform: Object.keys(PLATFORM_REGISTRY),
   environment: HOSTING_ENVIRONMENT_NAMES,
+  scope: SCOPES,
   state: ["stateless", "stateful"],
   standby: ["hot", "warm", "cold"],
   witness: ["node", "disk", "cloud"],

@@ -46,6 +46,7 @@ const requirementArgs = flagArgs(
   "state",
   "prices",
   "environment",
+  "scope",
   "seed",
 );
 const clusterInput = baseInput.extend({

@@ -3,6 +3,7 @@ import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js"
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
 import { durationSchema, fractionSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
+import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import { minBy } from "../../kernel/collections.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import {
@@ -27,17 +28,21 @@ interface CopySchedule {
   readonly takes: number;
 }
 
+/** When copies are made, which decides how much data a restore loses. */
+export interface BackupSchedule extends CopySchedule {
+  /** The schedule of log shipping to the backup, if any. */
+  readonly logs?: CopySchedule | undefined;
+  /** The seconds between snapshots on the storage itself, if there are any. */
+  readonly snapshots?: number | undefined;
+}
+
 /** Which backups exist, where they are, and how a lost server is rebuilt from the latest one. */
-export interface BackupSpec extends CopySchedule, BackupRetentionSpec {
+export interface BackupSpec extends BackupSchedule, BackupRetentionSpec {
   /**
    * True if the scenario specifies a backup, directly or as the source for restoring corrupted data. Designs that rely
    * on a backup have one regardless.
    */
   readonly isKept?: boolean;
-  /** The schedule of log shipping to the backup, if any. */
-  readonly logs?: CopySchedule | undefined;
-  /** The seconds between snapshots on the storage itself, if there are any. */
-  readonly snapshots?: number | undefined;
   /** The index of the failure domain that holds the backup. If absent, it is outside all of them. */
   readonly domain?: number | undefined;
   /** The time for an operator to notice the loss and decide to rebuild. */
@@ -56,12 +61,12 @@ export interface RestoreSource extends CopySchedule {
 }
 
 /** Returns the newest copy that survives the loss of the storage: the backup, or the logs shipped since. */
-export function findRestoreSourceAfterLoss({ every, takes, logs }: BackupSpec): RestoreSource {
+export function findRestoreSourceAfterLoss({ every, takes, logs }: BackupSchedule): RestoreSource {
   return pickNewest([{ from: "backup", every, takes }, ...(logs ? [{ from: "logs" as const, ...logs }] : [])]);
 }
 
 /** Returns the newest clean copy of data that is corrupted on intact storage. This may also be a snapshot. */
-export function findCleanRestoreSource(backup: BackupSpec): RestoreSource {
+export function findCleanRestoreSource(backup: BackupSchedule): RestoreSource {
   const { snapshots } = backup;
   return pickNewest([
     findRestoreSourceAfterLoss(backup),
@@ -136,6 +141,38 @@ type SpecFields = {
   readonly storage?: { readonly domain?: number | undefined } | undefined;
 };
 
+/** Fills in the defaults of a backup's schedule. */
+export function resolveBackupSchedule(raw: z.output<typeof schema>, defaults: PresetDefaultsTracker): BackupSchedule {
+  const shipped = typeof raw.logs === "number" ? { every: raw.logs } : raw.logs;
+  return {
+    every: raw.every ?? defaults.seconds("backup.every"),
+    takes: raw.takes ?? defaults.seconds("backup.takes"),
+    logs: shipped && { every: shipped.every, takes: shipped.takes ?? defaults.seconds("backup.logs.takes") },
+    snapshots: raw.snapshots,
+  };
+}
+
+/** Finds the intervals of a backup's schedule that are impossible. */
+export function checkBackupSchedule(raw: z.output<typeof schema>): ValidationFinding[] {
+  const { every, takes, snapshots, logs } = raw;
+  const shipped = typeof logs === "object" ? logs.every : logs;
+  const rejectZero = (path: string[], value: number | undefined, example: string): ValidationFinding[] =>
+    value === 0 ? [{ path: ["backup", ...path], message: "must be greater than 0", example }] : [];
+  return [
+    ...rejectZero(["every"], every, "24h"),
+    ...rejectZero(typeof logs === "object" ? ["logs", "every"] : ["logs"], shipped, "5min"),
+    ...rejectZero(["snapshots"], snapshots, "1h"),
+    ...(every !== undefined && every > 0 && takes !== undefined && takes > every
+      ? [
+          {
+            path: ["backup", "takes"],
+            message: "must not exceed backup.every, because a backup must finish before the next one starts",
+          },
+        ]
+      : []),
+  ];
+}
+
 /** The `backup:` section of a scenario. */
 export const backupSection = defineScenarioSection({
   schema,
@@ -143,17 +180,10 @@ export const backupSection = defineScenarioSection({
   spec({ backup: given, corruption, ransomware, silentCorruption, sites }: Document, { defaults }): BackupSpec {
     const hasDataThreat = (ransomware ?? silentCorruption) !== undefined;
     const raw = given ?? {};
-    const { logs, in: domainName } = raw;
-    const shipped = typeof logs === "number" ? { every: logs } : logs;
+    const { in: domainName } = raw;
     return {
       isKept: given !== undefined || corruption !== undefined || hasDataThreat,
-      every: raw.every ?? defaults.seconds("backup.every"),
-      takes: raw.takes ?? defaults.seconds("backup.takes"),
-      logs: shipped && {
-        every: shipped.every,
-        takes: shipped.takes ?? defaults.seconds("backup.logs.takes"),
-      },
-      snapshots: raw.snapshots,
+      ...resolveBackupSchedule(raw, defaults),
       domain: domainName === undefined ? undefined : listFailureDomainNames(sites).indexOf(domainName),
       declare: buildDistribution(raw.declare ?? defaults.law("backup.declare")),
       provision: buildDistribution(raw.provision ?? defaults.law("backup.provision")),
@@ -163,22 +193,9 @@ export const backupSection = defineScenarioSection({
     };
   },
   findings({ backup: raw = {}, sites }: Document, { defaults }): ValidationFinding[] {
-    const { every, takes, snapshots, logs, in: domainName } = raw;
-    const shipped = typeof logs === "object" ? logs.every : logs;
-    const rejectZero = (path: string[], value: number | undefined, example: string): ValidationFinding[] =>
-      value === 0 ? [{ path: ["backup", ...path], message: "must be greater than 0", example }] : [];
+    const { every, in: domainName } = raw;
     return [
-      ...rejectZero(["every"], every, "24h"),
-      ...rejectZero(typeof logs === "object" ? ["logs", "every"] : ["logs"], shipped, "5min"),
-      ...rejectZero(["snapshots"], snapshots, "1h"),
-      ...(every !== undefined && every > 0 && takes !== undefined && takes > every
-        ? [
-            {
-              path: ["backup", "takes"],
-              message: "must not exceed backup.every, because a backup must finish before the next one starts",
-            },
-          ]
-        : []),
+      ...checkBackupSchedule(raw),
       ...checkBackupRetention(raw, every ?? defaults.seconds("backup.every")),
       ...checkFailureDomainExists(["backup", "in"], domainName, sites),
     ];

@@ -92,7 +92,7 @@ export function parseRepositorySettings({ file, text }: ImportedTextFile): Repos
         ] as const,
     ),
     ...TOP_LEVEL_OBJECTIVES.map((key) => [[key], ["objectives", key]] as const),
-    [["downtimeCost"], ["downtimeCost"]],
+    ...["downtimeCost", "environment", "scope"].map((key) => [[key], [key]] as const),
   ];
   const scenarioFields = sources
     .filter(([from]) => getNotation(from) !== undefined)

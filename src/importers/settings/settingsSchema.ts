@@ -2,6 +2,7 @@ import { z } from "zod";
 import { nameSchema } from "../../input/document/nameSchema.js";
 import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { objectivesSchema } from "../../objectives/objectivesSchema.js";
+import { hostingEnvironmentSchemaFields } from "../../scenario/environment/environmentSchema.js";
 import { downtimeCostSchema } from "../../scenario/prices/downtimeCostSchema.js";
 import { MAX_POOL_HOSTS } from "../../scenario/stack/poolSchema.js";
 import { MAX_STACK_SERVICES, stackServiceSchema } from "../../scenario/stack/stackSchema.js";
@@ -47,6 +48,8 @@ export const repositorySettingsSchema = strictObjectSchema({
   ignore: z.array(z.string().min(1).max(500)).max(MAX_IGNORE_PATTERNS).optional(),
   variables: z.record(variableName, variableValue).optional(),
   entryPoints: names.min(1).optional(),
+  environment: hostingEnvironmentSchemaFields.environment,
+  scope: hostingEnvironmentSchemaFields.scope,
   objectives: objectivesSchema.optional(),
   availability: objectivesSchema.shape.availability,
   rto: objectivesSchema.shape.rto,

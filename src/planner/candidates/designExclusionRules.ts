@@ -1,4 +1,5 @@
 import type { Architecture } from "../../architectures/architecture.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
 import {
   type ArchitectureTraits,
   isMultiSiteArchitecture,
@@ -81,9 +82,10 @@ function isLimitedToPair(context: ParsedPlanRequest): boolean {
 
 const NO_STANDBY_REASON = "a training job runs on all its nodes at once, so a standby has nothing to take over";
 
-/** Whether the workload is a training job. */
-const isTraining = ({ needs: { services = [] } }: ParsedPlanRequest): boolean =>
-  services.some(({ kind }) => kind === "training");
+/** Whether the workload is a training job, by its kind or by the scenario's architecture. */
+const isTraining = ({ needs: { services = [] }, base }: ParsedPlanRequest): boolean =>
+  services.some(({ kind }) => kind === "training") ||
+  runsSingleJob(createArchitectureTraitsLookup(base.architecture).design);
 
 /** The traits of an active-passive pair. */
 const PAIR_TRAITS: ArchitectureTraits = { strategy: "ha", failsOver: true };

@@ -1,8 +1,8 @@
 import { countHostsNeeded } from "../../cluster/stack/pools/homePlacement.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { groupBy, sum } from "../../kernel/collections.js";
 import type { PoolSize } from "../../results/poolCapacityResultSchema.js";
 import type { ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
+import { listPoolMembers } from "../../scenario/stack/resolvePools.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../../study/stack/estimateStack.js";
 import { computePoolHeadroom } from "../../study/stack/pools/poolResult.js";
@@ -22,48 +22,25 @@ export function evaluatePoolSize(
   index: number,
   hosts: number,
 ): { readonly size: PoolSize; readonly targets: number } {
-  const { scenario } = today;
   const stack = withPoolHosts(today.stack, index, hosts);
-  const { whole, getService } = createStackEstimator()({ ...today, stack });
+  const estimate = createStackEstimator()({ ...today, stack });
   const alike = groupAlikeServices(today);
-  const entries = [...groupBy(stack.members.keys(), (member) => stack.members[member]!.name).values()].map(
-    (copies) => ({
-      ...stack.members[copies[0]]!,
-      copies: copies.length,
-      getOutages: () => getService(alike[copies[0]]![0]),
-    }),
-  );
-  const checks = [
-    ...whole.checkTargets(scenario.objectives).map((check) => ({ ...check, service: null })),
-    ...entries.flatMap(({ name, objectives, getOutages }) =>
-      objectives
-        ? getOutages()
-            .checkTargets(objectives)
-            .map((check) => ({ ...check, service: name }))
-        : [],
-    ),
-  ];
-  const costs = [
-    ...(scenario.downtimeCost ? [whole.priceDowntime(scenario.downtimeCost)] : []),
-    ...entries.flatMap(({ downtimeCost, copies, getOutages }) =>
-      downtimeCost ? [copies * getOutages().priceDowntime(downtimeCost)] : [],
-    ),
-  ];
+  const targets = estimate.listTargets();
+  const downtime = estimate.priceLosses().outage?.mean ?? null;
   const { perYear } = getPoolCost(stack.pools![index]!);
-  const services = entries
-    .filter(({ own }) => own?.kind === "pooled" && own.pool === index)
-    .map(({ name, getOutages }) => [name, { downtimePerYear: getOutages().unavailability * YEAR }]);
+  const services = listPoolMembers(stack, index).map((member) => [
+    stack.members[member]!.name,
+    { downtimePerYear: estimate.getService(alike[member]![0]).unavailability * YEAR },
+  ]);
   return {
-    targets: checks.length,
+    targets: targets.length,
     size: {
       spares: hosts - countHostsNeeded(today.stack.pools![index]!.pool),
       ...computePoolHeadroom(stack, index),
-      downtimePerYear: whole.unavailability * YEAR,
+      downtimePerYear: estimate.whole.unavailability * YEAR,
       services: Object.fromEntries(services),
-      missed: checks
-        .filter(({ result, required }) => result < required)
-        .map(({ service, objective }) => ({ service, objective })),
-      cost: { hosts: perYear, downtime: costs.length > 0 ? sum(costs) : null, total: perYear + sum(costs) },
+      missed: targets.filter(({ isMet }) => !isMet).map(({ service, objective }) => ({ service, objective })),
+      cost: { hosts: perYear, downtime, total: perYear + (downtime ?? 0) },
     },
   };
 }

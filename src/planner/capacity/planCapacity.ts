@@ -2,11 +2,15 @@ import { findArchitecture, listArchitectureNames } from "../../architectures/reg
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
-import { judgeAgainstUpperLimit } from "../../objectives/verdict.js";
+import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
+import { judgeDowntimeWithFewMeasurements } from "../../objectives/smallSampleVerdicts.js";
 import type { CapacityPlanResult, NodeCountMilestone } from "../../results/capacityResultSchema.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
+import { USUAL_SPREAD_DOMAIN_COUNT } from "../candidates/choices/nodePlacement.js";
 import { estimateSpareNodeCount } from "../candidates/estimateSpareNodes.js";
 import { extractPlanRequirements } from "../createPlan.js";
+import { resolveAdviceScope } from "../environment/adviceScope.js";
 import { listStatedObjectives } from "../evaluation/assessCandidate.js";
 import {
   checkDemandWithinPlanLimits,
@@ -15,6 +19,7 @@ import {
   parsePlanRequest,
 } from "../planRequest.js";
 import { getObjectiveLabel } from "../sensitivity/explainInfeasibility.js";
+import { assessSize, estimateSizeInScope } from "./assessSize.js";
 import { listDemandGrowthSteps, MAX_DEMAND_GROWTH_STEPS } from "./demandGrowthSteps.js";
 import { minNodesToSurviveZoneLoss } from "./kOutOfN.js";
 import { findMinSpares } from "./minSpares.js";
@@ -72,17 +77,19 @@ export function planCapacity(
   const tooLarge = checkDemandWithinPlanLimits(context);
   if (tooLarge) return { problems: [context.problemAt(tooLarge)] };
   const [first, last] = [needs[0]!.need, needs.at(-1)!.need];
-  const sizes = createDesignSizingModel(context, progress);
+  const sizes = createDesignSizingModel(context, zones, progress);
   if ("problems" in sizes) return sizes;
   const problems = sizes.listProblems(last);
   if (problems.length > 0) return { problems };
   const zoneProblems = checkZones(sizes, last, zones);
   if (zoneProblems) return zoneProblems;
-  const meetsTarget = (need: number, spares: number) =>
-    sizes.nodes(need, spares) !== undefined &&
-    judgeAgainstUpperLimit(sizes.unavailability(need, spares), 1 - availability) === "met";
-  const maxSpares = Math.max(MIN_SPARES_TRIED, 2 * estimateNeededSpares(context, sizes, last));
-  const spares = findMinSpares(first, last, maxSpares, meetsTarget, sizes.prefetch);
+  const scope = resolveAdviceScope(context.document);
+  const zoneSpares = zones === undefined ? 0 : minNodesToSurviveZoneLoss(last, zones) - last;
+  const maxSpares = zoneSpares + Math.max(MIN_SPARES_TRIED, 2 * estimateNeededSpares(context, sizes, last));
+  const search = (within: DowntimeScope) => searchSpares(sizes, [first, last], maxSpares, within, 1 - availability);
+  const enough = search(scope);
+  // If the environment alone misses the target, the cluster is sized for its own failures.
+  const spares = enough ?? (scope === "cluster" ? null : search("cluster"));
   if (spares === null) {
     const message = `${getCapacityPlanArchitectureName(context)} cannot meet ${formatPercent(availability)} with any number of spares that it supports (tried up to ${maxSpares})`;
     return flagProblem("--availability", message, "99.9%, or another --arch");
@@ -108,7 +115,11 @@ export function planCapacity(
     architecture: getCapacityPlanArchitectureName(context),
     spread: sizes.spread,
     availability,
-    unavailability: sizes.unavailability(last, spares.at(-1)!),
+    unavailability: estimateSizeInScope(sizes.evaluate(last, spares.at(-1)!), scope),
+    assessment: assessSize(context, sizes.evaluate(first, spares[0]!), scope),
+    ...(!enough && {
+      outOfReach: { nodesInZones: zones === undefined ? sizeInZones(context, first, scope, 1 - availability) : null },
+    }),
     horizon: base.horizon,
     growth: curve.growth,
     currency: base.prices.currency,
@@ -119,6 +130,38 @@ export function planCapacity(
     notes: listCapacityNotes(context),
     assumptions: [...sizes.assumptions(last, spares.at(-1)!), ...(lost?.assumptions ?? [])],
   };
+}
+
+/** Finds the fewest spares for each number of serving nodes in a range; null if some size cannot meet the target. */
+function searchSpares(
+  sizes: DesignSizingModel,
+  [first, last]: readonly [number, number],
+  maxSpares: number,
+  scope: DowntimeScope,
+  allowed: number,
+): number[] | null {
+  const mayMeet = (need: number, spares: number): boolean =>
+    sizes.nodes(need, spares) !== undefined && sizes.bound(need, spares, scope) <= allowed;
+  const meetsTarget = (need: number, spares: number): boolean => {
+    if (!mayMeet(need, spares)) return false;
+    const size = sizes.evaluate(need, spares);
+    return (
+      judgeDowntimeWithFewMeasurements(estimateSizeInScope(size, scope), allowed, size.scenario.spec).verdict === "met"
+    );
+  };
+  return findMinSpares(first, last, maxSpares, meetsTarget, (need, spares) => {
+    if (currentTaskPool.lookahead() > 0 && mayMeet(need, spares)) sizes.prefetch(need, spares);
+  });
+}
+
+/** Returns the nodes that would meet the target today in the usual number of zones; null if none would. */
+function sizeInZones(context: ParsedPlanRequest, need: number, scope: DowntimeScope, allowed: number): number | null {
+  const zones = USUAL_SPREAD_DOMAIN_COUNT;
+  const sizes = createDesignSizingModel(context, zones);
+  if ("problems" in sizes || context.document.sites || checkZones(sizes, need, zones)) return null;
+  const maxSpares = minNodesToSurviveZoneLoss(need, zones) - need + MIN_SPARES_TRIED;
+  const [spares] = searchSpares(sizes, [need, need], maxSpares, scope, allowed) ?? [];
+  return spares === undefined ? null : sizes.nodes(need, spares)!;
 }
 
 /** Estimates with a queueing model how many spares `need` serving nodes require. */

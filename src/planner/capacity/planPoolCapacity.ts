@@ -8,6 +8,7 @@ import { MAX_POOL_HOSTS } from "../../scenario/stack/poolSchema.js";
 import { listPoolMembers } from "../../scenario/stack/resolvePools.js";
 import { listAmbiguousInputWarnings } from "../../study/ambiguousInputWarnings.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
+import { createStackEstimator } from "../../study/stack/estimateStack.js";
 import { listDefaultsUsedByStack } from "../../study/stack/notesAndWarnings.js";
 import {
   describeResources,
@@ -31,12 +32,14 @@ export function planPoolCapacity(request: PlanRequest): PoolCapacityResult | Inv
     return { problems: [problemAt({ path: ["stack"], message, at: "key" })] };
   }
   const sized = stack.pools.map((_, index) => sizePool(today, index));
+  const recommended = sized.reduce((all, { sizing }, i) => withPoolHosts(all, i, sizing.recommendation.hosts), stack);
   return {
     formatVersion: "1.0",
     scenario: scenario.title,
     currency: scenario.prices.currency,
     targets: sized[0]!.targets,
     pools: sized.map(({ sizing }) => sizing),
+    assessment: createStackEstimator()({ ...today, stack: recommended }).assess(),
     warnings: [...listAmbiguousInputWarnings(scenario), ...listPoolWarnings(stack)],
     notes: flattenAndDropFalsy(
       listPoolNotes(stack),
@@ -70,9 +73,8 @@ function sizePool(today: ServiceStackWithDesigns, index: number): { sizing: Pool
       counts.add(hosts);
       if (hosts < first + atLeast) continue;
       const best = chooseSize(listSizes(), targets);
-      const hasGained = listDowntimes(getSize(hosts - 1)).some(
-        (down, i) => down > NO_GAIN * listDowntimes(getSize(hosts))[i]!,
-      );
+      const now = listDowntimes(getSize(hosts));
+      const hasGained = listDowntimes(getSize(hosts - 1)).some((down, i) => down > NO_GAIN * now[i]!);
       if (!hasGained || (best.hosts < hosts && best.missed.length === 0)) return;
     }
   };

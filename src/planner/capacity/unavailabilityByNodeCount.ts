@@ -5,7 +5,9 @@ import { getOrCompute } from "../../kernel/memoize.js";
 import { currentTaskPool, registerTaskFunction, type SubmittedTaskHandle } from "../../kernel/tasks/taskPool.js";
 import { computeExactMetrics } from "../../metrics/fromMarkovChain.js";
 import type { LoadSharingMode } from "../../results/capacityResultSchema.js";
-import type { Estimate, RunResult } from "../../results/runResult.js";
+import type { RunResult } from "../../results/runResult.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
+import { spreadOverFailureDomains } from "../../scenario/spreadOverFailureDomains.js";
 import { listInfrastructureCosts } from "../../study/annualCost.js";
 import {
   buildDesignFromScenario,
@@ -17,6 +19,8 @@ import { DEFAULT_RUN_OPTIONS, type ProgressCallback } from "../../study/method/s
 import { getArchitectureDefaultServices } from "../candidates/servicesPerArchitecture.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
+import type { EvaluatedSize } from "./assessSize.js";
+import { boundUnavailability } from "./assessSize.js";
 import { kOutOfNUnavailability, meanFractionOfServicesDown } from "./kOutOfN.js";
 
 /** The default architecture: all nodes serve, and some may fail. */
@@ -26,7 +30,10 @@ const RUN_OPTIONS = { ...DEFAULT_RUN_OPTIONS, maxEvents: 200_000, mttfEvents: 1_
 
 const unavailabilityTask = registerTaskFunction(
   "size",
-  ({ scenario, design }: ScenarioWithDesign) => evaluateDesign(scenario, design, RUN_OPTIONS).perService.unavailability,
+  ({ scenario, design }: ScenarioWithDesign): EvaluatedSize["result"] => {
+    const { perService, objectives, assessment, cost, rto } = evaluateDesign(scenario, design, RUN_OPTIONS);
+    return { perService, objectives, assessment, cost, rto };
+  },
 );
 
 export const getCapacityPlanArchitectureName = ({ document }: ParsedPlanRequest): string =>
@@ -45,9 +52,11 @@ export interface DesignSizingModel {
    * if the design cannot have that many spares.
    */
   nodes(need: number, spares: number): number | undefined;
-  /** Returns the unavailability of one service. Results are cached. */
-  unavailability(need: number, spares: number): Estimate;
-  /** Starts computing an unavailability that may be requested soon. */
+  /** Evaluates a size in the cluster scope. Results are cached. */
+  evaluate(need: number, spares: number): EvaluatedSize;
+  /** Returns a lower bound on the unavailability of one service in a scope, which takes no evaluation. */
+  bound(need: number, spares: number, scope: DowntimeScope): number;
+  /** Starts evaluating a size that may be requested soon. */
   prefetch(need: number, spares: number): void;
   /**
    * Returns the unavailability if each node is down independently with probability `down` and nothing else causes
@@ -69,9 +78,11 @@ type SizingResult = SizedDesign | InvalidInputResult;
 
 /**
  * Returns the requested design as a function of its size, or the reasons why capacity planning does not apply to it.
+ * @param zones the number of zones to spread the nodes over, as `run --zones` does.
  */
 export function createDesignSizingModel(
   context: ParsedPlanRequest,
+  zones: number | undefined,
   progress: ProgressCallback = () => {},
 ): DesignSizingModel | InvalidInputResult {
   const architecture = getCapacityPlanArchitectureName(context);
@@ -82,16 +93,20 @@ export function createDesignSizingModel(
     const spares = spread === "pooled" ? Math.max(1, requested) : requested;
     const [copies, nodes] = spread === "own" ? [need, 1 + spares] : [1, need + spares];
     const service = { shared: { need }, pooled: { spares }, own: undefined }[spread];
-    const result = resolveVariant(context, { architecture, nodes, service });
+    const placed =
+      zones !== undefined && spread !== "own" && spreadOverFailureDomains({ nodes }, { zones: `${zones}` }).data;
+    const result = resolveVariant(context, { architecture, nodes, service, ...(placed as object) });
     return "problems" in result ? result : { ...result, copies };
   };
-  const buildValid = (need: number, spares: number): SizingResult => {
-    const result = build(need, spares);
-    const larger = "problems" in result ? build(need, spares + 1) : result;
-    return "problems" in larger ? result : larger;
-  };
-  const cache = new Map<string, Estimate>();
-  const pending = new Map<string, SubmittedTaskHandle<Estimate>>();
+  const built = new Map<string, SizingResult>();
+  const buildValid = (need: number, spares: number): SizingResult =>
+    getOrCompute(built, `${need} ${spares}`, () => {
+      const result = build(need, spares);
+      const larger = "problems" in result ? build(need, spares + 1) : result;
+      return "problems" in larger ? result : larger;
+    });
+  const cache = new Map<string, EvaluatedSize["result"]>();
+  const pending = new Map<string, SubmittedTaskHandle<EvaluatedSize["result"]>>();
   const submit = (need: number, { scenario, design }: SizedDesign): string => {
     // If each shard has its own cluster, all of them are identical.
     const size = `${spread === "own" ? 1 : need} of ${scenario.spec.nodes}`;
@@ -108,14 +123,15 @@ export function createDesignSizingModel(
       const result = buildValid(need, spares);
       return "problems" in result ? undefined : result.copies * result.scenario.spec.nodes;
     },
-    unavailability(need, spares) {
-      const size = submit(need, unwrap(buildValid(need, spares)));
+    evaluate(need, spares) {
+      const sized = unwrap(buildValid(need, spares));
+      const size = submit(need, sized);
       progress(cache.size, null);
-      return getOrCompute(cache, size, () => pending.get(size)!.result());
+      return { ...sized, result: getOrCompute(cache, size, () => pending.get(size)!.result()) };
     },
+    bound: (need, spares, scope) => boundUnavailability(unwrap(buildValid(need, spares)).scenario, need, spread, scope),
     prefetch(need, spares) {
-      const result = currentTaskPool.lookahead() > 0 && buildValid(need, spares);
-      if (result && !("problems" in result)) submit(need, result);
+      submit(need, unwrap(buildValid(need, spares)));
     },
     closedForm(need, spares, down) {
       const { nodes } = unwrap(buildValid(need, spares)).scenario.spec;
@@ -176,7 +192,7 @@ function resolveVariant(
   context: ParsedPlanRequest,
   changes: RawScenarioFields,
 ): ScenarioWithDesign | InvalidInputResult {
-  const derived = deriveCandidateScenario(context, { ...NO_WORKLOAD, ...changes });
+  const derived = deriveCandidateScenario(context, { ...NO_WORKLOAD, ...changes, scope: "cluster" });
   // The document was generated here, so its line numbers mean nothing to the user.
   if ("problems" in derived) return { problems: derived.problems.map((problem) => ({ ...problem, line: undefined })) };
   const resolved = buildDesignFromScenario({ ...derived, spec: { ...derived.spec, load: undefined } });

@@ -254,10 +254,13 @@ function listReleaseRemedies({ context, requirements, chosen }: CoverageQuery): 
   const options = context.needs.constraints?.newPractices === false ? [[]] : RELEASE_PRACTICES;
   return options.flatMap((added: readonly OperatingPracticeName[]) => {
     if (added.some((name) => practices.includes(name))) return [];
-    const set = computeOutagesUnderPractices(context, changes, getCandidateHostingEnvironment(chosen), [
-      ...practices,
-      ...added,
-    ]);
+    const set = computeOutagesUnderPractices(
+      context,
+      changes,
+      getCandidateHostingEnvironment(chosen),
+      [...practices, ...added],
+      "production",
+    );
     const release = set?.outages.find(({ cause }) => cause === "release");
     if (!set || !release) return [];
     const hours = sumPracticeStaffHours(set) - (outageProfile ? sumPracticeStaffHours(outageProfile.adopted) : 0);

@@ -2,41 +2,40 @@ import { type ArchitectureTraits, isMultiSiteArchitecture, runsSingleJob } from 
 import type { FailureDomainKind } from "../../cluster/failureDomains/failureDomainSpec.js";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { getPriceListName } from "../../scenario/prices/priceLists.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
-import { asMappingOrEmpty, flattenToValuesByPath } from "../rawScenarioFields.js";
-
-/** Matches the path of a failure rate. Heartbeats and health checks have an `every` too, but under `detection`. */
-const FAILURE_RATE =
-  /^(node|nodeClasses|sites|network|storage|commonCause|disruptions|corruption)\b(?!.*\.(detection|heartbeat)\b).*\.(life|every)\b/;
-
-/** Whether a request specifies any failure rate instead of leaving all of them to the presets. */
-const hasOwnFailureData = ({ document }: ParsedPlanRequest): boolean =>
-  [...flattenToValuesByPath(document).keys()].some((path) => FAILURE_RATE.test(path));
+import { asMappingOrEmpty } from "../rawScenarioFields.js";
+import { resolveAdviceScope } from "./adviceScope.js";
+import { createExternalOutageSources } from "./externalOutageProfile.js";
 
 /**
- * Decides which outages from outside the cluster a plan counts: those of the environment that the request names (or of
- * a typical one, if all failure data come from presets), and always the bad releases of `changes:`. Candidates are then
- * parsed without these outages.
+ * Decides which outages from outside the cluster a plan counts: those that its scope adds, of the environment that the
+ * request names or else of a typical one, and always the bad releases of `changes:`. Candidates are then parsed without
+ * these outages.
  */
 export function chooseExternalOutageSources(context: ParsedPlanRequest): ParsedPlanRequest {
   const { document, base } = context;
   const specified = document.environment as HostingEnvironmentName | undefined;
-  const assumed = hasOwnFailureData(context) ? undefined : "typical";
-  const name = specified === "none" ? undefined : (specified ?? assumed);
+  const scope = resolveAdviceScope(document);
+  const name = specified === "none" || scope === "cluster" ? undefined : (specified ?? "typical");
   if (name === undefined && document.changes === undefined) return context;
   // `environment: cloud` also selects cloud prices, which the cluster must keep when it is parsed alone.
-  const prices = name === "cloud" && document.prices === undefined && base.prices.name === name && { prices: name };
+  const isRented = specified === "cloud" && document.prices === undefined && base.prices.name === specified;
   const separated: ParsedPlanRequest = {
     ...context,
-    document: { ...document, ...prices },
-    environment: { name, outageProfiles: new Map(), disruptions: new Map() },
+    document: { ...document, ...(isRented && { prices: specified }) },
+    environment: createExternalOutageSources(name, scope),
   };
   const cluster = deriveCandidateScenario(separated, {});
   return "problems" in cluster
     ? separated
     : { ...separated, base: { ...base, spec: cluster.spec, assumptions: cluster.assumptions } };
 }
+
+/** Returns the scope that decides a plan. */
+export const getPlanScope = ({ environment, base }: ParsedPlanRequest): DowntimeScope =>
+  (environment ?? base.environment).scope;
 
 /** Reports an RTO or RPO that is meant to cover the environment's outages too, which a plan cannot design for. */
 export function rejectRtoRpoOnExternalOutages({

@@ -1,4 +1,5 @@
 import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
+import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { listSubsets } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
@@ -7,7 +8,10 @@ import {
   type HostingEnvironmentName,
   hostingEnvironmentSchemaFields,
 } from "../../scenario/environment/environmentSchema.js";
+import type { HostingEnvironment } from "../../scenario/environment/hostingEnvironment.js";
 import { scaleOutageRateAndDuration } from "../../scenario/environment/outageCalibration.js";
+import type { ScopedOutage } from "../../scenario/environment/scope.js";
+import type { TeamOperationalPractices } from "../../scenario/environment/typicalOutages.js";
 import { buildPresetEnvironmentOutage, TYPICAL_OUTAGE_KINDS } from "../../scenario/environment/typicalOutages.js";
 import { findFirstNonzeroCostRate } from "../../scenario/prices/escalatingDowntimeCost.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -15,7 +19,7 @@ import { listModeledEnvironmentOutages } from "../../study/forecast/environmentO
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
-import { resolveHostingEnvironment } from "./assumedHostingEnvironment.js";
+import { getPlanScope, resolveHostingEnvironment } from "./assumedHostingEnvironment.js";
 import { computeLongOutageSurcharge, type ExternalOutageProcess } from "./externalOutageCosts.js";
 import {
   type ExternalOutageProfile,
@@ -84,10 +88,12 @@ export function computeOutagesUnderPractices(
   changes: RawScenarioFields,
   environment: HostingEnvironmentName | undefined,
   practices: readonly OperatingPracticeName[],
+  scope = getPlanScope(context),
 ): ExternalOutagesUnderPractices | undefined {
   const presets = createPlanPresetReader(context);
   const keys: RawScenarioFields = {
     environment: environment ?? context.document.environment,
+    scope,
     ...buildPracticeScenarioFields(context.document, practices, presets),
   };
   const baseline = {
@@ -97,19 +103,15 @@ export function computeOutagesUnderPractices(
     state: context.base.state,
   };
   const scenario = deriveCandidateScenario(context, baseline);
-  const team = {
-    changes: hostingEnvironmentSchemaFields.changes.parse(keys.changes),
-    practices: hostingEnvironmentSchemaFields.practices.parse(keys.practices),
-  };
+  const team = parseTeam(keys);
   const disruptions = context.document.disruptions as readonly { readonly kind: string }[] | undefined;
   if ("problems" in scenario || checkBadReleasesDefinedTwice({ ...team, disruptions }).length > 0) return undefined;
-  // Rebuilding these few outages is much faster than parsing the scenario again for each combination.
-  const modeledOutages = scenario.environment.modeledOutages.map((spec) => {
-    const kind = TYPICAL_OUTAGE_KINDS.find((typical) => typical === spec.origin);
-    return kind
-      ? scaleOutageRateAndDuration(buildPresetEnvironmentOutage(kind, team, presets), scenario.environment.calibration)
-      : spec;
-  });
+  const modeledOutages = rebuildOutagesForTeam(
+    scenario.environment.modeledOutages,
+    team,
+    presets,
+    scenario.environment,
+  );
   const outages = listModeledEnvironmentOutages({ environment: { ...scenario.environment, modeledOutages } }).map(
     ({ cause, rate, unavailability }): ExternalOutageProcess => ({
       cause,
@@ -127,6 +129,24 @@ export function computeOutagesUnderPractices(
   const hours = practices.map((practice) => getPracticeStaffHours(practice, presets));
   return { practices, hours, keys, outages, unavailability, costWeighted };
 }
+
+/** Parses the keys `changes:` and `practices:` of a document. */
+export const parseTeam = ({ changes, practices }: RawScenarioFields): TeamOperationalPractices => ({
+  changes: hostingEnvironmentSchemaFields.changes.parse(changes),
+  practices: hostingEnvironmentSchemaFields.practices.parse(practices),
+});
+
+/** Rebuilds the outages that practices affect, which is much faster than parsing a scenario for each combination. */
+export const rebuildOutagesForTeam = (
+  outages: readonly ScopedOutage[],
+  team: TeamOperationalPractices,
+  presets: PresetDefaultsTracker,
+  { calibration }: HostingEnvironment,
+): ScopedOutage[] =>
+  outages.map((spec) => {
+    const kind = TYPICAL_OUTAGE_KINDS.find((typical) => typical === spec.origin);
+    return kind ? scaleOutageRateAndDuration(buildPresetEnvironmentOutage(kind, team, presets), calibration) : spec;
+  });
 
 function intern({ environment }: ParsedPlanRequest, disruption: DisruptionSpec): DisruptionSpec {
   const { origin, stops, every, found, mended } = disruption;

@@ -25,9 +25,6 @@ export interface ExternalOutageProcess {
   readonly disruption: DisruptionSpec;
 }
 
-/** Returns the fraction of time in which at least one of two independent components is down. */
-export const combineUnavailability = (first: number, second: number): number => first + second - first * second;
-
 const buildDuration = memoize(
   ({ found, mended }: DisruptionSpec): Distribution => sumDistributions([found, mended]),
   new WeakMap(),

@@ -1,5 +1,6 @@
 import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
 import type { ExternalOutageProcess } from "./externalOutageCosts.js";
 import type { OperatingPracticeName } from "./operatingPractices.js";
@@ -10,7 +11,7 @@ export interface ExternalOutagesUnderPractices {
   readonly practices: readonly OperatingPracticeName[];
   /** Staff hours a year for each of `practices`. */
   readonly hours: readonly number[];
-  /** The scenario keys `changes:` and `practices:` that describe it. */
+  /** The scenario keys `environment:`, `scope:`, `changes:` and `practices:` that describe it. */
   readonly keys: RawScenarioFields;
   readonly outages: readonly ExternalOutageProcess[];
   /** The fraction of time in which any of these outages is in progress. */
@@ -42,8 +43,19 @@ export interface PlanExternalOutageSources {
    * has `changes:`.
    */
   readonly name: Exclude<HostingEnvironmentName, "none"> | "typical" | undefined;
+  readonly scope: DowntimeScope;
   /** Cache of outage profiles. Most candidates share one. */
   readonly outageProfiles: Map<string, ExternalOutageProfile>;
   /** One object for all equal disruptions, so that their distributions are integrated once. */
   readonly disruptions: Map<string, DisruptionSpec>;
 }
+
+export const createExternalOutageSources = (
+  name: PlanExternalOutageSources["name"],
+  scope: DowntimeScope,
+): PlanExternalOutageSources => ({
+  name,
+  scope,
+  outageProfiles: new Map(),
+  disruptions: new Map(),
+});

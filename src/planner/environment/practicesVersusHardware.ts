@@ -20,12 +20,14 @@ import { withOperatingPractices } from "./practiceVariants.js";
  * Compares practices with hardware: what each improvement costs and saves if everything else is as recommended. Returns
  * null if no practice could make a difference and the nodes cannot be spread.
  * @param considered all clusters of the search; the candidate set may be only a shortlist of them.
+ * @param forProduction the practices that would help only beyond the scope of the plan.
  */
 export function comparePracticesWithHardware(
   context: ParsedPlanRequest,
   { evaluator }: CandidatesWithEvaluator,
   considered: readonly PlanCandidate[],
   chosen: PlanCandidate,
+  forProduction: readonly DowntimeReductionOption[],
 ): DowntimeReductionTable | null {
   const { outageProfile, practices = [] } = chosen;
   if (!outageProfile) return null;
@@ -68,6 +70,7 @@ export function comparePracticesWithHardware(
     );
     hardwareRows.push({ ...measure, isChosen: spread === untuned });
   }
+  practiceRows.push(...forProduction.filter(({ measure }) => helpful.every((name) => name !== measure)));
   if (practiceRows.length + hardwareRows.length === 0) return null;
   const larger = findLarger(context, considered, untuned);
   if (larger)

@@ -8,7 +8,7 @@ import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
-import { findEnvironmentForPriceList } from "./assumedHostingEnvironment.js";
+import { findEnvironmentForPriceList, getPlanScope } from "./assumedHostingEnvironment.js";
 import { computeOutagesUnderPractices } from "./computeExternalOutages.js";
 import { sumPracticeStaffHours } from "./externalOutageProfile.js";
 import { buildPracticeScenarioFields, getPracticeStaffHours } from "./operatingPractices.js";
@@ -41,14 +41,15 @@ export function summarizeHostingEnvironment(
   const counted = outageProfile?.adopted.outages ?? [];
   const outages = isIncluded
     ? counted
-    : (computeOutagesUnderPractices(context, changes, name, practices)?.outages ?? []).filter(({ cause }) =>
-        counted.every((outage) => outage.cause !== cause),
+    : (computeOutagesUnderPractices(context, changes, name, practices, "production")?.outages ?? []).filter(
+        ({ cause }) => counted.every((outage) => outage.cause !== cause),
       );
   const downtimePerYear = outages.reduce((sum, { unavailability }) => sum + unavailability * YEAR, 0);
   const isSpecified = context.document.environment !== undefined;
   const added = formatRoughDuration(downtimePerYear);
   const label = describeHostingEnvironment(name, isSpecified && isIncluded);
-  const included = `The plan ${isSpecified ? "includes" : "assumes"} ${label}${isRecommended ? `, which causes ${added}/year of the downtime` : ""}.`;
+  const part = getPlanScope(context) === "infrastructure" ? "the infrastructure of " : "";
+  const included = `The plan ${isSpecified ? "includes" : "assumes"} ${part}${label}${isRecommended ? `, which causes ${added}/year of the downtime` : ""}.`;
   return {
     name,
     isIncluded,
@@ -83,7 +84,7 @@ export function addEnvironmentToScenario(
   scenario: RawScenarioFields,
   { outageProfile, copies }: PlanCandidate,
 ): RawScenarioFields {
-  if (!outageProfile) return scenario;
+  if (!outageProfile) return { ...scenario, scope: scenario.scope ?? "cluster" };
   const { adopted } = outageProfile;
   const objectives = asMappingOrEmpty(scenario.objectives);
   const hours = sumPracticeStaffHours(adopted) / copies;
@@ -91,7 +92,8 @@ export function addEnvironmentToScenario(
     ...scenario,
     ...omitUndefined(adopted.keys),
     ...(hours > 0 && { staffHours: Number(scenario.staffHours ?? 0) + hours }),
-    ...((objectives.rto ?? objectives.rpo) !== undefined && { objectives: { ...objectives, covers: "cluster" } }),
+    ...((objectives.rto ?? objectives.rpo) !== undefined &&
+      adopted.keys.scope !== "infrastructure" && { objectives: { ...objectives, covers: "cluster" } }),
   };
 }
 

@@ -5,9 +5,9 @@ import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../kernel/random/na
 import { exactEstimate, shiftEstimate, sumDependentEstimates } from "../../kernel/statistics/estimateArithmetic.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import { combineUnavailability } from "../../study/forecast/environmentOutages.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
-  combineUnavailability,
   computeAddedSlaCredits,
   type ExternalOutageProcess,
   sampleYearOfExternalOutages,

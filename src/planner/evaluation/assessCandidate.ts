@@ -1,11 +1,6 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
-import {
-  exactEstimate,
-  scaleEstimate,
-  shiftEstimate,
-  sumDependentEstimates,
-} from "../../kernel/statistics/estimateArithmetic.js";
+import { exactEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { explainNoStandbyReplica } from "../../objectives/dataLoss/lossModes.js";
 import type { ObjectiveAssessment, ObjectiveShortfall } from "../../objectives/objectiveDefinition.js";
 import type { Objectives } from "../../objectives/objectivesSchema.js";
@@ -15,6 +10,7 @@ import {
   type ObjectiveName,
   type TargetsFromOtherSections,
 } from "../../objectives/registry.js";
+import { sumAnnualCost } from "../../results/assessmentSchema.js";
 import { estimateYearlyDataLossCost } from "../../study/dataThreats/dataLossCost.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import type { CandidateEvaluator, CandidateMetrics } from "./candidateEvaluator.js";
@@ -170,9 +166,6 @@ export function computeCandidateCost(
         );
   const outage = downtimeCost === 0 ? exactEstimate(0) : scaleEstimate(metrics.costWeighted, YEAR * downtimeCost);
   const credits = requirements.slaCredit ? metrics.credits : null;
-  const total = shiftEstimate(
-    credits ? sumDependentEstimates([outage, credits]) : outage,
-    candidate.infrastructure + (dataLoss ?? 0),
-  );
-  return { infrastructure: candidate.infrastructure, outage, credits, dataLoss, total };
+  const parts = { infrastructure: candidate.infrastructure, outage, credits, dataLoss };
+  return { ...parts, total: sumAnnualCost(parts)! };
 }

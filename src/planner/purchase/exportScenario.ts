@@ -1,6 +1,8 @@
 import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import { p99LatencyObjective } from "../../objectives/latencyP99.js";
+import { parseScenario } from "../../scenario/parseScenario.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { addEnvironmentToScenario } from "../environment/reportHostingEnvironment.js";
 import { getRequestServiceTime } from "../evaluation/peakLoadLatency.js";
@@ -86,4 +88,17 @@ const asSection = (value: unknown): RawScenarioFields => (value ?? {}) as RawSce
 function omitIfEmpty(fields: RawScenarioFields): RawScenarioFields | undefined {
   const present = omitUndefined(fields);
   return Object.keys(present).length === 0 ? undefined : present;
+}
+
+/**
+ * Parses a scenario that a plan exports, as `run` does.
+ * @throws Error if it is invalid, which is an internal error.
+ */
+export function parseExportedScenario(
+  { request }: Pick<ParsedPlanRequest, "request">,
+  document: RawScenarioFields,
+): Scenario {
+  const parsed = parseScenario(JSON.stringify(document), request.fileName, request.catalog);
+  if ("problems" in parsed) throw new Error(`the recommended scenario is invalid: ${parsed.problems[0]?.message}`);
+  return parsed.scenario;
 }

@@ -14,11 +14,13 @@ import {
   ReplicationResultColumn,
   type SimulationMeasurementSpec,
 } from "../../solvers/simulation/observers/measurementSpec.js";
-import { buildMeasurementSpec, buildMeasurementSpecWithWorkload } from "../../study/evaluateDesign.js";
+import { buildMeasurementSpecWithWorkload } from "../../study/evaluateDesign.js";
+import { combineUnavailability } from "../../study/forecast/environmentOutages.js";
+import { buildMeasurementSpec } from "../../study/method/buildMeasurementSpec.js";
 import { findLongestMeanRepair } from "../../study/method/warmup.js";
 import { getHourlyDowntimeCostProfile } from "../../study/outageCost.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import { combineUnavailability, computeAddedSlaCredits } from "../environment/externalOutageCosts.js";
+import { computeAddedSlaCredits } from "../environment/externalOutageCosts.js";
 import { computeFailureFreeCost } from "../environment/practiceVariants.js";
 import { withoutDataThreats } from "../evaluation/addDataThreatOutages.js";
 import { listStatedObjectives, type PlanRequirements } from "../evaluation/assessCandidate.js";

@@ -2,5 +2,5 @@ import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../../i
 import type { ParsedPlanRequest } from "../planRequest.js";
 
 /** Returns a reader for the presets in the request's catalog. */
-export const createPlanPresetReader = ({ request }: ParsedPlanRequest): PresetDefaultsTracker =>
+export const createPlanPresetReader = ({ request }: Pick<ParsedPlanRequest, "request">): PresetDefaultsTracker =>
   createPresetDefaultsTracker(request.catalog);

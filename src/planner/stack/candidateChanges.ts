@@ -67,7 +67,7 @@ function keepMostImportant(
   { targets }: ChangeSetOutcome,
   max: number,
 ): { kept: StackChange[]; skipped: string[] } {
-  const missing = new Set(targets.filter(({ result, required }) => result < required).map(({ service }) => service));
+  const missing = new Set(targets.filter(({ isMet }) => !isMet).map(({ service }) => service));
   const entries = changes.length > max ? listServiceEntries(query) : [];
   const ranks = new Map<string | null, number>(
     entries.map(({ name, members }) => [name, estimate.getImpact(members) + (missing.has(name) ? 1 : 0)]),

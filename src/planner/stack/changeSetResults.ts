@@ -11,13 +11,7 @@ import {
 } from "../../study/stack/stackStructure.js";
 import type { SingleChange } from "./changeDecisions.js";
 import { nameChange } from "./changeNames.js";
-import {
-  type ChangeSetEvaluator,
-  type ChangeSetOutcome,
-  listServiceEntries,
-  priceServiceLoss,
-} from "./evaluateChanges.js";
-import { isTargetMet } from "./search/planGoal.js";
+import { type ChangeSetEvaluator, type ChangeSetOutcome, listServiceEntries } from "./evaluateChanges.js";
 
 /** Converts the outcomes of a plan's search to the form in which its result has them. */
 export class ChangeSetResults {
@@ -49,15 +43,8 @@ export class ChangeSetResults {
       infrastructure,
       totalCost: infrastructure + outcome.loss,
       availability: 1 - outcome.unavailability,
-      targets: outcome.targets.map(({ service, objective, target, result, required }, i) => ({
-        service,
-        objective,
-        target,
-        result,
-        required,
-        met: isTargetMet(outcome.misses[i]!),
-      })),
-      meetsTargets: outcome.misses.every(isTargetMet),
+      targets: outcome.targets.map(({ isMet, ...target }) => ({ ...target, met: isMet })),
+      meetsTargets: outcome.targets.every(({ isMet }) => isMet),
     };
   }
 
@@ -72,7 +59,7 @@ export class ChangeSetResults {
         count: entry.members.length,
         impact: stack.estimate.getImpact(entry.members) * YEAR,
         downtimePerYear: stack.estimate.getService(entry.members[0]).unavailability * YEAR,
-        loss: priceServiceLoss(stack, entry),
+        loss: stack.estimate.priceServiceLosses(entry.members),
         infrastructure: costs.get(entry.name) ?? 0,
       },
     ]);

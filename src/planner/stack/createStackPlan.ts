@@ -3,7 +3,10 @@ import { groupBy } from "../../kernel/collections.js";
 import { CURRENT_RELEASE } from "../../results/formatVersions.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
+import { readStackEstimate } from "../../study/stack/estimateStack.js";
+import { listPracticesForProduction } from "../environment/practicesForProduction.js";
 import type { PlanRequest } from "../planRequest.js";
+import { parseExportedScenario } from "../purchase/exportScenario.js";
 import { evaluateCandidateChanges } from "./candidateChanges.js";
 import { createConflictTest } from "./changeConflicts.js";
 import { groupIntoDecisions } from "./changeDecisions.js";
@@ -22,7 +25,7 @@ import { searchChangeSets } from "./search/searchChangeSets.js";
 import { findStackBreakEvenPoints } from "./stackBreakEvens.js";
 import { listStackPlanCaveats } from "./stackPlanCaveats.js";
 import { parseStackPlanRequest } from "./stackPlanRequest.js";
-import { listStackPurchases } from "./stackPurchases.js";
+import { listStackPurchases, withStatedPrices } from "./stackPurchases.js";
 import { StackVariations, toKey } from "./stackVariations.js";
 import { checkUserUpgrades } from "./userUpgrades.js";
 
@@ -101,6 +104,14 @@ export function createStackPlan(
       !(best && kind === "cheapestWithoutBudget") &&
       !(kind === "leastDowntime" && set.unavailability > (1 - CLOSENESS) * shown.unavailability),
   );
+  const planned = evaluator.estimate(shown.changes)!;
+  const document = variations.toDocument(shown.changes);
+  // A variation keeps today's environment unless the scope counts it, but the wider scopes depend on the changes too.
+  const exported = parseExportedScenario(request, document);
+  const assessed = readStackEstimate({ ...planned.query, scenario: exported }, planned.estimate.diagram);
+  // In the cluster scope, the user's own figures are taken as complete.
+  const practices =
+    scenario.environment.scope === "cluster" ? [] : listPracticesForProduction(request, document, exported);
   const results = new ChangeSetResults(evaluator, isPriced);
   const front = findParetoFront(
     outcomes,
@@ -113,14 +124,17 @@ export function createStackPlan(
     scenario: scenario.title,
     seed: scenario.seed,
     currency: scenario.prices.currency,
-    asked: request.document,
+    asked: request.asked,
     minimizes,
     budget: budget ?? null,
+    scope: scenario.environment.scope,
+    assessment: best ? assessed.assess(evaluator.infrastructureToday + best.cost) : null,
+    ...(practices.length > 0 && { measures: { rows: practices, conclusion: null } }),
     today: results.detail(today),
     recommendation: best
       ? {
           ...results.detail(best),
-          scenario: variations.toDocument(best.changes),
+          scenario: withStatedPrices(document, request, variations, best.changes),
           purchases: listStackPurchases(request, variations, best.changes),
           wouldChangeIf: findStackBreakEvenPoints({ request, evaluator, conflict, goal, outcomes, best }),
         }
@@ -135,7 +149,7 @@ export function createStackPlan(
     search: { isExhaustive: search.isExhaustive && isComplete, evaluated: outcomes.length },
     ...listStackPlanCaveats(
       request,
-      variations.build(shown.changes)!,
+      planned.query,
       singles.filter(({ change }) => shown.changes.includes(change)),
       skipped,
     ),

@@ -1,24 +1,18 @@
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
-import { estimateYearlyDataLossCost } from "../../study/dataThreats/dataLossCost.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../../study/stack/estimateStack.js";
-import { listStackCosts } from "../../study/stack/stackCost.js";
-import type { StackEstimate, TargetCheck } from "../../study/stack/stackEstimate.js";
+import { sumInfrastructure } from "../../study/stack/stackCost.js";
+import type { MeasuredTarget, StackEstimate } from "../../study/stack/stackEstimate.js";
 import type { ChangeSetFigures } from "./search/planGoal.js";
 import type { StackChange } from "./stackChange.js";
 import type { ParsedStackPlanRequest } from "./stackPlanRequest.js";
 import { type StackVariations, toKey } from "./stackVariations.js";
 
-/** A target of one service, or of the whole stack if `service` is null. */
-interface StackTargetCheck extends TargetCheck {
-  readonly service: string | null;
-}
-
 /** What a set of changes costs and achieves. */
 export interface ChangeSetOutcome extends ChangeSetFigures {
   readonly changes: readonly StackChange[];
-  readonly targets: readonly StackTargetCheck[];
+  readonly targets: readonly MeasuredTarget[];
 }
 
 /** A stack and its long-run figures. */
@@ -43,14 +37,13 @@ export class ChangeSetEvaluator {
     return getOrCompute(this.outcomes, toKey(changes), () => {
       const stack = this.estimate(changes);
       if (!stack) return null;
-      const targets = checkStackTargets(stack);
+      const targets = stack.estimate.listTargets();
+      const { outage, dataLoss } = stack.estimate.priceLosses();
       return {
         changes,
         cost: this.computeExtraCost(changes, stack.query),
         unavailability: stack.estimate.whole.unavailability,
-        loss:
-          priceWholeStackDowntime(stack) +
-          sumBy(listServiceEntries(stack.query), (entry) => priceServiceLoss(stack, entry)),
+        loss: (outage?.mean ?? 0) + dataLoss,
         targets,
         misses: targets.map(measureMiss),
       };
@@ -81,9 +74,6 @@ export class ChangeSetEvaluator {
   }
 }
 
-const sumInfrastructure = (query: ServiceStackWithDesigns): number =>
-  sumBy(listStackCosts(query), ({ perYear }) => perYear);
-
 /** An entry of `stack.services`, with the indices of its copies. */
 export interface ServiceEntry {
   readonly name: string;
@@ -96,31 +86,14 @@ export const listServiceEntries = ({ stack }: ServiceStackWithDesigns): ServiceE
     members,
   }));
 
-const priceWholeStackDowntime = ({ query: { scenario }, estimate }: EstimatedStack): number =>
-  scenario.downtimeCost ? estimate.whole.priceDowntime(scenario.downtimeCost) : 0;
-
-/** Returns the annual cost of the downtime and lost data of a service's copies, at the service's own prices. */
-export function priceServiceLoss({ query, estimate }: EstimatedStack, { members }: ServiceEntry): number {
-  const { downtimeCost } = query.stack.members[members[0]]!;
-  const cluster = query.clusters[members[0]];
-  const downtime = downtimeCost ? estimate.getService(members[0]).priceDowntime(downtimeCost) : 0;
-  return members.length * (downtime + (cluster ? estimateYearlyDataLossCost(cluster.scenario) : 0));
-}
-
-function checkStackTargets({ query, estimate }: EstimatedStack): StackTargetCheck[] {
-  const ofServices = listServiceEntries(query).flatMap(({ name, members: [member] }) => {
-    const { objectives } = query.stack.members[member]!;
-    const checks = objectives ? estimate.getService(member).checkTargets(objectives) : [];
-    return checks.map((check) => ({ ...check, service: name }));
-  });
-  return [
-    ...estimate.whole.checkTargets(query.scenario.objectives).map((check) => ({ ...check, service: null })),
-    ...ofServices,
-  ];
-}
-
 /** The failure share that stands in for zero when a target allows none. */
 const MIN_ALLOWANCE = 1e-12;
 
+/** How much of its allowance a target is taken to use at least if it is not met, for example for lack of measurements. */
+const MIN_MISS = 1.001;
+
 /** Returns the share of time or of incidents in which a target fails, as a multiple of the share that it allows. */
-const measureMiss = ({ result, required }: TargetCheck): number => (1 - result) / Math.max(1 - required, MIN_ALLOWANCE);
+function measureMiss({ result, required, isMet }: MeasuredTarget): number {
+  const used = (1 - result) / Math.max(1 - required, MIN_ALLOWANCE);
+  return isMet ? Math.min(used, 1) : Math.max(used, MIN_MISS);
+}

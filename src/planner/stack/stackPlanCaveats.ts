@@ -9,7 +9,7 @@ import {
   getManagedFacts,
   listManagedServiceWarnings,
 } from "../../study/stack/managedServiceNotes.js";
-import { listDefaultsUsedByStack } from "../../study/stack/notesAndWarnings.js";
+import { listDefaultsUsedByStack, warnOfSeveralServices } from "../../study/stack/notesAndWarnings.js";
 import type { SingleChange } from "./changeDecisions.js";
 import type { ParsedStackPlanRequest } from "./stackPlanRequest.js";
 
@@ -54,10 +54,7 @@ export function listStackPlanCaveats(
         code: "credits-not-planned",
         text: "the plan does not count SLA credits; hasim run reports them for the file that --out writes",
       },
-      scenario.objectives.degraded !== undefined && {
-        code: "target-not-planned",
-        text: "the plan does not check the target for degraded time; hasim run checks it for the file that --out writes",
-      },
+      warnOfSeveralServices(planned),
     ),
     notes: flattenAndDropFalsy(
       usesRecords && describeRecordsBasis([today.stack, planned.stack]),

@@ -6,6 +6,7 @@ import { parseScenario } from "../../scenario/parseScenario.js";
 import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
+import { resolveAdviceScope } from "../environment/adviceScope.js";
 import type { PlanRequest } from "../planRequest.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
 
@@ -17,6 +18,8 @@ export interface ParsedStackPlanRequest {
    * its top level, where `run` reads them.
    */
   readonly document: RawScenarioFields;
+  /** That document without the scope that the planner has chosen for it. */
+  readonly asked: RawScenarioFields;
   /** Today's stack. */
   readonly today: ServiceStackWithDesigns;
   readonly needs: PlanRequirementsSection;
@@ -41,8 +44,9 @@ export function parseStackPlanRequest(request: PlanRequest): ParsedStackPlanRequ
     return { problems: [problemAt({ path: ["stack"], message, example: "stack: {services: {web: {…}}}" })] };
   }
   const written = asMappingOrEmpty(parseAndNormalizeScenario(text, fileName, catalog, overrides).data);
-  const document = moveNeedsToTopLevel(written, request);
-  const parsed = document === written ? stated : parseScenario(JSON.stringify(document), fileName, catalog);
+  const asked = moveNeedsToTopLevel(written, request);
+  const document = { ...asked, scope: resolveAdviceScope(asked) };
+  const parsed = parseScenario(JSON.stringify(document), fileName, catalog);
   // The file is valid as written, so only what has moved can be at fault.
   if ("problems" in parsed)
     return {
@@ -56,7 +60,7 @@ export function parseStackPlanRequest(request: PlanRequest): ParsedStackPlanRequ
     return { problems: today.validationErrors.map(locate) };
   }
   const needs = scenario.needs ?? {};
-  return { request, document, today, needs, budget: needs.budget && needs.budget.perSecond * YEAR, problemAt };
+  return { request, document, asked, today, needs, budget: needs.budget && needs.budget.perSecond * YEAR, problemAt };
 }
 
 /** Moves the targets and the price of downtime out of `needs:`. They override the top level, except where flags set it. */

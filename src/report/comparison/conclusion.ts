@@ -7,6 +7,7 @@ import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import { findLowestDowntimeResult, getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
 import { subtractResults } from "../../results/resultDifferences.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { describeDowntimeGapAmongDesigns } from "../forecast/designComparison.js";
 import { formatWholePercent } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
@@ -23,20 +24,23 @@ type DowntimeRelation = "less" | "more" | "matches" | "unclear";
 
 /**
  * States the conclusion of a comparison in full sentences, the most important first: which design is the cheapest that
- * meets the targets, how downtime and cost compare, and whether the choice matters in production.
+ * meets the targets, how downtime and cost compare, and whether the choice matters with the infrastructure.
  */
 export function describeComparisonConclusion(comparison: StackComparisonResult): string[] {
   const designs = listComparedDesigns(comparison);
   return flattenAndDropFalsy(
     describeTargets(designs),
     describeDowntimeAndCost(comparison, designs),
-    // If the environment is modeled, the downtime just described is already the one in production.
-    !includesEnvironment(designs) && describeDowntimeGapAmongDesigns(designs),
+    designs.every(({ assessment }) => assessment.scope === "cluster") && describeDowntimeGapAmongDesigns(designs),
   );
 }
 
-const includesEnvironment = (designs: readonly ComparedDesign[]): boolean =>
-  designs.every(({ forecast }) => forecast?.isModeled);
+/** Opens a sentence with the scope of all designs, if that adds the environment. */
+function introduceScope(designs: readonly ComparedDesign[]): string {
+  const isIn = (wanted: DowntimeScope) =>
+    designs.every(({ assessment: { scope, environment } }) => scope === wanted && environment !== "none");
+  return isIn("production") ? "In production, " : isIn("infrastructure") ? "With the infrastructure, " : "";
+}
 
 /** Returns the index of the cheapest design that meets its targets, if there is one. */
 export function findCheapestDesignMeetingTargets(designs: readonly ComparedDesign[]): number | undefined {
@@ -112,7 +116,7 @@ function describeDowntimeAndCost(comparison: StackComparisonResult, designs: rea
   const cost = getCost ? ` and costs ${describeCostRatio(getCost(subject), getCost(rival))}${scope}` : "";
   const cheapest = findCheapest(designs);
   return flattenAndDropFalsy(
-    `${includesEnvironment(designs) ? "In production, " : ""}${subject.name} ${describeRelation(relation, subject, rival)}${cost}.`,
+    `${introduceScope(designs)}${subject.name} ${describeRelation(relation, subject, rival)}${cost}.`,
     describeServiceDifferences(rival, subject),
     getCost &&
       isPriced &&

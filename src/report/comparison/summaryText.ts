@@ -10,7 +10,7 @@ import {
   getServiceDowntime,
   type NamedRunResult,
 } from "../../results/namedRunResults.js";
-import { describeAtRiskDesigns, describeMetricScope, listExtraForecastColumns } from "../forecast/designComparison.js";
+import { describeAtRiskDesigns, describeMetricScope, listOtherScopeColumns } from "../forecast/designComparison.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
 import { buildFooter, describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import { type Block, headline, list, paragraph, type Section, warning } from "../format/document.js";
@@ -63,6 +63,7 @@ export const buildComparisonConclusionSection = (comparison: StackComparisonResu
 /** Builds the table with one row per design. An arrow marks the cheapest that meets the targets. */
 export function buildDesignTable(comparison: StackComparisonResult): Block {
   const designs = listComparedDesigns(comparison);
+  const others = listOtherScopeColumns(designs);
   const highlight = findCheapestDesignMeetingTargets(designs);
   return buildColumnTable<ComparedDesign>(
     designs,
@@ -70,10 +71,12 @@ export function buildDesignTable(comparison: StackComparisonResult): Block {
       createNameColumn("Design"),
       ["Nodes", ({ purchase }) => formatInteger(purchase.nodes)],
       ["Cost/yr", ({ purchase }) => formatAnnualCost(purchase.cost)],
-      // Both would not fit in 80 columns, and the availability follows from the downtime.
-      designs.some(({ rto }) => rto) ? POINT_P95_OUTAGE_COLUMN : createPointMetricColumn("availability"),
+      // The availability follows from the downtime, and is shown only where 80 columns have room for it.
+      ...(others.length > 0
+        ? []
+        : [designs.some(({ rto }) => rto) ? POINT_P95_OUTAGE_COLUMN : createPointMetricColumn("availability")]),
       ["Downtime/yr", (design) => POINT_FORMATTERS.seconds(getServiceDowntime(design))],
-      ...listExtraForecastColumns(designs),
+      ...others,
     ],
     highlight === undefined ? {} : { highlight },
   );

@@ -17,7 +17,7 @@ import {
 } from "../../results/namedRunResults.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { SweepCoordinates, SweepResult } from "../../results/sweepResultSchema.js";
-import { describeMetricScope, listAtRiskTargetNames, listExtraForecastColumns } from "../forecast/designComparison.js";
+import { describeMetricScope, describeRisk, listOtherScopeColumns } from "../forecast/designComparison.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
 import { buildFooter } from "../format/assumptionsAndProvenance.js";
 import { type Block, headline, type Inline, list, paragraph, type Section, titledSection } from "../format/document.js";
@@ -92,14 +92,13 @@ export function describeSweepConclusion(sweep: SweepResult): string[] {
       services,
       lowestCost,
     );
-  const risks = listAtRiskTargetNames(cheapest);
+  const risk = describeRisk(cheapest);
   const [point, cost] = [formatPoint(cheapest.at), formatAnnualCost(cheapest.cost)];
   return flattenAndDropFalsy(
     count("met") === 1
       ? `Only ${point} meets the targets. It costs ${cost}/year.`
       : `The cheapest of the ${formatInteger(count("met"))} combinations that meet the targets is ${point}, at ${cost}/year.`,
-    risks.length > 0 &&
-      `In production, it is forecast to miss ${risks.length > 1 ? "these targets" : "this target"}: ${risks.join(", ")}.`,
+    risk && `That leaves its ${risk}.`,
     extremes && !isPortfolio && describeDowntimeRange(rows),
     minimum,
     services,
@@ -210,15 +209,17 @@ export function buildSweepTable(sweep: SweepResult): Block {
 
 function listDowntimeColumns({ vary }: SweepResult, rows: readonly NamedRunResult[]): TableColumn<NamedRunResult>[] {
   if (rows.every(isPortfolioRow)) return [["Any application down/yr", formatDowntime]];
-  // The paths into a stack are long, and the availability follows from the downtime.
-  const availability = includesStack(rows) && vary.length > 1 ? [] : [createPointMetricColumn("availability")];
-  return [...availability, ["Downtime/yr", formatDowntime], ...listExtraForecastColumns(rows)];
+  const others = listOtherScopeColumns(rows);
+  // The paths into a stack and the other scopes take room, and the availability follows from the downtime.
+  const availability =
+    (includesStack(rows) && vary.length > 1) || others.length > 0 ? [] : [createPointMetricColumn("availability")];
+  return [...availability, ["Downtime/yr", formatDowntime], ...others];
 }
 
 function formatVerdict(row: NamedRunResult): Inline {
   const verdict = getOverallVerdict(row);
   if (verdict === "none") return "–";
-  const isAtRisk = verdict === "met" && listAtRiskTargetNames(row).length > 0;
+  const isAtRisk = verdict === "met" && describeRisk(row) !== undefined;
   return [markVerdict(verdict), ` ${VERDICT_LABELS[verdict]}${isAtRisk ? ", at risk" : ""}`];
 }
 
@@ -253,9 +254,7 @@ export function buildSweepCaveatSections(sweep: SweepResult): Section[] {
   const rows = toNamedRunResults(sweep);
   const scope = flattenAndDropFalsy(
     rows.every(isPortfolioRow)
-      ? !rows.some(({ forecast }) => forecast?.isModeled) &&
-          rows.some(({ forecast }) => forecast) &&
-          "Downtime leaves out the outages of the environment (add them with --environment)."
+      ? `Downtime is in the ${rows[0]!.assessment.scope} scope (--scope).`
       : describeMetricScope(
           rows,
           rows.some(({ perService }) => perService.services > 1),

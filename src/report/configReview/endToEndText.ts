@@ -17,7 +17,7 @@ import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewS
 import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
 import { type Inline, type Section, table, verdictMark, warning } from "../format/document.js";
 import { formatSeconds } from "./findingText.js";
-import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
+import { isBelowModelLimit } from "./modelLimitText.js";
 import { formatNames } from "./nameLists.js";
 
 export const formatMonthlyCost = (perYear: number, currency: string): string =>
@@ -76,6 +76,8 @@ export function describeGaps({ gaps }: EndToEndReview, isDetailed: boolean): str
 export function describeTarget({ objective, service, target, result, required }: ReviewedTarget): string {
   const subject = service === null ? "" : ` of ${service}`;
   // A bound would not show whether a target beyond it is met.
+  if (objective === "degraded")
+    return `degraded time${subject} is ${formatPercent(1 - result, 2)}; the limit is ${formatPercent(target)}`;
   const formatResult = target > MAX_CREDIBLE_AVAILABILITY ? formatAvailability : formatPredictedAvailability;
   const rounded = [formatResult(result), formatAvailability(target)];
   // Rounding must not hide the difference.
@@ -131,11 +133,6 @@ function describeSharedCauses({ sharedCauses, downtimePerYear }: EndToEndReview)
     .join(", ");
 }
 
-const describeExcludedCauses = (review: ConfigReview): string =>
-  isBelowModelLimit(review.endToEnd!.downtimePerYear)
-    ? `${describeUnmodeledCauses(review)}, which will cause nearly all of it (see hasim run)`
-    : "bad releases, config changes and network outages, which usually cause more (see hasim run)";
-
 /** Says how to get the needed services modeled. */
 function adviseOnUnmodeled({ endToEnd, findings, repository }: ConfigReview): string {
   const { unmodeled } = endToEnd!;
@@ -164,7 +161,7 @@ function describeAvailability({ downtimePerYear, unmodeled, entryPoints, gaps }:
 /** Builds the table of key figures. */
 export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): Section {
   const endToEnd = review.endToEnd!;
-  const { downtimePerYear, unmodeled, pools } = endToEnd;
+  const { unmodeled, pools } = endToEnd;
   const { environment } = review.repository ?? {};
   const row = (label: string, value: Inline | false | null | undefined): Inline[][] => (value ? [[label, value]] : []);
   const isBroken = ({ reason }: { reason: string }): boolean => reason.endsWith(BUILD_FAILURE);
@@ -186,7 +183,7 @@ export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): S
       ),
       ...row("Availability", !isMostlyUnknown(endToEnd) && describeAvailability(endToEnd)),
       ...row("Downtime includes", describeSharedCauses(endToEnd)),
-      ...row("Downtime excludes", downtimePerYear !== null && describeExcludedCauses(review)),
+
       ...endToEnd.targets.flatMap((target) => row("Target", [verdictMark(target.isMet), ` ${describeTarget(target)}`])),
       ...row(
         "Not modeled",

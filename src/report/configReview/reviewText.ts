@@ -5,6 +5,7 @@ import { formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelp
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { ConfigImportSummary, ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
+import { buildScopeTable } from "../assessment/assessmentText.js";
 import {
   code,
   headline,
@@ -179,11 +180,15 @@ export function buildConfigReviewSections(
   const caveat = [describeDevelopmentCompose(review), endToEnd && describeGaps(endToEnd, isDetailed)].flatMap((text) =>
     text ? [paragraph(warning(text))] : [],
   );
+  const scopes = review.assessment
+    ? buildScopeTable(review.assessment, { own: endToEnd ? "service failures" : "node failures" })
+    : [];
   const opening = endToEnd
     ? [
         repository
           ? [headline(describeEndToEnd(endToEnd, isDetailed)), ...caveat, paragraph(found), checked]
           : [headline(found), checked, paragraph(describeEndToEnd(endToEnd, isDetailed)), ...caveat],
+        scopes,
         buildEndToEndFacts(review, isDetailed),
         ...buildDependencySections(endToEnd, review.services, isDetailed),
       ]
@@ -193,6 +198,7 @@ export function buildConfigReviewSections(
     changes ? buildBaselineDiffSection(changes) : [],
     ...buildFindingSections(review, style, isShort),
     ...(isShort ? [buildServiceListSection(review)] : buildServiceSections(review)),
+    endToEnd ? [] : scopes,
     ...buildImportLimitSections(review, style, isShort, isDetailed),
     ...buildRepositoryFileSections(review, style, isDetailed),
   ];

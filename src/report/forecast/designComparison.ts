@@ -1,18 +1,19 @@
 // Compares the production forecasts of several designs.
 
 import { formatNumber } from "../../input/format/numbers.js";
-import { joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { unique } from "../../kernel/collections.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { groupBy, maxBy, minBy, unique } from "../../kernel/collections.js";
 import { type ComparableResult, includesStack } from "../../results/comparableResult.js";
-import { collectDistinctTexts, getServiceDowntime, type NamedRunResult } from "../../results/namedRunResults.js";
+import { collectDistinctTexts, type NamedRunResult } from "../../results/namedRunResults.js";
 import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
+import { SCOPES } from "../../scenario/environment/scope.js";
+import { findWiderScopeAtRisk, formatEnvironmentName, formatScopeDowntime } from "../assessment/assessmentText.js";
 import { capitalize, formatTargetName, formatWholePercent } from "../format/labels.js";
 import type { TableColumn } from "../format/tableColumns.js";
 import {
   describeLargestCauses,
   formatClusterOnlyDowntime,
   formatForecastRange,
-  formatOpsEnvironmentName,
   formatProductionDowntime,
 } from "./phrases.js";
 
@@ -32,14 +33,11 @@ const createModelOnlyColumn = (results: readonly ComparableResult[]): TableColum
   );
 const PRODUCTION_COLUMN = createColumn("In production", formatProductionDowntime);
 
-/**
- * Lists the columns to add to a table of modeled downtime so that it shows each result's downtime both for the cluster
- * alone and in production.
- */
-export const listExtraForecastColumns = (results: readonly ComparableResult[]): TableColumn<ComparableResult>[] => [
-  ...(results.some(({ forecast }) => forecast?.isModeled) ? [createModelOnlyColumn(results)] : []),
-  ...(results.some(({ forecast }) => forecast?.isModeled === false) ? [PRODUCTION_COLUMN] : []),
-];
+/** Lists the columns with the downtime in each scope that does not decide, to follow the column of the one that does. */
+export const listOtherScopeColumns = (results: readonly ComparableResult[]): TableColumn<ComparableResult>[] =>
+  SCOPES.filter((other) =>
+    results.some(({ assessment: { scope, environment } }) => environment !== "none" && scope !== other),
+  ).map((scope) => [capitalize(scope), ({ assessment }) => formatScopeDowntime(assessment, scope)]);
 
 /** Lists table columns for the downtime of the cluster alone, the downtime in production, and its 90% range. */
 export const listDowntimeForecastColumns = (results: readonly ComparableResult[]): TableColumn<ComparableResult>[] => [
@@ -62,64 +60,63 @@ export function rankDesignsByForecast(rows: readonly NamedRunResult[]): Design[]
 
 const getDowntime = ({ forecast }: Design): number => forecast.perService.downtimePerYear.mean;
 
-/**
- * Ratios of production downtime below which a difference between designs is invisible at two digits, or matters little.
- */
+/** Ratios of downtime below which a difference between designs is invisible at two digits, or matters little. */
 const NEGLIGIBLE_RATIO = 1.01;
 const SMALL_RATIO = 1.25;
 
 /**
- * Describes in one sentence how much the choice of design matters in production. Returns undefined unless at least two
- * designs have a forecast.
+ * Describes in one sentence how much the choice of design matters once the infrastructure counts. Returns undefined
+ * unless at least two designs have an environment.
  */
 export function describeDowntimeGapAmongDesigns(rows: readonly NamedRunResult[]): string | undefined {
-  const [best, ...others] = rankDesignsByForecast(rows);
-  const worst = others.at(-1);
-  if (!best || !worst) return undefined;
-  const [min, max] = [formatProductionDowntime(best.forecast), formatProductionDowntime(worst.forecast)];
-  const ratio = getDowntime(worst) / getDowntime(best);
-  if (!(ratio >= NEGLIGIBLE_RATIO)) return `In production the choice hardly matters: each is down about ${min} a year.`;
-  const isModeled = best.forecast.isModeled && worst.forecast.isModeled;
-  if (isModeled && ratio < SMALL_RATIO && getServiceDowntime(worst).low <= getServiceDowntime(best).high)
-    return `In production the designs show no significant difference: ${min} to ${max} of downtime a year.`;
+  const getSeconds = ({ assessment }: NamedRunResult): number => assessment.downtimePerYear.infrastructure;
+  const placed = rows.filter(({ assessment }) => assessment.environment !== "none");
+  if (placed.length < 2) return undefined;
+  const [best, worst] = [minBy(placed, getSeconds), maxBy(placed, getSeconds)];
+  const [min, max] = [best, worst].map(({ assessment }) => formatScopeDowntime(assessment, "infrastructure"));
+  const ratio = getSeconds(worst) / getSeconds(best);
+  if (!(ratio >= NEGLIGIBLE_RATIO))
+    return `With the infrastructure, the choice hardly matters: each is down about ${min} a year.`;
   const extent = ratio < SMALL_RATIO ? "matters little" : "matters";
   const more = ratio < 2 ? `${formatWholePercent(ratio - 1)} more than` : `${formatNumber(ratio, 2)} times as long as`;
-  return `In production the choice ${extent}: ${worst.name} is down ${max} a year, ${more} ${best.name} (${min}).`;
+  return `With the infrastructure, the choice ${extent}: ${worst.name} is down ${max} a year, ${more} ${best.name} (${min}).`;
 }
 
-/**
- * Says whether the availability and downtime of these results include the environment. Returns undefined if there is
- * nothing to say.
- */
-export function describeMetricScope(results: readonly ComparableResult[], isPerService: boolean): string | undefined {
-  const noun = getSubjectNoun(results);
-  const subject = `Availability and downtime are ${isPerService ? "per service, " : noun === "stack" ? "end to end, " : ""}`;
-  const forecasts = results.flatMap(({ forecast }) => forecast ?? []);
-  if (forecasts.length === 0) return isPerService ? "Availability and downtime are per service." : undefined;
-  const environments = joinWithAnd(collectDistinctTexts(forecasts, formatOpsEnvironmentName), "or");
-  const modeled = forecasts.filter(({ isModeled }) => isModeled).length;
-  if (modeled === 0)
-    return `${subject}for the ${noun} only. "In production" is the downtime per year in a typical ${environments} environment (change with --environment).`;
-  const exception = forecasts.some(({ isModeled, covers }) => isModeled && covers !== "all")
-    ? ` The RTO and RPO cover the ${noun} only.`
-    : "";
-  return `${subject}for production in a typical ${environments} environment${modeled < results.length ? ", where one is set" : ""}. "${capitalize(noun)} only" is the downtime per year without it.${exception}`;
+/** Says in which scope the availability, downtime and verdicts of these results are, and what the other columns show. */
+export function describeMetricScope(results: readonly ComparableResult[], isPerService: boolean): string {
+  const unit = isPerService ? "per service, " : getSubjectNoun(results) === "stack" ? "end to end, " : "";
+  const assessments = results.map(({ assessment }) => assessment);
+  const scopes = collectDistinctTexts(assessments, ({ scope }) => scope);
+  const placed = assessments.filter(({ environment }) => environment !== "none");
+  const environments = joinWithAnd(collectDistinctTexts(placed, formatEnvironmentName), "or");
+  const isPartial = assessments.some(({ scope, targets }) =>
+    targets.some(({ clusterOnlyIn }) => clusterOnlyIn?.includes(scope)),
+  );
+  return flattenAndDropFalsy(
+    scopes.length === 1
+      ? `Availability and downtime are ${unit}in the ${scopes[0]} scope (--scope).`
+      : `Availability and downtime are ${unit}in different scopes (${scopes.join(", ")}); use --scope to compare like with like.`,
+    placed.length > 0 &&
+      `The other scopes' columns are downtime per year too, in a typical ${environments} (--environment).`,
+    isPartial && "The RTO and RPO count only the cluster scope's failures.",
+  ).join(" ");
 }
 
-/** Describes the designs that meet a target but are forecast to miss it in production, one line per set of targets. */
+/** Describes the designs that meet their targets, but not in a wider scope: one line per scope and set of targets. */
 export function describeAtRiskDesigns(rows: readonly NamedRunResult[]): string[] {
-  const listTargets = (row: NamedRunResult): string => listAtRiskTargetNames(row).join(", ");
-  return collectDistinctTexts(rows, (row) => listTargets(row) || []).map((targets) => {
-    const names = rows.filter((row) => listTargets(row) === targets).map(({ name }) => name);
-    return `At risk in production: ${names.length === rows.length ? "every design" : names.join(", ")} (${targets})`;
-  });
+  const groups = groupBy(rows, describeRisk);
+  return [...groups].flatMap(([risk, same]) =>
+    risk
+      ? `${capitalize(risk)}: ${same.length === rows.length ? "every design" : same.map(({ name }) => name).join(", ")}`
+      : [],
+  );
 }
 
-/** Lists the names of a result's targets that are at risk in production. In a stack, several services can have one. */
-export function listAtRiskTargetNames({
-  forecast,
-  services,
-}: Pick<ComparableResult, "forecast" | "services">): string[] {
-  const names = (forecast?.atRisk ?? []).map(({ name }) => formatTargetName(name));
-  return services ? unique(names) : names;
+/** Says which of a result's met targets a wider scope does not meet: "availability at risk in the production scope". */
+export function describeRisk({ assessment }: Pick<ComparableResult, "assessment">): string | undefined {
+  const targets = assessment.targets.filter(({ verdict }) => verdict === "met");
+  const wider = findWiderScopeAtRisk({ ...assessment, targets });
+  if (!wider) return undefined;
+  const names = targets.filter(({ verdicts }) => verdicts[wider] !== "met").map(({ name }) => formatTargetName(name));
+  return `${joinWithAnd(unique(names))} at risk in the ${wider} scope`;
 }

@@ -30,19 +30,15 @@ const NODE_FAILURE_CAUSES = ["hardware", "os", "application"];
 /** Whether all of a cluster's downtime, apart from its environment, comes from the standard failures of its nodes. */
 export function hasOnlyNodeFailures(result: ForecastableResult): boolean {
   if ("services" in result) return false;
-  const { downtimeByOrigin, forecast } = result;
-  const added = forecast?.isModeled ? forecast.causes.map(({ cause }) => cause) : [];
+  const { downtimeByOrigin, assessment } = result;
+  const added = assessment.causes.map(({ cause }) => cause);
   const own = Object.entries(downtimeByOrigin).filter(([cause, { mean }]) => mean && !added.includes(cause));
   return own.length > 0 && own.every(([cause]) => NODE_FAILURE_CAUSES.includes(cause));
 }
 
 /** Names the failures that the downtime without the environment includes. */
 export const describeModeledFailures = (result: ForecastableResult): string =>
-  hasOnlyNodeFailures(result)
-    ? "node failures"
-    : "services" in result
-      ? "failures of its services"
-      : "the failures in your scenario";
+  hasOnlyNodeFailures(result) ? "node failures" : "services" in result ? "service failures" : "the scenario's failures";
 
 /** Formats the availability implied by an annual downtime: 7h gives "99.92%". */
 export const formatDowntimeAsAvailability = (downtimePerYear: number): string =>
@@ -127,8 +123,8 @@ export const describeAtRiskTarget = ({
   `${service === undefined ? "" : `${service}: `}${formatTargetName(name)}: in production, expect ${expected}`;
 
 /** Suggests how to judge the cluster alone, if a missed RTO also covers the outages of the environment. */
-export function formatClusterOnlyRtoHint({ forecast, rto }: ForecastableResult): string[] {
-  const applies = forecast?.isModeled && forecast.covers === "all" && rto?.verdict === "missed";
+export function formatClusterOnlyRtoHint({ assessment, forecast, rto }: ForecastableResult): string[] {
+  const applies = assessment.scope !== "cluster" && forecast?.covers === "all" && rto?.verdict === "missed";
   return applies
     ? [
         "The RTO also applies to outages from the environment. To apply it to the cluster only, set objectives.covers to cluster.",
@@ -141,12 +137,12 @@ export const describeForecastRange = (forecast: ProductionDowntimeForecast): str
   `Real deployments differ. Your long-run average is probably ${formatForecastRange(forecast)} of downtime per year (90% range).`;
 
 /** Explains what a forecast's range means, and whether the result's other metrics include the environment. */
-export function explainForecastRange(forecast: ProductionDowntimeForecast): string {
-  const range = describeForecastRange(forecast);
-  if (forecast.isModeled)
-    return `${range} The other results and the verdicts include these causes${forecast.covers === "all" ? "" : ", except for the RTO and RPO"}.`;
-  return `${range} The other results and the verdicts exclude the causes that the environment adds. To include them, use --environment ${forecast.environment}. To describe how your team works, add changes: and practices: to the scenario.`;
-}
+export const explainForecastRange = (forecast: ProductionDowntimeForecast): string =>
+  `${describeForecastRange(forecast)} ${
+    forecast.isModeled
+      ? `The other results and the verdicts include these causes${forecast.covers === "all" ? "" : ", except for the RTO and RPO"}.`
+      : "To count all these causes in the other results and the verdicts, use --scope production. To describe how your team works, add changes: and practices: to the scenario."
+  }`;
 
 /** Lists a result's warnings. The one about missing correlated failures is omitted if a forecast accounts for them. */
 export const dropWarningsCoveredByForecast = ({

@@ -77,10 +77,7 @@ function describeMostInfluentialDefault(influential: RunResult["defaultsThatMatt
 }
 
 /** Returns the tone of a result's verdict. A target that is met but at risk in production is a warning. */
-export function getVerdictTone(result: ForecastableResult): Tone | undefined {
-  const { tone } = getHeadlineVerdict(result);
-  return tone === "pass" && result.forecast?.atRisk.length ? "warning" : tone;
-}
+export const getVerdictTone = (result: ForecastableResult): Tone | undefined => getHeadlineVerdict(result).tone;
 
 /** Builds the availability, the downtime with and without the environment, and the cost. */
 export function buildKeyFigures(result: ForecastableResult): ReportBlock {

@@ -39,15 +39,23 @@ export function describePlanAlternatives(plan: PlanResult): string[] {
   const assumed = describeAssumedSafeguards(plan);
   return [
     ...options.flatMap((option) => (option.is.join() === "cheapest" ? [] : describeOption(option, plan))),
+    ...describeRebuildRequirement(plan),
     ...(todayUnfit === null ? [] : [`The current setup cannot run the workload: ${todayUnfit}.`]),
-    ...(assumed
-      ? [`${assumed} These are included in the cost shown here, so hasim run may show a different cost.`]
-      : []),
+    ...(assumed ? [`${assumed} These are included in the cost shown here, so hasim run may show other figures.`] : []),
   ];
 }
 
 const findToday = ({ options }: PlanResult): OfferedPlanOption | undefined =>
   options.find(({ is }) => is.includes("today"));
+
+/** Explains why a plan can fail a single server on an RTO that `run` finds it to meet. */
+function describeRebuildRequirement(plan: PlanResult): string[] {
+  const today = findToday(plan);
+  const isMissed = today?.objectives.some(({ name, verdict }) => name === "rto" && verdict === "missed");
+  return today?.nodes === 1 && today.rto === null && isMissed
+    ? ["A plan's RTO includes the loss of a server, whereas hasim run counts only failures that can be repaired."]
+    : [];
+}
 
 /** Says which safeguards the plan has added to the current setup, and with which repair contract; empty if none. */
 export function describeAssumedSafeguards(plan: PlanResult): string {

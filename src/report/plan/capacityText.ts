@@ -1,9 +1,12 @@
 import { formatPointEstimate } from "../../input/format/estimates.js";
-import { formatInteger, formatMoneyAmount, formatNumber } from "../../input/format/numbers.js";
-import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
+import { formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
 import { complementEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { USUAL_SPREAD_DOMAIN_COUNT } from "../../planner/candidates/choices/nodePlacement.js";
 import type {
   CapacityPlanResult,
   LoadSharingMode,
@@ -11,7 +14,10 @@ import type {
   ValueWithPresetBounds,
   ZoneLossHeadroomAnalysis,
 } from "../../results/capacityResultSchema.js";
-import { headline, list, paragraph, type Section, titledSection } from "../format/document.js";
+import { isWithinScope } from "../../scenario/environment/scope.js";
+import { buildAssessedTargetTable, buildScopeTable } from "../assessment/assessmentText.js";
+import { fail, headline, list, paragraph, type Section, titledSection } from "../format/document.js";
+import { formatCauseLabel } from "../format/labels.js";
 import { createDocumentFormatter } from "../format/renderDocument.js";
 import { buildAbridgedStepTable } from "./growthSteps.js";
 
@@ -19,13 +25,65 @@ import { buildAbridgedStepTable } from "./growthSteps.js";
 export const formatCapacityPlan = createDocumentFormatter((result: CapacityPlanResult): Section[] => {
   const { steps, zoneLoss, spread, growth, notes } = result;
   return [
-    [headline(formatCapacityHeadline(result)), paragraph(explainNodeCount(result))],
+    [
+      headline(result.outOfReach ? fail(formatCapacityHeadline(result)) : formatCapacityHeadline(result)),
+      ...[explainOutOfReach(result) ?? [], explainNodeCount(result)].flat().map((text) => paragraph(text)),
+    ],
+    buildCapacityScopeTable(result),
     steps.length > 1 ? buildAbridgedStepTable(listCapacityGrowthRows(steps)) : [],
-    [paragraph([describeFinalAvailability(result), ...[LOAD_SHARING_EXPLANATIONS[spread] ?? []].flat()].join(" "))],
+    [
+      paragraph(
+        [
+          describeCapacityCost(result),
+          ...(steps.length > 1 ? [describeFinalAvailability(result)] : []),
+          ...[LOAD_SHARING_EXPLANATIONS[spread] ?? []].flat(),
+        ].join(" "),
+      ),
+    ],
     titledSection("If a zone is lost", list(zoneLoss ? describeZoneLossOptions(zoneLoss, result) : [])),
     titledSection("Notes", list([...notes, ...(growth > 0 ? [] : [NO_GROWTH_NOTE])])),
   ];
 });
+
+/** Builds the table of today's size in each scope, with every target unless the availability is the only one. */
+export const buildCapacityScopeTable = ({ assessment, steps }: CapacityPlanResult): Section => [
+  ...buildScopeTable(assessment, {
+    subject: formatNodes(steps[0]!.nodes),
+    own: "the design's failures",
+    decides: "the size",
+  }),
+  buildAssessedTargetTable(assessment.targets.length > 1 ? assessment.targets : []),
+];
+
+/** States what the nodes that are needed now cost per year. */
+export function describeCapacityCost({
+  assessment: { annualCost, infrastructureCost, currency },
+}: CapacityPlanResult): string {
+  const total =
+    annualCost > infrastructureCost ? `, or about ${formatRoughMoney(annualCost, currency)} with downtime` : "";
+  return `The cluster costs ${formatMoneyAmount(infrastructureCost, currency)} a year${total}.`;
+}
+
+/** Names what keeps every size from meeting the target, and the placement that would meet it; undefined if one does. */
+export function explainOutOfReach({
+  outOfReach,
+  assessment,
+  availability,
+  steps,
+}: CapacityPlanResult): string | undefined {
+  if (!outOfReach) return undefined;
+  const { scope: deciding, causes } = assessment;
+  const counted = causes.filter(({ scope }) => isWithinScope(scope, deciding));
+  const [allowed, added] = [(1 - availability) * YEAR, sumBy(counted, (cause) => cause.downtimePerYear)].map(
+    formatRoughDuration,
+  );
+  const names = joinWithAnd(counted.slice(0, 2).map(({ cause }) => formatCauseLabel(cause)));
+  const remedy =
+    outOfReach.nodesInZones === null
+      ? "Use hasim plan to compare other designs"
+      : `${formatNodes(outOfReach.nodesInZones)} in ${USUAL_SPREAD_DOMAIN_COUNT} zones would meet it (--zones ${USUAL_SPREAD_DOMAIN_COUNT})`;
+  return `The target allows ${allowed} of downtime a year, and the ${deciding} scope adds ${added} that spares do not prevent, mostly from ${names}. ${remedy}. For the cluster's own failures, ${formatNodes(steps[0]!.nodes)} would do (--scope cluster).`;
+}
 
 const NO_GROWTH_NOTE = "The demand is assumed to be constant. Set --growth 25% to see when to add nodes.";
 
@@ -42,7 +100,10 @@ export function formatCapacityHeadline({
   availability,
   horizon,
   growth,
+  outOfReach,
 }: CapacityPlanResult): string {
+  if (outOfReach)
+    return `No number of nodes (${architecture}) reaches ${formatPercent(availability)} availability as they are placed.`;
   const now = steps[0]!;
   const next = steps.find(({ nodes }) => nodes > now.nodes);
   const current = `You need ${formatNodes(now.nodes)} (${architecture}) for ${formatPercent(availability)} availability`;
@@ -72,7 +133,9 @@ export function explainNodeCount({
   const target = formatPercent(availability);
   if (spares === 0) return `${load} Failures are rare and short enough to meet ${target} without a spare.`;
   if (spread === "own") return `${load} Each needs a cluster of ${formatNodes(nodes / need)} for failover.`;
-  const cover = spares === 1 ? "a node" : `up to ${formatNodes(spares)}`;
+  const { withoutZone } = steps[0]!;
+  const cover =
+    withoutZone !== null && nodes >= withoutZone ? "a zone" : spares === 1 ? "a node" : `up to ${formatNodes(spares)}`;
   return `${load} You need ${formatInteger(spares)} more so that the load is still served with ${cover} down, which the ${target} target requires.`;
 }
 

@@ -24,12 +24,13 @@ import {
   listPlanInfeasibilityReasons,
   UNCOVERED_RISKS_TITLE,
 } from "./decision.js";
-import { buildDecisionSection, buildRelaxationsSection, describeSearch } from "./planText.js";
+import { buildDecisionSection, buildPlanScopeTable, buildRelaxationsSection, describeSearch } from "./planText.js";
 
 /** Formats a plan in full: the decision, all its reasons, and everything that was considered. */
 export const formatPlanDetails = createDocumentFormatter((plan: PlanResult): Section[] => [
   buildDecisionSection(plan),
   buildComparisonSection(plan),
+  buildPlanScopeTable(plan),
   buildWarningsSection(plan.recommendation?.warnings ?? []),
   ...buildPlanDetailSections(plan),
 ]);
@@ -84,7 +85,7 @@ function buildEnvironmentSection(plan: PlanResult): Section {
   );
 }
 
-function buildMeasuresSection({ measures, currency }: PlanResult): Section {
+export function buildMeasuresSection({ measures, currency }: Pick<PlanResult, "measures" | "currency">): Section {
   if (!measures) return [];
   return titledSection(
     "What each improvement saves, with everything else as recommended",
@@ -92,7 +93,7 @@ function buildMeasuresSection({ measures, currency }: PlanResult): Section {
       ["Improvement", ({ label }) => capitalize(label)],
       ["Cost/year", ({ costPerYear }) => formatMoneyAmount(costPerYear, currency)],
       ["Downtime saved/year", ({ downtimeSavedPerYear }) => formatDowntimeSaved(downtimeSavedPerYear)],
-      ["Recommended", ({ isChosen }) => (isChosen ? "yes" : "no")],
+      ["Recommended", ({ isChosen, scope }) => (scope ? "helps only in production" : isChosen ? "yes" : "no")],
     ]),
     ...(measures.conclusion ? [paragraph(measures.conclusion, { indent: 2 })] : []),
   );

@@ -1,11 +1,13 @@
-import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { formatRoughMoney } from "../../input/format/numbers.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { hasSmallSampleCaveat } from "../../objectives/smallSampleVerdicts.js";
 import { describeCandidate } from "../../planner/candidates/candidateNames.js";
 import { parseIgnoredFieldsFromNotes } from "../../planner/explanation/ignoredFields.js";
 import { toSentence } from "../../planner/explanation/sentences.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
+import { buildScopeTable } from "../assessment/assessmentText.js";
 import { buildFooter } from "../format/assumptionsAndProvenance.js";
-import { fail, headline, list, paragraph, type Section, table, titledSection } from "../format/document.js";
+import { fail, headline, list, muted, paragraph, type Section, titledSection } from "../format/document.js";
 import { createDocumentFormatter } from "../format/renderDocument.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { describePlanAlternatives } from "./alternativesText.js";
@@ -18,15 +20,15 @@ import {
   findRecommendedResult,
   listDecisionChanges,
   listPlanInfeasibilityReasons,
-  listUncoveredRiskRows,
   UNCOVERED_RISKS_TITLE,
 } from "./decision.js";
 import { describeAnnualCost } from "./planCosts.js";
+import { describePracticesForProduction } from "./practicesText.js";
 import { describeConstraintRelaxations, describeSafeguardsAndPractices } from "./safeguardsText.js";
 import { listDecidingReasons } from "./strategyReason.js";
 
 /** The most break-even points in the summary. */
-const MAX_CHANGES = 3;
+const MAX_CHANGES = 2;
 
 const toParagraphs = (sentences: readonly string[]): Section => sentences.map((text) => paragraph(text, { hang: 2 }));
 
@@ -58,20 +60,23 @@ export function buildRelaxationsSection({ obstacle }: PlanResult): Section {
 export const formatPlanSummary = createDocumentFormatter((plan: PlanResult): Section[] => {
   const { recommendation, obstacle } = plan;
   const changeCount = listDecisionChanges(plan).length;
-  const changes = listDecisionChanges(plan, changeCount === MAX_CHANGES + 1 ? changeCount : MAX_CHANGES);
-  const more = changeCount > changes.length ? [`and ${changeCount - changes.length} more (--details)`] : [];
+  const changes = listDecisionChanges(plan, MAX_CHANGES);
+  const more = changeCount > changes.length ? "More of these, and all else" : "More";
   const alternatives = describePlanAlternatives(plan);
   return [
     buildDecisionSection(plan),
     toParagraphs([...listDecidingReasons(plan), ...describeTies(plan)]),
     buildBackupProtectionSection(plan),
     buildComparisonSection(plan),
+    buildPlanScopeTable(plan),
     [
       list([
-        ...describeEnvironmentDowntime(plan),
-        // The comparison of practices with hardware gives way to the options that the request asked for.
-        ...(alternatives.length > 0 ? alternatives : [plan.measures?.conclusion ?? []].flat()),
+        ...(plan.assessment ? [] : describeEnvironmentDowntime(plan)),
+        // What else would help gives way to the options that the request asked for.
+        ...(alternatives.length > 0 ? alternatives : describeOtherMeasures(plan)),
         ...describeInconclusive(plan),
+        ...describeUncoveredRisks(plan),
+        ...(recommendation?.takesForGranted ?? []).map((text) => `Assumed: ${text}`),
       ]),
     ],
     buildRelaxationsSection(plan),
@@ -79,13 +84,31 @@ export const formatPlanSummary = createDocumentFormatter((plan: PlanResult): Sec
       "Other obstacles",
       list(listPlanInfeasibilityReasons(plan).filter((reason) => !obstacle?.text.includes(reason))),
     ),
-    titledSection("What would change the recommendation", list([...changes, ...more])),
-    titledSection(UNCOVERED_RISKS_TITLE, table(listUncoveredRiskRows(plan))),
-    titledSection("The recommendation assumes", list(recommendation?.takesForGranted ?? [])),
+    titledSection("What would change the recommendation", list(changes)),
     [...buildWarningsSection(recommendation?.warnings ?? []), ...toParagraphs(describeIgnoredKeys(plan))],
-    buildFooter(describeSearch(plan), "More"),
+    buildFooter(describeSearch(plan), more),
   ];
 });
+
+/** Builds the table of a recommendation's downtime and verdicts in each scope or, without one, names the scope. */
+export const buildPlanScopeTable = (
+  plan: Pick<PlanResult, "assessment" | "scope">,
+  own = "the design's failures",
+): Section =>
+  plan.assessment
+    ? buildScopeTable(plan.assessment, { subject: "Recommended", own, decides: "the plan" })
+    : [paragraph(muted(`Downtime and verdicts are in the ${plan.scope} scope (--scope).`), { indent: 2 })];
+
+const describeOtherMeasures = (plan: PlanResult): string[] =>
+  plan.scope === "production" ? [plan.measures?.conclusion ?? []].flat() : describePracticesForProduction(plan);
+
+/** Names in one sentence what the RTO and RPO leave out, with the estimated cost of covering it where there is one. */
+function describeUncoveredRisks({ notCovered = [], currency }: PlanResult): string[] {
+  const risks = notCovered.map(({ label, extraCostPerYear: cost }) =>
+    cost !== null && cost >= 1 ? `${label} (about ${formatRoughMoney(cost, currency)}/year to cover)` : label,
+  );
+  return risks.length > 0 ? [`${UNCOVERED_RISKS_TITLE}: ${joinWithAnd(risks)}.`] : [];
+}
 
 /** The keys of a scenario that a plan decides by itself. */
 const DECIDED_KEYS = ["architecture", "nodes"];

@@ -4,6 +4,7 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { maxBy } from "../../kernel/collections.js";
 import type { PoolCapacityResult, PoolSize, PoolSizing } from "../../results/poolCapacityResultSchema.js";
 import { formatPriority } from "../../study/stack/pools/poolNotes.js";
+import { buildScopeTable } from "../assessment/assessmentText.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import {
   headline,
@@ -24,6 +25,7 @@ import { formatServiceNames, formatSpares, listUtilizations } from "../stack/poo
 /** Formats the output of `hasim capacity` for a stack with pools. */
 export const formatPoolCapacity = createDocumentFormatter<PoolCapacityResult>((result) => [
   ...result.pools.flatMap((pool, i) => buildPoolSections(result, pool, i === 0 ? result.scenario : "")),
+  buildScopeTable(result.assessment, { subject: "Whole stack", own: "service failures", decides: "the size" }),
   buildWarningsSection(result.warnings),
   titledSection("Assumed", list(result.notes.filter((note) => !note.includes(": Platform ")))),
   flattenAndDropFalsy(describeEstimatedDefaults(result.assumptions)).map((text) =>

@@ -1,6 +1,7 @@
 import { formatCommentedYaml } from "../../input/yaml/commentedYaml.js";
 import { describeCandidate } from "../../planner/candidates/candidateNames.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
+import { SCOPE_COMMENT } from "../../scenario/environment/scope.js";
 import { describeSafeguardsAndPractices } from "./safeguardsText.js";
 
 const COMMENTS: Readonly<Record<string, string>> = {
@@ -8,6 +9,7 @@ const COMMENTS: Readonly<Record<string, string>> = {
   nodes: "including spares",
   repairContract: "recommended by hasim plan",
   objectives: "your targets",
+  scope: SCOPE_COMMENT,
 };
 
 /** The parts of a plan that its scenario is written from. */

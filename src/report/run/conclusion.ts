@@ -1,32 +1,33 @@
 // The opening of the output of `run` and `solve`: the design, the verdict and the conclusion.
 
-import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { formatInteger } from "../../input/format/numbers.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
-import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
 import type { RunResult } from "../../results/runResult.js";
+import { SCOPES } from "../../scenario/environment/scope.js";
+import {
+  describeTargetVerdict,
+  formatScopeDowntime,
+  listAddedCauses,
+  summarizeAssessment,
+} from "../assessment/assessmentText.js";
 import {
   type ForecastableResult,
   formatPerServiceSuffix,
-  formatProductionDowntime,
-  formatSmallDowntime,
-  getResultSubjectNoun,
   getServiceMetrics,
   hasOnlyNodeFailures,
 } from "../forecast/phrases.js";
 import { headline, paragraph, type Section, type Span } from "../format/document.js";
-import { capitalize, formatDesignName, formatTargetName } from "../format/labels.js";
+import { capitalize, formatDesignName } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
-import { summarizeVerdicts } from "../format/verdictBlocks.js";
 import { formatSloTarget } from "../sloNumberFormat.js";
 import { summarizeSloVerdict } from "../sloSections.js";
 import { describeTotalDataLossRisk } from "./dataThreatsText.js";
 
 /** Returns the verdict for the headline: that of the targets or, if there are none, that of the SLO. */
 export function getHeadlineVerdict(result: ForecastableResult): Span {
-  const { objectives, slo, forecast } = result;
-  const verdict = (objectives.length === 0 && slo && summarizeSloVerdict(slo)) || summarizeVerdicts(objectives);
-  const isQualified = verdict.tone === "pass" && (forecast?.atRisk.length ?? 0) > 0;
-  return isQualified ? { ...verdict, text: `${verdict.text} (${getResultSubjectNoun(result)} only)` } : verdict;
+  const { assessment, slo } = result;
+  return (assessment.targets.length === 0 && slo && summarizeSloVerdict(slo)) || summarizeAssessment(assessment);
 }
 
 /** Builds the scenario's title, the design with its verdict, its layout, and what a service is if there are several. */
@@ -41,26 +42,6 @@ export function buildRunHeaderSection(result: RunResult): Section {
   ];
 }
 
-/** States in one sentence whether the targets are met. Returns undefined if there are none. */
-export function describeTargetVerdict(result: ForecastableResult): string | undefined {
-  const { objectives, forecast } = result;
-  if (objectives.length === 0) return undefined;
-  const subject = `The ${getResultSubjectNoun(result)}`;
-  const name = (targets: readonly { name: string }[]) =>
-    `${joinWithAnd(targets.map(({ name }) => formatTargetName(name)))} target${targets.length > 1 ? "s" : ""}`;
-  const select = (wanted: ObjectiveVerdict) => objectives.filter(({ verdict }) => verdict === wanted);
-  const [missed, inconclusive] = [select("missed"), select("undecided")];
-  if (missed.length > 0) return `${subject} misses its ${name(missed)}.`;
-  if (inconclusive.length > 0) return `The result is inconclusive for the ${name(inconclusive)}.`;
-  const risks = forecast?.atRisk ?? [];
-  const all = objectives.length === 2 ? "both targets" : `all ${formatCountWithNoun(objectives.length, "target")}`;
-  const met = `${subject} meets ${objectives.length === 1 ? `its ${name(objectives)}` : all}`;
-  if (risks.length === 0) return `${met}.`;
-  return risks.length === objectives.length
-    ? `${met} on its own, but not in production.`
-    : `${met} on its own, but the ${name(risks)} ${risks.length > 1 ? "are" : "is"} at risk in production.`;
-}
-
 /** States in one sentence whether the SLO is safe to promise. Returns undefined if there is no SLO target. */
 function describeSloVerdict({ slo }: RunResult): string | undefined {
   const tone = slo && summarizeSloVerdict(slo)?.tone;
@@ -69,19 +50,35 @@ function describeSloVerdict({ slo }: RunResult): string | undefined {
   return `The ${formatSloTarget(slo.target)} SLO is ${verdict}.`;
 }
 
-/** Says how much downtime to plan for, and how much of it comes from the cluster itself. */
+/** What holds all the nodes of a cluster, by the cause under which its outages are listed. */
+const ENCLOSURES = ["rack", "zone", "room"];
+
+/** Says what the design's own failures cost, and what the infrastructure around it adds. */
+function describeDowntimeByScope(result: RunResult): string[] {
+  const { assessment, nodes, layout } = result;
+  const [own, whole, all] = SCOPES.map((scope) => formatScopeDowntime(assessment, scope));
+  const subject =
+    hasOnlyNodeFailures(result) && listAddedCauses(assessment, "cluster").length === 0
+      ? "Node failures"
+      : "The failures in your scenario";
+  const cost = assessment.downtimePerYear.cluster === 0 ? "no observed downtime" : `${own} of downtime a year`;
+  const enclosure = layout
+    ? undefined
+    : ENCLOSURES.find((name) => listAddedCauses(assessment, "infrastructure").includes(name));
+  const placed =
+    enclosure && nodes > 1
+      ? `With ${nodes === 2 ? "both" : `all ${formatInteger(nodes)}`} nodes in one ${enclosure}, expect`
+      : "Expect";
+  const inProduction = assessment.scope === "production" && all !== whole ? `, and about ${all} in production` : "";
+  return [
+    `${subject} cause ${cost}${formatPerServiceSuffix(result)}. ${placed} ${whole} from the infrastructure as a whole${inProduction}.`,
+  ];
+}
+
+/** Says how much downtime to expect. */
 function describeExpectedDowntime(result: RunResult): string[] {
-  const { forecast } = result;
+  if (result.assessment.environment !== "none") return describeDowntimeByScope(result);
   const per = `of downtime${formatPerServiceSuffix(result)} per year`;
-  if (forecast) {
-    const plan = `Plan for about ${formatProductionDowntime(forecast)} ${per} in production.`;
-    const own = forecast.clusterDowntimePerYear;
-    if (own === 0) return [plan];
-    const share = own / forecast.perService.downtimePerYear.mean;
-    const amount = share > 0.95 ? "nearly all" : `${share < 0.1 ? "only " : ""}${formatSmallDowntime(own)}`;
-    const subject = hasOnlyNodeFailures(result) ? "Node failures cause" : "The cluster itself causes";
-    return [plan, `${subject} ${amount} of that.`];
-  }
   const { downtimePerYear, unavailability } = getServiceMetrics(result);
   if (unavailability.mean === 1) return ["In the long run the service goes down and never recovers."];
   if (downtimePerYear.high === 0) return ["The service is never down in this model."];
@@ -93,11 +90,11 @@ function describeExpectedDowntime(result: RunResult): string[] {
   );
 }
 
-/** Lists the conclusions of a run: whether the targets are met, and how much downtime to plan for. */
+/** Lists the conclusions of a run: whether the targets are met, and how much downtime to expect. */
 export function listRunConclusions(result: RunResult): string[] {
   const { effectiveTime } = result.figures;
   return flattenAndDropFalsy(
-    describeTargetVerdict(result),
+    describeTargetVerdict(result.assessment, "The cluster"),
     describeSloVerdict(result),
     effectiveTime?.mean != null &&
       `The job spends ${POINT_FORMATTERS.share(effectiveTime)} of its time on useful training.`,

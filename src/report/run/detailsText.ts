@@ -5,7 +5,7 @@ import type { Estimate, RunResult } from "../../results/runResult.js";
 import {
   buildForecastAssumptionsSection,
   buildForecastDetailsSection,
-  buildForecastTable,
+  buildResultScopeTable,
 } from "../forecast/terminalText.js";
 import { buildCaveatSections, buildMethodSection } from "../format/assumptionsAndProvenance.js";
 import { type Section, table, titledSection } from "../format/document.js";
@@ -46,8 +46,8 @@ export const buildRunAppendixSections = (result: RunResult): Section[] => [
 export const formatRunResultDetails = createDocumentFormatter<RunResult>((result) => [
   buildRunHeaderSection(result),
   buildConclusionSection(result),
+  buildResultScopeTable(result),
   buildTargetsSection(result),
-  buildForecastTable(result),
   ...buildSloSections(result),
   buildWarningsSection(result.warnings),
   ...buildHistorySections(result),

@@ -11,11 +11,11 @@ import { formatDowntimeRangeOverPresets } from "./metricsText.js";
  * more than a longer simulation.
  */
 export function buildInfluentialDefaultsSection(result: RunResult, max = 2): Section {
-  const { assumptions, defaultsThatMatter, forecast } = result;
+  const { assumptions, defaultsThatMatter, forecast, assessment } = result;
   const shown = defaultsThatMatter.slice(0, max);
   // In a summary, a second range of the downtime in production would compete with the forecast's.
   const range = (max === Number.POSITIVE_INFINITY || !forecast?.isModeled) && formatDowntimeRangeOverPresets(result);
-  const downtime = forecast?.isModeled === false ? "cluster-only downtime" : "downtime";
+  const downtime = forecast?.isModeled === false ? `${assessment.scope} downtime` : "downtime";
   const sentences = flattenAndDropFalsy(
     describeEstimatedDefaults(assumptions),
     range && `With other plausible values, ${downtime} ranges from ${range}.`,

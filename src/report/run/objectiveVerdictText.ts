@@ -6,7 +6,8 @@ import type { RtoResult, RtoResultPerDisruption } from "../../objectives/objecti
 import { describeWhereRtoClockStops } from "../../objectives/rto.js";
 import type { RunResult, SolverMethod } from "../../results/runResult.js";
 import type { ForecastableResult } from "../forecast/phrases.js";
-import { buildAtRiskBlocks, hasMixedTargetScope, withScope } from "../forecast/terminalText.js";
+import { formatClusterOnlyRtoHint } from "../forecast/phrases.js";
+import { withScope } from "../forecast/terminalText.js";
 import { muted, paragraph, type Section, table, titledSection } from "../format/document.js";
 import { capitalize, formatDesignName } from "../format/labels.js";
 import { buildTargetTable } from "../format/verdictBlocks.js";
@@ -29,13 +30,13 @@ function describeDisruptionsWithoutRtoRpo({ rto, rpo }: Partial<Pick<RunResult, 
   );
 }
 
-/** Builds the verdict of each target, followed by those that are at risk in production. */
-export const buildTargetsSection = (result: ForecastableResult): Section =>
+/** Builds the verdict on each target in the scope that decides. */
+export const buildTargetsSection = (result: ForecastableResult, rows = result.objectives): Section =>
   titledSection(
-    hasMixedTargetScope(result) ? "Targets" : withScope("Targets", result),
-    buildTargetTable(result.objectives),
-    ...buildAtRiskBlocks(result),
+    withScope("Targets", result),
+    buildTargetTable(rows),
     ...[
+      ...formatClusterOnlyRtoHint(result),
       ...(result.rto?.at ? [`The RTO is measured${describeWhereRtoClockStops(result.rto)}.`] : []),
       ...describeDisruptionsWithoutRtoRpo(result),
     ].map((text) => paragraph(muted(text), { indent: 2 })),

@@ -11,9 +11,9 @@ import {
   formatPerServiceSuffix,
   getServiceMetrics,
 } from "../forecast/phrases.js";
-import { buildForecastTable, buildProductionHeading, listForecastRows } from "../forecast/terminalText.js";
+import { buildResultScopeTable } from "../forecast/terminalText.js";
 import { buildFooter, describeSimulationEffort } from "../format/assumptionsAndProvenance.js";
-import { type Block, code, heading, type Inline, paragraph, type Section, table } from "../format/document.js";
+import { code, type Inline, paragraph, type Section, table } from "../format/document.js";
 import { formatShareList } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { createDocumentFormatter } from "../format/renderDocument.js";
@@ -34,11 +34,11 @@ import { buildWorkloadMetricRows } from "./workloadMetricRows.js";
 const buildRunSummarySections = (result: RunResult): Section[] => [
   buildRunHeaderSection(result),
   buildConclusionSection(result),
+  buildResultScopeTable(result),
   buildTargetsSection(result),
   buildStorageGroupsSection(result),
-  buildForecastTable(result),
   ...buildSloSections(result),
-  ...buildKeyFactSections(result, listKeyFactRows(result)),
+  [table(listKeyFactRows(result))],
   buildDataThreatsSection(result.dataThreats, result.cost.currency),
   buildInfluentialDefaultsSection(result),
   buildSummaryWarningsSection(result),
@@ -49,19 +49,6 @@ const buildRunSummarySections = (result: RunResult): Section[] => [
 export const formatRunResultSummary = createDocumentFormatter(buildRunSummarySections);
 
 type Row = readonly [label: string, value: Inline];
-
-/** Builds the key facts of a result, with separate headings for those in production and those of the cluster only. */
-export function buildKeyFactSections(result: ForecastableResult, rows: readonly (readonly Inline[])[]): Section[] {
-  const { forecast } = result;
-  if (!forecast) return [[table(rows)]];
-  const production = listForecastRows(result, forecast);
-  if (forecast.isModeled) return [[buildProductionHeading(forecast), table([...production, ...rows])]];
-  const title: Block = heading("services" in result ? "Stack only" : "Cluster only (use this to compare designs)");
-  return [
-    [buildProductionHeading(forecast), table(production)],
-    [title, table(rows)],
-  ];
-}
 
 /** Builds the comparison with an outage history, if one was given. */
 export const buildHistorySections = ({ history }: ForecastableResult): Section[] =>
@@ -79,11 +66,10 @@ export function buildSummaryWarningsSection(result: ForecastableResult): Section
 
 /** Lists the labeled rows with a cluster's outages, their causes and its cost. */
 function listKeyFactRows(result: RunResult): Row[] {
-  const { forecast, downtimeByOrigin, downtimeByPhase, planned, perService, downtimePerYear } = result;
+  const { downtimeByOrigin, downtimeByPhase, planned, perService, downtimePerYear } = result;
   const { secondsPerYear } = POINT_FORMATTERS;
   const { services, needed } = perService;
   const rows: (readonly [string, Inline | false | undefined])[] = [
-    ...(forecast ? [] : listAvailabilityRows(result)),
     ...buildWorkloadMetricRows(result),
     ["Outages", describeOutages(result)],
     [
@@ -97,22 +83,11 @@ function listKeyFactRows(result: RunResult): Row[] {
     ["Maintenance", isInformativeEstimate(planned) && `${secondsPerYear(planned)} of planned downtime`],
     ["Failed requests", describeFailedRequests(result)],
     ["Data loss", describeWorstDataLoss(result)],
-    // The forecast of a modeled environment lists the same causes.
-    ["By cause", !forecast?.isModeled && formatShareList(listDowntimeCauseShares(downtimeByOrigin))],
+    ["By cause", formatShareList(listDowntimeCauseShares(downtimeByOrigin))],
     ["By phase", formatShareList(listDowntimePhaseShares(downtimeByPhase))],
     ["Annual cost", describeAnnualCost(result.cost)],
   ];
   return rows.filter((row): row is Row => Boolean(row[1]));
-}
-
-/** Lists the availability and the downtime, for a result without a forecast table. */
-export function listAvailabilityRows(result: ForecastableResult): Row[] {
-  const { unavailability, downtimePerYear } = getServiceMetrics(result);
-  const suffix = formatPerServiceSuffix(result);
-  return [
-    ["Availability", POINT_FORMATTERS.upTime(unavailability) + suffix],
-    ["Downtime", POINT_FORMATTERS.secondsPerYear(downtimePerYear) + suffix],
-  ];
 }
 
 /** A lower rate is shown as the time between outages. */

@@ -1,11 +1,13 @@
 import { formatRoughMoney } from "../../input/format/numbers.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
 import {
   ENVIRONMENT_SERVICE_DESCRIPTION,
   type StackResult,
   type StackServiceResult,
 } from "../../results/serviceStackResult.js";
+import { isWithinScope } from "../../scenario/environment/scope.js";
 import { muted, paragraph, type Section, table, titledSection } from "../format/document.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { tabulate } from "../format/tableColumns.js";
@@ -64,12 +66,20 @@ export function buildServicesSection(result: StackResult, max = Number.POSITIVE_
   const hasCosts = shown.some(([, { cost }]) => cost?.outage);
   const hasCopies = shown.some(([, { count }]) => count);
   const cost: Column = ["Downtime cost", ([, service]) => formatOutageCost(service, result.cost.currency)];
-  const columns = [NAME, ...(isSeparate ? [] : [IMPACT]), OWN, TOTAL, ...(hasCosts ? [cost] : []), DESIGN];
+  // The summary of one application ranks its services by a single figure, as `check` does.
+  const hasTotals = isSeparate || max === Number.POSITIVE_INFINITY;
+  const columns = [
+    NAME,
+    ...(isSeparate ? [] : [IMPACT]),
+    ...(hasTotals ? [OWN, TOTAL] : []),
+    ...(hasCosts ? [cost] : []),
+    DESIGN,
+  ];
   const [header, ...rows] = tabulate(shown, ...columns);
   const totals = [...(isSeparate ? [] : ["impact"]), ...(hasCosts ? ["cost"] : [])].join(" and ");
   const legend = [
     isSeparate ? "" : "Impact is the end-to-end downtime avoided if the service never failed.",
-    '"With dependencies" adds the time that it is down because a service it needs is down.',
+    hasTotals ? '"With dependencies" adds the time that it is down because a service it needs is down.' : "",
     hasCopies ? `Downtime is per copy${totals && `, and ${totals} for all copies`}.` : "",
     isSeparate ? describeEnvironment(result) : "",
   ];
@@ -101,14 +111,16 @@ function formatOutageCost({ cost }: StackServiceResult, currency: string): strin
 }
 
 /** Says how the outages that affect all applications at once relate to the table. */
-function describeEnvironment({ forecast, services, unavailability }: StackResult): string {
-  const modeled = Object.values(services).find(({ understood }) => understood === ENVIRONMENT_SERVICE_DESCRIPTION);
-  const causes = "from causes outside the services, such as bad releases and network outages";
-  if (modeled)
-    return `For an application, it includes ${POINT_FORMATTERS.seconds(modeled.downtimePerYear)} from the environment.`;
-  const down = unavailability.mean ?? 0;
-  const added = forecast && (forecast.downtimePerYear.mean - down * YEAR) / (1 - down);
-  return added && added > 0
-    ? `In production, expect about ${formatRoughDuration(added)} more per application ${causes}.`
-    : "";
+function describeEnvironment({ assessment: { scope: deciding, causes } }: StackResult): string {
+  const sum = (isCounted: boolean): number =>
+    sumBy(causes, ({ cause, scope, downtimePerYear }) =>
+      cause !== "partition" && isWithinScope(scope, deciding) === isCounted ? downtimePerYear : 0,
+    );
+  const [counted, added] = [sum(true), sum(false)];
+  return flattenAndDropFalsy(
+    counted > 0 &&
+      `In the ${deciding} scope, an application's figure includes ${formatRoughDuration(counted)} from the environment.`,
+    added > 0 &&
+      `In production, expect about ${formatRoughDuration(added)} more per application from causes outside the ${deciding} scope (--scope).`,
+  ).join(" ");
 }

@@ -4,11 +4,11 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { groupBy, maxBy, minBy, unique } from "../../kernel/collections.js";
 import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
-import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
+import { describeTargetVerdict, findWiderScopeAtRisk, formatScopeAvailability } from "../assessment/assessmentText.js";
 import { code, paragraph, type Section } from "../format/document.js";
 import { formatTargetName } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
-import { describeTargetVerdict } from "../run/conclusion.js";
 import { buildTargetsSection } from "../run/objectiveVerdictText.js";
 import { isPortfolio, listAssessedServices, rankServices } from "./servicesTable.js";
 
@@ -26,19 +26,16 @@ export function listStackConclusions(result: StackResult): string[] {
       describeCostliest(result),
       result.unmodeled && `This does not count ${formatNames(result.unmodeled)} (needed, but not modeled).`,
     );
-  const { forecast, unavailability, objectives } = result;
-  const modeled = POINT_FORMATTERS.upTime(unavailability);
-  const availability =
-    forecast?.isModeled === false
-      ? `${modeled} counting only failures of its services, and about ${formatDowntimeAsAvailability(forecast.downtimePerYear.mean)} in production`
-      : `${modeled}${forecast ? " in production" : ""}`;
+  const { assessment } = result;
+  const format = (scope: DowntimeScope): string => formatScopeAvailability(assessment, scope);
+  const availability = {
+    cluster: `${format("cluster")}${format("cluster") === format("infrastructure") ? "" : ` counting only failures of its services, and ${format("infrastructure")} with the infrastructure`}`,
+    infrastructure: `${format("infrastructure")}${assessment.environment === "none" ? "" : " with the infrastructure"}`,
+    production: `${format("production")}${assessment.environment === "none" ? "" : " in production"}`,
+  }[assessment.scope];
   return flattenAndDropFalsy(
     `End-to-end availability is ${availability}${result.unmodeled ? `, not counting ${formatNames(result.unmodeled)} (needed, but not modeled)` : ""}.`,
-    describeTargetVerdict({
-      ...result,
-      objectives: objectives.filter(isOfStack),
-      ...(forecast && { forecast: { ...forecast, atRisk: forecast.atRisk.filter(isOfStack) } }),
-    }),
+    describeTargetVerdict({ ...assessment, targets: assessment.targets.filter(isOfStack) }, "The stack"),
     describeServiceVerdicts(result),
     describeWorstServices(result),
   );
@@ -48,12 +45,11 @@ const URGENCY: Readonly<Record<ObjectiveVerdict, number>> = { missed: 0, undecid
 
 /** Builds the verdict of each target. If there are more than `max`, those that are not met come first. */
 export function buildStackTargetsSection(result: StackResult, max = Number.POSITIVE_INFINITY): Section {
-  const { objectives, forecast } = result;
+  const { objectives } = result;
   if (objectives.length <= max) return buildTargetsSection(result);
   const shown = objectives.toSorted((a, b) => URGENCY[a.verdict] - URGENCY[b.verdict]).slice(0, max);
-  const atRisk = forecast?.atRisk.filter((risk) => shown.some(({ service }) => service === risk.service)) ?? [];
   return [
-    ...buildTargetsSection({ ...result, objectives: shown, ...(forecast && { forecast: { ...forecast, atRisk } }) }),
+    ...buildTargetsSection(result, shown),
     paragraph([`and ${objectives.length - max} more targets: `, code("--details")], { indent: 2 }),
   ];
 }
@@ -66,7 +62,7 @@ const formatNames = (names: readonly string[]): string =>
   );
 
 /** States which services miss their own targets. Returns nothing if no service has any. */
-function describeServiceVerdicts({ objectives, forecast }: StackResult): string[] {
+function describeServiceVerdicts({ objectives, assessment }: StackResult): string[] {
   const rows = objectives.filter((row) => !isOfStack(row));
   if (rows.length === 0) return [];
   const select = (wanted: ObjectiveVerdict) =>
@@ -92,12 +88,14 @@ function describeServiceVerdicts({ objectives, forecast }: StackResult): string[
     return [`${who}${rest}.`, ...doubts];
   }
   if (doubts.length > 0) return doubts;
-  const risks = unique((forecast?.atRisk ?? []).flatMap(({ service }) => service ?? []));
+  const targets = assessment.targets.filter((target) => !isOfStack(target));
+  const wider = findWiderScopeAtRisk({ ...assessment, targets });
+  const risks = unique(
+    targets.filter(({ verdicts }) => wider && verdicts[wider] !== "met").map(({ service }) => service!),
+  );
   const met = all.length === 1 ? `${all[0]} meets its ${nameTargets(rows)}` : `${formatNames(all)} meet their targets`;
   const risky = risks.length === all.length ? "not" : `${formatNames(risks)} ${risks.length === 1 ? "does" : "do"} not`;
-  return [
-    risks.length === 0 ? `${met}.` : `${met} counting only failures of the services, but ${risky} in production.`,
-  ];
+  return [wider ? `${met} in the ${assessment.scope} scope, but ${risky} in the ${wider} scope.` : `${met}.`];
 }
 
 /** States the availability of the best and of the worst application. */

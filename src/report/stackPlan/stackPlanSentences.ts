@@ -4,6 +4,8 @@ import { formatDuration, formatRoughDuration } from "../../input/units/duration.
 import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
 import { describeSwitch } from "../../planner/stack/changeNames.js";
 import type { ChangeSetResult, DetailedChangeSetResult, StackPlanResult } from "../../results/stackPlanResultSchema.js";
+import { formatTargetLabel } from "../format/labels.js";
+import { describePracticesForProduction } from "../plan/practicesText.js";
 
 type Target = ChangeSetResult["targets"][number];
 type AlternativeKind = StackPlanResult["alternatives"][number]["is"][number];
@@ -18,7 +20,7 @@ export const formatExtraCost = (amount: number, currency: string, format = forma
 
 /** Whether the services have targets or downtime costs of their own, so that "any of them is down" means little. */
 export const isPortfolio = ({ today }: StackPlanResult): boolean =>
-  today.targets.some(({ service }) => service !== null) ||
+  today.targets.some(({ service, objective }) => service !== null && objective !== "rpo") ||
   Object.values(today.services).filter(({ loss }) => loss > 0).length > 1;
 
 /** States the recommendation in one sentence. */
@@ -90,7 +92,8 @@ function explainGreedyLoss(plan: StackPlanResult, best: ChangeSetResult): string
     : plan.minimizes === "downtime"
       ? greedy.downtimePerYear > best.downtimePerYear &&
         `leave ${formatRoughDuration(greedy.downtimePerYear - best.downtimePerYear)} more downtime per year`
-      : `cost ${formatRoughMoney(greedy.totalCost - best.totalCost, plan.currency)}/year more${plan.minimizes === "total" ? " in total" : ""}`;
+      : greedy.totalCost - best.totalCost >= 1 &&
+        `cost ${formatRoughMoney(greedy.totalCost - best.totalCost, plan.currency)}/year more${plan.minimizes === "total" ? " in total" : ""}`;
   return worse ? `Buying the changes with the best return first would ${worse}.` : undefined;
 }
 
@@ -143,14 +146,16 @@ function explainObstacle(plan: StackPlanResult, closest: DetailedChangeSetResult
 
 /** Names a target: "Availability 99.95%", "RTO 15m". */
 export const formatTargetName = ({ objective, target }: Target): string =>
-  objective === "availability"
-    ? `Availability ${formatPercent(target)}`
+  objective === "availability" || objective === "degraded"
+    ? `${formatTargetLabel(objective)} ${formatPercent(target)}`
     : `${objective.toUpperCase()} ${formatDuration(target)}`;
 
 const formatTargetResult = (target: Target): string =>
   target.objective === "availability"
     ? `${formatAvailability(target.result)} availability`
-    : `${formatPercent(target.result, 2)} compliance with the ${formatTargetName(target)}`;
+    : target.objective === "degraded"
+      ? `${formatPercent(1 - target.result, 2)} degraded time`
+      : `${formatPercent(target.result, 2)} compliance with the ${formatTargetName(target)}`;
 
 /** Lists what limits the answer. */
 export function listStackPlanLimits(plan: StackPlanResult): string[] {
@@ -160,7 +165,9 @@ export function listStackPlanLimits(plan: StackPlanResult): string[] {
       recommended && notes.length > 0 ? [`"${name}": ${notes.join(" ")}`] : [],
     ),
     notCountedPerYear > 0 &&
-      `Releases, config changes and other causes outside these services typically add ${formatRoughDuration(notCountedPerYear)} of downtime per year. To count them and weigh practices such as canary releases, use --environment.`,
+      (isPortfolio(plan) || !plan.assessment) &&
+      `Causes outside the ${plan.scope} scope typically add ${formatRoughDuration(notCountedPerYear)} of downtime per year. To count them and weigh practices such as canary releases, use --scope production.`,
+    describePracticesForProduction(plan),
     !search.isExhaustive &&
       "There are too many combinations to try them all, so the search may have missed a better one. --thorough tries more.",
     notes,

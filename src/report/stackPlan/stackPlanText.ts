@@ -10,10 +10,13 @@ import { buildAssumptionList, buildFooter } from "../format/assumptionsAndProven
 import { fail, headline, list, paragraph, type Section, table, titledSection } from "../format/document.js";
 import { createDocumentFormatter, renderDocument, type TerminalStyle } from "../format/renderDocument.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
+import { buildMeasuresSection } from "../plan/planDetailsText.js";
 import { buildChangedInputsSection } from "../plan/planDiffText.js";
+import { buildPlanScopeTable } from "../plan/planText.js";
 import {
   describeStackDecision,
   formatExtraCost,
+  isPortfolio,
   listChangeNames,
   listStackPlanLimits,
   listStackPlanReasons,
@@ -27,7 +30,7 @@ import {
 } from "./stackPlanTables.js";
 
 /** The most rows of each part of the summary. */
-const SUMMARY_ROWS = { services: 6, changes: 8, targets: 6, breakEvens: 4 };
+const SUMMARY_ROWS = { changes: 5, targets: 6, breakEvens: 2 };
 
 const ALL = Number.POSITIVE_INFINITY;
 
@@ -50,13 +53,15 @@ export function buildBreakEvenSection({ recommendation }: StackPlanResult, max =
 
 function buildSections(plan: StackPlanResult, rows: typeof SUMMARY_ROWS): Section[] {
   const { today } = plan;
+  const isDetailed = rows.changes === ALL;
   // A lone availability target of the whole stack is already in the comparison.
   const showsTargets = today.targets.some(({ service, objective }) => service !== null || objective !== "availability");
   return [
     buildDecisionSection(plan),
-    buildServicesTodaySection(plan, rows.services),
+    isDetailed ? buildServicesTodaySection(plan, ALL) : [],
     buildChangesSection(plan, rows.changes),
-    buildChangeSetsSection(plan),
+    isDetailed || plan.alternatives.length > 0 || !plan.recommendation ? buildChangeSetsSection(plan) : [],
+    buildPlanScopeTable(isPortfolio(plan) ? { ...plan, assessment: null } : plan, "service failures"),
     showsTargets ? buildStackTargetsSection(plan, rows.targets) : [],
     buildBreakEvenSection(plan, rows.breakEvens),
     titledSection("Keep in mind", list(listStackPlanLimits(plan))),
@@ -79,7 +84,8 @@ export const formatStackPlanSummary = createDocumentFormatter((plan: StackPlanRe
 
 /** Formats a plan for a stack in full. */
 export const formatStackPlanDetails = createDocumentFormatter((plan: StackPlanResult): Section[] => [
-  ...buildSections(plan, { services: ALL, changes: ALL, targets: ALL, breakEvens: ALL }),
+  ...buildSections(plan, { changes: ALL, targets: ALL, breakEvens: ALL }),
+  buildMeasuresSection(plan),
   titledSection("What to buy", buildStackPurchaseTable(plan)),
   titledSection("Defaults used", buildAssumptionList(plan.assumptions)),
   [paragraph(`${describeStackSearch(plan)}. Seed ${plan.seed}.`)],
@@ -150,8 +156,7 @@ export function formatRecommendedStack(plan: StackPlanResult): string | null {
   const heading = [
     `"${plan.scenario}" with the changes that hasim plan recommends${changes.length > 0 ? ":" : ", which are none."}`,
     ...changes.map(({ name, extraCost }) => `- ${name} (${formatExtraCost(extraCost, currency)}/year)`),
-    `The plan puts its infrastructure cost at ${formatMoneyAmount(Math.round(best.infrastructure), currency)}/year. hasim run prices the services below,`,
-    "so it leaves out the prices that were stated for upgrades.",
+    `The plan puts its infrastructure cost at ${formatMoneyAmount(Math.round(best.infrastructure), currency)}/year.`,
     "To check this stack against the same targets, pass this file to hasim run.",
   ];
   return formatCommentedYaml(

@@ -6,6 +6,7 @@ import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
 import { parseEventRate } from "../../input/units/eventRate.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { outageCalibrationSchema } from "./outageCalibration.js";
+import { SCOPES } from "./scope.js";
 
 /** Where a cluster can run. With `none`, nothing fails but what the scenario describes. */
 export const HOSTING_ENVIRONMENT_NAMES = ["cloud", "datacenter", "server-room", "none"] as const;
@@ -62,7 +63,13 @@ export const hostingEnvironmentSchemaFields = {
   environment: environment
     .optional()
     .describe(
-      "Where the system runs. This adds the typical outages of that environment to the model: zone, region or power failures, network and storage failures, bad releases and config changes, overload, and failed dependencies. Default: these outages count only in the production forecast.",
+      "Where the system runs. This selects the typical outages that the wider scopes add: zone, region or power failures, network and storage failures, bad releases and config changes, overload, and failed dependencies. It also makes production the default scope. Default: cloud for rented machines, otherwise datacenter.",
+    ),
+  scope: z
+    .enum(SCOPES)
+    .optional()
+    .describe(
+      "Which causes of downtime decide the verdicts, the cost and a plan. cluster is what the scenario describes. infrastructure adds the environment's racks, zones, regions, power, network and storage. production adds releases, config changes, overload and dependencies. Default: production if environment is set. Otherwise infrastructure for plan and capacity unless you give failure data, and cluster for all other commands.",
     ),
   changes: changes
     .optional()

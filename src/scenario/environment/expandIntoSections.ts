@@ -1,16 +1,18 @@
 import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
-import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import { addDefaultZones, DEFAULT_REGION } from "../managed/defaultZones.js";
 import type { RawScenario } from "../schema.js";
-import { serviceDefinesCluster } from "../stack/stackSpec.js";
+import type { RawStackService } from "../stack/stackSchema.js";
+import { findNeededServices, isPoolWorkload, serviceDefinesCluster } from "../stack/stackSpec.js";
 import { type EnvironmentNameExceptNone, listClusterSites, placeNodesInEnvironment } from "./failureDomainPlacement.js";
-import { type HostingEnvironment, NO_HOSTING_ENVIRONMENT } from "./hostingEnvironment.js";
+import { changeScope, type HostingEnvironment, NO_HOSTING_ENVIRONMENT } from "./hostingEnvironment.js";
 import { scaleOutageRateAndDuration } from "./outageCalibration.js";
+import type { DowntimeScope, ScopedOutage } from "./scope.js";
+import { getScopeOfCause, isWithinScope, resolveScope } from "./scope.js";
 import {
   buildEnclosingDomainOutage,
   buildPresetEnvironmentOutage,
@@ -46,31 +48,30 @@ export function expandEnvironmentToSections(
   catalog: PresetCatalog,
 ): EnvironmentAsScenarioSections {
   const name = raw.environment ?? (facts.isRented ? "cloud" : "datacenter");
-  const isModeled = raw.environment !== undefined;
+  const scope = resolveScope(raw);
   const [modeled, other] = [createPresetDefaultsTracker(catalog), createPresetDefaultsTracker(catalog)];
-  const defaults = isModeled ? modeled : other;
-  const calibrate = (outage: DisruptionSpec) => scaleOutageRateAndDuration(outage, raw.calibration);
+  const getDefaults = (of: DowntimeScope) => (isWithinScope(of, scope) ? modeled : other);
+  const calibrate = (outage: ScopedOutage) => scaleOutageRateAndDuration(outage, raw.calibration);
   const releases = raw.changes ? [calibrate(buildPresetEnvironmentOutage("release", raw, modeled))] : [];
   if (name === "none") {
-    const environment = { ...NO_HOSTING_ENVIRONMENT, modeledOutages: releases };
+    const environment = { ...NO_HOSTING_ENVIRONMENT, scope, modeledOutages: releases };
     return { environment, sections: {}, assumptions: modeled.assumptions };
   }
   const { kinds, enclosures, sections, simulatedCauses } = listAdditions(raw, facts, name);
   const outages = [
-    ...kinds.map((kind) => buildPresetEnvironmentOutage(kind, raw, defaults)),
-    ...enclosures.map((enclosure) => buildEnclosingDomainOutage(enclosure, defaults)),
+    ...kinds.map((kind) => buildPresetEnvironmentOutage(kind, raw, getDefaults(getScopeOfCause(kind)))),
+    ...enclosures.map((enclosure) => buildEnclosingDomainOutage(enclosure, getDefaults("infrastructure"))),
   ].map(calibrate);
   const environment: HostingEnvironment = {
+    ...NO_HOSTING_ENVIRONMENT,
     name,
-    isModeled,
-    modeledOutages: isModeled ? [...releases, ...outages] : releases,
-    otherOutages: isModeled ? [] : outages,
+    otherOutages: [...releases, ...outages],
     simulatedCauses,
     calibration: raw.calibration,
     rangeFactor: Number(other.rawValue("environment.rangeFactor")),
     assumptions: other.assumptions,
   };
-  return { environment, sections, assumptions: modeled.assumptions };
+  return { environment: changeScope(environment, scope), sections, assumptions: modeled.assumptions };
 }
 
 /** The keys of one cluster: of a scenario, or of a service in a stack. */
@@ -100,24 +101,27 @@ function listAdditions(raw: RawScenario, facts: ClusterFacts, name: EnvironmentN
       !described.some((kind) => kind === "first-year" || kind === "router-failure"),
     storage: clusters.some((cluster) => hasUndescribedStorage(cluster, facts.isStateful)),
   };
-  const addsPartitions = !stack && facts.isStateful && isExposedToPartitions(raw, facts.nodes);
+  const network = stack ? undefined : addTypicalPartitions(raw, facts);
   const nested = stack ? undefined : placement.sites;
   return {
     kinds: TYPICAL_OUTAGE_KINDS.filter((kind) => applies[kind] && !described.includes(kind)),
     enclosures: placement.enclosures,
     sections: {
       ...(nested && { sites: [...nested] }),
-      ...(addsPartitions && { network: { ...raw.network, partitions: [{ kind: "one" as const }] } }),
+      ...(network && { network }),
     },
     simulatedCauses: [
       ...(nested ? [name === "server-room" ? "room" : "zone"] : []),
       ...(nested && !raw.sites && name === "cloud" ? ["region"] : []),
-      ...(addsPartitions ? ["partition"] : []),
+      ...(network ? ["partition"] : []),
     ],
   };
 }
 
-/** Lists a stack's failure domains: the shared ones, or else those of the service that has the most. */
+/**
+ * Lists a stack's failure domains: the shared ones, or else those of the service that has the most. Without shared ones,
+ * a needed cluster or pool that is not placed is in one rack or zone, however widely the others are spread.
+ */
 function listStackSites(
   { stack }: RawScenario,
   clusters: readonly Cluster[],
@@ -127,8 +131,14 @@ function listStackSites(
   if (stack?.sites && usesManagedServices && name === "cloud") return addDefaultZones(stack.sites);
   // The default region of managed services says nothing about the building that one's own servers are in.
   const shared = stack?.sites?.filter((site) => !usesManagedServices || site.name !== DEFAULT_REGION.name);
-  const own = clusters.map(({ sites = [] }) => sites);
-  return shared?.length ? shared : own.reduce((max, sites) => (sites.length > max.length ? sites : max), []);
+  if (shared?.length) return shared;
+  const isUnplaced = (service: RawStackService | undefined): boolean =>
+    service !== undefined &&
+    (serviceDefinesCluster(service) || isPoolWorkload(service)) &&
+    !service.sites &&
+    !service.in;
+  if ([...findNeededServices(stack!)].some((name) => isUnplaced(stack!.services[name]))) return [];
+  return clusters.map(({ sites = [] }) => sites).reduce((max, sites) => (sites.length > max.length ? sites : max), []);
 }
 
 /** Checks whether a cluster keeps its data on one volume or array that the scenario does not describe. */
@@ -149,4 +159,14 @@ function isExposedToPartitions({ architecture, network, quorum, fencing }: RawSc
   if (nodes < 2 || isMultiSiteArchitecture(design) || design.placesPods || runsSingleJob(design)) return false;
   if (network?.partitions || network?.nic || (network?.racks?.length ?? 1) > 1) return false;
   return (nodes === 2 && design.failsOver === true) || (network ?? quorum ?? fencing) !== undefined;
+}
+
+/** Returns a cluster's `network:` with the partitions of a typical environment; undefined if they cannot matter. */
+export function addTypicalPartitions(
+  raw: RawScenario,
+  { nodes, isStateful }: Pick<ClusterFacts, "nodes" | "isStateful">,
+): RawScenario["network"] {
+  return isStateful && isExposedToPartitions(raw, nodes)
+    ? { ...raw.network, partitions: [{ kind: "one" }] }
+    : undefined;
 }

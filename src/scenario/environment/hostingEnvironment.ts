@@ -1,28 +1,25 @@
 import type { ClusterSpec } from "../../cluster/clusterSpec.js";
-import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { HostingEnvironmentName } from "./environmentSchema.js";
 import type { OutageCalibrationFactors } from "./outageCalibration.js";
+import type { DowntimeScope, ScopedOutage } from "./scope.js";
+import { isWithinScope } from "./scope.js";
 
 /** The environment of a cluster or stack: the sources of outages that its scenario does not describe itself. */
 export interface HostingEnvironment {
   /** The environment's name. Default: cloud for rented machines, otherwise datacenter. */
   readonly name: HostingEnvironmentName;
-  /**
-   * True if the scenario names it, which makes it part of the model. Otherwise it counts only in the production
-   * forecast.
-   */
+  /** The scope that decides. The model includes its causes, and those of wider scopes are added in closed form. */
+  readonly scope: DowntimeScope;
+  /** True if the model includes the whole environment, so that production has nothing to add. */
   readonly isModeled: boolean;
-  /**
-   * Outages of the whole service that are part of the model: all if `isModeled`, otherwise only the releases of
-   * `changes:`.
-   */
-  readonly modeledOutages: readonly DisruptionSpec[];
-  /** Outages of the whole service that count only in the production forecast. */
-  readonly otherOutages: readonly DisruptionSpec[];
+  /** The outages of the whole service that the scope counts. They are part of the model. */
+  readonly modeledOutages: readonly ScopedOutage[];
+  /** The outages of the whole service that only wider scopes count. */
+  readonly otherOutages: readonly ScopedOutage[];
   /**
    * Causes whose effect depends on the design, so that they have to be simulated: partitions, and the zone of each of
-   * several sites.
+   * several sites. They are modeled unless the scope is the cluster.
    */
   readonly simulatedCauses: readonly string[];
   /**
@@ -41,6 +38,7 @@ export interface HostingEnvironment {
 /** The empty environment, for a scenario whose production forecast is not needed. */
 export const NO_HOSTING_ENVIRONMENT: HostingEnvironment = {
   name: "none",
+  scope: "cluster",
   isModeled: true,
   modeledOutages: [],
   otherOutages: [],
@@ -48,3 +46,15 @@ export const NO_HOSTING_ENVIRONMENT: HostingEnvironment = {
   rangeFactor: 1,
   assumptions: [],
 };
+
+/** Returns an environment in which another scope decides. The model that goes with it is not changed. */
+export function changeScope(environment: HostingEnvironment, scope: DowntimeScope): HostingEnvironment {
+  const all = [...environment.modeledOutages, ...environment.otherOutages];
+  return {
+    ...environment,
+    scope,
+    isModeled: scope === "production" || environment.name === "none",
+    modeledOutages: all.filter((outage) => isWithinScope(outage.scope, scope)),
+    otherOutages: all.filter((outage) => !isWithinScope(outage.scope, scope)),
+  };
+}

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import { strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { scaleDistribution } from "../../kernel/distributions/composite/scaled.js";
+import type { ScopedOutage } from "./scope.js";
 
 /** The largest calibration factor. Its inverse is the smallest. */
 export const MAX_CALIBRATION_FACTOR = 10_000;
@@ -24,9 +24,9 @@ export type OutageCalibrationFactors = z.output<typeof outageCalibrationSchema>;
 
 /** Scales the rate and the duration of an environment's outage. */
 export function scaleOutageRateAndDuration(
-  outage: DisruptionSpec,
+  outage: ScopedOutage,
   factors: OutageCalibrationFactors | undefined,
-): DisruptionSpec {
+): ScopedOutage {
   if (!factors) return outage;
   const { outageRate = 1, outageDuration = 1 } = factors;
   return {

@@ -1,5 +1,4 @@
 import { type RawDisruption, resolveDisruptionSpec } from "../../cluster/disruption/disruptionsSection.js";
-import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import { DISRUPTION_CLASS_BY_DOMAIN_KIND } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { buildDistribution, buildLifetimeDistribution } from "../../input/distributions/buildFromNotation.js";
 import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
@@ -7,6 +6,8 @@ import { shiftDistribution } from "../../kernel/distributions/composite/shifted.
 import { immediate } from "../../kernel/distributions/immediate.js";
 import type { OutageMitigationPracticeName, SoftwareReleaseProcess } from "./environmentSchema.js";
 import type { FailureDomainHoldingAllNodes } from "./failureDomainPlacement.js";
+import type { ScopedOutage } from "./scope.js";
+import { getScopeOfCause } from "./scope.js";
 
 /** The kinds of disruption that an environment has. */
 export const TYPICAL_OUTAGE_KINDS = [
@@ -30,9 +31,10 @@ export function buildPresetEnvironmentOutage(
   kind: TypicalOutageKind,
   team: TeamOperationalPractices,
   defaults: PresetDefaultsTracker,
-): DisruptionSpec {
+): ScopedOutage {
   const raw = { kind, ...applyChanges(kind, team.changes, defaults), ...applyPractices(kind, team, defaults) };
-  return { ...resolveDisruptionSpec(raw, { defaults, detection: immediate }), isOfEnvironment: true };
+  const scope = kind === "release" && team.changes ? "cluster" : getScopeOfCause(kind);
+  return { ...resolveDisruptionSpec(raw, { defaults, detection: immediate }), isOfEnvironment: true, scope };
 }
 
 /**
@@ -42,7 +44,7 @@ export function buildPresetEnvironmentOutage(
 export function buildEnclosingDomainOutage(
   { cause, kind }: FailureDomainHoldingAllNodes,
   defaults: PresetDefaultsTracker,
-): DisruptionSpec {
+): ScopedOutage {
   const preset = (field: string) => [`site.${kind}.${field}`, `site.${kind}.${field}`] as const;
   return {
     origin: cause,
@@ -56,6 +58,7 @@ export function buildEnclosingDomainOutage(
     mending: "site",
     losesData: false,
     isOfEnvironment: true,
+    scope: "infrastructure",
   };
 }
 

@@ -9,6 +9,7 @@ import { type RawStackService, SERVICE_ROLE_KEYS } from "../stack/stackSchema.js
 import { listInnermostDomains } from "./defaultZones.js";
 import {
   getManagedScope,
+  isManagedStore,
   listManagedAlternatives,
   MANAGED_PRODUCTS,
   type ManagedProduct,
@@ -59,6 +60,10 @@ function explainUselessKey(
   const { instances, scope } = product;
   if (key === "in" && scope === "global") return `does not apply to ${name}, which is global; remove this key`;
   if (MANAGED_KEYS.includes(key)) return undefined;
+  if (key === "backup")
+    return isManagedStore(product)
+      ? undefined
+      : `does not apply to ${name}, which is not a data store; remove this key`;
   if (key === "size" || key === "nodes") {
     if (!instances)
       return `does not apply to ${name}, which is charged by use; give its price instead, such as price: $2k/y`;

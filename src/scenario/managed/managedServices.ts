@@ -141,6 +141,18 @@ export const MANAGED_PRODUCTS: ReadonlyMap<string, ManagedProduct> = new Map(
   }),
 );
 
+const STORE_KINDS = [
+  "object storage",
+  "file system",
+  "key-value store",
+  "wide-column store",
+  "distributed SQL database",
+];
+
+/** Checks whether a managed service keeps data that an RPO applies to. Caches and queues do not. */
+export const isManagedStore = (product: ManagedProduct | undefined): boolean =>
+  product !== undefined && (product.instances?.hasStorage === true || STORE_KINDS.includes(product.kind));
+
 /** Returns the provider of a managed service: `aws`, `azure` or `gcp`. */
 export const getManagedProvider = (name: string): string => name.split("-")[0]!;
 

@@ -21,7 +21,13 @@ const RESOURCES = ["cores", "memory"] as const;
 const HOST_MEMORY = { min: 1e6, max: 1e15 } as const;
 
 /** The keys that a service on a pool can have. */
-const WORKLOAD_KEYS: readonly string[] = [...POOL_WORKLOAD_KEYS, ...SERVICE_ROLE_KEYS, ...RECOVERY_KEYS, "price"];
+const WORKLOAD_KEYS: readonly string[] = [
+  ...POOL_WORKLOAD_KEYS,
+  ...SERVICE_ROLE_KEYS,
+  ...RECOVERY_KEYS,
+  "price",
+  "backup",
+];
 /** The keys of a workload that a cluster on a pool has no use for. */
 const REPLICA_KEYS = ["replicas", "need", "perHost", "pinnedTo"] as const;
 

@@ -8,6 +8,7 @@ import { range } from "../../kernel/collections.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import type { Objectives } from "../../objectives/objectivesSchema.js";
+import { addTypicalPartitions } from "../environment/expandIntoSections.js";
 import { createManagedServiceResolver } from "../managed/resolveManagedService.js";
 import type {
   ClusterService,
@@ -27,6 +28,7 @@ import {
   listUserFacingServices,
   serviceDefinesCluster,
 } from "./stackSpec.js";
+import { resolveStoredData } from "./storedData.js";
 
 /** Resolves a validated stack, filling in defaults. */
 export type StackResolver = (stack: RawServiceStack) => ServiceStackSpec;
@@ -56,26 +58,46 @@ export function createStackResolver(
     const placed = stack.sites && build(extractSitesScenario(raw, stack.sites)).scenario;
     const sites = placed?.spec.sites ?? [];
     const { pools, services: pooled } = resolvePools(stack, sites);
-    const managedAssumptions: ServiceStackSpec["assumptions"][number][] = [];
+    const serviceAssumptions: ServiceStackSpec["assumptions"][number][] = [];
     const resolveOwn = (name: string, service: RawStackService): StackServiceSpec["own"] => {
       if (service.managed !== undefined) {
         const managed = resolveManaged(service, sites, stack.services);
-        managedAssumptions.push(...managed.assumptions.map((item) => ({ ...item, service: name })));
+        serviceAssumptions.push(...managed.assumptions.map((item) => ({ ...item, service: name })));
         return managed.service;
       }
       if (isPoolWorkload(service)) return pooled.get(name)!;
       if (!serviceDefinesCluster(service)) return resolveExternalService(name, service, sites, defaults);
-      const cluster = build(extractServiceScenario({ ...raw, stack }, name, service));
+      const part = extractServiceScenario({ ...raw, stack }, name, service);
+      const cluster = build(part);
+      const { spec, state } = cluster.scenario;
+      const isExposed = raw.environment !== "none" && service.pool === undefined;
+      const network = isExposed && addTypicalPartitions(part, { nodes: spec.nodes, isStateful: state === "stateful" });
+      const partitioned = network && { withPartitions: build({ ...part, network }).scenario };
       const pool = pools.findIndex((other) => other.name === service.pool);
-      return { kind: "cluster", ...cluster, sharesSites: service.in !== undefined, ...(pool >= 0 && { pool }) };
+      return {
+        kind: "cluster",
+        ...cluster,
+        ...partitioned,
+        sharesSites: service.in !== undefined,
+        ...(pool >= 0 && { pool }),
+      };
     };
     const members: StackServiceSpec[] = [];
     const indexes = new Map<string, number[]>();
     for (const [name, service] of entries) {
-      const { count = 1, objectives, downtimeCost, price } = service;
+      const { count = 1, downtimeCost, price } = service;
+      const own = resolveOwn(name, service);
+      const presets = createPresetDefaultsTracker(catalog);
+      const store = resolveStoredData(raw, service, presets);
+      serviceAssumptions.push(...presets.assumptions.map((item) => ({ ...item, service: name })));
+      // The RPO of a stack applies to each service that stores data.
+      const { rpo } = raw.objectives ?? {};
+      const hasData = store !== undefined || (own?.kind === "cluster" && own.scenario.state === "stateful");
+      const objectives = hasData && rpo !== undefined ? { rpo, ...service.objectives } : service.objectives;
       const member: StackServiceSpec = {
         name,
-        own: resolveOwn(name, service),
+        own,
+        ...(store && { store }),
         ...(objectives && { objectives: withDefaultObjectives(objectives, raw, defaults) }),
         ...(downtimeCost && { downtimeCost }),
         ...(price && { price: price.perSecond * YEAR }),
@@ -87,6 +109,7 @@ export function createStackResolver(
       members,
       sites,
       ...(pools.length > 0 && { pools }),
+      ...(stack.otherCosts && { otherCosts: stack.otherCosts }),
       services: entries.flatMap(([, service]) => {
         const dependencies = (service.dependsOn ?? []).map((entry) => resolveDependency(entry, service, indexes));
         return range(service.count ?? 1).map(() => dependencies);
@@ -95,7 +118,7 @@ export function createStackResolver(
       ...(stack.unmodeled?.length && { unmodeled: stack.unmodeled }),
       assumptions: [
         ...defaults.assumptions,
-        ...managedAssumptions,
+        ...serviceAssumptions,
         ...(placed ? listSiteAssumptions(stack.sites!, placed, members) : []),
       ],
     };

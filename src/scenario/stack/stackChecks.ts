@@ -21,11 +21,12 @@ import {
   STACK_WIDE_CLUSTER_DEFAULT_KEYS,
   serviceDefinesCluster,
 } from "./stackSpec.js";
+import { checkStoreBackup, isStoreWithoutCluster } from "./storedData.js";
 
 /** The top-level keys allowed in a scenario with a stack. All other keys describe one cluster. */
 export const STACK_SCENARIO_TOP_LEVEL_KEYS: readonly string[] = [
   ...["stack", "$schema", "title", "description", "horizon", "warmup", "seed", "objectives", "prices", "expect"],
-  ...["environment", "changes", "practices", "calibration", "downtimeCost", "slaCredit", "slo", "needs"],
+  ...["environment", "scope", "changes", "practices", "calibration", "downtimeCost", "slaCredit", "slo", "needs"],
   ...["dataLossCost", "dataValue"],
   ...STACK_WIDE_CLUSTER_DEFAULT_KEYS,
 ];
@@ -65,7 +66,8 @@ export function validateServiceStack(
     ...checkSites(stack),
     ...services.flatMap(([name, service]) => [
       ...checkService(raw, name, service, checkOnce),
-      ...checkServiceObjectives(name, service),
+      ...checkServiceObjectives(raw, name, service),
+      ...(isStoreWithoutCluster(raw, service) ? checkStoreBackup(["stack", "services", name], service) : []),
     ]),
     ...checkPools(raw, stack, checkOnce),
     ...checkDependencyGraph(stack),
@@ -136,7 +138,7 @@ function checkService(
 }
 
 /** Checks that a service's own targets can be measured for one service of a stack, and can be met. */
-function checkServiceObjectives(name: string, service: RawStackService): ValidationFinding[] {
+function checkServiceObjectives(raw: RawScenario, name: string, service: RawStackService): ValidationFinding[] {
   const { objectives } = service;
   if (!objectives) return [];
   const path = ["stack", "services", name];
@@ -145,8 +147,9 @@ function checkServiceObjectives(name: string, service: RawStackService): Validat
   };
   const supported = `is not supported for a service in a stack, which can have ${joinWithAnd(SERVICE_OBJECTIVE_KEYS)}`;
   const isIdle = objectives.compliance !== undefined && (objectives.rto ?? objectives.rpo) === undefined;
-  const hasData = serviceDefinesCluster(service) && service.state !== "stateless";
-  const noData = "applies only to a stateful cluster; move it to the service that stores the data, or remove it";
+  const hasData = serviceDefinesCluster(service) ? service.state !== "stateless" : isStoreWithoutCluster(raw, service);
+  const noData =
+    "applies only to a stateful cluster, a managed data store or a workload on a pool; move it to the service that stores the data, or remove it";
   return [
     ...Object.keys(objectives)
       .filter((key) => !SERVICE_OBJECTIVE_KEYS.includes(key))

@@ -4,12 +4,16 @@ import { distributionSchema, timeToFailureSchema } from "../../input/distributio
 import { nameSchema } from "../../input/document/nameSchema.js";
 import {
   availabilitySchema,
+  createQuantitySchema,
   durationSchema,
   fractionSchema,
   moneyRateSchema,
   positiveIntegerSchema,
   strictObjectSchema,
 } from "../../input/document/quantityFieldSchemas.js";
+import { parseMoneyRate } from "../../input/units/money.js";
+import type { QuantityParseResult } from "../../input/units/quantityParser.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { objectivesSchema } from "../../objectives/objectivesSchema.js";
 import { clusterSchemaFields } from "../clusterSchema.js";
 import { platformSectionSchema } from "../platformSchema.js";
@@ -146,6 +150,15 @@ export const stackServiceSchema = strictObjectSchema({
     "One service of the stack. It is a cluster (with the same keys as a scenario), a managed service (with managed), an external service (with availability), a workload on shared hosts (with pool), or just a group of dependencies (with only dependsOn).",
   );
 
+/** Parses an amount per unit of time that may be negative, such as `-$500/y`, into an amount per year. */
+function parseAnnualAmount(text: string): QuantityParseResult<number> {
+  const unsigned = text.trim().replace(/^[-−]/, "");
+  const parsed = parseMoneyRate(unsigned);
+  return "value" in parsed ? { value: (unsigned === text.trim() ? 1 : -1) * parsed.value.perSecond * YEAR } : parsed;
+}
+
+const annualAmount = createQuantitySchema(parseAnnualAmount, "amount of money per unit of time", "string", "$16k/y");
+
 /** Schema of a scenario's `stack:`: services that depend on one another. */
 export const stackSectionSchema = strictObjectSchema({
   services: z
@@ -163,6 +176,12 @@ export const stackSectionSchema = strictObjectSchema({
     .optional()
     .describe(
       "Pools of hosts that services share, by name, such as {vmware: {hosts: 8, memory: 512GB}}. Each service names its pool under pool. Optional.",
+    ),
+  otherCosts: z
+    .record(z.string().min(1).max(200), annualAmount)
+    .optional()
+    .describe(
+      "Costs that belong to no service or pool, by name, such as {support contract: $16k/y}. A minus sign makes one a discount. hasim plan --out lists the stated prices of upgrades and practices here. Optional.",
     ),
   usersSee: z
     .union([nameSchema, z.array(nameSchema).min(1)])

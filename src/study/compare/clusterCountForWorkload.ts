@@ -6,6 +6,7 @@ import type { Model } from "../../kernel/stochasticModel.js";
 import type { ComparableResult } from "../../results/comparableResult.js";
 import type { DesignWithClusterCount } from "../../results/comparisonResultSchema.js";
 import type { Estimate } from "../../results/runResult.js";
+import { isWithinScope } from "../../scenario/environment/scope.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
 import type { HostingEnvironmentOutage } from "../forecast/environmentOutages.js";
 import { type ComparedScenario, isCluster } from "./comparedScenario.js";
@@ -87,7 +88,7 @@ export function evaluateIdenticalClusters(
     nodes: copies * result.nodes,
     services: copies * servicesPerCopy,
     allUp:
-      shared.length > 0 && result.forecast?.isModeled
+      shared.length > 0 && result.forecast
         ? combineInEnvironment(result, copies, shared)
         : combineInSeries(result, copies),
     // One of five services down costs a fifth of all five down, so the outage cost does not depend on the number of
@@ -133,11 +134,14 @@ function combineInSeries(
  * one adds only its own.
  */
 function combineInEnvironment(
-  { unavailability, outagesPerYear, perService, forecast }: ComparableResult,
+  { unavailability, outagesPerYear, perService, forecast, assessment }: ComparableResult,
   copies: number,
   shared: readonly HostingEnvironmentOutage[],
 ): DesignWithClusterCount["allUp"] {
-  const ownCauses = forecast!.causes.filter(({ cause }) => !shared.some((outage) => outage.cause === cause));
+  const others = assessment.causes.filter(({ scope }) => !isWithinScope(scope, assessment.scope));
+  const ownCauses = forecast!.causes.filter(({ cause }) =>
+    [...shared, ...others].every((other) => other.cause !== cause),
+  );
   const own = (perService.services * ownCauses.reduce((sum, cause) => sum + cause.downtimePerYear, 0)) / YEAR;
   const othersUp = copies === 1 ? 1 : exp((copies - 1) * log1p(-Math.min(own, 1)));
   const sharedPerYear = YEAR * shared.reduce((sum, { rate }) => sum + rate, 0);

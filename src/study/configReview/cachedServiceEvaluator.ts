@@ -3,9 +3,11 @@ import { isImportedWorkload, toStandaloneService } from "../../importers/pooledS
 import type { ImportedService } from "../../importers/shared/importedService.js";
 import { serviceToScenarioValues } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
+import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { BoundedCache, memoize } from "../../kernel/memoize.js";
 import { summarizeDurations } from "../../metrics/durationStatistics.js";
 import type { FaultKind } from "../../platforms/platformFailoverModel.js";
+import type { Assessment } from "../../results/assessmentSchema.js";
 import type { DurationQuantiles, Estimate } from "../../results/runResult.js";
 import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
@@ -31,6 +33,8 @@ export interface ImportedServiceEvaluator {
   /** Returns the downtime in seconds per year. `splitBrains` returns incidents per year. */
   downtime(service: ImportedService): Estimate | undefined;
   splitBrains(service: ImportedService): Estimate | undefined;
+  /** Assesses a cluster with these keys at the top level of its scenario. Undefined for any other service. */
+  assess(service: ImportedService, topFields: readonly CommentedYamlField[]): Assessment | undefined;
   /** Returns the seconds until the clients recover. */
   failover(service: ImportedService, fault?: FaultKind): DurationQuantiles | undefined;
 }
@@ -59,23 +63,32 @@ export function createImportedServiceEvaluator(
     }, new BoundedCache());
     return (raw: object): T | undefined => evaluate(JSON.stringify(raw));
   };
-  const createEvaluation = (options: SolverRunOptions) =>
+  const createEvaluation = (options: SolverRunOptions, hasEnvironment = false) =>
     cached((given) => {
       const scenario = isLarge ? withRoughPlatformTiming(given) : given;
-      const query = buildDesignFromScenario({ ...scenario, environment: NO_HOSTING_ENVIRONMENT });
+      const query = buildDesignFromScenario(
+        hasEnvironment ? scenario : { ...scenario, environment: NO_HOSTING_ENVIRONMENT },
+      );
       return "validationErrors" in query ? undefined : evaluateDesign(query.scenario, query.design, options);
     });
   // Rare-event simulation favors only what leads to downtime, so split-brain incidents are counted at their natural
   // rate.
   const split = createEvaluation({ ...shared, maxEvents: 100_000 });
   const down = createEvaluation(isLarge ? shared : QUICK_OPTIONS);
+  const inEnvironment = createEvaluation(QUICK_OPTIONS, true);
+  const needsStack = (service: ImportedService): boolean =>
+    isImportedWorkload(service) || (service.fields.managed ?? service.fields.availability) !== undefined;
   const drill = cached((scenario) => simulatePlatformDrill(scenario, scenario.drill!));
   const estimateInStack = createStackServiceEstimator(catalog, services);
   return {
     downtime: (service) =>
-      isImportedWorkload(service) || service.fields.managed || service.fields.availability
-        ? estimateInStack(service)
-        : down(serviceToScenarioValues(service))?.downtimePerYear,
+      needsStack(service) ? estimateInStack(service) : down(serviceToScenarioValues(service))?.downtimePerYear,
+    assess(service, topFields) {
+      const top = Object.fromEntries(topFields.map(({ path, value }) => [path[0], value]));
+      return needsStack(service)
+        ? undefined
+        : inEnvironment({ ...serviceToScenarioValues(service), ...top })?.assessment;
+    },
     splitBrains: (service) => split(serviceToScenarioValues(service))?.splitBrain.incidentsPerYear,
     failover(given, fault = "hostLoss") {
       const service = toStandaloneService(fault === "hostLoss" ? withoutProbeSettings(given) : given);

@@ -53,7 +53,7 @@ export function reviewEndToEnd(
     staffCostPerYear: estimate?.staffCostPerYear ?? null,
     downtimeCostPerYear: downtime === null ? null : estimate!.priceDowntime(),
     currency: estimate?.currency ?? "USD",
-    targets: downtime === null ? [] : estimate!.checkTargets(),
+    targets: downtime === null ? [] : estimate!.listTargets(),
     entryPoints: system.entryPoints.map(({ name, at, origin }) => {
       const [modeled, other] = resolve(name);
       const isKnown = estimate && !isOnlyFront && modeled !== undefined && other === undefined;

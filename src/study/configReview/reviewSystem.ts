@@ -14,9 +14,10 @@ import {
 } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
+import type { Assessment } from "../../results/assessmentSchema.js";
 import type { ConfigReview, ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import type { Estimate } from "../../results/runResult.js";
-import type { RepositoryReview } from "../../results/systemReviewSchemas.js";
+import type { EndToEndReview, RepositoryReview } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { ROUND_NUMBER_TIMEOUTS } from "../suggestShorterTimeout.js";
 import { createImportedServiceEvaluator, type ImportedServiceEvaluator } from "./cachedServiceEvaluator.js";
@@ -67,6 +68,14 @@ export function createSystemReviewer(
       const computed = effect && !service.whyDown ? computeEffect(service, effect, evaluator) : null;
       return { code, severity, service: service.name, ...at, text, change, effect: computed };
     });
+  /** Assesses a system end to end or, if it is a single cluster, by the evaluation that the review shows for it. */
+  function assess(system: ImportedSystem, endToEnd: EndToEndReview | undefined): Assessment | undefined {
+    const [only] = system.services;
+    if (endToEnd?.downtimePerYear === null || !only || (!endToEnd && only.whyDown)) return undefined;
+    const alone = endToEnd ? undefined : evaluator.assess(only, system.scenarioFields);
+    const estimate = alone ? undefined : estimateSystem(system);
+    return estimate && !("failure" in estimate) ? estimate.assess() : alone;
+  }
   function review(system: ImportedSystem, progress: ProgressCallback = () => {}): ConfigReview {
     const services = [...system.services, ...system.unmodeled];
     const findings = services.flatMap((service, i) => {
@@ -76,7 +85,9 @@ export function createSystemReviewer(
     const summary = summarizeImportedSystem(system);
     const isWhole =
       summary.repository || system.slo || system.services.length > 1 || listNeededUnmodeledServices(system).length > 0;
-    const endToEnd = isWhole ? reviewEndToEnd(withSloAsTarget(system), estimateSystem) : undefined;
+    const targeted = withSloAsTarget(system);
+    const endToEnd = isWhole ? reviewEndToEnd(targeted, estimateSystem) : undefined;
+    const assessment = assess(targeted, endToEnd);
     const unreadable = (summary.repository?.unreadable ?? []).map(reportUnreadableFile);
     const databases = new Set(
       services.flatMap((one) =>
@@ -103,6 +114,7 @@ export function createSystemReviewer(
       // A comparison of revisions needs a finding for each service of a repository.
       findings: summary.repository ? ranked : mergeAlikeFindings(ranked),
       ...(endToEnd && { endToEnd }),
+      ...(assessment && { assessment }),
     };
   }
   return { review, listFindings, estimateSystem };

@@ -9,16 +9,17 @@ import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import type { Assessment } from "../../results/assessmentSchema.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import { STATED_STAFF_HOURS } from "../../scenario/managed/resolveManagedService.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
+import type { ClusterService, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { annualize } from "../annualCost.js";
 import { withRoughPlatformTiming } from "../platformFaultTiming.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../stack/estimateStack.js";
 import { listStackCosts } from "../stack/stackCost.js";
-import type { OutageEstimate, StackEstimate } from "../stack/stackEstimate.js";
+import type { StackEstimate } from "../stack/stackEstimate.js";
 import { describeFailureDomains } from "../stack/stackStructure.js";
 import { attemptComputation } from "./attemptComputation.js";
 
@@ -31,7 +32,8 @@ export interface SystemEstimate {
   readonly staffCostPerYear: number;
   readonly currency: string;
   priceDowntime(): number | null;
-  checkTargets(): ReviewedTarget[];
+  listTargets(): ReviewedTarget[];
+  assess(): Assessment;
   listSharedCauses(): EndToEndReview["sharedCauses"];
   /** Returns the downtime of a service, including what its dependencies cause. */
   getDowntime(name: string): number;
@@ -49,13 +51,16 @@ export type SystemEstimator = (system: EstimatedSystem) => SystemEstimate | { re
  */
 export function createSystemEstimator(catalog: PresetCatalog): SystemEstimator {
   const estimateStack = createStackEstimator();
-  const clusters = new Map<string, Scenario>();
+  const clusters = new Map<string, Pick<ClusterService, "scenario" | "withPartitions">>();
   /** Gives equal clusters of all systems the same scenario, so that each is simulated once. */
   function shareCluster(member: StackServiceSpec): StackServiceSpec {
     const { own } = member;
     if (own?.kind !== "cluster") return member;
-    const scenario = getOrCompute(clusters, own.definition, () => withRoughPlatformTiming(own.scenario));
-    return { ...member, own: { ...own, scenario } };
+    const shared = getOrCompute(clusters, own.definition, () => ({
+      scenario: withRoughPlatformTiming(own.scenario),
+      withPartitions: own.withPartitions && withRoughPlatformTiming(own.withPartitions),
+    }));
+    return { ...member, own: { ...own, ...shared } };
   }
   const estimateDocument = memoize((text: string): ReturnType<SystemEstimator> => {
     const parsed = parseScenario(text, "the system", catalog);
@@ -83,14 +88,6 @@ const describeFailure = ({ path, message }: { readonly path: string; readonly me
 function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate): SystemEstimate {
   const { scenario, stack } = query;
   const indexes = new Map(stack.members.map(({ name }, member) => [name, member]));
-  const subjects = [
-    { service: null, ...scenario, getOutages: (): OutageEstimate => estimate.whole },
-    ...stack.members.map((member, i) => ({
-      service: member.name,
-      ...member,
-      getOutages: () => estimate.getService(i),
-    })),
-  ];
   const costs = listStackCosts(query);
   const staffTime = costs
     .flatMap(({ items }) => items)
@@ -100,18 +97,9 @@ function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate): 
     costPerYear: sumBy(costs, ({ perYear }) => perYear),
     staffCostPerYear: sumBy(staffTime, annualize),
     currency: scenario.prices.currency,
-    priceDowntime() {
-      const priced = subjects.filter(({ downtimeCost }) => downtimeCost);
-      return priced.length > 0 ? sumBy(priced, (one) => one.getOutages().priceDowntime(one.downtimeCost!)) : null;
-    },
-    checkTargets: () =>
-      subjects.flatMap(({ service, objectives, getOutages }) =>
-        (objectives ? getOutages().checkTargets(objectives) : []).map((check) => ({
-          ...check,
-          service,
-          isMet: check.result >= check.required,
-        })),
-      ),
+    priceDowntime: () => estimate.priceLosses().outage?.mean ?? null,
+    listTargets: estimate.listTargets,
+    assess: () => estimate.assess(),
     listSharedCauses: () =>
       (
         describeFailureDomains(query, estimate.whole.unavailability * YEAR, () => estimate.diagram).failureDomains ?? []

@@ -1,5 +1,5 @@
 import { bypassUnmodeledServices, listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
-import { type ImportedSystem, REGION_LOSS_UNMODELED_NOTE } from "../../importers/importSystem.js";
+import type { ImportedSystem } from "../../importers/importSystem.js";
 import { toStandaloneService } from "../../importers/pooledServices.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { runsInCloud } from "../../importers/stackSites.js";
@@ -13,8 +13,9 @@ import { formatSourceLocation } from "../../input/configFiles/configFileText.js"
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import type { ConfigImportSummary, ImportResult } from "../../results/configImportAndReviewSchemas.js";
-import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import { summarizeRepository } from "./summarizeRepository.js";
+import type { ScopeOptions } from "./systemScope.js";
+import { withEnvironmentAndScope } from "./systemScope.js";
 
 /** Summarizes what was understood of an imported system, as plain data. */
 export const summarizeImportedSystem = (system: ImportedSystem): ConfigImportSummary => ({
@@ -67,29 +68,9 @@ export function buildImportSummaryAndScenario(
   };
 }
 
-/**
- * Chooses the environment that `import` writes, with the reason: the one given, else cloud if the files show one, else
- * datacenter.
- */
-export function inferHostingEnvironment(
-  { cloudEvidence }: ImportedSystem,
-  given?: HostingEnvironmentName,
-): { readonly name: HostingEnvironmentName; readonly why: string } {
-  if (given) return { name: given, why: "set by --environment" };
-  if (cloudEvidence) return { name: "cloud", why: cloudEvidence };
-  return { name: "datacenter", why: "assumed, because the files name no cloud provider" };
-}
-
-/** Builds the result of `import`: a system's scenario in its environment. */
-export function convertSystemToScenario(system: ImportedSystem, environment?: HostingEnvironmentName): ImportResult {
-  const { name, why } = inferHostingEnvironment(system, environment);
-  const effect = name === "none" ? "models cluster failures only" : "adds site, network and release outages";
-  const omissions = system.omissions.filter(({ text }) => name !== "cloud" || text !== REGION_LOSS_UNMODELED_NOTE);
-  return buildImportSummaryAndScenario({ ...system, omissions }, [
-    { path: ["environment"], value: name, comment: `${why}; ${effect}` },
-    ...listSloFields(system),
-  ]);
-}
+/** Builds the result of `import`: a system's scenario, with its environment and scope. */
+export const convertSystemToScenario = (system: ImportedSystem, given: ScopeOptions = {}): ImportResult =>
+  buildImportSummaryAndScenario(withEnvironmentAndScope(system, given), listSloFields(system));
 
 function listSloFields({ slo: imported }: ImportedSystem): CommentedYamlField[] {
   if (!imported) return [];

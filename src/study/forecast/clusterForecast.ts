@@ -2,50 +2,47 @@ import { buildClusterDesign } from "../../architectures/registry.js";
 import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
+import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
-import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
+import type { EvaluatedService } from "../assessment/evaluatedSystem.js";
+import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { runMonteCarloReplications } from "../method/runMonteCarlo.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
 import { combineOutageUnavailability } from "./environmentOutages.js";
-import { forecastProductionDowntime, type UnavailabilityByCause } from "./productionForecast.js";
+import type { UnavailabilityByCause } from "./productionForecast.js";
 import { replaceSpecAndReapplyPlatform } from "./removeEnvironmentOutages.js";
-import type { ObjectiveVerdicts } from "./targetsMissedInProduction.js";
 
-/** Forecasts a cluster's downtime in production from its model's metrics. Returns null without an environment. */
-export function forecastClusterDowntime(
-  scenario: Scenario,
-  metrics: ModelMetrics,
-  verdicts: Omit<ObjectiveVerdicts, "incidents">,
-  observe: (scenario: Scenario) => SimulationMeasurementSpec,
-): ProductionDowntimeForecast | null {
-  const { name, isModeled, modeledOutages, simulatedCauses } = scenario.environment;
-  if (name === "none") return null;
+/** A cluster's downtime, divided between its own failures and those causes of the environment that are simulated. */
+interface ClusterDowntimeSplit extends Pick<EvaluatedService, "ownUnavailability" | "simulatedCauses"> {
+  /** The share of its own downtime that comes from causes whose failure rates are presets. */
+  readonly presetShare: number;
+}
+
+/** Divides one service's downtime by cause. The environment's causes that the model lacks get a short simulation. */
+export function splitClusterDowntime(scenario: Scenario, metrics: ModelMetrics): ClusterDowntimeSplit {
+  const { name, scope, modeledOutages, simulatedCauses } = scenario.environment;
+  if (name === "none") return { presetShare: 1 };
+  const isSimulated = ({ cause }: UnavailabilityByCause): boolean => simulatedCauses.includes(cause);
   const shared = modeledOutages.map(({ origin }) => origin);
   const causes = listCauses(metrics, shared);
-  const own = causes.filter(({ cause }) => !(isModeled && simulatedCauses.includes(cause)));
-  const fromPresets = own.filter(({ cause }) => hasPresetRate(scenario, cause));
-  return forecastProductionDowntime(scenario, {
-    ...verdicts,
-    incidents: metrics.incidents,
-    unavailability: metrics.unavailability,
-    serviceUnavailability: metrics.perService.unavailability,
-    clusterUnavailability: isModeled || shared.length > 0 ? combineOutageUnavailability(own) : undefined,
+  const isBare = scope === "cluster";
+  const own = causes.filter((cause) => isBare || !isSimulated(cause));
+  const total = combineOutageUnavailability(own);
+
+  return {
+    ownUnavailability: isBare && shared.length === 0 ? undefined : exactEstimate(total),
     presetShare:
-      combineOutageUnavailability(own) > 0
-        ? combineOutageUnavailability(fromPresets) / combineOutageUnavailability(own)
-        : 1,
-    simulatedCauses: (isModeled ? causes : simulateAdditions(scenario, observe)).filter(({ cause }) =>
-      simulatedCauses.includes(cause),
-    ),
-  });
+      total > 0 ? combineOutageUnavailability(own.filter(({ cause }) => hasPresetRate(scenario, cause))) / total : 1,
+    simulatedCauses: isBare ? simulateAddedCauses(scenario) : causes.filter(isSimulated),
+  };
 }
 
 /**
- * Lists the causes of one service's downtime, except those in `shared`, which take down all services at once. The
- * metrics break down the whole cluster's downtime, so the other causes are scaled to the remainder of one service's.
+ * Lists the causes of one service's downtime, except those in `shared`, which take down all
+ * services at once. The metrics break down the whole cluster's downtime, so the other causes are scaled to the remainder
+ * of one service's.
  */
 function listCauses(
   { downtimeByOrigin, perService }: ModelMetrics,
@@ -71,27 +68,26 @@ const hasPresetRate = ({ assumptions }: Scenario, cause: string): boolean =>
 /** The added causes make up a few percent of a forecast, and a few hundred events estimate them to about 10%. */
 const SHORT_RUN = { years: 100, replications: 20, maxEvents: 10_000 } as const;
 
-/**
- * Simulates the cluster with the environment's sites and partitions. Node failures are disabled, so that all events go
- * to those causes.
- */
-function simulateAdditions(
-  scenario: Scenario,
-  observe: (scenario: Scenario) => SimulationMeasurementSpec,
-): UnavailabilityByCause[] {
-  const { otherSpec } = scenario.environment;
-  if (otherSpec === undefined) return [];
-  const { spec } = replaceSpecAndReapplyPlatform(scenario, otherSpec);
-  const quiet = { ...scenario, spec: stopNodeFailures(spec), horizon: SHORT_RUN.years * YEAR, warmup: 0 };
+/** Estimates the downtime from the environment's sites and partitions, if a cluster's own scope leaves them out. */
+export function simulateAddedCauses(scenario: Scenario): UnavailabilityByCause[] {
+  const { scope, otherSpec, simulatedCauses } = scenario.environment;
+  if (scope !== "cluster" || otherSpec === undefined) return [];
+  const metrics = simulateWithoutNodeFailures(replaceSpecAndReapplyPlatform(scenario, otherSpec));
+  return listCauses(metrics).filter(({ cause }) => simulatedCauses.includes(cause));
+}
+
+/** Simulates a cluster's sites and partitions. Node failures are disabled, so that all events go to those causes. */
+export function simulateWithoutNodeFailures(scenario: Scenario): ModelMetrics {
+  const quiet = { ...scenario, spec: stopNodeFailures(scenario.spec), horizon: SHORT_RUN.years * YEAR, warmup: 0 };
   const { model } = buildClusterDesign(scenario.architecture, quiet.spec);
   const { replications, maxEvents } = SHORT_RUN;
-  const sample = runMonteCarloReplications(model, observe(quiet), {
+  const sample = runMonteCarloReplications(model, buildMeasurementSpec(quiet), {
     ...DEFAULT_RUN_OPTIONS,
     seed: scenario.seed,
     replications,
     maxEvents,
   });
-  return listCauses(computeMonteCarloMetrics(model, sample, null, DEFAULT_RUN_OPTIONS.level, quiet.horizon));
+  return computeMonteCarloMetrics(model, sample, null, DEFAULT_RUN_OPTIONS.level, quiet.horizon);
 }
 
 function stopNodeFailures(spec: ClusterSpec): ClusterSpec {

@@ -56,3 +56,6 @@ export const listModeledEnvironmentOutages = ({
 /** Returns the share of time in which any of these outages keeps the service down. */
 export const combineOutageUnavailability = (outages: readonly { readonly unavailability: number }[]): number =>
   outages.reduce((sum, { unavailability }) => sum + unavailability, 0);
+
+/** Returns the unavailability of two independent components in series. */
+export const combineUnavailability = (first: number, second: number): number => first + second - first * second;

@@ -1,29 +1,16 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
+import { coversEnvironment } from "../../scenario/environment/scope.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { EvaluatedSystem } from "../assessment/evaluatedSystem.js";
+import { listTargetsMissedInProduction, moveToScope } from "../assessment/judgeInScope.js";
 import {
   combineOutageUnavailability,
+  combineUnavailability,
   listEnvironmentOutages,
   listModeledEnvironmentOutages,
 } from "./environmentOutages.js";
-import { listTargetsMissedInProduction, type ObjectiveVerdicts } from "./targetsMissedInProduction.js";
-
-/** The results of a cluster or stack model that a production forecast is based on. */
-export interface ProductionForecastInput extends ObjectiveVerdicts {
-  /** The unavailability of the whole system, and below that of one of its services. */
-  readonly unavailability: Estimate;
-  readonly serviceUnavailability: Estimate;
-  /**
-   * One service's unavailability without the environment, if the model gives it more precisely than a subtraction
-   * would.
-   */
-  readonly clusterUnavailability?: number | undefined;
-  /** The share of the model's downtime, excluding the environment, from causes whose failure rates are presets. */
-  readonly presetShare: number;
-  /** The environment's causes that had to be simulated, each with its unavailability of one service. */
-  readonly simulatedCauses: readonly UnavailabilityByCause[];
-}
 
 export interface UnavailabilityByCause {
   readonly cause: string;
@@ -34,27 +21,40 @@ export interface UnavailabilityByCause {
  * Forecasts the downtime in production: the model's, in series with the environment's outages that the model omits. For
  * the range, whatever is based on presets is scaled by the spread between real services, and the rest uses its
  * confidence interval. Returns null without an environment.
+ * @param unavailability that of all services together.
+ * @param presetShare the share of the model's own downtime that comes from causes whose failure rates are presets.
  */
 export function forecastProductionDowntime(
   scenario: Scenario,
-  modeled: ProductionForecastInput,
+  { whole, services = [] }: Pick<EvaluatedSystem, "whole" | "services">,
+  unavailability: Estimate,
+  presetShare: number,
 ): ProductionDowntimeForecast | null {
-  const { name, isModeled, rangeFactor, assumptions } = scenario.environment;
+  const { environment } = scenario;
+  const { name, scope, isModeled, rangeFactor, assumptions } = environment;
   if (name === "none") return null;
+  const { simulatedCauses = [] } = whole;
   const outages = listEnvironmentOutages(scenario);
-  const independent = combineOutageUnavailability(outages);
+
   const included = combineOutageUnavailability(listModeledEnvironmentOutages(scenario));
-  const simulated = modeled.simulatedCauses.reduce((sum, { unavailability }) => sum + unavailability, 0);
+  const simulated = combineOutageUnavailability(simulatedCauses);
   /** Removes the environment's modeled part from an unavailability. */
-  const isolate = (down: number) => Math.max(0, (down - included) / (1 - included) - (isModeled ? simulated : 0));
-  const forecast = ({ mean, low, high }: Estimate) => {
+  const isolate = (down: number) =>
+    Math.max(0, (down - included) / (1 - included) - (scope === "cluster" ? 0 : simulated));
+  const forecast = (modeled: Estimate) => {
+    const { mean, low, high } = modeled;
     const cluster = isolate(mean ?? 0);
-    const expected = isModeled && mean !== null ? mean : inSeries(cluster + simulated, independent);
-    const specified = (1 - modeled.presetShare) * cluster;
+    const expected =
+      moveToScope(environment, { unavailability: modeled, simulatedCauses }, "production").mean ??
+      combineOutageUnavailability(outages);
+    const specified = (1 - presetShare) * cluster;
     const fromPresets = Math.max(0, expected - specified);
-    const error = (bound: number) => (mean === null ? 0 : (1 - modeled.presetShare) * (bound - mean));
+    const error = (bound: number) => (mean === null ? 0 : (1 - presetShare) * (bound - mean));
     const end = (bound: number, factor: number) =>
-      inSeries(Math.max(0, specified + (isModeled ? 0 : error(bound))), scaleOdds(fromPresets, factor));
+      combineUnavailability(
+        Math.max(0, specified + (scope === "cluster" ? error(bound) : 0)),
+        scaleOdds(fromPresets, factor),
+      );
     const min = Math.min(expected, end(low, 1 / rangeFactor));
     const max = Math.max(expected, end(Math.min(1, high), rangeFactor));
     return {
@@ -62,24 +62,23 @@ export function forecastProductionDowntime(
       availability: { mean: 1 - expected, low: 1 - max, high: 1 - min },
     };
   };
-  const perService = forecast(modeled.serviceUnavailability);
-  const cluster = modeled.clusterUnavailability ?? isolate(modeled.serviceUnavailability.mean ?? 0);
-  const causes = [{ cause: "cluster", unavailability: cluster }, ...modeled.simulatedCauses, ...outages];
+  const perService = forecast(whole.unavailability);
+  const cluster = whole.ownUnavailability
+    ? (whole.ownUnavailability.mean ?? 0)
+    : isolate(whole.unavailability.mean ?? 0);
+  const causes = [{ cause: "cluster", unavailability: cluster }, ...simulatedCauses, ...outages];
   return {
     environment: name,
     isModeled,
-    covers: scenario.objectives.covers ?? "all",
-    ...forecast(modeled.unavailability),
+    covers: coversEnvironment(scenario.objectives, scope) ? "all" : "cluster",
+    ...forecast(unavailability),
     perService,
     clusterDowntimePerYear: cluster * YEAR,
     causes: apportion(perService.downtimePerYear.mean, causes),
-    atRisk: isModeled ? [] : listTargetsMissedInProduction(scenario, modeled, perService.availability.mean, outages),
+    atRisk: [whole, ...services].flatMap((service) => listTargetsMissedInProduction(environment, service)),
     assumptions: assumptions.map(({ low: _low, high: _high, preset: _preset, ...reported }) => reported),
   };
 }
-
-/** Returns the unavailability of two independent components in series. */
-const inSeries = (a: number, b: number): number => Math.min(1, a + b - a * b);
 
 /** Multiplies the ratio of downtime to uptime, which keeps the result below one. */
 const scaleOdds = (down: number, factor: number): number => (down * factor) / (1 - down + down * factor);

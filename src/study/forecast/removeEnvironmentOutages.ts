@@ -1,5 +1,6 @@
 import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
+import { coversEnvironment } from "../../scenario/environment/scope.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { applyPlatformFailoverTiming } from "../applyPlatformTiming.js";
 import { withStorageGroupOutages } from "../storageGroups.js";
@@ -25,8 +26,8 @@ export function removeEnvironmentOutages(spec: ClusterSpec): ClusterSpec {
 
 /** Removes everything that `environment:` and `changes:` add to a scenario's model, and its production forecast. */
 export function withoutHostingEnvironment(scenario: Scenario): Scenario {
-  const { isModeled, otherSpec } = scenario.environment;
-  const bare = isModeled && otherSpec ? replaceSpecAndReapplyPlatform(scenario, otherSpec) : scenario;
+  const { scope, otherSpec } = scenario.environment;
+  const bare = scope !== "cluster" && otherSpec ? replaceSpecAndReapplyPlatform(scenario, otherSpec) : scenario;
   return { ...bare, spec: removeEnvironmentOutages(bare.spec), environment: NO_HOSTING_ENVIRONMENT };
 }
 
@@ -34,6 +35,11 @@ export function withoutHostingEnvironment(scenario: Scenario): Scenario {
  * Checks whether the RTO and the RPO are judged on the cluster alone, a different model from the one for availability.
  */
 export function rtoAndRpoExcludeEnvironment({ objectives, environment }: Scenario): boolean {
-  const addsSomething = environment.modeledOutages.length > 0 || (environment.isModeled && environment.name !== "none");
-  return objectives.covers === "cluster" && (objectives.rto ?? objectives.rpo) !== undefined && addsSomething;
+  const addsSomething =
+    environment.modeledOutages.length > 0 || (environment.scope !== "cluster" && environment.name !== "none");
+  return (
+    !coversEnvironment(objectives, environment.scope) &&
+    (objectives.rto ?? objectives.rpo) !== undefined &&
+    addsSomething
+  );
 }

@@ -1,16 +1,28 @@
+import { YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
 import { mixture } from "../../kernel/distributions/composite/mixture.js";
-import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { exponential } from "../../kernel/distributions/exponential.js";
+import { memoize } from "../../kernel/memoize.js";
 import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
-import type { Scenario, ServiceStackSpec, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
+import type {
+  ExternalService,
+  Scenario,
+  ServiceStackSpec,
+  StackServiceSpec,
+} from "../../scenario/resolvedScenarioTypes.js";
+import type { EvaluatedSystem } from "../assessment/evaluatedSystem.js";
+import { buildDesignFromScenario } from "../evaluateDesign.js";
+import { simulateWithoutNodeFailures } from "./clusterForecast.js";
 import { combineOutageUnavailability, listModeledEnvironmentOutages } from "./environmentOutages.js";
+import type { UnavailabilityByCause } from "./productionForecast.js";
 import { forecastProductionDowntime } from "./productionForecast.js";
-import type { ObjectiveVerdicts } from "./targetsMissedInProduction.js";
 
 /**
  * Adds the environment's modeled outages to a stack once, as a last service on which every user-facing service depends,
  * as does every service with its own targets or downtime cost, except for `listTargetsWithoutEnvironment`.
  */
-export function addEnvironmentOutagesToStack(scenario: Scenario, stack: ServiceStackSpec): ServiceStackSpec {
+export function addEnvironmentOutagesToStack(scenario: Scenario, given: ServiceStackSpec): ServiceStackSpec {
+  const stack = scenario.environment.scope === "cluster" ? given : addPartitions(given);
   const outages = listModeledEnvironmentOutages(scenario);
   if (outages.length === 0) return stack;
   let name = outages.length === 1 ? outages[0]!.cause : "environment";
@@ -33,7 +45,55 @@ export function addEnvironmentOutagesToStack(scenario: Scenario, stack: ServiceS
 }
 
 const isAssessed = ({ objectives, downtimeCost }: StackServiceSpec): boolean =>
-  (objectives ?? downtimeCost) !== undefined;
+  (objectives?.availability ?? objectives?.rto ?? downtimeCost) !== undefined;
+
+export const isEnvironmentService = ({ own }: StackServiceSpec): boolean =>
+  own?.kind === "external" && own.isEnvironment === true;
+
+/** Estimates a cluster's outages from network partitions, with the same short simulation as for a cluster by itself. */
+const estimatePartitions = memoize((withPartitions: Scenario): ExternalService | null => {
+  const built = buildDesignFromScenario(withPartitions);
+  if ("validationErrors" in built) return null;
+  const { downtimeByOrigin, perService } = simulateWithoutNodeFailures(built.scenario);
+  const total = sumBy(Object.values(downtimeByOrigin), ({ mean }) => mean ?? 0);
+  const [down, perYear] = [perService.unavailability.mean ?? 0, perService.outagesPerYear.mean ?? 0];
+  const unavailability = (down * (downtimeByOrigin.partition?.mean ?? 0)) / total;
+  if (!(unavailability * perYear > 0)) return null;
+  return {
+    kind: "external",
+    unavailability,
+    outage: exponential({ mean: (down * YEAR) / perYear }),
+    isEnvironment: true,
+  };
+}, new WeakMap());
+
+const findPartitions = ({ own }: StackServiceSpec): ExternalService | null =>
+  own?.kind === "cluster" && own.withPartitions ? estimatePartitions(own.withPartitions) : null;
+
+/** Makes each cluster that a network partition can stop depend on a service that stands for those outages. */
+function addPartitions(stack: ServiceStackSpec): ServiceStackSpec {
+  const [members, services] = [[...stack.members], [...stack.services]];
+  for (const [i, member] of stack.members.entries()) {
+    const own = findPartitions(member);
+    if (!own) continue;
+    services[i] = [...services[i]!, { of: [members.length], need: 1, hard: true, takesDown: 0 }];
+    members.push({ name: `(partitions of ${member.name})`, own });
+    services.push([]);
+  }
+  return { ...stack, members, services };
+}
+
+/** Returns the share of time in which network partitions inside clusters make a condition hold, in any scope. */
+export function listStackPartitions(
+  { members }: ServiceStackSpec,
+  getImportance: (member: number) => number,
+): UnavailabilityByCause[] {
+  const unavailability = sumBy(members, (member, i) => {
+    const own = findPartitions(member);
+    return own ? own.unavailability * getImportance(i) : 0;
+  });
+  return unavailability > 0 ? [{ cause: "partition", unavailability }] : [];
+}
 
 /**
  * Lists the services whose own targets and downtime cost leave out the environment: those that users do not see and that
@@ -49,18 +109,10 @@ export function listTargetsWithoutEnvironment({ members, services, seen }: Servi
 /** Forecasts a stack's downtime in production. Returns null without an environment. */
 export function forecastStackDowntime(
   scenario: Scenario,
-  { unavailability, incidents }: Pick<ModelMetrics, "unavailability" | "incidents">,
-  verdicts: Omit<ObjectiveVerdicts, "incidents">,
+  system: Pick<EvaluatedSystem, "whole" | "services">,
   assumptions: readonly { readonly what: string }[],
 ): ProductionDowntimeForecast | null {
-  return forecastProductionDowntime(scenario, {
-    ...verdicts,
-    incidents,
-    unavailability,
-    serviceUnavailability: unavailability,
-    // A stack's downtime is not broken down by cause, so all of it counts as based on presets if any node failure rate
-    // is.
-    presetShare: assumptions.some(({ what }) => /^failures\..*\.life$/.test(what)) ? 1 : 0,
-    simulatedCauses: [],
-  });
+  // A stack's downtime is not broken down by cause, so all of it counts as based on presets if any node failure rate is.
+  const presetShare = assumptions.some(({ what }) => /^failures\..*\.life$/.test(what)) ? 1 : 0;
+  return forecastProductionDowntime(scenario, system, system.whole.unavailability, presetShare);
 }

@@ -5,9 +5,10 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import type { SloResult } from "../../results/sloResultSchema.js";
+import { changeScope } from "../../scenario/environment/hostingEnvironment.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { SloSpec } from "../../scenario/sloSection.js";
-import { buildMeasurementSpec, type ScenarioWithDesign } from "../evaluateDesign.js";
+import type { ScenarioWithDesign } from "../evaluateDesign.js";
 import {
   type HostingEnvironmentOutage,
   listEnvironmentOutages,
@@ -15,6 +16,7 @@ import {
 } from "../forecast/environmentOutages.js";
 import { replaceSpecAndReapplyPlatform } from "../forecast/removeEnvironmentOutages.js";
 import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
+import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
 import { buildWholeStackModel, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { buildStackMeasurementSpec } from "../stack/endToEndMetrics.js";
@@ -98,26 +100,21 @@ const computeForecastShare = ({ forecast }: Pick<RunResult, "forecast">): number
 
 /** Returns the cluster with its typical environment added to the model. */
 function placeInProduction(scenario: Scenario): ScenarioWithDesign {
-  const { otherSpec, modeledOutages, otherOutages } = scenario.environment;
+  const { scope, otherSpec, modeledOutages, otherOutages } = scenario.environment;
   const addOutages = (spec: ClusterSpec, outages: readonly DisruptionSpec[]): ClusterSpec => ({
     ...spec,
     disruptions: [...(spec.disruptions ?? []), ...outages],
   });
-  const placed = otherSpec
-    ? replaceSpecAndReapplyPlatform(scenario, addOutages(otherSpec, [...modeledOutages, ...otherOutages]))
-    : { ...scenario, spec: addOutages(scenario.spec, otherOutages) };
+  const placed =
+    otherSpec && scope === "cluster"
+      ? replaceSpecAndReapplyPlatform(scenario, addOutages(otherSpec, [...modeledOutages, ...otherOutages]))
+      : { ...scenario, spec: addOutages(scenario.spec, otherOutages) };
   return { scenario: placed, design: buildClusterDesign(placed.architecture, placed.spec) };
 }
 
 /** Returns the stack with its typical environment added to the model. */
 function placeStackInProduction({ scenario, clusters }: ServiceStackWithDesigns): ServiceStackWithDesigns {
-  const { modeledOutages, otherOutages } = scenario.environment;
-  const environment = {
-    ...scenario.environment,
-    modeledOutages: [...modeledOutages, ...otherOutages],
-    otherOutages: [],
-  };
-  const placed = { ...scenario, environment };
+  const placed = { ...scenario, environment: changeScope(scenario.environment, "production") };
   const stack = addEnvironmentOutagesToStack(placed, scenario.stack!);
   return { scenario: placed, stack, clusters: stack.members.map((_, member) => clusters[member] ?? null) };
 }

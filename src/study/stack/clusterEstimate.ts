@@ -90,7 +90,8 @@ const separateDisruptions = memoize((cluster: ScenarioWithDesign) => {
     ...disruptions.filter(({ perNode }) => perNode === undefined),
     ...listDataThreats(spec).map((threat) => toDataThreatDisruption(threat, backup)),
   ];
-  const outages = listEnvironmentOutages({ environment: { ...NO_HOSTING_ENVIRONMENT, otherOutages: separate } });
+  const otherOutages = separate.map((outage) => ({ ...outage, scope: "cluster" as const }));
+  const outages = listEnvironmentOutages({ environment: { ...NO_HOSTING_ENVIRONMENT, otherOutages } });
   if (separate.length === 0) return { core: cluster, outages };
   const left = disruptions.filter(({ perNode }) => perNode !== undefined);
   const rest = {

@@ -1,18 +1,22 @@
+import type { ServiceDownOrDegradedFlags } from "../../cluster/stack/serviceDependencies.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { minBy } from "../../kernel/collections.js";
-import { getOrCompute, memoize } from "../../kernel/memoize.js";
-import type { Objectives } from "../../objectives/objectivesSchema.js";
-import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
-import { getRequiredComplianceShare } from "../../objectives/verdict.js";
+import { groupBy, sum, sumBy } from "../../kernel/collections.js";
+import { memoize } from "../../kernel/memoize.js";
+import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { assessSystem } from "../assessment/assessSystem.js";
+import { estimateYearlyDataLossCost } from "../dataThreats/dataLossCost.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
-import { evaluateRpo } from "../evaluateRpo.js";
+import { isEnvironmentService } from "../forecast/stackForecast.js";
+import { estimateFailedRequestShare } from "../outageCost.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 import { type ServiceStackWithDesigns, withFailuresDisabledInDomains } from "./clusterDesignsAndDomains.js";
 import { estimateClusterFailures, estimateClusterMetrics } from "./clusterEstimate.js";
 import { buildStackDiagram } from "./faultTree/buildStackDiagram.js";
 import { OutageMixture } from "./faultTree/outageMixture.js";
 import type { StackCondition } from "./faultTree/singleFailureOutages.js";
-import type { OutageEstimate, StackEstimate, TargetCheck } from "./stackEstimate.js";
+import { judgeFaultTree } from "./judgeFaultTree.js";
+import { sumInfrastructure } from "./stackCost.js";
+import type { OutageEstimate, StackEstimate } from "./stackEstimate.js";
 
 /** Returns a cluster without the failures of its domains, or the cluster itself if none can fail. */
 const withoutDomainFailures: (cluster: ScenarioWithDesign) => ScenarioWithDesign = memoize((cluster) => {
@@ -29,7 +33,13 @@ function chooseTolerance(query: ServiceStackWithDesigns, lossTrials?: number): n
   const { scenario, stack } = query;
   const targets = [scenario, scenario.needs, ...stack.members].map((of) => 1 - (of?.objectives?.availability ?? 0));
   const priced = stack.members.flatMap(({ downtimeCost }, s) => (downtimeCost ? [rough.services[s]!] : []));
-  const shares = [rough.whole, ...priced].map(({ down }) => rough.getMeans(down).share);
+  // Outages of the infrastructure are exact and alike for many designs, so they must not hide the clusters' differences.
+  const isLeftOut = (s: number): boolean => s >= 0 && isEnvironmentService(stack.members[s]!);
+  const shares = [rough.whole, ...priced].map(({ down }) =>
+    scenario.environment.scope === "infrastructure"
+      ? rough.shareIfPerfect(down, isLeftOut)
+      : rough.getMeans(down).share,
+  );
   return TOLERATED_SHARE * Math.min(...shares, ...targets);
 }
 
@@ -60,73 +70,91 @@ export function createStackEstimator(): (query: ServiceStackWithDesigns) => Stac
   let tolerance: number | undefined;
   return (query) => {
     tolerance ??= chooseTolerance(query);
-    const diagram = buildEstimatedDiagram(query, tolerance);
-    const whole = estimateOutages(query, diagram, diagram.whole.down);
+    return readStackEstimate(query, buildEstimatedDiagram(query, tolerance));
+  };
+}
+
+/** Reads a stack's figures, verdicts and costs from its fault tree. */
+export function readStackEstimate(query: ServiceStackWithDesigns, diagram: StackReliabilityDiagram): StackEstimate {
+  const { scenario, stack, clusters } = query;
+  const whole = estimateOutages(query, diagram, diagram.whole);
+  const getService = memoize((member: number) => estimateOutages(query, diagram, diagram.services[member]!));
+  const entries = [...groupBy(stack.members.keys(), (member) => stack.members[member]!.name)];
+  const judgeServices = () =>
+    entries.flatMap(([service, [first]]) => {
+      const { objectives } = stack.members[first]!;
+      return objectives ? { service, judged: getService(first).judge(objectives) } : [];
+    });
+  const priceOutages = (copies: readonly number[]): number | null => {
+    const { downtimeCost } = stack.members[copies[0]!]!;
+    return downtimeCost ? copies.length * getService(copies[0]!).priceDowntime(downtimeCost) : null;
+  };
+  const priceLostData = (copies: readonly number[]): number => {
+    const cluster = clusters[copies[0]!];
+    return cluster ? copies.length * estimateYearlyDataLossCost(cluster.scenario) : 0;
+  };
+  const priceLosses: StackEstimate["priceLosses"] = () => {
+    const ofStack = scenario.downtimeCost ? whole.priceDowntime(scenario.downtimeCost) : null;
+    const priced = [ofStack, ...entries.map(([, copies]) => priceOutages(copies))].filter((cost) => cost !== null);
     return {
-      diagram,
-      whole,
-      getService: memoize((member) => estimateOutages(query, diagram, diagram.services[member]!.down)),
-      getImpact: (members) =>
-        Math.max(0, whole.unavailability - diagram.shareIfPerfect(diagram.whole.down, (s) => members.includes(s))),
+      outage: priced.length > 0 ? exactEstimate(sum(priced)) : null,
+      dataLoss: sumBy(entries, ([, copies]) => priceLostData(copies)),
     };
+  };
+  return {
+    diagram,
+    whole,
+    getService,
+    getImpact: (members) =>
+      Math.max(0, whole.unavailability - diagram.shareIfPerfect(diagram.whole.down, (s) => members.includes(s))),
+    listTargets: () =>
+      [{ service: null, judged: whole.judge(scenario.objectives) }, ...judgeServices()].flatMap(({ service, judged }) =>
+        judged.targets.map((target) => ({ ...target, service })),
+      ),
+    priceLosses,
+    priceServiceLosses: (copies) => (priceOutages(copies) ?? 0) + priceLostData(copies),
+    assess: (infrastructure = sumInfrastructure(query)) =>
+      assessSystem({
+        environment: scenario.environment,
+        whole: whole.judge(scenario.objectives),
+        services: judgeServices().map(({ service, judged }) => ({ ...judged, service })),
+        cost: { infrastructure, ...priceLosses(), currency: scenario.prices.currency },
+      }),
   };
 }
 
 function estimateOutages(
-  { scenario, stack, clusters }: ServiceStackWithDesigns,
+  query: ServiceStackWithDesigns,
   diagram: StackReliabilityDiagram,
-  of: StackCondition,
+  of: ServiceDownOrDegradedFlags<StackCondition>,
 ): OutageEstimate {
-  const { share: unavailability, perYear } = diagram.getMeans(of);
-  const getMixture = memoize((excluded: number | undefined) => new OutageMixture(diagram, of, excluded));
-  function checkRto({ rto, compliance, covers = scenario.objectives.covers }: Objectives): TargetCheck[] {
-    if (rto === undefined) return [];
-    const environment = stack.members.findIndex(({ own }) => own?.kind === "external" && own.isEnvironment);
-    const mixture = getMixture(covers === "cluster" && environment >= 0 ? environment : undefined);
-    const { seconds, share } = mixture.checkRto(rto, compliance);
-    return [{ objective: "rto", target: seconds, result: share, required: getRequiredComplianceShare(compliance) }];
-  }
+  const { share: unavailability, perYear } = diagram.getMeans(of.down);
+  const isEnvironment = (service: number): boolean =>
+    service >= 0 && isEnvironmentService(query.stack.members[service]!);
+  const getMixture = memoize(
+    (withEnvironment: boolean) => new OutageMixture(diagram, of.down, withEnvironment ? undefined : isEnvironment),
+  );
   return {
     unavailability,
     countOutagesPerYear: () => perYear,
     priceDowntime: (cost) =>
-      unavailability * YEAR * cost.perSecond + (cost.later?.length ? getMixture(undefined).priceEscalation(cost) : 0),
-    checkTargets(objectives) {
-      const { availability: target } = objectives;
-      const cluster = clusters[of.service];
-      return [
-        ...(target === undefined
-          ? []
-          : [{ objective: "availability", target, result: 1 - unavailability, required: target } as const]),
-        ...checkRto(objectives),
-        ...(cluster && objectives.rpo !== undefined ? getRpoChecker(cluster)(objectives) : []),
-      ];
-    },
+      (unavailability + estimateFailedStackRequests(query, diagram, of.down)) * YEAR * cost.perSecond +
+      (cost.later?.length ? getMixture(true).priceEscalation(cost) : 0),
+    judge: (objectives) => judgeFaultTree({ query, diagram, of, getMixture }, objectives),
   };
 }
 
-const getRpoChecker = memoize((cluster: ScenarioWithDesign) => {
-  const known = new Map<string, TargetCheck[]>();
-  return (objectives: Objectives): TargetCheck[] =>
-    getOrCompute(known, JSON.stringify([objectives.rpo, objectives.compliance]), () => checkRpo(cluster, objectives));
-}, new WeakMap());
-
-/** Checks an RPO against the data losses of a cluster, including those from the failures of its sites. */
-function checkRpo(cluster: ScenarioWithDesign, objectives: Objectives): TargetCheck[] {
-  const { rpo, compliance } = objectives;
-  const result = evaluateRpo(
-    { ...cluster.scenario, objectives },
-    cluster.design,
-    estimateClusterMetrics(cluster, Number.POSITIVE_INFINITY),
-    true,
-  );
-  if (!result) return [];
-  const checks = listRtoRpoTargets(rpo).map(({ of, seconds }): TargetCheck => {
-    const { kept, yearWithout } = (of && result.byClass?.[of]) ?? result;
-    const { mean, low, high } = typeof compliance === "number" ? kept : yearWithout;
-    // Without a mean, either no incident was late or none was in time.
-    const share = mean ?? (high === 1 ? 1 : low);
-    return { objective: "rpo", target: seconds, result: share, required: getRequiredComplianceShare(compliance) };
+/** Estimates the share of requests that fail in a needed cluster although it is up, such as those sent to a dead node. */
+export const estimateFailedStackRequests = (
+  { clusters }: ServiceStackWithDesigns,
+  diagram: StackReliabilityDiagram,
+  of: StackCondition,
+): number =>
+  sumBy(clusters, (cluster, member) => {
+    if (!cluster || cluster.design.model.services.marked) return 0;
+    const failed = estimateFailedRequestShare(
+      cluster.scenario,
+      estimateClusterMetrics(cluster, Number.POSITIVE_INFINITY),
+    );
+    return failed && failed * diagram.getImportance(of, member);
   });
-  return [minBy(checks, (check) => check.result)];
-}

@@ -7,12 +7,8 @@ import type { RunResult } from "../../results/runResult.js";
 import type { ExternalService } from "../../scenario/resolvedScenarioTypes.js";
 import { TooManyStatesError } from "../../solvers/markov/stateSpace/generateChain.js";
 import { DEFAULT_RARE_EVENT_TUNING } from "../../solvers/rareEvent/rareEventSimulator.js";
-import {
-  buildMeasurementSpec,
-  evaluateDesignWithSolver,
-  resolveSolverMethod,
-  type ScenarioWithDesign,
-} from "../evaluateDesign.js";
+import { evaluateDesignWithSolver, resolveSolverMethod, type ScenarioWithDesign } from "../evaluateDesign.js";
+import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { FALLBACK_SOLVER_ON_TIMEOUT, type SolverMethodChoice } from "../method/chooseSolverMethod.js";
 import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
 import { ImportanceSamplingRun } from "../method/rareEventRun.js";

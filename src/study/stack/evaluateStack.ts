@@ -2,16 +2,15 @@ import { sumBy } from "../../kernel/collections.js";
 import { square, sumDependentEstimates } from "../../kernel/statistics/estimateArithmetic.js";
 import { omitClusterOnlyMetrics, withDerivedMetrics } from "../../metrics/metricRegistry.js";
 import { estimateYearlyDowntimeDistribution } from "../../metrics/yearlyDowntimeDistribution.js";
-import { listObjectiveRows } from "../../objectives/registry.js";
 import { warnOfSmallSample } from "../../objectives/smallSampleVerdicts.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { StackResult, StackServiceResult } from "../../results/serviceStackResult.js";
 import { warnIfRtoRpoMetOnlyPerYear } from "../ambiguousInputWarnings.js";
 import { annualizeItems } from "../annualCost.js";
+import { assessSystem } from "../assessment/assessSystem.js";
 import { collectStackDataLoss } from "../dataThreats/stackDataLoss.js";
 import { forecastStackDowntime } from "../forecast/stackForecast.js";
 import { isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
-import { computeOutageCosts } from "../outageCost.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import { analyzeStackByDecomposition, computeEndToEndMetrics, hasSitesInDiagram } from "./endToEndMetrics.js";
 import { buildEstimatedDiagram } from "./estimateStack.js";
@@ -28,10 +27,9 @@ import {
 } from "./notesAndWarnings.js";
 import { buildPoolResults } from "./pools/poolResult.js";
 import { listServiceEntries } from "./serviceResult.js";
-import { assessServices } from "./serviceTargets.js";
+import { assessServices, judgeSimulatedStack, priceStackOutages } from "./serviceTargets.js";
 import { findSinglePointsOfFailure } from "./singlePointsOfFailure.js";
 import { listStackCosts } from "./stackCost.js";
-import { judgeStackRto } from "./stackRto.js";
 import { describeFailureDomains, listUserFacingServices } from "./stackStructure.js";
 
 /**
@@ -46,8 +44,9 @@ export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRun
   const analysis = analyzeStackByDecomposition(query, options);
   const { alone: isolated, diagram } = analysis;
   const metrics = computeEndToEndMetrics(query, analysis, options);
-  const { unavailability, yearly } = metrics;
-  const rto = judgeStackRto(query, analysis, metrics, options);
+  const { yearly } = metrics;
+  const { evaluated: whole } = judgeSimulatedStack(query, analysis, metrics, options);
+  const { rto = null } = whole;
   const pools = buildPoolResults(stack);
   const single = findSinglePointsOfFailure(query, diagram, pools, options);
   const entries = listServiceEntries(query, analysis, metrics);
@@ -64,12 +63,19 @@ export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRun
     }),
   );
   const reported = omitClusterOnlyMetrics(withDerivedMetrics(metrics));
-  const { outage, credits } = computeOutageCosts(scenario, unavailability, metrics);
+  const { outage, credits } = priceStackOutages(query, analysis, metrics);
   const outageCosts = [outage, ...assessments.map(({ outageCost }) => outageCost)].filter((cost) => cost !== null);
   const isOwn = (service: number) => (stack.members[service]?.own?.kind ?? "external") !== "external";
-  const objectives = listObjectiveRows({ ...metrics, rto, rpo: null, inputs: stack.members }, scenario);
+  const system = { whole, services: assessments.flatMap(({ evaluated }) => evaluated ?? []) };
   const assumptions = listDefaultsUsedByStack(query);
-  const forecast = forecastStackDowntime(scenario, metrics, { objectives, rto }, assumptions);
+  const forecast = forecastStackDowntime(scenario, system, assumptions);
+  const cost = {
+    infrastructure: sumBy(costs, ({ perYear }) => perYear),
+    outage: outageCosts.length > 1 ? sumDependentEstimates(outageCosts) : (outageCosts[0] ?? null),
+    ...dataLoss.cost,
+    credits,
+    currency: scenario.prices.currency,
+  };
   return {
     formatVersion: "1.0",
     scenario: scenario.title,
@@ -83,7 +89,10 @@ export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRun
     meanOutage: estimateMeanOutage(reported.downtimePerYear, reported.outagesPerYear),
     yearlyDowntime: yearly && estimateYearlyDowntimeDistribution(yearly, options.level),
     rto,
-    objectives: [...objectives, ...assessments.flatMap((assessment) => assessment.objectives)],
+    objectives: [
+      ...whole.rows,
+      ...system.services.flatMap(({ service, rows }) => rows.map((row) => ({ ...row, service }))),
+    ],
     ceiling: stack.members.some(({ own }) => own?.kind === "external")
       ? 1 - diagram.shareIfPerfect(diagram.whole.down, isOwn)
       : null,
@@ -96,13 +105,7 @@ export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRun
       if (hasSitesInDiagram(query, options)) return diagram;
       return isOutOfTime(options) ? null : buildEstimatedDiagram(query);
     }),
-    cost: {
-      infrastructure: sumBy(costs, ({ perYear }) => perYear),
-      outage: outageCosts.length > 1 ? sumDependentEstimates(outageCosts) : (outageCosts[0] ?? null),
-      ...dataLoss.cost,
-      credits,
-      currency: scenario.prices.currency,
-    },
+    cost,
     warnings: [
       ...listStackWarnings(query, diagram, isolated, { services, downtimePerYear: reported.downtimePerYear }),
       ...metrics.warnings,
@@ -113,9 +116,8 @@ export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRun
     notModelled: listUnmodeledStackEffects(query, isolated),
     notes: [...listStackModelingCaveats(query, isolated, single.unchecked), ...metrics.notes],
     assumptions,
-    ...(forecast && {
-      forecast: { ...forecast, atRisk: [...forecast.atRisk, ...assessments.flatMap(({ atRisk }) => atRisk)] },
-    }),
+    assessment: assessSystem({ ...system, environment: scenario.environment, cost }),
+    ...(forecast && { forecast }),
   };
 }
 

@@ -14,7 +14,7 @@ import { ENVIRONMENT_SERVICE_DESCRIPTION } from "../../results/serviceStackResul
 import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { listAmbiguousInputWarnings } from "../ambiguousInputWarnings.js";
 import { listDefaultsUsedByDesign } from "../evaluateDesign.js";
-import { listTargetsWithoutEnvironment } from "../forecast/stackForecast.js";
+import { isEnvironmentService, listTargetsWithoutEnvironment } from "../forecast/stackForecast.js";
 import { OVERRIDDEN_SETTING_WARNING_CODE } from "../resultWarnings.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 import { listCrossServiceFailureDomains, type ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
@@ -45,11 +45,9 @@ export const countStackNodes = ({ stack, clusters }: ServiceStackWithDesigns): n
 export const countPoolHosts = ({ stack }: ServiceStackWithDesigns): number =>
   sumBy(stack.pools ?? [], ({ pool }) => pool.hosts);
 
-const isEnvironment = ({ own }: StackServiceSpec): boolean => own?.kind === "external" && own.isEnvironment === true;
-
 /** Describes a stack in one line: its services, clusters and nodes. */
 export function formatStackSizeSummary(query: ServiceStackWithDesigns): string {
-  const members = query.stack.members.filter((member) => !isEnvironment(member));
+  const members = query.stack.members.filter((member) => !isEnvironmentService(member));
   const ofKind = (kind: string) => members.filter(({ own }) => own?.kind === kind).length;
   const managed = members.filter(getManagedFacts).length;
   const guests = members.filter(isClusterOnPool).length;
@@ -75,7 +73,7 @@ export function formatStackSizeSummary(query: ServiceStackWithDesigns): string {
 export function describeStackService({ stack, clusters }: ServiceStackWithDesigns, service: number): string {
   const { own } = stack.members[service]!;
   if (!own) return "dependencies only";
-  if (isEnvironment(stack.members[service]!)) return ENVIRONMENT_SERVICE_DESCRIPTION;
+  if (isEnvironmentService(stack.members[service]!)) return ENVIRONMENT_SERVICE_DESCRIPTION;
   if (own.kind === "external" && own.managed) return describeManagedService(own.managed, own.unavailability);
   if (own.kind === "external") return `external, ${formatPercent(1 - own.unavailability)} available`;
   if (own.kind === "pooled") return describeWorkload(stack, own);
@@ -162,6 +160,16 @@ function warnOfInstantSwitchover(
   );
 }
 
+/** Warns of clusters that host several services, because a stack counts them otherwise than a cluster by itself. */
+export function warnOfSeveralServices({ stack, clusters }: ServiceStackWithDesigns): RunResult["warnings"] {
+  const counts = new Map(stack.members.map(({ name }, s) => [name, clusters[s]?.design.model.services]));
+  return [...counts].flatMap(([name, services]) => {
+    if (!services?.marked || services.count < 2) return [];
+    const text = `${name} runs ${services.count} separate services, and a stack counts the time in which too few of them are up. As a scenario of its own, its downtime, targets and downtime cost are those of one service`;
+    return { code: "several-services", text };
+  });
+}
+
 /** Lists the warnings about a stack and about each of its clusters. */
 export function listStackWarnings(
   query: ServiceStackWithDesigns,
@@ -176,7 +184,9 @@ export function listStackWarnings(
     (s) => (stack.members[s]?.own?.kind ?? "external") !== "external",
   );
   const external = stack.members
-    .filter((member) => member.own?.kind === "external" && member.own.unavailability > 0 && !isEnvironment(member))
+    .filter(
+      (member) => member.own?.kind === "external" && member.own.unavailability > 0 && !isEnvironmentService(member),
+    )
     .filter((member) => (getManagedFacts(member)?.basis ?? "given") === "given")
     .map(({ name }) => name);
   // A setting shared by all services is unused only if none of them uses it.
@@ -185,12 +195,12 @@ export function listStackWarnings(
       !isolated?.result || isolated.result.warnings.some(({ code }) => code === OVERRIDDEN_SETTING_WARNING_CODE),
   );
   const isOutOfReach = availability !== undefined && externalDown > 1 - availability;
-  const cause = stack.members.some(isEnvironment)
+  const cause = stack.members.some(isEnvironmentService)
     ? "the environment and the external services"
     : "the external services";
   const isDelayed = stack.services.some((list) => list.some(({ failover, recoveryTime }) => failover || recoveryTime));
   const delays = isDelayed ? " with the failover and recovery times given" : "";
-  const partial = stack.members.some(isEnvironment)
+  const partial = stack.members.some(isEnvironmentService)
     ? listTargetsWithoutEnvironment(stack).map((s) => stack.members[s]!.name)
     : [];
   return flattenAndDropFalsy(
@@ -207,6 +217,7 @@ export function listStackWarnings(
       code: "sla-as-availability",
       text: `${formatNames(external)}: hasim assumes that the availability you entered is achieved. If that figure comes from an SLA, it only says when the provider owes you a credit`,
     },
+    warnOfSeveralServices(query),
     listManagedServiceWarnings(stack),
     warnOfInstantSwitchover(query, services, downtimePerYear),
     listPoolWarnings(stack),

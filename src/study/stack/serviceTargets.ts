@@ -1,26 +1,28 @@
-import { getOrCompute } from "../../kernel/memoize.js";
+import { getOrCompute, lazily } from "../../kernel/memoize.js";
 import { exactEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import type { ObjectiveRow, RpoResult, RtoResult } from "../../objectives/objectiveResultSchemas.js";
 import { listObjectiveRows } from "../../objectives/registry.js";
-import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type { Estimate } from "../../results/runResult.js";
-import type { StackResult, StackServiceResult } from "../../results/serviceStackResult.js";
+import type { StackServiceResult } from "../../results/serviceStackResult.js";
 import type { StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
-import { evaluateRpo } from "../evaluateRpo.js";
-import { forecastStackDowntime } from "../forecast/stackForecast.js";
+import type { EvaluatedService } from "../assessment/evaluatedSystem.js";
+import { listStackPartitions } from "../forecast/stackForecast.js";
 import type { SolverRunOptions } from "../method/solverRunOptions.js";
-import { computeOutageCosts } from "../outageCost.js";
+import { addFailedRequests, computeOutageCosts } from "../outageCost.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
-import { estimateClusterMetrics } from "./clusterEstimate.js";
 import { computeEndToEndMetrics, type StackDecompositionResult } from "./endToEndMetrics.js";
+import { estimateFailedStackRequests } from "./estimateStack.js";
+import type { StackCondition } from "./faultTree/singleFailureOutages.js";
 import type { ServiceEntry } from "./serviceResult.js";
-import { judgeStackRto } from "./stackRto.js";
+import { judgeStackRpo } from "./stackRpo.js";
+import { judgeStackRto, withRtoForStackAlone } from "./stackRto.js";
 import { createStackSteadyStateMetrics } from "./steadyState.js";
 
 /** How one entry of a stack does against its own targets, and what its downtime costs. */
 export interface ServiceAssessment {
-  readonly objectives: StackResult["objectives"];
-  readonly atRisk: ProductionDowntimeForecast["atRisk"];
+  /** Absent if it has neither targets nor a downtime cost. */
+  readonly evaluated?: EvaluatedService & { readonly service: string };
   readonly recovery: Pick<StackServiceResult, "rto" | "rpo">;
   /** For all copies; null if the service has no downtime cost of its own. */
   readonly outageCost: Estimate | null;
@@ -29,7 +31,7 @@ export interface ServiceAssessment {
 /** Up to this many services that need a simulation of their own each get the whole event budget. More share it. */
 const FULL_BUDGET_SERVICES = 4;
 
-const UNASSESSED: ServiceAssessment = { objectives: [], atRisk: [], recovery: {}, outageCost: null };
+const UNASSESSED: ServiceAssessment = { recovery: {}, outageCost: null };
 
 /**
  * Checks the targets and prices the downtime of each service that has its own. Outage lengths, for an RTO or a cost
@@ -54,8 +56,7 @@ export function assessServices(
     if (!objectives && !downtimeCost) return UNASSESSED;
     const one = getOrCompute(known, describe(entry), () => assessOneCopy(query, analysis, entry, reduced));
     return {
-      objectives: one.objectives.map((row) => ({ ...row, service })),
-      atRisk: one.atRisk.map((risk) => ({ ...risk, service })),
+      evaluated: { ...one.evaluated!, service },
       recovery: one.recovery,
       outageCost: one.outageCost && scaleEstimate(one.outageCost, copies.length),
     };
@@ -68,7 +69,7 @@ const needsOutageLengths = ({ objectives, downtimeCost }: Pick<StackServiceSpec,
 function assessOneCopy(
   whole: ServiceStackWithDesigns,
   analysis: StackDecompositionResult,
-  { members: [service], result }: ServiceEntry,
+  { name, members: [service], result }: ServiceEntry,
   options: SolverRunOptions,
 ): ServiceAssessment {
   const query = focusOnService(whole, service);
@@ -77,25 +78,65 @@ function assessOneCopy(
   const known = { ...analysis, longRun };
   const method = needsOutageLengths(scenario) ? options.method : "exact";
   const metrics: ModelMetrics = { ...computeEndToEndMetrics(query, known, { ...options, method }), ...longRun };
-  const rto = judgeStackRto(query, known, metrics, options);
-  const cluster = scenario.objectives.rpo === undefined ? null : whole.clusters[service];
-  const rpo =
-    cluster &&
-    evaluateRpo(
-      { ...cluster.scenario, objectives: scenario.objectives },
-      cluster.design,
-      estimateClusterMetrics(cluster, Number.POSITIVE_INFINITY),
-    );
-  const objectives = listObjectiveRows(
-    { ...metrics, rto, rpo: rpo ?? null, inputs: query.stack.members },
-    { objectives: scenario.objectives, spec: (cluster?.scenario ?? scenario).spec },
-  );
+  const { evaluated, rpo } = judgeSimulatedStack(query, known, metrics, options, service);
+  const { rto } = evaluated;
   return {
-    objectives,
-    atRisk: forecastStackDowntime(scenario, metrics, { objectives, rto }, [])?.atRisk ?? [],
+    evaluated: { ...evaluated, service: name },
     recovery: { ...(rto && { rto }), ...(rpo && { rpo }) },
-    outageCost: computeOutageCosts(scenario, result.unavailability, metrics).outage,
+    outageCost: priceStackOutages(query, analysis, metrics, service).outage,
   };
+}
+
+/** Returns the condition that one service is down or, without one, that the whole stack is. */
+const selectCondition = ({ diagram }: StackDecompositionResult, service: number): StackCondition =>
+  (diagram.services[service] ?? diagram.whole).down;
+
+/** Judges the targets of a stack, or of the one `service` that its users see, on the metrics of a run. */
+export function judgeSimulatedStack(
+  query: ServiceStackWithDesigns,
+  analysis: StackDecompositionResult,
+  metrics: ModelMetrics,
+  options: SolverRunOptions,
+  service = -1,
+): { readonly evaluated: EvaluatedService; readonly rpo: RpoResult | undefined } {
+  const { scenario, stack } = query;
+  const { objectives } = scenario;
+  const stored = judgeStackRpo(query, service, objectives);
+  const listRows = (rto: RtoResult | null): ObjectiveRow[] => [
+    ...listObjectiveRows(
+      { ...metrics, rto, rpo: null, inputs: stack.members },
+      { objectives: { ...objectives, rpo: undefined }, spec: scenario.spec },
+    ),
+    ...stored.rows,
+  ];
+  const rto = judgeStackRto(query, analysis, metrics, options);
+  const of = selectCondition(analysis, service);
+  const evaluated: EvaluatedService = {
+    objectives,
+    rows: listRows(rto),
+    unavailability: metrics.unavailability,
+    simulatedCauses: listStackPartitions(stack, (member) => analysis.diagram.getImportance(of, member)),
+    inputs: stack.members,
+    rto,
+    incidents: metrics.incidents,
+    judgeClusterAlone: lazily(() => listRows(judgeStackRto(withRtoForStackAlone(query), analysis, metrics, options))),
+  };
+  return { evaluated, rpo: stored.rpo };
+}
+
+/** Prices the outages and failed requests of a stack, or of the one `service` that its users see. */
+export function priceStackOutages(
+  query: ServiceStackWithDesigns,
+  analysis: StackDecompositionResult,
+  metrics: ModelMetrics,
+  service = -1,
+): ReturnType<typeof computeOutageCosts> {
+  const { scenario } = query;
+  const { unavailability } = metrics;
+  const failed = scenario.downtimeCost
+    ? estimateFailedStackRequests(query, analysis.diagram, selectCondition(analysis, service))
+    : 0;
+  return computeOutageCosts(scenario, addFailedRequests(unavailability, failed), metrics);
 }
 
 /**

@@ -29,7 +29,12 @@ export function listStackCosts({ stack, clusters }: ServiceStackWithDesigns): St
       copies === 1 ? items : items.map((item) => ({ ...item, quantity: item.quantity * copies })),
     );
   });
-  return [...services, ...(stack.pools ?? []).map(getPoolCost)];
+  const others = Object.entries(stack.otherCosts ?? {}).map(([name, amount]) => atStatedPrice(name, 1, amount));
+  return [
+    ...services,
+    ...(stack.pools ?? []).map(getPoolCost),
+    ...(others.length > 0 ? [createStackCost("(other costs)", others)] : []),
+  ];
 }
 
 const createStackCost = (name: string, items: readonly Purchase[]): StackCost => ({
@@ -81,3 +86,7 @@ const isProvidedByPool = ({ name, price }: Purchase): boolean =>
   (price.per === "node" && !name.endsWith("Licence"));
 
 const clusterPurchases = new WeakMap<Scenario, readonly Purchase[]>();
+
+/** Returns what a stack costs per year whether or not anything fails. */
+export const sumInfrastructure = (query: ServiceStackWithDesigns): number =>
+  sumBy(listStackCosts(query), ({ perYear }) => perYear);

@@ -1,5 +1,8 @@
+import type { STACK_OBJECTIVE_NAMES } from "../../objectives/objectiveResultSchemas.js";
 import type { Objectives } from "../../objectives/objectivesSchema.js";
+import type { AnnualCosts, Assessment } from "../../results/assessmentSchema.js";
 import type { EscalatingDowntimeCost } from "../../scenario/prices/escalatingDowntimeCost.js";
+import type { EvaluatedService } from "../assessment/evaluatedSystem.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 
 /**
@@ -14,24 +17,41 @@ export interface StackEstimate {
   getService(member: number): OutageEstimate;
   /** Returns the share of time for which users would no longer be down if these services never failed. */
   getImpact(members: readonly number[]): number;
+  /** Lists the targets of the stack and then those of its services, as the objectives judge them. */
+  listTargets(): MeasuredTarget[];
+  /** Returns the annual cost of the downtime and lost data of the stack and all its services. */
+  priceLosses(): Pick<AnnualCosts, "outage"> & { readonly dataLoss: number };
+  /** Returns the part of those losses that belongs to the entry of `stack.services` with these copies. */
+  priceServiceLosses(copies: readonly number[]): number;
+  /** @param infrastructure the annual cost, if it is not that of the services and pools. */
+  assess(infrastructure?: number): Assessment;
 }
 
 /** The outages of one service, or of the user-facing services together. */
 export interface OutageEstimate {
   readonly unavailability: number;
   countOutagesPerYear(): number;
-  /** Returns the annual cost of these outages, including the higher rates of long ones. */
+  /** Returns the annual cost of these outages, including the higher rates of long ones and failed requests. */
   priceDowntime(cost: EscalatingDowntimeCost): number;
-  /** Checks the availability, RTO and RPO among these objectives, by the same definitions as `hasim run`. */
-  checkTargets(objectives: Objectives): TargetCheck[];
+  /** Judges these outages against some targets, with the same objectives as a simulation. */
+  judge(objectives: Objectives): JudgedOutages;
 }
 
-/** One target and how well it is met. It is met if `result` is at least `required`. */
-export interface TargetCheck {
-  readonly objective: "availability" | "rto" | "rpo";
-  /** The availability as a fraction, or the RTO or RPO in seconds. */
+/** The verdicts on a service's targets, with the figures that a search needs to tell how close each one is. */
+export interface JudgedOutages extends EvaluatedService {
+  readonly targets: readonly Omit<MeasuredTarget, "service">[];
+}
+
+/** One target with its verdict. It cannot be met unless `result` is at least `required`. */
+export interface MeasuredTarget {
+  readonly objective: (typeof STACK_OBJECTIVE_NAMES)[number];
+  /** Null for a target of the whole stack. */
+  readonly service: string | null;
+  /** The availability or the degraded time as a fraction, or the RTO or RPO in seconds. */
   readonly target: number;
-  /** The availability, or the share of incidents (or of years) in which the RTO or RPO is met. */
+  /** The share of time that is up or not degraded, or of incidents (or years) in which the RTO or RPO is met. */
   readonly result: number;
   readonly required: number;
+  /** False if it is missed or inconclusive. */
+  readonly isMet: boolean;
 }

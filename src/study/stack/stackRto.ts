@@ -10,6 +10,7 @@ import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import type { MeasuredDurationSamples } from "../../objectives/smallSampleVerdicts.js";
 import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
 import { rtoAndRpoExcludeEnvironment } from "../forecast/removeEnvironmentOutages.js";
+import { isEnvironmentService } from "../forecast/stackForecast.js";
 import type { SolverRunOptions } from "../method/solverRunOptions.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import { computeEndToEndMetrics, type StackDecompositionResult } from "./endToEndMetrics.js";
@@ -38,9 +39,7 @@ export function judgeStackRto(
 
 /** Returns the stack with the service that represents its environment never failing. */
 function withoutEnvironment({ scenario, stack, clusters }: ServiceStackWithDesigns): ServiceStackWithDesigns {
-  const members = stack.members.map((member) =>
-    member.own?.kind === "external" && member.own.isEnvironment ? { ...member, own: null } : member,
-  );
+  const members = stack.members.map((member) => (isEnvironmentService(member) ? { ...member, own: null } : member));
   return { scenario: { ...scenario, environment: NO_HOSTING_ENVIRONMENT }, stack: { ...stack, members }, clusters };
 }
 
@@ -48,15 +47,22 @@ function withoutEnvironment({ scenario, stack, clusters }: ServiceStackWithDesig
  * Collects the measured durations that any service's recovery depends on. Outages of external services are of class
  * `node`.
  */
-function collectStackEvidence(
+export function collectStackEvidence(
   { stack, clusters }: ServiceStackWithDesigns,
   time: RtoRpoTarget,
 ): MeasuredDurationSamples {
   const observations = stack.members.flatMap(({ own }, member) => {
-    if (own?.kind === "external") return (time.of ?? "node") === "node" ? findMeasuredDurationSamples(own.outage) : [];
+    if (own?.kind === "external")
+      return !own.isEnvironment && (time.of ?? "node") === "node" ? findMeasuredDurationSamples(own.outage) : [];
     const model = clusters[member]?.design.model;
     return model ? collectMeasuredRecoveryTimes(model, time).observations : [];
   });
   const failovers = unique(stack.services.flat().flatMap(({ failover }) => failover?.time ?? []));
   return { observations: [...observations, ...failovers.flatMap((time) => findMeasuredDurationSamples(time))] };
 }
+
+/** Returns the stack with an RTO that leaves out the outages of the environment. */
+export const withRtoForStackAlone = (query: ServiceStackWithDesigns): ServiceStackWithDesigns => ({
+  ...query,
+  scenario: { ...query.scenario, objectives: { ...query.scenario.objectives, covers: "cluster" } },
+});

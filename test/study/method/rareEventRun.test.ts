@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
 import { resolveDesignOrThrow } from "../../../src/api/resolveScenarioDesigns.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
-import { buildMeasurementSpec } from "../../../src/study/evaluateDesign.js";
+import { buildMeasurementSpec } from "../../../src/study/method/buildMeasurementSpec.js";
 import { ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
 
 const THREE_OF_FOUR = `

@@ -7,6 +7,7 @@ import type { PlanRequest } from "../../../planner/planRequest.js";
 import { isStackPlanRequest } from "../../../planner/stack/stackPlanRequest.js";
 import { formatCapacityPlan } from "../../../report/plan/capacityText.js";
 import { formatPoolCapacity } from "../../../report/plan/poolCapacityText.js";
+import { meetsTargets } from "../../../results/assessmentSchema.js";
 import { formatJson } from "../../../results/json.js";
 import { omitSpreadOverrides } from "../../../scenario/spreadOverFailureDomains.js";
 import {
@@ -41,7 +42,7 @@ export const builder = (yargs: Argv): Argv =>
       "zones",
       stringFlag(
         "Requirements:",
-        "Also work out the nodes needed to survive the loss of one of this many availability zones.",
+        "Spread the nodes over this many availability zones, and count the outages of those zones.",
       ),
     )
     .option("regions", stringFlag("Requirements:", "Must be 1, because this command sizes the cluster of one region."))
@@ -63,7 +64,7 @@ async function sizePools(flags: Flags, request: PlanRequest, visuals: ChartAndRe
   await writeFilesAndPrint([() => writeChartAndReportFiles(visuals, "poolCapacity", result, origin)], () =>
     formatCommandOutput(flags, result, formatJson, formatPoolCapacity),
   );
-  return ExitCode.DONE;
+  return meetsTargets(result.assessment) ? ExitCode.DONE : ExitCode.MISSED;
 }
 
 /** Computes how many nodes are needed, and from when. For a stack, computes how many hosts its pools need. */
@@ -93,5 +94,5 @@ export async function handler(flags: Flags): Promise<number> {
   await writeFilesAndPrint([() => writeChartAndReportFiles(visuals, "capacity", result, { scenarios: [file] })], () =>
     formatCommandOutput(flags, result, formatJson, formatCapacityPlan),
   );
-  return ExitCode.DONE;
+  return meetsTargets(result.assessment) ? ExitCode.DONE : ExitCode.MISSED;
 }

@@ -3,8 +3,9 @@ import { runStepsCollectingProblemsAsync } from "../../../api/inputError.js";
 import { resolveSweepPoints } from "../../../api/resolveSweepPoints.js";
 import { formatSweepCsv } from "../../../report/comparison/sweepCsv.js";
 import { formatSweepDetails, formatSweepText } from "../../../report/comparison/sweepText.js";
+import { meetsTargets } from "../../../results/assessmentSchema.js";
 import { createJsonFormatter } from "../../../results/json.js";
-import { meetsAllObjectives, toNamedRunResults } from "../../../results/namedRunResults.js";
+import { toNamedRunResults } from "../../../results/namedRunResults.js";
 import { getSweepResultSchema, type SweepAxis } from "../../../results/sweepResultSchema.js";
 import type { ComparedScenario } from "../../../study/compare/comparedScenario.js";
 import {
@@ -77,7 +78,7 @@ export async function handler(flags: Flags): Promise<number> {
         flags.details ? formatSweepDetails : formatSweepText,
       ),
   );
-  return toNamedRunResults(sweep).some(meetsAllObjectives) ? ExitCode.DONE : ExitCode.MISSED;
+  return toNamedRunResults(sweep).some(({ assessment }) => meetsTargets(assessment)) ? ExitCode.DONE : ExitCode.MISSED;
 }
 
 /**

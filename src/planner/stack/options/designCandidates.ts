@@ -8,6 +8,7 @@ import { listAllowedPlatforms } from "../../candidates/choices/platforms.js";
 import { explainArchitectureExclusion, explainMultiWriterExclusion } from "../../candidates/designExclusionRules.js";
 import { buildCandidate, listDesignChoices, type PlanCandidate } from "../../candidates/generateCandidates.js";
 import { hostsMultipleServices } from "../../candidates/servicesPerArchitecture.js";
+import { createExternalOutageSources } from "../../environment/externalOutageProfile.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../planRequest.js";
 import { asMappingOrEmpty } from "../../rawScenarioFields.js";
 import { type DesignSize, listDesignSizes } from "./designSizes.js";
@@ -95,22 +96,26 @@ function createResizingRequest(service: ServiceAlone): ParsedPlanRequest | undef
   const placed = deriveCandidateScenario(context, { sites });
   if ("problems" in placed) return undefined;
   const load = sharesSpares && { service: { ...asMappingOrEmpty(context.document.service), spares: undefined } };
+  // Where the stack has no sites to choose from, a design may be spread over the environment's racks or zones.
+  const { name, scope } = stack.today.scenario.environment;
+  const maySpread = name !== "none" && scope !== "cluster" && stack.today.stack.sites.length === 0 && !sites;
   return {
     ...context,
+    ...(maySpread && { environment: createExternalOutageSources(name, scope) }),
     document: { ...context.document, sites, ...load },
     base: { ...context.base, spec: { ...placed.spec, ...(sharesSpares && { spares: undefined }) } },
     needs: {
       ...context.needs,
       constraints: omitUndefined({ maxNodes, cloud, automaticSiteFailover }),
       // Without domains to choose from, a limit would make the planner invent some.
-      sites: omitUndefined({ max: sites && max, third }),
+      sites: omitUndefined({ max: sites || max === 1 ? max : undefined, third }),
     },
   };
 }
 
 /**
  * Returns the request for new designs. They keep the service's platform, and get the safeguards that the cluster
- * planner would add, except a backup, which has nothing to do with the design.
+ * planner would add.
  */
 function createRedesignRequest({ stack, today }: ServiceAlone, resized: ParsedPlanRequest): ParsedPlanRequest {
   const { required = stack.document.environment !== "none", waive = [] } = stack.needs.safeguards ?? {};
@@ -121,7 +126,7 @@ function createRedesignRequest({ stack, today }: ServiceAlone, resized: ParsedPl
     ...resized,
     needs: {
       ...resized.needs,
-      safeguards: { required, waive: [...waive, "backup"] },
+      safeguards: { required, waive },
       constraints: { ...constraints, platforms: platform ? [platform.name] : listed },
     },
   };

@@ -84,7 +84,8 @@ function listTunedDesigns(service: ServiceAlone, designs: readonly DesignCandida
 function selectRelevantChanges(service: ServiceAlone, candidate: PlanCandidate): RawScenarioFields {
   const { entry, context, today } = service;
   // If today's storage is not modeled, modeling it would count against the change. The same goes for a faster failover.
-  const { storage: _, takeover, sites, ...changes } = candidate.changes;
+  const countsStorage = service.stack.today.scenario.environment.scope !== "cluster";
+  const { storage, takeover, sites, ...changes } = candidate.changes;
   const { need, pods, spares } = candidate.scenario.spec;
   const load = {
     ...asMappingOrEmpty(context.document.service),
@@ -93,6 +94,7 @@ function selectRelevantChanges(service: ServiceAlone, candidate: PlanCandidate):
   };
   return {
     ...changes,
+    ...(countsStorage && storage !== undefined && { storage }),
     ...(today.nodes === 1 && takeover !== undefined && { takeover }),
     ...(Object.values(load).some((value) => value !== undefined) && { service: load }),
     ...(sites !== undefined &&
@@ -108,6 +110,7 @@ function describeSafeguards({ document }: ServiceAlone, changes: RawScenarioFiel
     isNew("replication") && `${asMappingOrEmpty(changes.replication).mode} replica`,
     isNew("quorum") && (witness ?? device) !== undefined && "witness",
     isNew("fencing") && "fencing",
+    isNew("backup") && "backup",
   ).filter((safeguard) => !label.includes(safeguard));
   return added.length > 0 ? `Includes ${joinWithAnd(added.map(asFeature))}.` : undefined;
 }

@@ -1,4 +1,3 @@
-import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
 import { computeOutagesUnderPractices } from "../../environment/computeExternalOutages.js";
 import { sumPracticeStaffHours } from "../../environment/externalOutageProfile.js";
 import {
@@ -19,12 +18,12 @@ import type { ParsedStackPlanRequest } from "../stackPlanRequest.js";
 export function listPracticeChanges({ request, document, today, needs }: ParsedStackPlanRequest): StackChange[] {
   const { environment: modeled, prices } = today.scenario;
   if (needs.constraints?.newPractices === false || modeled.modeledOutages.length === 0) return [];
-  const { environment, changes, practices, calibration } = document;
-  const text = JSON.stringify({ needs: {}, environment, changes, practices, calibration });
+  const { environment, scope, changes, practices, calibration } = document;
+  const text = JSON.stringify({ needs: {}, environment, scope, changes, practices, calibration });
   const context = parsePlanRequest({ ...request, text, overrides: {} });
   if ("problems" in context) return [];
   const evaluate = (adopted: readonly OperatingPracticeName[]) =>
-    computeOutagesUnderPractices(context, {}, context.document.environment as HostingEnvironmentName, adopted);
+    computeOutagesUnderPractices(context, {}, modeled.name, adopted, modeled.scope);
   const baseline = evaluate([])?.unavailability ?? 0;
   return OPERATING_PRACTICE_NAMES.flatMap((name): StackChange[] => {
     const outages = evaluate([name]);

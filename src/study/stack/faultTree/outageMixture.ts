@@ -1,8 +1,8 @@
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../../../cluster/disruption/disruptionClass.js";
 import { sumBy } from "../../../kernel/collections.js";
 import { exp } from "../../../kernel/math/deterministicMath.js";
-import { listRtoRpoTargets, type RtoRpoObjective } from "../../../objectives/rtoRpoTargets.js";
-import type { RtoRpoComplianceTarget } from "../../../objectives/verdict.js";
+import { exactEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
+import type { RecoveryMetrics, RtoViolationStats } from "../../../objectives/rtoResult.js";
 import type { EscalatingDowntimeCost } from "../../../scenario/prices/escalatingDowntimeCost.js";
 import type { StackReliabilityDiagram } from "../bddAvailabilityEvaluator.js";
 import type { OutageKind } from "./outageSources.js";
@@ -22,8 +22,12 @@ export class OutageMixture {
   /** By disruption class, the annual losses of one of several serving members. */
   private readonly memberLosses = new Map<DisruptionClass | null, number>();
 
-  /** @param excluded a service whose own outages are left out. */
-  constructor(diagram: StackReliabilityDiagram, of: StackCondition, excluded?: number) {
+  /** @param isExcluded selects the services whose own outages are left out. */
+  constructor(
+    diagram: StackReliabilityDiagram,
+    of: StackCondition,
+    isExcluded: (service: number) => boolean = () => false,
+  ) {
     const streams = diagram.failures.flatMap((failure) => {
       const cases = failure.listCases(of);
       if (cases.length === 0 && failure.service >= 0) return [];
@@ -43,7 +47,7 @@ export class OutageMixture {
     });
     const scale = diagram.getMeans(of).perYear / sumBy(streams, ({ perYear }) => perYear);
     this.streams = streams
-      .filter(({ perYear, service }) => perYear > 0 && service !== excluded)
+      .filter(({ perYear, service }) => perYear > 0 && !isExcluded(service))
       .map((stream) => ({ ...stream, perYear: stream.perYear * scale }));
   }
 
@@ -55,16 +59,24 @@ export class OutageMixture {
     });
   }
 
-  /** Returns the share of incidents, or of years, in which an RTO is met: the lowest among its disruption classes. */
-  checkRto(rto: RtoRpoObjective, compliance: RtoRpoComplianceTarget): { seconds: number; share: number } {
-    const checks = listRtoRpoTargets(rto).map(({ of, seconds }) => {
-      const classes: readonly DisruptionClass[] = of ? [of] : DISRUPTION_CLASSES;
-      const byClass = classes.map((disruption) => this.streams.filter(({ kind }) => kind.disruption === disruption));
-      if (typeof compliance !== "number") return { seconds, share: exp(-countLate(byClass.flat(), seconds)) };
-      const shares = byClass.map((streams, c) => this.shareOnTime(streams, classes[c]!, seconds));
-      return { seconds, share: Math.min(...shares) };
+  /** Counts the outages that exceed an RTO, and the incidents that test it, in all and for each disruption class. */
+  countViolations(seconds: number): Pick<RecoveryMetrics, "violations" | "incidents"> {
+    const select = (disruption: DisruptionClass) => this.streams.filter(({ kind }) => kind.disruption === disruption);
+    const classes = DISRUPTION_CLASSES.map((disruption) => {
+      const streams = select(disruption);
+      return { late: countLate(streams, seconds), kept: this.shareOnTime(streams, disruption, seconds) };
     });
-    return checks.reduce((worst, check) => (check.share < worst.share ? check : worst));
+    const describe = ({ late, kept }: (typeof classes)[number]): RtoViolationStats => ({
+      perYear: exactEstimate(late),
+      yearWithout: exactEstimate(exp(-late)),
+      withinShare: null,
+      kept: exactEstimate(kept),
+    });
+    const all = { late: sumBy(classes, ({ late }) => late), kept: Math.min(...classes.map(({ kept }) => kept)) };
+    return {
+      violations: { ...describe(all), byClass: classes.map(describe) },
+      incidents: (disruption) => exactEstimate(sumBy(select(disruption), ({ perYear }) => perYear)),
+    };
   }
 
   /** Judges outages and losses of members separately, so that harmless incidents cannot make up for late recoveries. */

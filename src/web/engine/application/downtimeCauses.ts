@@ -1,10 +1,10 @@
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { groupBy, sumBy } from "../../../kernel/collections.js";
-import { exactEstimate, UNKNOWN_ESTIMATE } from "../../../kernel/statistics/estimateArithmetic.js";
+import { exactEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
 import type { StackResult } from "../../../results/serviceStackResult.js";
 import { forecastStackDowntime } from "../../../study/forecast/stackForecast.js";
 import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
-import { buildEstimatedDiagram } from "../../../study/stack/estimateStack.js";
+import { buildEstimatedDiagram, readStackEstimate } from "../../../study/stack/estimateStack.js";
 import { listDefaultsUsedByStack } from "../../../study/stack/notesAndWarnings.js";
 import { listStackCosts } from "../../../study/stack/stackCost.js";
 import { describeFailureDomains } from "../../../study/stack/stackStructure.js";
@@ -50,9 +50,14 @@ export function estimateStackFigures(query: ServiceStackWithDesigns, isRough: bo
       : Math.max(0, share - diagram.shareIfPerfect(down, (member) => copies.includes(member)));
   const entries = [...groupBy(stack.members.keys(), (member) => stack.members[member].name)];
   const unavailability = exactEstimate(share);
-  const { downtimeCost, prices } = scenario;
-  // Escalating costs and those of single services are left to the full run.
-  const hasFlatCost = downtimeCost && !downtimeCost.later && !stack.members.some((member) => member.downtimeCost);
+  const estimate = readStackEstimate(query, diagram);
+  const untargeted = {
+    ...scenario.objectives,
+    availability: undefined,
+    degraded: undefined,
+    rto: undefined,
+    rpo: undefined,
+  };
   return {
     unavailability,
     downtimePerYear: exactEstimate(share * YEAR),
@@ -61,13 +66,12 @@ export function estimateStackFigures(query: ServiceStackWithDesigns, isRough: bo
     ...describeFailureDomains(query, share * YEAR, () => diagram),
     cost: {
       infrastructure: sumBy(listStackCosts(query), (cost) => cost.perYear),
-      outage: hasFlatCost ? exactEstimate(share * YEAR * downtimeCost.perSecond) : null,
-      currency: prices.currency,
+      outage: estimate.priceLosses().outage,
+      currency: scenario.prices.currency,
     },
     forecast: forecastStackDowntime(
       scenario,
-      { unavailability, incidents: () => UNKNOWN_ESTIMATE },
-      { objectives: [], rto: null },
+      { whole: estimate.whole.judge(untargeted) },
       listDefaultsUsedByStack(query),
     ),
   };

@@ -1,0 +1,133 @@
+import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { exactEstimate, shiftEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimateArithmetic.js";
+import type { ObjectiveRow } from "../../objectives/objectiveResultSchemas.js";
+import type { ObjectiveName } from "../../objectives/registry.js";
+import { getObjectiveDefinition } from "../../objectives/registry.js";
+import type { Assessment } from "../../results/assessmentSchema.js";
+import { toObjectiveVerdict } from "../../results/assessmentSchema.js";
+import type { LoadSharingMode } from "../../results/capacityResultSchema.js";
+import type { RunResult } from "../../results/runResult.js";
+import { changeScope } from "../../scenario/environment/hostingEnvironment.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
+import { isWithinScope } from "../../scenario/environment/scope.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { assessSystem } from "../../study/assessment/assessSystem.js";
+import { moveToScope } from "../../study/assessment/judgeInScope.js";
+import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import { combineUnavailability, listEnvironmentOutages } from "../../study/forecast/environmentOutages.js";
+import type { UnavailabilityByCause } from "../../study/forecast/productionForecast.js";
+import { extractPlanRequirements } from "../createPlan.js";
+import { computeLongOutageSurcharge } from "../environment/externalOutageCosts.js";
+import { listStatedObjectives } from "../evaluation/assessCandidate.js";
+import type { ParsedPlanRequest } from "../planRequest.js";
+
+/** One size of a design: its result in the cluster scope, and the number of copies bought. */
+export interface EvaluatedSize extends ScenarioWithDesign {
+  readonly copies: number;
+  readonly result: Pick<RunResult, "perService" | "objectives" | "assessment" | "cost" | "rto">;
+}
+
+/** Lists the causes of the environment that an evaluation has simulated. */
+const listSimulatedCauses = ({ scenario, result }: EvaluatedSize): UnavailabilityByCause[] =>
+  result.assessment.causes
+    .filter(({ cause }) => scenario.environment.simulatedCauses.includes(cause))
+    .map(({ cause, downtimePerYear }) => ({ cause, unavailability: downtimePerYear / YEAR }));
+
+/** Returns the unavailability of one service in a scope. The environment's outages are added in closed form. */
+export const estimateSizeInScope = (size: EvaluatedSize, scope: DowntimeScope): Estimate =>
+  moveToScope(
+    size.scenario.environment,
+    { unavailability: size.result.perService.unavailability, simulatedCauses: listSimulatedCauses(size) },
+    scope,
+  );
+
+/**
+ * Returns a lower bound on the unavailability of a size in a scope, without evaluating it: the environment's outages,
+ * and the losses of zones that leave too few nodes.
+ */
+export function boundUnavailability(
+  { spec, environment }: Scenario,
+  need: number,
+  spread: LoadSharingMode,
+  scope: DowntimeScope,
+): number {
+  const lost = (spec.autoscaling ? [] : listSitesWithNodes(spec.sites ?? [])).map(({ first, end, fails }) => {
+    const missing = Math.max(0, need - (spec.nodes - (end - first)));
+    const down = fails ? fails.repair.mean / (fails.life.mean + fails.repair.mean) : 0;
+    return down * (spread === "pooled" ? missing / need : Math.min(1, missing));
+  });
+  const unavailability = exactEstimate(spread === "own" ? 0 : lost.reduce(combineUnavailability, 0));
+  return moveToScope({ ...environment, modeledOutages: [] }, { unavailability }, scope).mean!;
+}
+
+/** Assesses the size that a capacity plan recommends, against every target of the request. */
+export function assessSize(context: ParsedPlanRequest, size: EvaluatedSize, scope: DowntimeScope): Assessment {
+  const { scenario, design, copies, result } = size;
+  const { objectives } = extractPlanRequirements(context);
+  const unavailability = estimateSizeInScope(size, scope);
+  const infrastructure = copies * result.cost.infrastructure;
+  const judge = (name: ObjectiveName): readonly ObjectiveRow[] => {
+    const target = objectives[name];
+    const objective = getObjectiveDefinition(name);
+    if (name === "availability") {
+      const figures = { ...NO_OTHER_METRICS, perService: { ...result.perService, unavailability } };
+      return objective.rows!(target, figures, { compliance: objectives.compliance }, scenario.spec);
+    }
+    if (name === "budget" && objective.basis === "purchase") {
+      const inputPeriods = { budget: undefined, downtimeCost: undefined };
+      return objective
+        .judge(target, { scenario, design, infrastructure, inputPeriods, roundTrip: 0, underLoad: null }, objectives)
+        .rows();
+    }
+    const rows = result.objectives.flatMap((row, i): ObjectiveRow[] => {
+      const verdict = result.assessment.targets[i]!.verdicts[scope];
+      return row.name.split(" ")[0] === name ? [{ ...row, verdict: toObjectiveVerdict(verdict) }] : [];
+    });
+    return rows.length > 0
+      ? rows
+      : [{ name, asked: "as stated", got: "not evaluated; use hasim plan", verdict: "undecided" }];
+  };
+  const environment = changeScope(scenario.environment, scope);
+  const added = (unavailability.mean ?? 0) - (result.perService.unavailability.mean ?? 0);
+  const { outage } = result.cost;
+  return assessSystem({
+    environment,
+    whole: {
+      objectives,
+      rows: listStatedObjectives(extractPlanRequirements(context)).flatMap(judge),
+      unavailability,
+      simulatedCauses: listSimulatedCauses(size),
+      inputs: scenario.spec,
+      rto: result.rto,
+    },
+    cost: {
+      ...result.cost,
+      infrastructure,
+      outage: outage && shiftEstimate({ ...outage, mean: outage.mean ?? 0 }, priceAddedOutages(scenario, scope, added)),
+    },
+  });
+}
+
+const NO_OTHER_METRICS = {
+  degraded: UNKNOWN_ESTIMATE,
+  served: UNKNOWN_ESTIMATE,
+  mttf: null,
+  outageDuration: null,
+  longestInTenYears: null,
+  figures: {},
+  rto: null,
+  rpo: null,
+};
+
+/** Returns the annual cost of the share of time that a scope adds to the cluster's downtime. */
+function priceAddedOutages({ environment, downtimeCost }: Scenario, scope: DowntimeScope, added: number): number {
+  const outages = listEnvironmentOutages({ environment }).flatMap(({ cause, rate, unavailability }) => {
+    const disruption = environment.otherOutages.find(({ origin }) => origin === cause);
+    return disruption && isWithinScope(disruption.scope, scope)
+      ? { cause, perYear: rate * YEAR, unavailability, disruption }
+      : [];
+  });
+  return added * YEAR * downtimeCost!.perSecond + computeLongOutageSurcharge(outages, downtimeCost!);
+}

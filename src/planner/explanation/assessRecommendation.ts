@@ -1,0 +1,38 @@
+import { resolveServiceHours } from "../../objectives/availability.js";
+import type { Assessment } from "../../results/assessmentSchema.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { assessSystem } from "../../study/assessment/assessSystem.js";
+import { simulateAddedCauses } from "../../study/forecast/clusterForecast.js";
+import type { CandidateAssessment, PlanRequirements } from "../evaluation/assessCandidate.js";
+import { assessEachObjective, computeCandidateCost } from "../evaluation/assessCandidate.js";
+import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import { withSimulatedConfidenceInterval } from "../evaluation/candidateEvaluator.js";
+
+/**
+ * Assesses the recommendation of a plan from the figures that it was chosen by.
+ * @param exported the scenario that `--out` writes, as parsed. Its environment is the one that `run` then uses.
+ */
+export function assessRecommendation(
+  evaluator: CandidateEvaluator,
+  { candidate, metrics: measured }: CandidateAssessment,
+  requirements: PlanRequirements,
+  exported: Scenario,
+): Assessment {
+  const metrics = withSimulatedConfidenceInterval(measured);
+  const { environment, objectives } = exported;
+
+  return assessSystem({
+    environment,
+    whole: {
+      objectives,
+      rows: assessEachObjective(evaluator, candidate, requirements).flatMap((result) => result.rows()),
+      unavailability: metrics.unavailability,
+      unavailabilityInHours: resolveServiceHours(objectives) && metrics.modelMetrics.perService.unavailability,
+      ownUnavailability: measured.cluster && withSimulatedConfidenceInterval(measured.cluster).unavailability,
+      simulatedCauses: simulateAddedCauses(exported),
+      inputs: candidate.scenario.spec,
+      incidents: metrics.incidents,
+    },
+    cost: { ...computeCandidateCost(candidate, metrics, requirements), currency: exported.prices.currency },
+  });
+}

@@ -1,0 +1,186 @@
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { formatRoughDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { unique } from "../../kernel/collections.js";
+import type { AssessedTarget, Assessment, TargetVerdict } from "../../results/assessmentSchema.js";
+import { findWorstVerdict, toObjectiveVerdict } from "../../results/assessmentSchema.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
+import { isWithinScope, SCOPES } from "../../scenario/environment/scope.js";
+import { formatSmallDowntime } from "../forecast/phrases.js";
+import type { Inline, Section } from "../format/document.js";
+import { type Block, fail, muted, paragraph, pass, type Span, table, warning } from "../format/document.js";
+import { capitalize, formatTargetLabel, formatTargetName } from "../format/labels.js";
+import { POINT_FORMATTERS } from "../format/metricRows.js";
+import { buildTargetTable, markVerdict } from "../format/verdictBlocks.js";
+
+// Shows an assessment in the same way for every command: the verdict, a sentence, and the table of the three scopes.
+
+/** Finds the narrowest scope beyond the deciding one in which some of these targets are not met. */
+export const findWiderScopeAtRisk = ({
+  scope,
+  targets,
+}: Pick<Assessment, "scope" | "targets">): DowntimeScope | undefined =>
+  SCOPES.find((wider) => !isWithinScope(wider, scope) && (findWorstVerdict(targets, wider) ?? "met") !== "met");
+
+/**
+ * Sums up the verdicts for a headline, with their scope: "FAIL: 1 of 2 targets missed (cluster scope)". A pass that a
+ * wider scope does not share says "(cluster only)".
+ */
+export function summarizeAssessment(assessment: Assessment): Span {
+  const { scope, targets } = assessment;
+  if (targets.length === 0) return muted("No targets set");
+  const count = (wanted: TargetVerdict) => targets.filter(({ verdict }) => verdict === wanted).length;
+  const all = formatCountWithNoun(targets.length, "target");
+  if (count("missed") > 0) return fail(`FAIL: ${count("missed")} of ${all} missed (${scope} scope)`);
+  if (count("inconclusive") > 0) return warning(`INCONCLUSIVE: ${count("inconclusive")} of ${all} (${scope} scope)`);
+  const met = `PASS: ${targets.length} of ${all} met`;
+  return findWiderScopeAtRisk(assessment) ? warning(`${met} (${scope} only)`) : pass(`${met} (${scope} scope)`);
+}
+
+/** Completes "met …" or "missed …" for each scope. */
+const IN_SCOPE: Readonly<Record<DowntimeScope, string>> = {
+  cluster: "counting only its own failures",
+  infrastructure: "once the infrastructure counts",
+  production: "in production",
+};
+
+const nameTargets = (targets: readonly AssessedTarget[]): string =>
+  `${joinWithAnd(unique(targets.map(({ name }) => formatTargetName(name))))} target${targets.length > 1 ? "s" : ""}`;
+
+/**
+ * States in one sentence whether some targets are met, and where that ends. Returns undefined if there are none.
+ * @param subject what has the targets, such as "The cluster".
+ */
+export function describeTargetVerdict(
+  assessment: Pick<Assessment, "scope" | "targets">,
+  subject: string,
+): string | undefined {
+  const { targets } = assessment;
+  if (targets.length === 0) return undefined;
+  const select = (wanted: TargetVerdict, of = assessment.scope) =>
+    targets.filter(({ verdicts }) => verdicts[of] === wanted);
+  const [missed, inconclusive] = [select("missed"), select("inconclusive")];
+  if (missed.length > 0) return `${subject} misses its ${nameTargets(missed)}.`;
+  if (inconclusive.length > 0) return `The result is inconclusive for the ${nameTargets(inconclusive)}.`;
+  const all = targets.length === 2 ? "both targets" : `all ${formatCountWithNoun(targets.length, "target")}`;
+  const met = `${subject} meets ${targets.length === 1 ? `its ${nameTargets(targets)}` : all}`;
+  const wider = findWiderScopeAtRisk(assessment);
+  if (!wider) return `${met}.`;
+  const failing = select("missed", wider);
+  const which = failing.length === targets.length ? "not" : `not the ${nameTargets(failing)}`;
+  const limit =
+    failing.length > 0
+      ? `${which} ${IN_SCOPE[wider]}`
+      : `the ${nameTargets(select("inconclusive", wider))} may be missed ${IN_SCOPE[wider]}`;
+  return `${met}${assessment.scope === "cluster" ? " on its own" : ""}, but ${limit}.`;
+}
+
+/** Formats the downtime in one scope, or its upper bound if no outage was observed: "2h 50m". */
+export function formatScopeDowntime({ downtimePerYear, intervals }: Assessment, scope: DowntimeScope): string {
+  const [seconds, { high }] = [downtimePerYear[scope], intervals[scope]];
+  if (seconds > 0) return formatSmallDowntime(seconds);
+  return high === 0 ? "none" : high < YEAR ? `<${formatRoughDuration(high)}` : "none observed";
+}
+
+/** Formats the availability in one scope, or its lower bound if no outage was observed: "99.968%". */
+export function formatScopeAvailability({ downtimePerYear, intervals }: Assessment, scope: DowntimeScope): string {
+  const [seconds, { low, high }] = [downtimePerYear[scope], intervals[scope]];
+  const mean = seconds > 0 || high === 0 ? seconds / YEAR : null;
+  return high === YEAR && mean === null
+    ? "–"
+    : POINT_FORMATTERS.upTime({ mean, low: low / YEAR, high: high / YEAR, level: 1 });
+}
+
+/** The names of causes in the narrow column of the table. Any other is shown as it is. */
+const SHORT_CAUSE_LABELS: ReadonlyMap<string, string> = new Map([
+  ["release", "releases"],
+  ["configuration", "config"],
+  ["dependency", "dependencies"],
+  ["partition", "partitions"],
+  ["facility", "site"],
+]);
+
+/** This many fit in 80 columns, and one fewer beside a count of targets. */
+const MAX_NAMED_CAUSES = 3;
+
+/** Names the largest causes that a scope adds to the narrower ones: "rack, network, storage". */
+export const listAddedCauses = ({ causes }: Assessment, of: DowntimeScope): string[] =>
+  causes.filter(({ scope }) => scope === of).map(({ cause }) => SHORT_CAUSE_LABELS.get(cause) ?? cause);
+
+export const formatEnvironmentName = ({ environment }: Pick<Assessment, "environment">): string =>
+  environment === "datacenter" ? "data center" : environment.replace("-", " ");
+
+/** What the table of scopes needs to know beyond an assessment. */
+export interface ScopeTableLabels {
+  /** The header of the first column, such as "Per service". Default: "Scope". */
+  readonly subject?: string;
+  /** What the cluster scope counts, such as "node failures". */
+  readonly own: string;
+  /** What the deciding scope decides. Default: "the exit code". */
+  readonly decides?: string;
+  /** The range of the downtime in production, such as "36m to 5.6d". */
+  readonly range?: string | undefined;
+}
+
+/** Builds the table of the downtime, availability and verdicts in each scope. An arrow marks the one that decides. */
+export function buildScopeTable(assessment: Assessment, labels: ScopeTableLabels): Section {
+  const { scope: deciding, environment, targets } = assessment;
+  const { subject = "Scope", own, decides = "the exit code", range } = labels;
+  const shown = environment === "none" ? [deciding] : SCOPES;
+  const rows = shown.map((scope): Inline[] => {
+    const isNarrowest = scope === shown[0];
+    const causes = [...(isNarrowest ? [own] : []), ...listAddedCauses(assessment, isNarrowest ? "cluster" : scope)];
+    const isForecast = scope === "production" && listAddedCauses(assessment, scope).length > 0;
+    return [
+      capitalize(scope),
+      `${isForecast ? "~" : ""}${formatScopeDowntime(assessment, scope)}`,
+      formatScopeAvailability(assessment, scope),
+      ...(targets.length > 0 ? [formatVerdictCell(targets, scope)] : []),
+      causes.slice(0, MAX_NAMED_CAUSES - (targets.length > 1 ? 1 : 0)).join(", ") || "nothing",
+    ];
+  });
+  const header = [
+    subject,
+    "Downtime/yr",
+    "Availability",
+    ...(targets.length > 0 ? [labelTargets(targets)] : []),
+    environment === "none" ? "Counts" : "Adds",
+  ];
+  if (environment === "none")
+    return [
+      table(rows, { header }),
+      paragraph(muted("With environment: none, all three scopes are equal."), { indent: 2 }),
+    ];
+  const partial = unique(
+    targets.filter(({ clusterOnlyIn }) => clusterOnlyIn).map(({ name }) => name.slice(0, 3).toUpperCase()),
+  );
+  const legend = flattenAndDropFalsy(
+    `→ decides ${decides} (--scope). Wider scopes assume a typical ${formatEnvironmentName(assessment)} (--environment)${range ? `; real services in production range from ${range}` : ""}.`,
+    partial.length > 0 &&
+      `* The ${joinWithAnd(partial)} ${partial.length > 1 ? "count" : "counts"} only the cluster scope's failures.`,
+  );
+  return [
+    table(rows, { header, highlight: SCOPES.indexOf(deciding) }),
+    paragraph(muted(legend.join(" ")), { indent: 2 }),
+  ];
+}
+
+/** Names the only target, "99.99%" or "RTO 1m", or else says that the column counts those that are met. */
+function labelTargets([first, ...others]: readonly AssessedTarget[]): string {
+  if (others.length > 0 || first!.service !== undefined) return "Targets";
+  const { name, asked, limit } = first!;
+  return name === "availability" ? asked.split(" ")[0]! : `${formatTargetLabel(name)}${limit ? ` ${limit}` : ""}`;
+}
+
+function formatVerdictCell(targets: readonly AssessedTarget[], scope: DowntimeScope): Inline {
+  const met = targets.filter(({ verdicts }) => verdicts[scope] === "met").length;
+  const footnote = targets.some(({ clusterOnlyIn }) => clusterOnlyIn?.includes(scope)) ? "*" : "";
+  return [
+    markVerdict(toObjectiveVerdict(findWorstVerdict(targets, scope)!)),
+    `${targets.length > 1 ? ` ${met} of ${targets.length}` : ""}${footnote}`,
+  ];
+}
+
+/** Builds one row per target with its verdict in the deciding scope, such as "✓ RTO 1m", "met in 96%", "target 90%". */
+export const buildAssessedTargetTable = (targets: readonly AssessedTarget[]): Block =>
+  buildTargetTable(targets.map((row) => ({ ...row, verdict: toObjectiveVerdict(row.verdict) })));

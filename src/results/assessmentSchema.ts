@@ -1,0 +1,102 @@
+import { z } from "zod";
+import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
+import { exactEstimate, shiftEstimate, sumDependentEstimates } from "../kernel/statistics/estimateArithmetic.js";
+import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
+import type { ObjectiveVerdict } from "../objectives/objectiveResultSchemas.js";
+import { objectiveRowSchema } from "../objectives/objectiveResultSchemas.js";
+import { HOSTING_ENVIRONMENT_NAMES } from "../scenario/environment/environmentSchema.js";
+import { mapScopes, SCOPES } from "../scenario/environment/scope.js";
+
+const scope = z.enum(SCOPES);
+const byScope = <Value extends z.ZodType>(value: Value) => z.object(mapScopes(() => value));
+const verdict = z.enum(["met", "missed", "inconclusive"]);
+
+const target = objectiveRowSchema.extend({
+  service: stringSchema.exactOptional().describe("The service of a stack whose own target this is."),
+  verdict: verdict.describe("The verdict in the scope that decides."),
+  verdicts: byScope(verdict),
+  clusterOnlyIn: z
+    .array(scope)
+    .exactOptional()
+    .describe(
+      "The wider scopes in which this RTO or RPO still counts only the cluster's failures (objectives.covers).",
+    ),
+});
+
+/** The schema of `assessment`, the answer that all commands give in the same form. */
+export const assessmentSchema = z
+  .object({
+    scope: scope.describe(
+      "The scope that decides the verdicts, the cost and the exit code. cluster is what the scenario describes. infrastructure adds the environment's racks, zones, regions, power, network and storage. production adds releases, config changes, overload and dependencies.",
+    ),
+    environment: z.enum(HOSTING_ENVIRONMENT_NAMES).describe("With none, the three scopes are equal."),
+    downtimePerYear: byScope(numberSchema).describe(
+      "Seconds per year, for one service of a cluster or end to end for a stack. 0 if no outage was observed.",
+    ),
+    intervals: byScope(z.object({ low: numberSchema, high: numberSchema })).describe(
+      "The sampling error of downtimePerYear, without the uncertainty of the defaults. For a stack, plan, capacity and check give none; they estimate each cluster to about 10%.",
+    ),
+    causes: z
+      .array(z.object({ cause: stringSchema, scope, downtimePerYear: numberSchema }))
+      .describe("The causes from the environment and from changes, largest first, with the narrowest scope of each."),
+    annualCost: numberSchema.describe("Infrastructure plus the priced losses in the scope that decides."),
+    infrastructureCost: numberSchema.describe("The part of annualCost that is paid whether or not anything fails."),
+    currency: stringSchema,
+    targets: z.array(target),
+  })
+  .meta({ id: "Assessment", description: "Downtime and verdicts in each scope, and the annual cost." });
+
+/** A system's downtime and the verdict on each target in each scope, with its annual cost. */
+export interface Assessment extends InferReadonlySchemaType<typeof assessmentSchema> {}
+export type AssessedTarget = Assessment["targets"][number];
+export type TargetVerdict = AssessedTarget["verdict"];
+
+/** The key `assessment` of a result. Every result has it, except one that an earlier release stored. */
+export const assessmentField = assessmentSchema.exactOptional() as unknown as typeof assessmentSchema;
+
+/** Returns the worst verdict on these targets in a scope; undefined if there are none. */
+export const findWorstVerdict = (
+  targets: readonly AssessedTarget[],
+  of: Assessment["scope"],
+): TargetVerdict | undefined =>
+  (["missed", "inconclusive", "met"] as const).find((worst) => targets.some(({ verdicts }) => verdicts[of] === worst));
+
+/** Whether every target is met in the scope that decides. An inconclusive one is not. */
+export const meetsTargets = ({ targets }: Assessment): boolean => targets.every(({ verdict }) => verdict === "met");
+
+/** The parts of an annual cost. A loss is null or absent if it has no price. */
+export interface AnnualCosts {
+  readonly infrastructure: number;
+  readonly outage: Estimate | null;
+  readonly credits?: Estimate | null;
+  readonly dataLoss?: number | null | undefined;
+  readonly currency: string;
+}
+
+/** Adds up the infrastructure, downtime, SLA credits and lost data. Returns null if none of the losses has a price. */
+export function sumAnnualCost({
+  infrastructure,
+  outage,
+  credits,
+  dataLoss,
+}: Omit<AnnualCosts, "currency">): Estimate | null {
+  const losses = outage && credits ? sumDependentEstimates([outage, credits]) : (outage ?? credits);
+  if (!losses && typeof dataLoss !== "number") return null;
+  return shiftEstimate(losses ?? exactEstimate(0), infrastructure + (dataLoss ?? 0));
+}
+
+/** The keys `scope` and `assessment` of a plan. Every plan has them, except one that an earlier release saved. */
+const planFields = {
+  scope: scope.describe("The scope in which the options are judged and priced."),
+  assessment: assessmentSchema.nullable().describe("Of the recommendation. Null if there is none."),
+};
+export const planAssessmentFields = {
+  scope: planFields.scope.exactOptional(),
+  assessment: planFields.assessment.exactOptional(),
+} as unknown as typeof planFields;
+
+/** Converts between an assessment's verdicts and those of the released keys, which say "undecided". */
+export const toTargetVerdict = (verdict: ObjectiveVerdict): TargetVerdict =>
+  verdict === "undecided" ? "inconclusive" : verdict;
+export const toObjectiveVerdict = (verdict: TargetVerdict): ObjectiveVerdict =>
+  verdict === "inconclusive" ? "undecided" : verdict;

@@ -1,0 +1,80 @@
+import { YEAR } from "../input/units/timeConstants.js";
+import { isObject, sumBy } from "../kernel/collections.js";
+import type { DowntimeScope } from "../scenario/environment/scope.js";
+import { getScopeOfCause, isWithinScope, mapScopes } from "../scenario/environment/scope.js";
+import type { Assessment } from "./assessmentSchema.js";
+import { sumAnnualCost, toTargetVerdict } from "./assessmentSchema.js";
+import type { PlanResult } from "./planResultSchema.js";
+import type { RunResult } from "./runResult.js";
+import type { StackResult } from "./serviceStackResult.js";
+import type { StackPlanResult } from "./stackPlanResultSchema.js";
+
+type Stored<Result> = Omit<Result, "assessment"> & { readonly assessment?: Assessment };
+
+/**
+ * Gives a result that a release before 0.4.0 stored the keys that charts and reports now read. A comparison and a sweep
+ * are upgraded result by result. Anything else is returned as it is.
+ */
+export function upgradeStoredResult<Result>(result: Result): Result {
+  if (!isObject(result) || "assessment" in result) return result;
+  if ("results" in result && Array.isArray(result.results))
+    return { ...result, results: result.results.map(upgradeStoredResult) };
+  if ("points" in result && Array.isArray(result.points))
+    return {
+      ...result,
+      points: result.points.map((point) => ({ ...point, result: upgradeStoredResult(point.result) })),
+    };
+  if ("recommendation" in result) {
+    const { environment, notCountedPerYear } = result as Partial<PlanResult & StackPlanResult>;
+    return {
+      ...result,
+      scope: environment?.isIncluded || notCountedPerYear === 0 ? "production" : "cluster",
+      assessment: null,
+    };
+  }
+  return "objectives" in result && "cost" in result
+    ? { ...result, assessment: restoreAssessment(result as unknown as Stored<RunResult | StackResult>) }
+    : result;
+}
+
+/** Restores an assessment from a production forecast. Verdicts in scopes that the result did not judge are inconclusive. */
+function restoreAssessment(result: Stored<RunResult | StackResult>): Assessment {
+  const { forecast, objectives, cost } = result;
+  const { mean, low, high } = ("perService" in result ? (result as RunResult).perService : result).downtimePerYear;
+  const scope = forecast?.isModeled ? "production" : "cluster";
+  const causes = (forecast?.causes ?? [])
+    .filter(({ cause }) => cause !== "cluster")
+    .map(({ cause, downtimePerYear }) => ({ cause, scope: getScopeOfCause(cause), downtimePerYear }));
+  const downtimePerYear = mapScopes((of) => {
+    if (!forecast || of === scope) return mean ?? 0;
+    const added = causes.filter((cause) => isWithinScope(cause.scope, of));
+    return forecast.clusterDowntimePerYear + sumBy(added, (cause) => cause.downtimePerYear);
+  });
+  return {
+    scope,
+    environment: forecast?.environment ?? "none",
+    downtimePerYear,
+    intervals: mapScopes((of) =>
+      !forecast || of === scope
+        ? { low, high: Math.min(YEAR, high ?? YEAR) }
+        : { low: downtimePerYear[of], high: downtimePerYear[of] },
+    ),
+    causes,
+    annualCost: sumAnnualCost(cost)?.mean ?? cost.infrastructure,
+    infrastructureCost: cost.infrastructure,
+    currency: cost.currency,
+    targets: objectives.map((row) => {
+      const verdict = toTargetVerdict(row.verdict);
+      const isAtRisk = forecast?.atRisk.some(({ name }) => name === row.name) ?? false;
+      const isKnown = (of: DowntimeScope): boolean =>
+        !forecast || of === scope || (verdict === "met" ? !isAtRisk : isWithinScope(scope, of));
+      return {
+        ...row,
+        verdict,
+        verdicts: mapScopes((of) =>
+          isKnown(of) ? verdict : isAtRisk && of === "production" ? "missed" : "inconclusive",
+        ),
+      };
+    }),
+  };
+}

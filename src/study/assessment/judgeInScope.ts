@@ -1,0 +1,176 @@
+import type { DisruptionClass } from "../../cluster/disruption/disruptionClass.js";
+import { DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
+import { formatPercentEstimate } from "../../input/format/estimates.js";
+import { formatNumber } from "../../input/format/numbers.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
+import { exp } from "../../kernel/math/deterministicMath.js";
+import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import type { ObjectiveRow, ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
+import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
+import { judgeDowntimeWithFewMeasurements } from "../../objectives/smallSampleVerdicts.js";
+import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
+import type { HostingEnvironment } from "../../scenario/environment/hostingEnvironment.js";
+import { changeScope } from "../../scenario/environment/hostingEnvironment.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
+import { coversEnvironment, isWithinScope } from "../../scenario/environment/scope.js";
+import type { HostingEnvironmentOutage } from "../forecast/environmentOutages.js";
+import {
+  combineOutageUnavailability,
+  combineUnavailability,
+  listModeledEnvironmentOutages,
+} from "../forecast/environmentOutages.js";
+import type { EvaluatedService } from "./evaluatedSystem.js";
+
+/** The verdict on a target in another scope than the evaluated one, with what to expect there if it is missed. */
+interface VerdictInScope {
+  readonly verdict: ObjectiveVerdict;
+  readonly expected?: string;
+}
+
+/** Lists the environment's outages that a scope counts. */
+const listOutagesInScope = (environment: HostingEnvironment, scope: DowntimeScope): HostingEnvironmentOutage[] =>
+  listModeledEnvironmentOutages({ environment: changeScope(environment, scope) });
+
+type Unavailabilities = Pick<EvaluatedService, "unavailability" | "ownUnavailability" | "simulatedCauses">;
+
+/** Converts a service's unavailability from the scope in which it was evaluated to another one. */
+export function moveToScope(
+  environment: HostingEnvironment,
+  { unavailability, ownUnavailability, simulatedCauses = [] }: Unavailabilities,
+  scope: DowntimeScope,
+): Estimate {
+  const [from, to] = [environment.scope, scope].map((end) => ({
+    independent: combineOutageUnavailability(listOutagesInScope(environment, end)),
+    simulated: end === "cluster" ? 0 : combineOutageUnavailability(simulatedCauses),
+  })) as [ScopeShares, ScopeShares];
+  if (from.independent === to.independent && from.simulated === to.simulated) return unavailability;
+  const add = (own: number): number => combineUnavailability(Math.min(1, own + to.simulated), to.independent);
+  const isolate = (down: number): number =>
+    Math.max(0, (down - from.independent) / (1 - from.independent) - from.simulated);
+  const isNarrower = isWithinScope(scope, environment.scope);
+  const [source, convert] =
+    isNarrower && ownUnavailability ? [ownUnavailability, add] : [unavailability, (down: number) => add(isolate(down))];
+  // Sampling error must not put a scope above a wider one.
+  const mean = Math.min(convert(source.mean ?? 0), isNarrower ? (unavailability.mean ?? 1) : 1);
+  return {
+    mean: mean > 0 ? mean : source.mean && 0,
+    low: Math.min(mean, convert(source.low)),
+    high: convert(Math.min(1, source.high)),
+    level: source.level,
+  };
+}
+
+/** The shares of time in which a scope's outages keep the service down. */
+interface ScopeShares {
+  readonly independent: number;
+  readonly simulated: number;
+}
+
+/** Splits the name of a row, such as "rto zone", into its objective and its disruption class. */
+function parseRowName({ name }: ObjectiveRow): { objective: string; of: DisruptionClass | undefined } {
+  const [objective = "", of] = name.split(" ");
+  return { objective, of: DISRUPTION_CLASSES.find((known) => known === of) };
+}
+
+export const isRecoveryTarget = (row: ObjectiveRow): boolean => ["rto", "rpo"].includes(parseRowName(row).objective);
+
+/** The targets that an outage of the whole service does not affect. */
+const UNAFFECTED_TARGETS: readonly string[] = ["degraded", "latency", "latencyP99", "budget"];
+
+/**
+ * Judges a target in any scope, from its row in the evaluated one. A target that is met stays met in a narrower scope,
+ * and one that is missed stays missed in a wider one. Any other verdict that has no closed form is inconclusive.
+ */
+export function judgeInScope(
+  environment: HostingEnvironment,
+  service: EvaluatedService,
+  row: ObjectiveRow,
+  scope: DowntimeScope,
+): VerdictInScope {
+  const { objective, of } = parseRowName(row);
+  const { objectives, simulatedCauses = [] } = service;
+  const isNarrower = isWithinScope(scope, environment.scope);
+  if (scope === environment.scope || environment.name === "none" || UNAFFECTED_TARGETS.includes(objective)) return row;
+  if (!isRecoveryTarget(row)) {
+    if (row.verdict === (isNarrower ? "met" : "missed")) return row;
+    if (objective === "availability") return judgeAvailability(environment, service, scope);
+    const isAlike = moveToScope(environment, service, scope) === service.unavailability;
+    return isAlike ? row : { verdict: "undecided" };
+  }
+  const isCovered = (end: DowntimeScope): boolean => end !== "cluster" && coversEnvironment(objectives, end);
+  if (!isCovered(scope) && !isCovered(environment.scope)) return row;
+  if (isNarrower) {
+    if (row.verdict === "met") return row;
+    const alone = service.judgeClusterAlone?.().find(({ name }) => name === row.name);
+    if (!alone || !isCovered(scope)) return alone ?? { verdict: "undecided" };
+    return judgeInScope({ ...environment, scope: "cluster" }, { ...service, rto: null }, alone, scope);
+  }
+  if (row.verdict === "missed") return row;
+  // A partition can lose writes, and the short simulation of it does not count them.
+  if (objective === "rpo")
+    return (of ?? "node") === "node" && simulatedCauses.some(({ cause }) => cause === "partition")
+      ? { verdict: "undecided" }
+      : row;
+  const counted = isCovered(environment.scope) ? listOutagesInScope(environment, environment.scope) : [];
+  const added = listOutagesInScope(environment, scope).filter(({ cause }) =>
+    counted.every((old) => old.cause !== cause),
+  );
+  return judgeRtoWithOutages(service, added, of) ?? row;
+}
+
+function judgeAvailability(
+  environment: HostingEnvironment,
+  service: EvaluatedService,
+  scope: DowntimeScope,
+): VerdictInScope {
+  const { unavailabilityInHours: inHours, objectives, inputs } = service;
+  const judged = inHours ? { ...service, unavailability: inHours, ownUnavailability: undefined } : service;
+  const down = moveToScope(environment, judged, scope);
+  return {
+    verdict: judgeDowntimeWithFewMeasurements(down, 1 - objectives.availability!, inputs).verdict,
+    expected: formatPercentEstimate(exactEstimate(1 - (down.mean ?? 0))),
+  };
+}
+
+/**
+ * Judges an RTO with further outages as a model does: in each class of disruption separately, or by the share of years.
+ * Returns undefined unless they make it missed.
+ */
+function judgeRtoWithOutages(
+  { objectives, rto, incidents }: EvaluatedService,
+  outages: readonly HostingEnvironmentOutage[],
+  only: DisruptionClass | undefined,
+): VerdictInScope | undefined {
+  const { compliance } = objectives;
+  const own = only === undefined ? rto : rto?.byClass?.[only];
+  const seconds = getRecoveryTargetForDisruption(objectives.rto, only ?? "node")!;
+  const classes = (only === undefined ? DISRUPTION_CLASSES : [only]).map((disruption) => {
+    const ofClass = outages.filter(({ disruptionClass }) => disruptionClass === disruption);
+    const late = YEAR * sumBy(ofClass, ({ rate, duration }) => rate * exp(-duration.cumulativeHazard(seconds)));
+    const modeled = incidents?.(disruption).mean ?? 0;
+    const all = YEAR * sumBy(ofClass, ({ rate }) => rate) + modeled;
+    return { late, met: late > 0 ? 1 - (late + (1 - (own?.kept.mean ?? 1)) * modeled) / all : 1 };
+  });
+  const late = sumBy(classes, (item) => item.late);
+  const isMissed =
+    typeof compliance === "number"
+      ? classes.some(({ met }) => met < compliance)
+      : (own ? (own.yearWithout.mean ?? own.yearWithout.low) : 1) * exp(-late) < compliance.years;
+  if (!isMissed) return undefined;
+  return { verdict: "missed", expected: `about ${formatNumber(late, 2)} outages per year that exceed the RTO` };
+}
+
+/** Lists a service's targets that are met as evaluated but missed in production, with what to expect there. */
+export function listTargetsMissedInProduction(
+  environment: HostingEnvironment,
+  evaluated: EvaluatedService,
+): ProductionDowntimeForecast["atRisk"] {
+  const { service, rows } = evaluated;
+  return rows.flatMap((row) => {
+    const { verdict, expected } = judgeInScope(environment, evaluated, row, "production");
+    if (row.verdict !== "met" || verdict !== "missed") return [];
+    return { name: row.name, asked: row.asked, expected: expected!, ...(service !== undefined && { service }) };
+  });
+}

@@ -1,0 +1,63 @@
+import type { ImportedSystem } from "../../importers/importSystem.js";
+import { REGION_LOSS_UNMODELED_NOTE } from "../../importers/importSystem.js";
+import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
+import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
+import { resolveScope, SCOPE_COMMENT } from "../../scenario/environment/scope.js";
+
+/** What the user has said about a system's environment and scope, with flags or options. */
+export interface ScopeOptions {
+  readonly environment?: HostingEnvironmentName | undefined;
+  readonly scope?: DowntimeScope | undefined;
+}
+
+/**
+ * Chooses the environment of an imported system, with the reason: the one given, else cloud if the files show one, else
+ * datacenter.
+ */
+export function inferHostingEnvironment(
+  { cloudEvidence, services, scenarioFields }: ImportedSystem,
+  given?: HostingEnvironmentName,
+): { readonly name: HostingEnvironmentName; readonly why: string } {
+  if (given) return { name: given, why: "set by --environment" };
+  const stated = scenarioFields.find(({ path }) => path[0] === "environment");
+  if (stated) return { name: stated.value as HostingEnvironmentName, why: stated.comment! };
+  const managed = services.find(({ fields }) => fields.managed);
+  const why = cloudEvidence ?? (managed && `${formatSourceLocation(managed.at)}: a managed service`);
+  return why
+    ? { name: "cloud", why }
+    : { name: "datacenter", why: "assumed, because the files name no cloud provider" };
+}
+
+/**
+ * Returns a system whose scenario states its environment and its scope, so that every command judges it alike. The scope
+ * is the infrastructure for a repository, and the cluster for named files. As in a scenario, an environment that is given
+ * without a scope means production.
+ */
+export function withEnvironmentAndScope<System extends ImportedSystem>(
+  system: System,
+  given: ScopeOptions = {},
+): System {
+  const { name, why } = inferHostingEnvironment(system, given.environment);
+  const stated = system.scenarioFields.find(({ path }) => path[0] === "scope")?.value as DowntimeScope | undefined;
+  const scope = resolveScope(
+    { environment: given.environment, scope: given.scope ?? stated },
+    "repository" in system ? "infrastructure" : "cluster",
+  );
+  const others = system.scenarioFields.filter(({ path }) => path[0] !== "environment" && path[0] !== "scope");
+  return {
+    ...system,
+    omissions: system.omissions.filter(
+      ({ text }) => name !== "cloud" || scope === "cluster" || text !== REGION_LOSS_UNMODELED_NOTE,
+    ),
+    scenarioFields: [
+      { path: ["environment"], value: name, comment: why },
+      { path: ["scope"], value: scope, comment: SCOPE_COMMENT },
+      ...others,
+    ],
+  };
+}
+
+/** Applies the defaults of a repository. Named files keep those of a scenario, unless a scope is given. */
+export const withDefaultScope = <System extends ImportedSystem>(system: System, given: ScopeOptions = {}): System =>
+  "repository" in system || given.scope ? withEnvironmentAndScope(system, given) : system;

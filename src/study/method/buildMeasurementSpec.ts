@@ -1,0 +1,32 @@
+import { DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
+import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
+import { buildOutagePricingSpec } from "../outageCost.js";
+import {
+  computeDefaultWarmup,
+  findLongestMeanRepair,
+  findLongestPeriodicInterval,
+  hasOnlyNodeFailures,
+  hasSynchronizedAging,
+} from "./warmup.js";
+
+/** Builds the specification of what each replication of a scenario records. */
+export function buildMeasurementSpec(scenario: Scenario): SimulationMeasurementSpec {
+  const { spec, objectives } = scenario;
+  return {
+    warmup: scenario.warmup ?? computeDefaultWarmup(spec),
+    cycle: findLongestPeriodicInterval(spec),
+    randomAges: hasSynchronizedAging(spec),
+    horizon: scenario.horizon,
+    unseenOutage: findLongestMeanRepair(spec),
+    unseenHitsOneService: hasOnlyNodeFailures(spec),
+    rto: DISRUPTION_CLASSES.map(
+      (disruption) => getRecoveryTargetForDisruption(objectives.rto, disruption) ?? Number.POSITIVE_INFINITY,
+    ),
+    rtoFrom: objectives.rtoFrom,
+    rtoTargetShare:
+      objectives.rto !== undefined && typeof objectives.compliance === "number" ? objectives.compliance : undefined,
+    charges: buildOutagePricingSpec(scenario),
+  };
+}

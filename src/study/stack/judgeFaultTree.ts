@@ -1,0 +1,92 @@
+import { DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
+import type { ServiceDownOrDegradedFlags } from "../../cluster/stack/serviceDependencies.js";
+import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import type { ObjectiveRow, RtoResult } from "../../objectives/objectiveResultSchemas.js";
+import type { Objectives } from "../../objectives/objectivesSchema.js";
+import { listObjectiveRows } from "../../objectives/registry.js";
+import { computeRtoResult } from "../../objectives/rtoResult.js";
+import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
+import { getRequiredComplianceShare } from "../../objectives/verdict.js";
+import { coversEnvironment } from "../../scenario/environment/scope.js";
+import { listStackPartitions } from "../forecast/stackForecast.js";
+import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
+import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
+import type { OutageMixture } from "./faultTree/outageMixture.js";
+import type { StackCondition } from "./faultTree/singleFailureOutages.js";
+import type { JudgedOutages, MeasuredTarget } from "./stackEstimate.js";
+import { getCompliance, judgeStackRpo } from "./stackRpo.js";
+import { collectStackEvidence } from "./stackRto.js";
+import type { StackSteadyStateMetrics } from "./steadyState.js";
+import { createStackSteadyStateMetrics } from "./steadyState.js";
+
+/** A condition of a stack's fault tree whose outages are judged: the whole stack being down, or one service. */
+interface FaultTreeCondition {
+  readonly query: ServiceStackWithDesigns;
+  readonly diagram: StackReliabilityDiagram;
+  readonly of: ServiceDownOrDegradedFlags<StackCondition>;
+  /** Returns its outages by length, with or without those of the environment. */
+  getMixture(withEnvironment: boolean): OutageMixture;
+}
+
+/** Presents a fault tree's figures to the objectives, which judge them as they do those of a simulation. */
+export function judgeFaultTree(condition: FaultTreeCondition, stated: Objectives): JudgedOutages {
+  const { query, diagram, of } = condition;
+  const { scenario, stack } = query;
+  const objectives = { covers: scenario.objectives.covers, ...stated };
+  const { share, perYear } = diagram.getMeans(of.down);
+  const degraded = objectives.degraded === undefined ? 0 : (diagram.degraded(of).mean ?? 0);
+  const steady = createStackSteadyStateMetrics(exactEstimate(share), exactEstimate(perYear), exactEstimate(degraded));
+  const metrics = { ...steady, mttf: null, outageDuration: null, longestInTenYears: null, inputs: stack.members };
+  const listRows = (rto: RtoResult | null): ObjectiveRow[] =>
+    listObjectiveRows(
+      { ...metrics, rto, rpo: null },
+      { objectives: { ...objectives, rpo: undefined }, spec: scenario.spec },
+    );
+  const rto = judgeRto(condition, objectives, steady, coversEnvironment(objectives, scenario.environment.scope));
+  const stored = judgeStackRpo(query, of.down.service, objectives, true);
+  const rows = [...listRows(rto), ...stored.rows];
+  const { availability, compliance } = objectives;
+  const required = getRequiredComplianceShare(compliance);
+  const measure = (objective: MeasuredTarget["objective"], target: number, result: number, least: number) => {
+    const own = rows.filter(({ name }) => name.split(" ")[0] === objective);
+    const isMet = own.every(({ verdict }) => verdict === "met");
+    return own.length === 0 ? [] : [{ objective, target, result, required: least, isMet }];
+  };
+  const shortestRpo = Math.min(...listRtoRpoTargets(objectives.rpo).map(({ seconds }) => seconds));
+  return {
+    objectives,
+    rows,
+    unavailability: steady.unavailability,
+    get simulatedCauses() {
+      return listStackPartitions(stack, (member) => diagram.getImportance(of.down, member));
+    },
+    inputs: stack.members,
+    rto,
+    judgeClusterAlone: () => [...listRows(judgeRto(condition, objectives, steady, false)), ...stored.rows],
+    targets: [
+      ...measure("availability", availability!, 1 - share, availability!),
+      ...measure("degraded", objectives.degraded!, 1 - degraded, 1 - objectives.degraded!),
+      ...(rto ? measure("rto", rto.objective!, getCompliance(rto, compliance), required) : []),
+      ...measure("rpo", shortestRpo, stored.compliance, required),
+    ],
+  };
+}
+
+function judgeRto(
+  { query, getMixture }: FaultTreeCondition,
+  objectives: Objectives,
+  { perService }: StackSteadyStateMetrics,
+  withEnvironment: boolean,
+): RtoResult | null {
+  if (typeof objectives.rto !== "number") return null;
+  return computeRtoResult(
+    { ...query.scenario, objectives },
+    {
+      perService,
+      ...getMixture(withEnvironment).countViolations(objectives.rto),
+      isApproximate: false,
+      collectEvidence: (time) => collectStackEvidence(query, time),
+    },
+    DISRUPTION_CLASSES,
+  );
+}

@@ -1,0 +1,116 @@
+import {
+  findCleanRestoreSource,
+  findRestoreSourceAfterLoss,
+  maxBackupAge,
+} from "../../cluster/repair/backupSection.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import type { ObjectiveRow, RpoResult } from "../../objectives/objectiveResultSchemas.js";
+import type { Objectives } from "../../objectives/objectivesSchema.js";
+import { listObjectiveRows } from "../../objectives/registry.js";
+import { NO_DATA_TO_LOSE } from "../../objectives/rpo.js";
+import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
+import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
+import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
+import type { StoredData } from "../../scenario/resolvedScenarioTypes.js";
+import { isRecoveryTarget } from "../assessment/judgeInScope.js";
+import type { ScenarioWithDesign } from "../evaluateDesign.js";
+import { evaluateRpo } from "../evaluateRpo.js";
+import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
+import { estimateClusterMetrics } from "./clusterEstimate.js";
+
+/** The verdict on an RPO in a stack. */
+export interface StackRpoVerdict {
+  /** One row for each class of disruption that the RPO names, or else one. */
+  readonly rows: readonly ObjectiveRow[];
+  /** The lowest share of incidents, or of years, in which it is met. */
+  readonly compliance: number;
+  /** Present for a cluster. */
+  readonly rpo?: RpoResult;
+}
+
+const NO_RPO: StackRpoVerdict = { rows: [], compliance: 1 };
+
+/**
+ * Judges the RPO of one service of a stack. The RPO of the whole stack belongs to each of its stores, so it gets a row of
+ * its own only if there is none.
+ * @param member the index of the service, or a negative number for the whole stack.
+ * @param onlyVerdict true to skip the distribution of the data lost.
+ */
+export function judgeStackRpo(
+  { stack, clusters }: ServiceStackWithDesigns,
+  member: number,
+  objectives: Objectives,
+  onlyVerdict = false,
+): StackRpoVerdict {
+  if (objectives.rpo === undefined) return NO_RPO;
+  const cluster = clusters[member];
+  if (cluster) {
+    const key = JSON.stringify([objectives.rpo, objectives.compliance, onlyVerdict]);
+    return getOrCompute(getKnownVerdicts(cluster), key, () => judgeCluster(cluster, objectives, onlyVerdict));
+  }
+  const store = stack.members[member]?.store;
+  if (store) return judgeEachClass(objectives, (time) => judgeStore(store, time));
+  if (stack.members.some((service) => service.objectives?.rpo !== undefined)) return NO_RPO;
+  const isStateless = stack.members.every(
+    ({ own }) => own === null || own.kind === "cluster" || (own.kind === "external" && own.isEnvironment),
+  );
+  return judgeEachClass(objectives, () =>
+    isStateless
+      ? { got: NO_DATA_TO_LOSE, verdict: "met" }
+      : { got: "no service is known to store data; give each one that does a backup", verdict: "undecided" },
+  );
+}
+
+const getKnownVerdicts = memoize((_: ScenarioWithDesign) => new Map<string, StackRpoVerdict>(), new WeakMap());
+
+/** Judges the data losses of a cluster, including those from the failures of its sites. */
+function judgeCluster(cluster: ScenarioWithDesign, objectives: Objectives, onlyVerdict: boolean): StackRpoVerdict {
+  const metrics = estimateClusterMetrics(cluster, Number.POSITIVE_INFINITY);
+  const rpo = evaluateRpo({ ...cluster.scenario, objectives }, cluster.design, metrics, onlyVerdict)!;
+  const { compliance } = objectives;
+  const results = listRtoRpoTargets(objectives.rpo).map(({ of }) => (of && rpo.byClass?.[of]) ?? rpo);
+  return {
+    rows: listObjectiveRows(
+      { ...metrics, rto: null, rpo },
+      { ...cluster.scenario, objectives: { compliance, rpo: objectives.rpo } },
+    ).filter(isRecoveryTarget),
+    compliance: Math.min(...results.map((result) => getCompliance(result, compliance))),
+    rpo,
+  };
+}
+
+/** Returns the share of incidents, or of years, in which an RTO or RPO is met. */
+export function getCompliance(
+  { kept, yearWithout }: Pick<RpoResult, "kept" | "yearWithout">,
+  compliance: RtoRpoComplianceTarget,
+): number {
+  const { mean, low, high } = typeof compliance === "number" ? kept : yearWithout;
+  // Without a mean, either no incident was late or none was in time.
+  return mean ?? (high === 1 ? 1 : low);
+}
+
+type Outcome = Pick<ObjectiveRow, "got" | "verdict">;
+
+function judgeEachClass({ rpo }: Objectives, judge: (time: RtoRpoTarget) => Outcome): StackRpoVerdict {
+  const rows = listRtoRpoTargets(rpo).map((time) => {
+    const limit = formatDuration(time.seconds);
+    return { name: time.of ? `rpo ${time.of}` : "rpo", asked: `at most ${limit}`, limit, ...judge(time) };
+  });
+  return { rows, compliance: rows.every(({ verdict }) => verdict === "met") ? 1 : 0 };
+}
+
+/**
+ * Judges a managed database or a workload on a pool. Synchronous copies in several zones survive the loss of a node or a
+ * zone. Anything else needs the backup, whose schedule is a hard limit, as it is for a cluster.
+ */
+function judgeStore({ isReplicated, backup }: StoredData, { of, seconds }: RtoRpoTarget): Outcome {
+  const findSource = of === "corruption" ? findCleanRestoreSource : findRestoreSourceAfterLoss;
+  const age = backup && maxBackupAge(findSource(backup));
+  const restore = age !== undefined && `a restore from backup loses up to ${formatDuration(age)}`;
+  if (isReplicated && of !== "region" && of !== "corruption")
+    return { got: `a failover loses no data${restore ? `; ${restore}` : ""}`, verdict: "met" };
+  if (!restore)
+    return { got: "unknown; describe its backups, such as backup: {every: 24h, logs: 5min}", verdict: "undecided" };
+  return { got: restore, verdict: age! <= seconds ? "met" : "missed" };
+}
