@@ -8,8 +8,15 @@ import {
 import { readMetricsFromSolver, withDerivedMetrics } from "../../src/metrics/metricRegistry.js";
 import { EMPTY_SOLVER_RESULT_READER } from "../../src/metrics/solverResultReader.js";
 import type { DurationQuantiles, Estimate, RunResult } from "../../src/results/runResult.js";
+import { upgradeStoredResult } from "../../src/results/upgradeStoredResult.js";
 
 const YEAR = 8766 * 3600;
+
+/** Gives a made-up result the assessment that follows from its figures, in place of any that it has. */
+export function withAssessment(figures: Omit<RunResult, "assessment">): RunResult {
+  const { assessment: _stale, ...stored } = figures as RunResult;
+  return upgradeStoredResult(stored as RunResult);
+}
 
 /** Creates an estimate with a 95% confidence interval of ± `relative` times the mean. */
 export const estimateAround = (mean: number, relative = 0.07): Estimate => ({
@@ -58,7 +65,7 @@ function fromUnavailability(each: Estimate, all: Estimate, services: number, out
 }
 
 /** A simulated result for five services and a spare, without objectives. Each service is down 52.596 min a year. */
-export const simulatedResult: RunResult = {
+export const simulatedResult: RunResult = withAssessment({
   formatVersion: "1.0",
   scenario: "five services, one spare",
   architecture: "n+1",
@@ -149,7 +156,7 @@ export const simulatedResult: RunResult = {
       { what: "repair contract four-hour", perYear: 6_000, source: "list price", grade: "vendor" },
     ],
   },
-};
+});
 
 /** Returns the probability estimate for an event seen in every replication: high, but not known to be certain. */
 function almostCertain(): Estimate {
@@ -157,7 +164,7 @@ function almostCertain(): Estimate {
 }
 
 /** A result for a pair that misses its RTO, with priced outages. */
-export const missedObjectivesResult: RunResult = {
+export const missedObjectivesResult: RunResult = withAssessment({
   ...simulatedResult,
   scenario: "two-node database",
   architecture: "active-passive",
@@ -200,10 +207,10 @@ export const missedObjectivesResult: RunResult = {
     shortfall95: estimateAround(820_000, 0.2),
     perMinuteDown: 5_000,
   },
-};
+});
 
 /** An exact result for five services and a spare, without confidence intervals or outage durations. */
-export const exactResult: RunResult = {
+export const exactResult: RunResult = withAssessment({
   ...simulatedResult,
   method: "exact",
   choice: { asked: "exact", why: "as asked", fellBack: false },
@@ -227,10 +234,10 @@ export const exactResult: RunResult = {
   promise: { rto95: null, rto99: null },
   figures: { nodesUp: exactEstimate(5.9912), slotsServed: exactEstimate(1 - 1e-4), belowFull: exactEstimate(4.99e-4) },
   notes: ["the chain has 133 states after merging nodes that are alike"],
-};
+});
 
 /** A result from a run too short to observe an outage. */
-export const noOutageResult: RunResult = {
+export const noOutageResult: RunResult = withAssessment({
   ...simulatedResult,
   scenario: "nothing seen",
   architecture: "active-active",
@@ -256,4 +263,4 @@ export const noOutageResult: RunResult = {
   outageDuration: null,
   promise: { rto95: null, rto99: null },
   figures: {},
-};
+});
