@@ -1,3 +1,4 @@
+import type { SumDistribution } from "../distributions/composite/convolution.js";
 import type { MixtureDistribution } from "../distributions/composite/mixture.js";
 import type { Distribution } from "../distributions/distribution.js";
 import type { EmpiricalDistribution } from "../distributions/empirical.js";
@@ -15,8 +16,18 @@ const LOG_HAZARD_GRID = { from: -42, to: 6.5, step: 1 / 16 } as const;
  * the second moment, but it stays finite where that does not. Uses the trapezoidal rule over ln H(X), which is
  * practically exact for smooth distributions.
  */
-export const laplaceSecondOrderRemainder = (distribution: Distribution, s: number): number =>
-  expectation(distribution, (x) => expRemainderRatio(s * x) * x * x);
+export function laplaceSecondOrderRemainder(distribution: Distribution, s: number): number {
+  if (distribution.kind === "mixture")
+    return (distribution as MixtureDistribution).parts.reduce(
+      (sum, part) => sum + part.weight * laplaceSecondOrderRemainder(part.distribution, s),
+      0,
+    );
+  if (distribution.kind !== "sum") return expectation(distribution, (x) => expRemainderRatio(s * x) * x * x);
+  // The transform of a sum is the product of its terms' transforms. Integrating it would take millions of evaluations.
+  const [x, y] = (distribution as SumDistribution).terms;
+  const [ofX, ofY] = [laplaceSecondOrderRemainder(x, s), laplaceSecondOrderRemainder(y, s)];
+  return ofX + ofY + (x.mean - s * ofX) * (y.mean - s * ofY);
+}
 
 /** Returns E[X; X ≤ max], the contribution to the mean of durations up to `max`. */
 export const partialExpectation = (distribution: Distribution, max: number): number =>
