@@ -59,9 +59,6 @@ export function buildRelaxationsSection({ obstacle }: PlanResult): Section {
 /** Formats the summary of a plan: the decision, its reasons, the alternatives, and what limits it. */
 export const formatPlanSummary = createDocumentFormatter((plan: PlanResult): Section[] => {
   const { recommendation, obstacle } = plan;
-  const changeCount = listDecisionChanges(plan).length;
-  const changes = listDecisionChanges(plan, MAX_CHANGES);
-  const more = changeCount > changes.length ? "More of these, and all else" : "More";
   const alternatives = describePlanAlternatives(plan);
   return [
     buildDecisionSection(plan),
@@ -84,11 +81,18 @@ export const formatPlanSummary = createDocumentFormatter((plan: PlanResult): Sec
       "Other obstacles",
       list(listPlanInfeasibilityReasons(plan).filter((reason) => !obstacle?.text.includes(reason))),
     ),
-    titledSection("What would change the recommendation", list(changes)),
+    buildBreakEvenList(listDecisionChanges(plan, MAX_CHANGES), listDecisionChanges(plan).length),
     [...buildWarningsSection(recommendation?.warnings ?? []), ...toParagraphs(describeIgnoredKeys(plan))],
-    buildFooter(describeSearch(plan), more),
+    buildFooter(describeSearch(plan), "More"),
   ];
 });
+
+/** Builds the list of what would change the recommendation. Its title says how many of `total` points are shown. */
+export const buildBreakEvenList = (shown: readonly string[], total: number): Section =>
+  titledSection(
+    `What would change the recommendation${total > shown.length ? ` (${shown.length} of ${total})` : ""}`,
+    list(shown),
+  );
 
 /** Builds the table of a recommendation's downtime and verdicts in each scope or, without one, names the scope. */
 export const buildPlanScopeTable = (

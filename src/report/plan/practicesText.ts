@@ -4,7 +4,7 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 
 /** The most practices that a summary names. */
-const MAX_PRACTICES = 3;
+const MAX_PRACTICES = 2;
 
 /** Says which practices would help in production, apart from the purchase; empty if a plan lists none. */
 export function describePracticesForProduction({

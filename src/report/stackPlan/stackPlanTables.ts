@@ -136,9 +136,8 @@ export function buildChangesSection(plan: StackPlanResult, maxRows = Number.POSI
   );
   if (changes.length === 0) return [];
   return titledSection(
-    "Each change by itself, the best return first",
+    `Each change by itself, the best return first${shown.length < changes.length ? ` (${shown.length} of ${changes.length})` : ""}`,
     buildColumnTable(shown, hasMarks ? columns : columns.slice(1)),
-    ...noteOmitted(changes.length - shown.length),
     note(legend.join(" ")),
   );
 }

@@ -12,7 +12,7 @@ import { createDocumentFormatter, renderDocument, type TerminalStyle } from "../
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { buildMeasuresSection } from "../plan/planDetailsText.js";
 import { buildChangedInputsSection } from "../plan/planDiffText.js";
-import { buildPlanScopeTable } from "../plan/planText.js";
+import { buildBreakEvenList, buildPlanScopeTable } from "../plan/planText.js";
 import {
   describeStackDecision,
   formatExtraCost,
@@ -30,7 +30,7 @@ import {
 } from "./stackPlanTables.js";
 
 /** The most rows of each part of the summary. */
-const SUMMARY_ROWS = { changes: 5, targets: 6, breakEvens: 2 };
+const SUMMARY_ROWS = { changes: 3, targets: 4, breakEvens: 1 };
 
 const ALL = Number.POSITIVE_INFINITY;
 
@@ -47,20 +47,22 @@ function buildDecisionSection(plan: StackPlanResult): Section {
 /** Builds the list of what would change the recommendation. */
 export function buildBreakEvenSection({ recommendation }: StackPlanResult, max = ALL): Section {
   const texts = recommendation?.wouldChangeIf.map(({ text }) => text) ?? [];
-  const shown = texts.length > max + 1 ? [...texts.slice(0, max), `and ${texts.length - max} more (--details)`] : texts;
-  return titledSection("What would change the recommendation", list(shown));
+  return buildBreakEvenList(texts.slice(0, max), texts.length);
 }
 
 function buildSections(plan: StackPlanResult, rows: typeof SUMMARY_ROWS): Section[] {
   const { today } = plan;
   const isDetailed = rows.changes === ALL;
-  // A lone availability target of the whole stack is already in the comparison.
-  const showsTargets = today.targets.some(({ service, objective }) => service !== null || objective !== "availability");
+  const showsOptions = isDetailed || !plan.recommendation;
+  // The table of scopes has the verdicts of the whole stack, and the comparison has its availability.
+  const showsTargets = today.targets.some(
+    ({ service, objective }) => service !== null || (showsOptions && objective !== "availability"),
+  );
   return [
     buildDecisionSection(plan),
     isDetailed ? buildServicesTodaySection(plan, ALL) : [],
     buildChangesSection(plan, rows.changes),
-    isDetailed || plan.alternatives.length > 0 || !plan.recommendation ? buildChangeSetsSection(plan) : [],
+    showsOptions ? buildChangeSetsSection(plan) : [],
     buildPlanScopeTable(isPortfolio(plan) ? { ...plan, assessment: null } : plan, "service failures"),
     showsTargets ? buildStackTargetsSection(plan, rows.targets) : [],
     buildBreakEvenSection(plan, rows.breakEvens),
@@ -76,7 +78,7 @@ export function describeStackSearch({ changes, search, assumptions }: StackPlanR
   return `Compared ${changes.length > 1 ? sets : ""}${formatCountWithNoun(changes.length, "change")}${assumed ? `. ${assumed}` : ""}`;
 }
 
-/** Formats the summary of a plan for a stack: the decision, the alternatives, today's downtime and each change. */
+/** Formats the summary of a plan for a stack: the decision, the best changes and the downtime in each scope. */
 export const formatStackPlanSummary = createDocumentFormatter((plan: StackPlanResult): Section[] => [
   ...buildSections(plan, SUMMARY_ROWS),
   buildFooter(describeStackSearch(plan), "More"),
