@@ -10,7 +10,7 @@ import {
 } from "../../scenario/environment/environmentSchema.js";
 import type { HostingEnvironment } from "../../scenario/environment/hostingEnvironment.js";
 import { scaleOutageRateAndDuration } from "../../scenario/environment/outageCalibration.js";
-import type { ScopedOutage } from "../../scenario/environment/scope.js";
+import type { DowntimeScope, ScopedOutage } from "../../scenario/environment/scope.js";
 import type { TeamOperationalPractices } from "../../scenario/environment/typicalOutages.js";
 import { buildPresetEnvironmentOutage, TYPICAL_OUTAGE_KINDS } from "../../scenario/environment/typicalOutages.js";
 import { findFirstNonzeroCostRate } from "../../scenario/prices/escalatingDowntimeCost.js";
@@ -18,8 +18,9 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { listModeledEnvironmentOutages } from "../../study/forecast/environmentOutages.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
+import { explainHowSplitBrainOccurs } from "../safeguards/splitBrainRisk.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
-import { getPlanScope, resolveHostingEnvironment } from "./assumedHostingEnvironment.js";
+import { resolveHostingEnvironment } from "./assumedHostingEnvironment.js";
 import { computeLongOutageSurcharge, type ExternalOutageProcess } from "./externalOutageCosts.js";
 import {
   type ExternalOutageProfile,
@@ -32,6 +33,7 @@ import {
   OPERATING_PRACTICE_NAMES,
   type OperatingPracticeName,
 } from "./operatingPractices.js";
+import { estimateSplitBrainOutages } from "./splitBrainOutages.js";
 
 /**
  * Computes the outages from outside a candidate's cluster, under every combination of practices. Returns undefined if
@@ -50,12 +52,14 @@ export function computeExternalOutageProfile(
   const cached = (keyParts: unknown[], find: () => ExternalOutageProfile): ExternalOutageProfile =>
     getOrCompute(environment.outageProfiles, JSON.stringify([name, ...keyParts]), find);
   const domains = cluster.spec.sites?.map(({ kind, within, first, end }) => [kind, within, end > first]);
-  // Which outages remain depends on the storage and on where the nodes are. How long they last does not.
-  return cached([cluster.environment.otherOutages.map(({ origin }) => origin), domains ?? null], () => {
+  const unsafe = name && explainHowSplitBrainOccurs(cluster) && { ...changes, repairContract: undefined };
+  // Which outages remain depends on the storage and on where the nodes are. Only a split brain's length depends on more.
+  return cached([cluster.environment.otherOutages.map(({ origin }) => origin), domains, unsafe], () => {
+    const splitBrains = unsafe ? estimateSplitBrainOutages(context, changes, name) : [];
     const evaluate = (practices: readonly OperatingPracticeName[]) =>
-      computeOutagesUnderPractices(context, changes, name, practices);
+      computeOutagesUnderPractices(context, changes, name, practices, environment.scope, splitBrains);
     const baseline = evaluate([])!;
-    return cached([baseline.outages.map(({ cause }) => cause).join()], () => {
+    return cached([baseline.outages.map(({ cause }) => cause).join(), splitBrains[0]?.unavailability], () => {
       const helps = (practice: OperatingPracticeName): boolean =>
         (evaluate([practice])?.unavailability ?? 1) < baseline.unavailability;
       const helpful = needs.constraints?.newPractices === false ? [] : OPERATING_PRACTICE_NAMES.filter(helps);
@@ -82,13 +86,15 @@ const isEfficient = (
 /**
  * Computes a candidate's outages in an environment if its team adopts these practices; undefined if the scenario does
  * not allow them.
+ * @param simulated further outages, which no practice affects.
  */
 export function computeOutagesUnderPractices(
   context: ParsedPlanRequest,
   changes: RawScenarioFields,
   environment: HostingEnvironmentName | undefined,
   practices: readonly OperatingPracticeName[],
-  scope = getPlanScope(context),
+  scope: DowntimeScope,
+  simulated: readonly ExternalOutageProcess[] = [],
 ): ExternalOutagesUnderPractices | undefined {
   const presets = createPlanPresetReader(context);
   const keys: RawScenarioFields = {
@@ -120,6 +126,7 @@ export function computeOutagesUnderPractices(
       disruption: intern(context, modeledOutages.find(({ origin }) => origin === cause)!),
     }),
   );
+  outages.push(...simulated);
   const unavailability = outages.reduce((sum, outage) => sum + outage.unavailability, 0);
   const { downtimeCost: cost } = context.base;
   const costWeighted = cost?.later

@@ -3,6 +3,7 @@ import type { Assessment } from "../../results/assessmentSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { assessSystem } from "../../study/assessment/assessSystem.js";
 import { simulateAddedCauses } from "../../study/forecast/clusterForecast.js";
+import { PARTITION_CAUSE } from "../environment/splitBrainOutages.js";
 import type { CandidateAssessment, PlanRequirements } from "../evaluation/assessCandidate.js";
 import { assessEachObjective, computeCandidateCost } from "../evaluation/assessCandidate.js";
 import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
@@ -29,7 +30,10 @@ export function assessRecommendation(
       unavailability: metrics.unavailability,
       unavailabilityInHours: resolveServiceHours(objectives) && metrics.modelMetrics.perService.unavailability,
       ownUnavailability: measured.cluster && withSimulatedConfidenceInterval(measured.cluster).unavailability,
-      simulatedCauses: simulateAddedCauses(exported),
+      simulatedCauses: [
+        ...simulateAddedCauses(exported),
+        ...(candidate.outageProfile?.adopted.outages.filter(({ cause }) => cause === PARTITION_CAUSE) ?? []),
+      ],
       inputs: candidate.scenario.spec,
       incidents: metrics.incidents,
     },
