@@ -95,7 +95,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
   ],
   "stack-plan": [
     { ...INITIAL_VERSION, since: "0.3.0" },
-    { ...WITH_ASSESSMENT, version: "1.1", adds: `${WITH_ASSESSMENT.adds}, scope, measures, release` },
+    { ...WITH_ASSESSMENT, version: "1.1", adds: `${WITH_ASSESSMENT.adds}, scope, measures, release, targets.unmet` },
   ],
   "stack-compare": SINCE_0_3_0,
   "stack-sweep": SINCE_0_3_0,

@@ -17,10 +17,16 @@ const changeIds = stringListSchema.describe("The ids of its changes. Empty for t
 const target = z.object({
   service: stringSchema.nullable().describe("Null for a target of the whole stack."),
   objective: z.enum(STACK_OBJECTIVE_NAMES),
-  target: numberSchema.describe("The availability as a fraction, or the RTO or RPO in seconds."),
-  result: numberSchema.describe("The availability, or the share of incidents or years in which the RTO or RPO is met."),
+  target: numberSchema.describe("The availability or the degraded time as a fraction, or the RTO or RPO in seconds."),
+  result: numberSchema.describe(
+    "The share of time that is up or not degraded, or of incidents or years that meet the RTO or RPO.",
+  ),
   required: numberSchema.describe("The lowest result that meets the target."),
   met: z.boolean(),
+  unmet: z
+    .object({ isInconclusive: z.boolean(), got: stringSchema })
+    .exactOptional()
+    .describe("Unless it is met: whether it is inconclusive rather than missed, and the result in words."),
 });
 
 const costsAndDowntime = {

@@ -1,11 +1,11 @@
-import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
+import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { groupBy } from "../../kernel/collections.js";
 import type { DetailedChangeSetResult, StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import { createSystemChart } from "../charts/dependencyChart.js";
 import type { PicturedService, SystemPicture } from "../charts/system/systemPicture.js";
 import type { Chart } from "../charts/vegaLitePrimitives.js";
-import { isPortfolio } from "./stackPlanSentences.js";
+import { formatTargetName, isPortfolio } from "./stackPlanSentences.js";
 
 /** Creates the pictures of a stack today and, if the plan changes anything, afterwards. */
 export function createPlannedSystemCharts(plan: StackPlanResult): { services: Chart; after: Chart | false } {
@@ -37,12 +37,10 @@ function toPicture(plan: StackPlanResult, set: DetailedChangeSetResult): SystemP
         ...service,
         downtime: formatDowntime(service.downtimePerYear),
         seconds: service.downtimePerYear,
-        targets: (targets.get(name) ?? []).map(({ objective, target, met }) => ({
+        targets: (targets.get(name) ?? []).map(({ objective, target, met, unmet }) => ({
           text:
-            objective === "availability"
-              ? `target ${formatPercent(target)}`
-              : `${objective.toUpperCase()} ${formatDuration(target)}`,
-          isMet: met,
+            objective === "availability" ? `target ${formatPercent(target)}` : formatTargetName({ objective, target }),
+          isMet: unmet?.isInconclusive ? null : met,
         })),
         change: old ? (isChanged ? "changed" : undefined) : "new",
       },

@@ -29,7 +29,8 @@ export function describeStackDecision(plan: StackPlanResult): string {
   if (!best) {
     const targets = plan.today.targets.length > 1 ? "targets" : "target";
     const isOverBudget = findAlternative(plan, "cheapestWithoutBudget") !== undefined;
-    return `No set of changes meets the ${targets}${isOverBudget ? ` within the budget of ${formatMoneyAmount(budget!, currency)}/year` : ""}.`;
+    const verb = isInconclusive(plan.closest!) ? "is known to meet" : "meets";
+    return `No set of changes ${verb} the ${targets}${isOverBudget ? ` within the budget of ${formatMoneyAmount(budget!, currency)}/year` : ""}.`;
   }
   if (best.changes.length === 0) return "Recommendation: change nothing.";
   const what =
@@ -43,6 +44,15 @@ export function describeStackDecision(plan: StackPlanResult): string {
         : `for ${amount} less`;
   return `Recommendation: ${what}, ${cost}.`;
 }
+
+const isInconclusive = ({ targets }: ChangeSetResult): boolean =>
+  targets.some(({ met }) => !met) && targets.every(({ met, unmet }) => met || unmet?.isInconclusive);
+
+/** Returns the objective's own words for a target that is not met, if its figure does not show why. */
+export const explainUnmetTarget = ({ unmet, result, required, objective }: Target): string | undefined =>
+  unmet && (unmet.isInconclusive || result >= required || (objective === "rpo" && result === 0))
+    ? unmet.got
+    : undefined;
 
 const findAlternative = ({ alternatives }: StackPlanResult, kind: AlternativeKind): ChangeSetResult | undefined =>
   alternatives.find(({ is }) => is.includes(kind));
@@ -120,11 +130,12 @@ const NO_CHANGES_HINT = "hasim has no changes to propose for these services. Lis
 function explainObstacle(plan: StackPlanResult, closest: DetailedChangeSetResult): string[] {
   const needed = findAlternative(plan, "cheapestWithoutBudget");
   const missed = closest.targets.filter(({ met }) => !met);
-  const results = missed
-    .slice(0, 3)
-    .map((target) => `${formatTargetResult(target)}${target.service === null ? "" : ` for ${target.service}`}`);
+  const nameService = ({ service }: Target): string => (service === null ? "" : ` for ${service}`);
+  const results = missed.slice(0, 3).map((target) => `${formatTargetResult(target)}${nameService(target)}`);
   const affordable = plan.budget === null ? "" : "affordable ";
-  const reach = `${closest.changes.length === 0 ? `No ${affordable}change gets noticeably beyond today's` : `The closest ${affordable}set of changes reaches`} ${joinWithAnd(results)}.`;
+  const reach = isInconclusive(closest)
+    ? `The result is inconclusive for ${joinWithAnd(missed.slice(0, 3).map((target) => `the ${formatTargetName(target)}${nameService(target)}`))}.`
+    : `${closest.changes.length === 0 ? `No ${affordable}change gets noticeably beyond today's` : `The closest ${affordable}set of changes reaches`} ${joinWithAnd(results)}.`;
   if (needed) {
     const amount = formatMoneyAmount(Math.ceil(needed.extraCost - 1e-6), plan.currency);
     return [
@@ -132,6 +143,7 @@ function explainObstacle(plan: StackPlanResult, closest: DetailedChangeSetResult
       reach,
     ];
   }
+  if (isInconclusive(closest)) return [reach];
   const [largest] = Object.entries(closest.services).sort(([, a], [, b]) => b.impact - a.impact);
   return flattenAndDropFalsy(
     reach,
@@ -145,17 +157,19 @@ function explainObstacle(plan: StackPlanResult, closest: DetailedChangeSetResult
 }
 
 /** Names a target: "Availability 99.95%", "RTO 15m". */
-export const formatTargetName = ({ objective, target }: Target): string =>
+export const formatTargetName = ({ objective, target }: Pick<Target, "objective" | "target">): string =>
   objective === "availability" || objective === "degraded"
     ? `${formatTargetLabel(objective)} ${formatPercent(target)}`
     : `${objective.toUpperCase()} ${formatDuration(target)}`;
 
-const formatTargetResult = (target: Target): string =>
-  target.objective === "availability"
-    ? `${formatAvailability(target.result)} availability`
-    : target.objective === "degraded"
-      ? `${formatPercent(1 - target.result, 2)} degraded time`
-      : `${formatPercent(target.result, 2)} compliance with the ${formatTargetName(target)}`;
+function formatTargetResult(target: Target): string {
+  const { objective, result } = target;
+  if (objective === "availability") return `${formatAvailability(result)} availability`;
+  if (objective === "degraded") return `${formatPercent(1 - result, 2)} degraded time`;
+  return explainUnmetTarget(target)
+    ? `failure to meet the ${formatTargetName(target)}`
+    : `${formatPercent(result, 2)} compliance with the ${formatTargetName(target)}`;
+}
 
 /** Lists what limits the answer. */
 export function listStackPlanLimits(plan: StackPlanResult): string[] {

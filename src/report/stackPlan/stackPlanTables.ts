@@ -14,6 +14,7 @@ import {
   paragraph,
   pass,
   type Section,
+  type Span,
   titledSection,
   verdictMark,
 } from "../format/document.js";
@@ -21,7 +22,13 @@ import { capitalize } from "../format/labels.js";
 import { buildColumnTable } from "../format/tableColumns.js";
 import { formatPurchaseLabel } from "../plan/planCosts.js";
 import { getAlternativeLabel } from "./alternativeLabels.js";
-import { formatExtraCost, formatTargetName, isPortfolio, listChangeNames } from "./stackPlanSentences.js";
+import {
+  explainUnmetTarget,
+  formatExtraCost,
+  formatTargetName,
+  isPortfolio,
+  listChangeNames,
+} from "./stackPlanSentences.js";
 
 type Column<Item> = readonly [head: Inline, cell: (item: Item) => Inline];
 
@@ -170,9 +177,15 @@ export function buildChangeSetsSection(plan: StackPlanResult): Section {
   ];
 }
 
-function formatTargetsMet({ targets, meetsTargets }: ChangeSetResult): Inline {
+/** Returns ✓, ✗ or ? for the worst verdict on some targets. */
+function markTargets(targets: ChangeSetResult["targets"]): Span {
+  const unmet = targets.filter(({ met }) => !met);
+  return verdictMark(unmet.length === 0 ? true : unmet.every((target) => target.unmet?.isInconclusive) ? null : false);
+}
+
+function formatTargetsMet({ targets }: ChangeSetResult): Inline {
   const count = targets.filter(({ met }) => met).length;
-  return [verdictMark(meetsTargets), targets.length > 1 ? ` ${count} of ${targets.length}` : ""];
+  return [markTargets(targets), targets.length > 1 ? ` ${count} of ${targets.length}` : ""];
 }
 
 /** Builds the table of targets, with the results today and after the changes. */
@@ -181,13 +194,14 @@ export function buildStackTargetsSection(plan: StackPlanResult, maxRows = Number
   type Target = ChangeSetResult["targets"][number];
   const findToday = ({ service, objective }: Target) =>
     plan.today.targets.find((other) => other.service === service && other.objective === objective);
+  const formatFigure = ({ objective, result }: Target): string =>
+    objective === "availability"
+      ? formatAvailability(result)
+      : objective === "degraded"
+        ? formatPercent(1 - result, 2)
+        : `met in ${formatPercent(result, 2)}`;
   const formatResult = (target: Target | undefined): Inline =>
-    target
-      ? [
-          verdictMark(target.met),
-          ` ${target.objective === "availability" ? formatAvailability(target.result) : `met in ${formatPercent(target.result, 2)}`}`,
-        ]
-      : "–";
+    target ? [markTargets([target]), ` ${explainUnmetTarget(target) ?? formatFigure(target)}`] : "–";
   const isMet = (target: Target | undefined) => Number(target?.met ?? true);
   const sorted = after.targets.toSorted((a, b) => isMet(a) - isMet(b) || isMet(findToday(a)) - isMet(findToday(b)));
   const shown = sorted.length > maxRows + 1 ? sorted.slice(0, maxRows) : after.targets;
@@ -196,7 +210,7 @@ export function buildStackTargetsSection(plan: StackPlanResult, maxRows = Number
     [
       "Target",
       (target) =>
-        `${formatTargetName(target)}${target.objective === "availability" ? "" : ` in ${formatPercent(target.required)}`}`,
+        `${formatTargetName(target)}${["rto", "rpo"].includes(target.objective) ? ` in ${formatPercent(target.required)}` : ""}`,
     ],
     ["Today", (target) => formatResult(findToday(target))],
     after.changes.length > 0 && ["After the changes", formatResult],

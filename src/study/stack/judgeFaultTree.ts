@@ -49,8 +49,9 @@ export function judgeFaultTree(condition: FaultTreeCondition, stated: Objectives
   const required = getRequiredComplianceShare(compliance);
   const measure = (objective: MeasuredTarget["objective"], target: number, result: number, least: number) => {
     const own = rows.filter(({ name }) => name.split(" ")[0] === objective);
-    const isMet = own.every(({ verdict }) => verdict === "met");
-    return own.length === 0 ? [] : [{ objective, target, result, required: least, isMet }];
+    const worst = own.find(({ verdict }) => verdict === "missed") ?? own.find(({ verdict }) => verdict !== "met");
+    const unmet = worst && { unmet: { isInconclusive: worst.verdict === "undecided", got: worst.got } };
+    return own.length === 0 ? [] : [{ objective, target, result, required: least, isMet: !worst, ...unmet }];
   };
   const shortestRpo = Math.min(...listRtoRpoTargets(objectives.rpo).map(({ seconds }) => seconds));
   return {

@@ -54,4 +54,6 @@ export interface MeasuredTarget {
   readonly required: number;
   /** False if it is missed or inconclusive. */
   readonly isMet: boolean;
+  /** Unless it is met: which of the two applies, and the result in the objective's words. */
+  readonly unmet?: { readonly isInconclusive: boolean; readonly got: string };
 }
