@@ -20,14 +20,16 @@ state: stateless
 ${more}
 needs: {${needs}, constraints: {architectures: [${architectures}], maxNodes: 2, settings: false}}`;
 
+const PRODUCTION = "scope: production";
+
 describe("on preset failure data", () => {
   it.each(["cloud", "own-hardware"])("no single machine meets four nines with %s prices", (prices) => {
     const needs = "{objectives: {availability: 99.99%}, constraints: {maxNodes: 1, settings: false}}";
     expect(findRecommendation(`prices: ${prices}\nstate: stateless\nneeds: ${needs}`)).toBeNull();
   });
 
-  it("99.99% requires two zones and practices, and the text, JSON and report say so", () => {
-    const planned = plan(buildRequest("objectives: {availability: 99.99%}, downtimeCost: $100/min"));
+  it("99.99% in production requires two zones and practices, and the text, JSON and report say so", () => {
+    const planned = plan(buildRequest("objectives: {availability: 99.99%}, downtimeCost: $100/min", PRODUCTION));
     const { candidate, scenario: exported } = planned.recommendation!;
     expect(candidate).toMatchObject({ nodes: 2, settings: "in 2 zones" });
     expect(exported).toMatchObject({ environment: "cloud", changes: { rollout: "canary" } });
@@ -50,11 +52,11 @@ describe("on preset failure data", () => {
   it("99.999% is unattainable, and the availability that the plan suggests instead is feasible", {
     tags: "deep",
   }, () => {
-    const { recommendation, obstacle } = plan(buildRequest("objectives: {availability: 99.999%}"));
+    const { recommendation, obstacle } = plan(buildRequest("objectives: {availability: 99.999%}", PRODUCTION));
     expect(recommendation).toBeNull();
     expect(obstacle!.text).toMatch(/the environment alone causes at least .*region outages \([\d.]+%\)/);
     const { value, to } = obstacle!.relaxations[0]!;
-    expect(findRecommendation(buildRequest(`objectives: {availability: ${value - 1e-10}}`))!.id).toBe(to);
+    expect(findRecommendation(buildRequest(`objectives: {availability: ${value - 1e-10}}`, PRODUCTION))!.id).toBe(to);
   });
 });
 
@@ -113,7 +115,7 @@ describe("practices", () => {
   });
 
   it("are not recommended again to a team that has them", () => {
-    const team = "changes: {rollout: canary, rollback: 2min}\npractices: [on-call]";
+    const team = "scope: production\nchanges: {rollout: canary, rollback: 2min}\npractices: [on-call]";
     const recommended = findRecommendation(buildRequest("downtimeCost: $10000/min", team, "single"))!;
     expect(recommended.practices).toEqual(["overload-protection", "dependency-fallbacks"]);
   });
@@ -128,7 +130,7 @@ describe("a run of the scenario that a plan writes", () => {
   it("reproduces its downtime, its escalating outage cost and its SLA credits", { tags: "deep" }, () => {
     const costs =
       "downtimeCost: {flat: $20/min, after: {1h: $60/min}}, slaCredit: {fee: $20k/month, below: {99.99%: 10%, 99.9%: 25%}}";
-    const recommended = findRecommendation(buildRequest(costs, "", "single"))!;
+    const recommended = findRecommendation(buildRequest(costs, PRODUCTION, "single"))!;
     expect(recommended.practices!.length).toBeGreaterThan(0);
     const { cost } = expectRunToMatchPlan(recommended);
     expect(recommended.badYear!.total!.low).toBeLessThan(cost.total95!.high);
