@@ -35,8 +35,16 @@ export function selectStackService(text: string, fileName: string, name: string,
     ...service,
     nodes: service.nodes ?? own.scenario.spec.nodes,
   });
-  const { objectives, downtimeCost } = service;
-  return serializeScenario(omitUndefined({ ...cluster, objectives, downtimeCost }), text);
+  const { scope, environment, changes, practices, calibration } = document;
+  // Without a stated scope, naming the environment would make production decide.
+  const around =
+    scope !== undefined || environment === "none"
+      ? { scope, environment, ...(scope !== undefined && { changes, practices, calibration }) }
+      : { environment: undefined };
+  const rpo = own.scenario.state === "stateful" ? document.objectives?.rpo : undefined;
+  const objectives = rpo === undefined ? service.objectives : { rpo, ...service.objectives };
+  const { downtimeCost } = service;
+  return serializeScenario(omitUndefined({ ...cluster, ...around, objectives, downtimeCost }), text);
 }
 
 /** Returns a stack's only user-facing service as a scenario of its own. Undefined unless that is one cluster. */
