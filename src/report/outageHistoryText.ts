@@ -107,7 +107,7 @@ function buildCalibrationSection({ updatedEnvironment: update }: ModelVsHistoryC
   if (!update) return [];
   if (update.recordWeight < MIN_RECORD_WEIGHT) return [paragraph("The history is too short to calibrate the model.")];
   const effect =
-    `The model then predicts ${formatRoughDuration(update.downtimePerYear)} of downtime a year. Outages from the environment become ` +
+    `The model then predicts ${formatRoughDuration(update.downtimePerYear)} of downtime a year in production. Outages from the environment become ` +
     `${formatNumber(update.outageRate)} times as frequent and ${formatNumber(update.outageDuration)} times as long as by default. These factors blend your history (${formatWholePercent(update.recordWeight)}) ` +
     `with the defaults (${formatWholePercent(1 - update.recordWeight)}).`;
   return [

@@ -9,10 +9,11 @@ import { toNamedRunResults } from "../results/namedRunResults.js";
 import type { Estimate, RunResult } from "../results/runResult.js";
 import type { SloMetrics, SloResult } from "../results/sloResultSchema.js";
 import type { SweepResult } from "../results/sweepResultSchema.js";
+import type { DowntimeScope } from "../scenario/environment/scope.js";
 import { MAX_SHARE_OF_SLO_WINDOWS_MISSED } from "../study/slo/estimateSlo.js";
 import { describeDeployFrequencyForSlo } from "./deployFrequencyForSlo.js";
 import { fail, heading, muted, paragraph, pass, type Section, type Span, table, warning } from "./format/document.js";
-import { formatCauseLabel, formatShareList } from "./format/labels.js";
+import { capitalize, formatCauseLabel, formatShareList } from "./format/labels.js";
 import {
   formatAchievableSloTarget,
   formatSloProbability,
@@ -21,7 +22,7 @@ import {
 } from "./sloNumberFormat.js";
 
 /** Any result that can include an SLO. */
-type ResultWithSlo = Pick<RunResult, "slo" | "objectives"> | StackComparisonResult | SweepResult;
+type ResultWithSlo = Pick<RunResult, "slo" | "assessment"> | StackComparisonResult | SweepResult;
 
 /** The content of an SLO section, shared by terminal output and reports. */
 interface SloSummary {
@@ -45,7 +46,8 @@ export function buildSloSections(result: ResultWithSlo): Section[] {
 }
 
 function summarize(result: ResultWithSlo): SloSummary | undefined {
-  if (!("results" in result || "points" in result)) return result.slo && summarizeOne(result.slo);
+  if (!("results" in result || "points" in result))
+    return result.slo && summarizeOne(result.slo, result.assessment.scope);
   const rows = toNamedRunResults(result).flatMap(({ slo, name, at }) => (slo ? [{ slo, name, at }] : []));
   if (rows.length === 0) return undefined;
   if ("results" in result)
@@ -69,12 +71,12 @@ const PROMISE_COVERAGE = `${formatPercent(1 - MAX_SHARE_OF_SLO_WINDOWS_MISSED)} 
 
 const ACHIEVABLE_SLO_NOTE = `The achievable SLO is the highest target that is met in ${PROMISE_COVERAGE}.`;
 
-function summarizeOne(slo: SloResult): SloSummary {
+function summarizeOne(slo: SloResult, scope: DowntimeScope): SloSummary {
   const { inProduction, longerThan, errorBudget } = slo;
   const sides: SloMetrics[] = flattenAndDropFalsy<SloMetrics>(slo, inProduction);
   const row = (label: string, cell: (metrics: SloMetrics) => string) => [label, ...sides.map(cell)];
   const rows = [
-    ["Per service and window", ...(inProduction ? ["Cluster only", "In production"] : [""])],
+    ["Per service and window", ...(inProduction ? [`${capitalize(scope)} only`, "In production"] : [""])],
     ...(errorBudget === null
       ? []
       : [row("Chance of missing the SLO", (metrics) => formatSloProbability(metrics.intervals.missProbability!))]),
@@ -185,7 +187,7 @@ function summarizeMany(
     rows: [[...header, ...(showsBudget ? ["Error budget"] : []), ...heads], ...rows],
     notes: flattenAndDropFalsy(
       environments.length > 0 &&
-        `* In production (${environments.join(", ")} environment); base an SLO on these. The other columns are for the cluster only.`,
+        `* In production (${environments.join(", ")} environment); base an SLO on these. The other columns are for the scope that decides (--scope).`,
       (hasTarget || lengths.length > 0) && "Chances are per service and window.",
       ACHIEVABLE_SLO_NOTE,
     ),

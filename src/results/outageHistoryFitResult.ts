@@ -182,7 +182,7 @@ export const modelVsHistorySchema = z
       })
       .optional()
       .describe(
-        "The production forecast for one service, within the service hours. Present only if the scenario models no environment.",
+        "The production forecast for one service, within the service hours. Absent if production is the scope that decides.",
       ),
     updatedEnvironment: z
       .object({

@@ -65,6 +65,7 @@ export function expandEnvironmentToSections(
   const environment: HostingEnvironment = {
     ...NO_HOSTING_ENVIRONMENT,
     name,
+    isScopeStated: raw.scope !== undefined,
     otherOutages: [...releases, ...outages],
     simulatedCauses,
     calibration: raw.calibration,

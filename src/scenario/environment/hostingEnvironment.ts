@@ -11,6 +11,8 @@ export interface HostingEnvironment {
   readonly name: HostingEnvironmentName;
   /** The scope that decides. The model includes its causes, and those of wider scopes are added in closed form. */
   readonly scope: DowntimeScope;
+  /** True if the scenario has `scope:`, so that naming the environment does not change it. */
+  readonly isScopeStated?: boolean;
   /** True if the model includes the whole environment, so that production has nothing to add. */
   readonly isModeled: boolean;
   /** The outages of the whole service that the scope counts. They are part of the model. */

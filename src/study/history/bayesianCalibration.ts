@@ -70,7 +70,9 @@ export function calibrateEnvironmentToHistory(
     ...factors,
     recordWeight: expected / (PRIOR_OUTAGES + expected),
     downtimePerYear: secondsPerYear * (rest + (1 - rest) * combineOutageUnavailability(recalibrate(scenario, factors))),
-    scenario: (forecast.isModeled ? "" : `environment: ${forecast.environment}\n`) + calibration,
+    scenario:
+      (forecast.isModeled || scenario.environment.isScopeStated ? "" : `environment: ${forecast.environment}\n`) +
+      calibration,
   };
 }
 

@@ -94,6 +94,7 @@ function compareWithHistory(
       !environment.some((origin) => (cause.inEnvironment ?? cause.pattern).test(origin)),
   );
   const rest = outages.filter((other) => !leftOut.some(({ cause }) => cause === other.cause));
+  const had = assess(sumTimeSpanDurations(outages));
   const median = result.outageDuration?.p50.mean ?? Number.POSITIVE_INFINITY;
   return {
     ...basis,
@@ -107,7 +108,7 @@ function compareWithHistory(
     had: {
       ...tallyOutageCountAndDowntime(outages),
       outagesPerYear: outages.length / years,
-      ...assess(sumTimeSpanDurations(outages)),
+      ...had,
     },
     leftOut: leftOut.map(({ cause: { name, section }, ...tally }) => ({
       cause: name,
@@ -118,6 +119,9 @@ function compareWithHistory(
     rest: leftOut.length > 0 ? assess(sumTimeSpanDurations(rest)) : null,
     notes: flattenAndDropFalsy(
       basis.notes,
+      had.verdict === "worse" &&
+        result.forecast?.isModeled === false &&
+        `The model counts only the ${result.assessment.scope} scope. To compare a history of all causes, use --scope production.`,
       result.outageDuration === null &&
         "This result has no outage durations, so they are assumed to be exponential. If a few outages are far longer than most, the prediction interval is too narrow. Use hasim run --method monte-carlo.",
       median < 300 &&
