@@ -30,6 +30,17 @@ export interface ServiceStackWithDesigns {
 
 const getDesign = memoize(buildDesignFromScenario, new WeakMap());
 
+/** Returns a cluster with the network partitions of its environment; undefined unless the stack's scope counts any. */
+export function findPartitionedCluster(
+  { scenario, stack }: ServiceStackWithDesigns,
+  member: number,
+): ScenarioWithDesign | undefined {
+  const own = stack.members[member]?.own;
+  if (scenario.environment.scope === "cluster" || own?.kind !== "cluster" || !own.withPartitions) return undefined;
+  const built = getDesign(own.withPartitions);
+  return "design" in built ? built : undefined;
+}
+
 /** Resolves the designs of a stack's clusters, or returns the validation errors, each with its service. */
 export function buildStackClusterDesigns(
   scenario: Scenario,

@@ -63,7 +63,10 @@ export function judgeFaultTree(condition: FaultTreeCondition, stated: Objectives
     },
     inputs: stack.members,
     rto,
-    judgeClusterAlone: () => [...listRows(judgeRto(condition, objectives, steady, false)), ...stored.rows],
+    judgeClusterAlone: () => [
+      ...listRows(judgeRto(condition, objectives, steady, false)),
+      ...judgeStackRpo(query, of.down.service, { ...objectives, covers: "cluster" }, true).rows,
+    ],
     targets: [
       ...measure("availability", availability!, 1 - share, availability!),
       ...measure("degraded", objectives.degraded!, 1 - degraded, 1 - objectives.degraded!),

@@ -15,9 +15,13 @@ import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenario
 import { listAmbiguousInputWarnings } from "../ambiguousInputWarnings.js";
 import { listDefaultsUsedByDesign } from "../evaluateDesign.js";
 import { isEnvironmentService, listTargetsWithoutEnvironment } from "../forecast/stackForecast.js";
-import { OVERRIDDEN_SETTING_WARNING_CODE } from "../resultWarnings.js";
+import { listScenarioSectionWarnings, OVERRIDDEN_SETTING_WARNING_CODE } from "../resultWarnings.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
-import { listCrossServiceFailureDomains, type ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
+import {
+  findPartitionedCluster,
+  listCrossServiceFailureDomains,
+  type ServiceStackWithDesigns,
+} from "./clusterDesignsAndDomains.js";
 import type { StackDecompositionResult } from "./endToEndMetrics.js";
 import type { IsolatedServiceResult } from "./isolatedServiceResult.js";
 import {
@@ -106,12 +110,12 @@ function formatNames(copies: readonly string[]): string {
 function groupByText<T extends { readonly text: string }>(
   { stack }: ServiceStackWithDesigns,
   isolated: readonly (IsolatedServiceResult | null)[],
-  getItems: (result: RunResult) => readonly T[],
+  getItems: (result: RunResult, member: number) => readonly T[],
 ): T[] {
   const groups = new Map<string, { item: T; names: string[] }>();
   for (const [s, { name }] of stack.members.entries()) {
     const { result } = isolated[s] ?? { result: null };
-    for (const item of result ? getItems(result) : []) {
+    for (const item of result ? getItems(result, s) : []) {
       const names = groups.get(item.text)?.names ?? [];
       names.push(name);
       groups.set(item.text, { item, names });
@@ -221,8 +225,14 @@ export function listStackWarnings(
     listManagedServiceWarnings(stack),
     warnOfInstantSwitchover(query, services, downtimePerYear),
     listPoolWarnings(stack),
-    groupByText(query, isolated, ({ warnings }) =>
-      warnings.filter(({ code }) => code !== OVERRIDDEN_SETTING_WARNING_CODE || isUnused),
+    groupByText(query, isolated, (result, member) =>
+      result.warnings.flatMap((warning) => {
+        if (warning.code === OVERRIDDEN_SETTING_WARNING_CODE && !isUnused) return [];
+        const partitioned = warning.code === "pair-partition-not-modelled" && findPartitionedCluster(query, member);
+        return partitioned
+          ? listScenarioSectionWarnings(partitioned.scenario, result).filter(({ code }) => code === "two-nodes-alone")
+          : warning;
+      }),
     ),
   );
 }

@@ -15,7 +15,7 @@ import { computeEndToEndMetrics, type StackDecompositionResult } from "./endToEn
 import { estimateFailedStackRequests } from "./estimateStack.js";
 import type { StackCondition } from "./faultTree/singleFailureOutages.js";
 import type { ServiceEntry } from "./serviceResult.js";
-import { judgeStackRpo } from "./stackRpo.js";
+import { judgeStackRpo, type StackRpoVerdict } from "./stackRpo.js";
 import { judgeStackRto, withRtoForStackAlone } from "./stackRto.js";
 import { createStackSteadyStateMetrics } from "./steadyState.js";
 
@@ -102,24 +102,30 @@ export function judgeSimulatedStack(
   const { scenario, stack } = query;
   const { objectives } = scenario;
   const stored = judgeStackRpo(query, service, objectives);
-  const listRows = (rto: RtoResult | null): ObjectiveRow[] => [
+  const listRows = (rto: RtoResult | null, { rows }: StackRpoVerdict): ObjectiveRow[] => [
     ...listObjectiveRows(
       { ...metrics, rto, rpo: null, inputs: stack.members },
       { objectives: { ...objectives, rpo: undefined }, spec: scenario.spec },
     ),
-    ...stored.rows,
+    ...rows,
   ];
   const rto = judgeStackRto(query, analysis, metrics, options);
   const of = selectCondition(analysis, service);
   const evaluated: EvaluatedService = {
     objectives,
-    rows: listRows(rto),
+    rows: listRows(rto, stored),
     unavailability: metrics.unavailability,
     simulatedCauses: listStackPartitions(stack, (member) => analysis.diagram.getImportance(of, member)),
     inputs: stack.members,
     rto,
     incidents: metrics.incidents,
-    judgeClusterAlone: lazily(() => listRows(judgeStackRto(withRtoForStackAlone(query), analysis, metrics, options))),
+    judgeClusterAlone: lazily(() => {
+      const alone = withRtoForStackAlone(query);
+      return listRows(
+        judgeStackRto(alone, analysis, metrics, options),
+        judgeStackRpo(alone, service, alone.scenario.objectives, true),
+      );
+    }),
   };
   return { evaluated, rpo: stored.rpo };
 }

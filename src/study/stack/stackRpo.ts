@@ -12,11 +12,12 @@ import { NO_DATA_TO_LOSE } from "../../objectives/rpo.js";
 import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
 import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
+import { coversEnvironment } from "../../scenario/environment/scope.js";
 import type { StoredData } from "../../scenario/resolvedScenarioTypes.js";
 import { isRecoveryTarget } from "../assessment/judgeInScope.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
 import { evaluateRpo } from "../evaluateRpo.js";
-import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
+import { findPartitionedCluster, type ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import { estimateClusterMetrics } from "./clusterEstimate.js";
 
 /** The verdict on an RPO in a stack. */
@@ -38,13 +39,15 @@ const NO_RPO: StackRpoVerdict = { rows: [], compliance: 1 };
  * @param onlyVerdict true to skip the distribution of the data lost.
  */
 export function judgeStackRpo(
-  { stack, clusters }: ServiceStackWithDesigns,
+  query: ServiceStackWithDesigns,
   member: number,
   objectives: Objectives,
   onlyVerdict = false,
 ): StackRpoVerdict {
   if (objectives.rpo === undefined) return NO_RPO;
-  const cluster = clusters[member];
+  const { scenario, stack, clusters } = query;
+  const isCovered = coversEnvironment(objectives, scenario.environment.scope);
+  const cluster = (isCovered && findPartitionedCluster(query, member)) || clusters[member];
   if (cluster) {
     const key = JSON.stringify([objectives.rpo, objectives.compliance, onlyVerdict]);
     return getOrCompute(getKnownVerdicts(cluster), key, () => judgeCluster(cluster, objectives, onlyVerdict));
@@ -109,7 +112,7 @@ function judgeStore({ isReplicated, backup }: StoredData, { of, seconds }: RtoRp
   const age = backup && maxBackupAge(findSource(backup));
   const restore = age !== undefined && `a restore from backup loses up to ${formatDuration(age)}`;
   if (isReplicated && of !== "region" && of !== "corruption")
-    return { got: `a failover loses no data${restore ? `; ${restore}` : ""}`, verdict: "met" };
+    return { got: `a failover loses no data; ${restore || "add backup to see what a restore loses"}`, verdict: "met" };
   if (!restore)
     return { got: "unknown; describe its backups, such as backup: {every: 24h, logs: 5min}", verdict: "undecided" };
   return { got: restore, verdict: age! <= seconds ? "met" : "missed" };

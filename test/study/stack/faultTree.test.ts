@@ -116,7 +116,7 @@ describe("a failover", () => {
       "objectives: {rto: 1h}",
     );
     const { whole } = estimate(text);
-    const [rto] = whole.checkTargets(parseStackQuery(text).scenario.objectives);
+    const [rto] = whole.judge(parseStackQuery(text).scenario.objectives).targets;
     expectRatio(rto!.result, 1 - 0.1 * Math.exp(-1 / 2));
     const beyondAnHour = 0.1 * U * Math.exp(-1 / 2) * YEAR;
     expectRatio(
@@ -194,7 +194,7 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8])("the fault tree agrees with a simulation of ra
   expectWithin(whole.countOutagesPerYear(), simulated.outagesPerYear, 0.01 * whole.countOutagesPerYear());
   const classes = simulated.violations!.byClass.flatMap(({ kept }) => kept ?? []);
   const worst = { low: Math.min(...classes.map(({ low }) => low)), high: Math.min(...classes.map(({ high }) => high)) };
-  expectWithin(whole.checkTargets(query.scenario.objectives)[0]!.result, worst, 0.02);
+  expectWithin(whole.judge(query.scenario.objectives).targets[0]!.result, worst, 0.02);
 });
 
 it("the estimate for clusters in shared zones agrees with their simulation", { tags: "deep" }, () => {

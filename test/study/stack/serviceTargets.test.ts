@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { HOUR, YEAR } from "../../../src/input/units/timeConstants.js";
 import { formatServiceStackSummary } from "../../../src/report/serviceStackOutput.js";
-import { meetsAllObjectives } from "../../../src/results/namedRunResults.js";
+import { meetsTargets } from "../../../src/results/assessmentSchema.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { createStackEstimator } from "../../../src/study/stack/estimateStack.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
@@ -27,7 +27,7 @@ stack:
       ["erp", "rto", "missed"],
       ["wiki", "availability", "met"],
     ]);
-    expect(meetsAllObjectives(result)).toBe(false);
+    expect(meetsTargets(result.assessment)).toBe(false);
     const { low, high } = result.services.erp!.rto!.kept;
     expect(low).toBeLessThan(1 - Math.exp(-1));
     expect(high).toBeGreaterThan(1 - Math.exp(-1));
@@ -84,6 +84,6 @@ it.each([
   const text = `environment: none\nstack: {services: {db: {architecture: single, backup: {every: 24h}, objectives: {rpo: ${rpo}}}}}`;
   expect(run(text).objectives).toMatchObject([{ service: "db", name: "rpo", verdict }]);
   const query = parseStackQuery(text);
-  const [check] = createStackEstimator()(query).getService(0).checkTargets(query.stack.members[0]!.objectives!);
+  const [check] = createStackEstimator()(query).getService(0).judge(query.stack.members[0]!.objectives!).targets;
   expect(check!.result >= check!.required).toBe(verdict === "met");
 });
