@@ -6,6 +6,7 @@ import { checkInstanceSize } from "../prices/instanceSizes.js";
 import type { RawScenario } from "../schema.js";
 import { checkPlacement } from "../stack/placementChecks.js";
 import { type RawStackService, SERVICE_ROLE_KEYS } from "../stack/stackSchema.js";
+import { DATA_THREAT_ALTERNATIVE, isDataThreat } from "../stack/storedData.js";
 import { listInnermostDomains } from "./defaultZones.js";
 import {
   getManagedScope,
@@ -64,6 +65,8 @@ function explainUselessKey(
     return isManagedStore(product)
       ? undefined
       : `does not apply to ${name}, which is not a data store; remove this key`;
+  if (isDataThreat(key) && isManagedStore(product))
+    return `does not apply to a managed service; ${DATA_THREAT_ALTERNATIVE}`;
   if (key === "size" || key === "nodes") {
     if (!instances)
       return `does not apply to ${name}, which is charged by use; give its price instead, such as price: $2k/y`;

@@ -14,6 +14,7 @@ import { MAX_POOL_HOSTS, POOL_HOST_KEYS, POOL_WORKLOAD_KEYS, type RawPool, RECOV
 import { buildHostPool, extractHostScenario, withOwnRecovery } from "./resolvePools.js";
 import { type RawServiceStack, type RawStackService, SERVICE_ROLE_KEYS } from "./stackSchema.js";
 import { isPoolWorkload } from "./stackSpec.js";
+import { DATA_THREAT_ALTERNATIVE, isDataThreat } from "./storedData.js";
 
 const MAX_POOL_REPLICAS = 20_000;
 const RESOURCES = ["cores", "memory"] as const;
@@ -108,6 +109,7 @@ const FIX_WITHOUT_POOL: Readonly<Record<string, string>> = {
 
 function suggestForWorkload(key: string, pool: string): string {
   if (key === "nodes") return "use replicas";
+  if (isDataThreat(key)) return DATA_THREAT_ALTERNATIVE;
   if (key === "in" || (POOL_HOST_KEYS as readonly string[]).includes(key)) return `move it to stack.pools.${pool}`;
   return "remove this key, or remove pool";
 }

@@ -21,7 +21,7 @@ import {
   STACK_WIDE_CLUSTER_DEFAULT_KEYS,
   serviceDefinesCluster,
 } from "./stackSpec.js";
-import { checkStoreBackup, isStoreWithoutCluster } from "./storedData.js";
+import { checkStoreBackup, isDataThreat, isStoreWithoutCluster } from "./storedData.js";
 
 /** The top-level keys allowed in a scenario with a stack. All other keys describe one cluster. */
 export const STACK_SCENARIO_TOP_LEVEL_KEYS: readonly string[] = [
@@ -81,7 +81,7 @@ function checkStrayKeys(raw: RawScenario): ValidationFinding[] {
   const getMessage = (key: string) =>
     (WORKLOAD_KEYS as readonly string[]).includes(key)
       ? CLUSTER_ONLY_MESSAGE
-      : "is not allowed at the top level of a stack scenario; move it into the service that it describes";
+      : `is not allowed at the top level of a stack scenario; move it into the ${isDataThreat(key) ? "cluster that stores the data" : "service that it describes"}`;
   const objectives = raw.objectives ?? {};
   const unsupported = CLUSTER_ONLY_OBJECTIVES.filter((key) => key in objectives);
   return [

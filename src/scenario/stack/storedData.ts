@@ -1,3 +1,4 @@
+import { DATA_THREAT_NAMES } from "../../cluster/disruption/dataThreatSections.js";
 import { checkBackupSchedule, resolveBackupSchedule } from "../../cluster/repair/backupSection.js";
 import type { FieldPathSegment, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
@@ -10,6 +11,12 @@ import { isPoolWorkload } from "./stackSpec.js";
 
 /** The keys of `backup:` that decide how much a restore loses. How long it takes is modeled only for a cluster. */
 const SCHEDULE_KEYS: readonly string[] = ["every", "takes", "logs", "snapshots"];
+
+export const isDataThreat = (key: string): boolean => DATA_THREAT_NAMES.some((name) => name === key);
+
+/** What to write in place of a data threat, which only a cluster can have. */
+export const DATA_THREAT_ALTERNATIVE =
+  "to judge what a restore loses, replace this key with backup and objectives: {rpo: {corruption: 24h}}";
 
 /** Checks whether a service that is not a cluster stores data: a managed store, or a pooled workload with a backup. */
 export function isStoreWithoutCluster(raw: RawScenario, service: RawStackService): boolean {
