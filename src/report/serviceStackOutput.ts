@@ -34,7 +34,7 @@ import { createDocumentFormatter } from "./format/renderDocument.js";
 import { formatAbridgedList } from "./format/tableColumns.js";
 import { buildWarningsSection } from "./format/verdictBlocks.js";
 import { buildOutlookSection } from "./outageHistoryText.js";
-import { getHeadlineVerdict } from "./run/conclusion.js";
+import { findEnclosure, getHeadlineVerdict } from "./run/conclusion.js";
 import { describeAnnualCost } from "./run/costText.js";
 import { buildDataThreatsSection } from "./run/dataThreatsText.js";
 import { buildRtoComplianceRows } from "./run/objectiveVerdictText.js";
@@ -78,10 +78,12 @@ const buildStackSummarySections = (result: StackResult): Section[] => [
       ...listCostRows(result),
     ]),
   ],
-  flattenAndDropFalsy(describeEstimatedDefaults(result.assumptions)).map((text) => paragraph(text)),
   buildSummaryWarningsSection(result),
   ...buildHistorySections(result),
-  buildFooter(describeMethod(result), result.method === "exact" ? "More" : undefined),
+  buildFooter(
+    flattenAndDropFalsy(describeEstimatedDefaults(result.assumptions), describeMethod(result)).join(" "),
+    result.method === "exact" ? "More" : undefined,
+  ),
 ];
 
 export const formatServiceStackSummary = createDocumentFormatter(buildStackSummarySections);
@@ -128,11 +130,17 @@ export const formatServiceStackDetails = createDocumentFormatter<StackResult>((r
 /** Lists the labeled rows with a stack's outages and its single points of failure. */
 function listStackKeyFactRows(result: StackResult) {
   const outages = describeOutages(result);
-  const none = result.unmodeled ? "unknown, because a needed service is not modeled" : "none found";
+  const enclosure = result.assessment.scope !== "cluster" && findEnclosure(result.assessment);
+  const none = result.unmodeled
+    ? "unknown, because a needed service is not modeled"
+    : enclosure
+      ? `only the ${enclosure} that it is assumed to be in`
+      : "none found";
+  const hasExternal = listOwnServices(result).some(([, { kind }]) => kind === "external");
   return [
     ...(outages ? [["Outages", outages]] : []),
     ["Single points of failure", formatAbridgedList(listSinglePoints(result)) || none],
-    ...listCeilingRows(result),
+    ...(hasExternal ? listCeilingRows(result) : []),
   ];
 }
 

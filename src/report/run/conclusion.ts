@@ -50,8 +50,9 @@ function describeSloVerdict({ slo }: RunResult): string | undefined {
   return `The ${formatSloTarget(slo.target)} SLO is ${verdict}.`;
 }
 
-/** What holds all the nodes of a cluster, by the cause under which its outages are listed. */
-const ENCLOSURES = ["rack", "zone", "room"];
+/** Names the smallest failure domain that the environment puts around all nodes, if its outages are listed. */
+export const findEnclosure = (assessment: RunResult["assessment"]): string | undefined =>
+  ["rack", "zone", "room"].find((name) => listAddedCauses(assessment, "infrastructure").includes(name));
 
 /** Says what the design's own failures cost, and what the infrastructure around it adds. */
 function describeDowntimeByScope(result: RunResult): string[] {
@@ -62,9 +63,7 @@ function describeDowntimeByScope(result: RunResult): string[] {
       ? "Node failures"
       : "The failures in your scenario";
   const cost = assessment.downtimePerYear.cluster === 0 ? "no observed downtime" : `${own} of downtime a year`;
-  const enclosure = layout
-    ? undefined
-    : ENCLOSURES.find((name) => listAddedCauses(assessment, "infrastructure").includes(name));
+  const enclosure = layout ? undefined : findEnclosure(assessment);
   const placed =
     enclosure && nodes > 1
       ? `With ${nodes === 2 ? "both" : `all ${formatInteger(nodes)}`} nodes in one ${enclosure}, expect`

@@ -28,7 +28,7 @@ export function describeAnnualCost({ infrastructure, total, currency, dataLoss =
   const money = (amount: number) => formatMoneyAmount(amount, currency);
   const round = (amount: number) => Math.round(Number(amount.toPrecision(3)));
   const base = `${money(infrastructure)} infrastructure${dataLoss > 0 ? ` + ${money(round(dataLoss))} lost data` : ""}`;
-  if (!total) return [`${money(infrastructure)} (infrastructure only; see `, code("--downtime-cost"), ")"];
+  if (!total) return [`${money(infrastructure)} (without downtime; see `, code("--downtime-cost"), ")"];
   if (total.mean === null) {
     const bound = formatRoughMoney(total.high - infrastructure - dataLoss, currency);
     return Number.isFinite(total.high)

@@ -21,7 +21,7 @@ function describeLocation({ scope, sites }: ManagedServiceResult): string {
 }
 
 /** Builds the table of a stack's managed services: where each runs, its SLA, and what its downtime is based on. */
-export function buildManagedServicesSection({ services }: StackResult, max = Number.POSITIVE_INFINITY): Section {
+export function buildManagedServicesSection({ services }: StackResult): Section {
   const all = Object.entries(services).flatMap(([name, { managed }]): NamedService[] =>
     managed ? [[name, managed]] : [],
   );
@@ -35,7 +35,7 @@ export function buildManagedServicesSection({ services }: StackResult, max = Num
   );
   return titledSection(
     "Managed services",
-    buildColumnTable(all.slice(0, max), [
+    buildColumnTable(all, [
       ["Service", ([name]) => name],
       ["Runs in", ([, managed]) => describeLocation(managed)],
       ["Failover", ([, { failoverTime }]) => (failoverTime === null ? "–" : formatRoughDuration(failoverTime))],
@@ -43,7 +43,6 @@ export function buildManagedServicesSection({ services }: StackResult, max = Num
       ["Downtime from", ([, { basis }]) => BASIS_LABELS[basis]],
       ["Instances", ([, { instances, size }]) => (size === null ? "–" : `${instances} × ${size}`)],
     ]),
-    ...(all.length > max ? [paragraph(`and ${all.length - max} more`, { indent: 2 })] : []),
     paragraph(muted(notes.join(" ")), { indent: 2 }),
   );
 }

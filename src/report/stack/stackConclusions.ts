@@ -94,8 +94,11 @@ function describeServiceVerdicts({ objectives, assessment }: StackResult): strin
     targets.filter(({ verdicts }) => wider && verdicts[wider] !== "met").map(({ service }) => service!),
   );
   const met = all.length === 1 ? `${all[0]} meets its ${nameTargets(rows)}` : `${formatNames(all)} meet their targets`;
-  const risky = risks.length === all.length ? "not" : `${formatNames(risks)} ${risks.length === 1 ? "does" : "do"} not`;
-  return [wider ? `${met} in the ${assessment.scope} scope, but ${risky} in the ${wider} scope.` : `${met}.`];
+  if (!wider) return [`${met}.`];
+  const isCertain = targets.every(({ verdicts }) => verdicts[wider] !== "inconclusive");
+  const verb = isCertain ? (risks.length === 1 ? "does" : "do") : "may";
+  const risky = risks.length < all.length ? `${formatNames(risks)} ${verb} not` : isCertain ? "not" : "possibly not";
+  return [`${met}, but ${risky} in the ${wider} scope.`];
 }
 
 /** States the availability of the best and of the worst application. */
