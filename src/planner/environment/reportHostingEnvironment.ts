@@ -92,8 +92,7 @@ export function addEnvironmentToScenario(
     ...scenario,
     ...omitUndefined(adopted.keys),
     ...(hours > 0 && { staffHours: Number(scenario.staffHours ?? 0) + hours }),
-    ...((objectives.rto ?? objectives.rpo) !== undefined &&
-      adopted.keys.scope !== "infrastructure" && { objectives: { ...objectives, covers: "cluster" } }),
+    ...((objectives.rto ?? objectives.rpo) !== undefined && { objectives: { ...objectives, covers: "cluster" } }),
   };
 }
 

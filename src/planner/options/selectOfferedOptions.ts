@@ -1,5 +1,5 @@
 import { FIVE_NINES_UNAVAILABILITY, NO_COMMON_CAUSE_WARNING_CODE } from "../../cluster/node/commonCauseSection.js";
-import { unavailabilityToNines } from "../../kernel/statistics/estimateArithmetic.js";
+import { exactEstimate, unavailabilityToNines } from "../../kernel/statistics/estimateArithmetic.js";
 import type {
   CandidateIdentity,
   CandidateResult,
@@ -7,6 +7,7 @@ import type {
   OfferedOptionReason,
   OfferedPlanOption,
 } from "../../results/planResultSchema.js";
+import { PRODUCTION_CAUSES } from "../../scenario/environment/scope.js";
 import { asFeature } from "../candidates/candidateNames.js";
 import type { CurrentDeployment } from "../candidates/currentDeployment.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
@@ -59,6 +60,8 @@ export function buildOfferedOptionDetails(
 ): Omit<OfferedPlanOption, keyof CandidateResult | "is"> {
   const { unavailability, phases, origins } = evaluator.measure(candidate);
   const safeguards = formatAddedDataSafeguards(candidate.safeguards);
+  // Programs read these causes by name, so they are 0 in a scope that does not count them.
+  const uncounted = candidate.outageProfile?.name ? PRODUCTION_CAUSES.filter((cause) => !(cause in origins)) : [];
   return {
     changes: current && [
       ...listMigrationSteps(current.name, candidate).texts,
@@ -67,7 +70,7 @@ export function buildOfferedOptionDetails(
     objectives: assessEachObjective(evaluator, candidate, requirements).flatMap((result) => result.rows()),
     nines: unavailabilityToNines(unavailability),
     downtimeByPhase: phases,
-    downtimeByOrigin: origins,
+    downtimeByOrigin: { ...origins, ...Object.fromEntries(uncounted.map((cause) => [cause, exactEstimate(0)])) },
   };
 }
 

@@ -26,7 +26,7 @@ export interface ScopedOutage extends DisruptionSpec {
 }
 
 /** The causes that come from operating a service, and that no hardware prevents. */
-const PRODUCTION_CAUSES: readonly string[] = ["release", "configuration", "overload", "dependency"];
+export const PRODUCTION_CAUSES: readonly string[] = ["release", "configuration", "overload", "dependency"];
 
 /** Returns the narrowest scope that counts a cause of the environment. */
 export const getScopeOfCause = (cause: string): DowntimeScope =>
