@@ -9,7 +9,7 @@ it.each([3, 5])("requests sent to a dead one of %i nodes cost money until it is 
     architecture: "active-active",
     state: "stateless",
     nodes,
-    load: { demand: "100/s", capacityPerNode: "100/s" },
+    service: { demand: "100/s", capacityPerNode: "100/s" },
     node: { failures: { crash: { life: "0.5y", repair: { exponential: "10min" }, crew: false } } },
     detection: { exponential: "90s" },
     coverage: "100%",

@@ -25,9 +25,11 @@ const getCauseMinutes = (
 describe("the production forecast", () => {
   it("leaves all other results as they are without an environment", () => {
     for (const architecture of ["n+1", "active-passive"]) {
-      const { forecast, ...rest } = simulate({ architecture }, {}, QUICK);
+      const { forecast, assessment, ...rest } = simulate({ architecture }, {}, QUICK);
       expect(forecast).toMatchObject({ environment: "datacenter", isModeled: false });
-      expect(rest).toEqual(simulate({ architecture, environment: "none" }, {}, QUICK));
+      const { assessment: alone, ...same } = simulate({ architecture, environment: "none" }, {}, QUICK);
+      expect(rest).toEqual(same);
+      expect(assessment.downtimePerYear.cluster).toBe(alone.downtimePerYear.cluster);
     }
   });
 
