@@ -21,8 +21,8 @@ export const formatDowntime = ({ downtimePerYear, printed }: DisplayedAvailabili
 
 /** Describes how false failovers, downtime and cost differ between two designs. */
 export function describeMetricsChange(before: DisplayedAvailabilityMetrics, now: DisplayedAvailabilityMetrics): string {
-  if (Boolean(before.forecast?.isModeled) !== Boolean(now.forecast?.isModeled))
-    return `the results now ${now.forecast?.isModeled ? "include" : "exclude"} the environment`;
+  if (before.assessment.scope !== now.assessment.scope)
+    return `the results are now in the ${now.assessment.scope} scope`;
   const [was, is] = [before.downtimePerYear, now.downtimePerYear];
   const down = was.mean === null || is.mean === null ? 0 : is.mean - was.mean;
   const overlap = was.low <= is.high && is.low <= was.high;
@@ -32,8 +32,8 @@ export function describeMetricsChange(before: DisplayedAvailabilityMetrics, now:
   const failovers = now.falseFailovers - before.falseFailovers;
   // Designs with different numbers of services are compared per service, as their downtime is.
   const isPerService = now.services !== before.services;
-  const price = ({ cost, services }: DisplayedAvailabilityMetrics): number =>
-    cost.infrastructure / (isPerService ? services : 1);
+  const price = ({ assessment, services }: DisplayedAvailabilityMetrics): number =>
+    assessment.infrastructureCost / (isPerService ? services : 1);
   const money = price(now) - price(before);
   const parts = flattenAndDropFalsy(
     Math.abs(failovers) >= 0.01 &&
@@ -42,7 +42,7 @@ export function describeMetricsChange(before: DisplayedAvailabilityMetrics, now:
       ? "no significant difference in downtime so far"
       : down !== 0 && `${formatRoughDuration(Math.abs(down))} ${down > 0 ? "more" : "less"} downtime per year${caveat}`,
     Math.abs(money) >= 1 &&
-      `${formatMoneyAmount(Math.abs(money), now.cost.currency)} ${money > 0 ? "higher" : "lower"} annual cost${isPerService ? " per service" : ""}`,
+      `${formatMoneyAmount(Math.abs(money), now.assessment.currency)} ${money > 0 ? "higher" : "lower"} annual cost${isPerService ? " per service" : ""}`,
     now.services !== before.services && `${formatCountWithNoun(now.services, "service")} instead of ${before.services}`,
   );
   return parts.join(", ") || "no difference in downtime or cost";

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { estimateSchema } from "../../kernel/statistics/estimateSchemas.js";
+import { assessmentSchema } from "../../results/assessmentSchema.js";
 import { capacityPlanResultSchema } from "../../results/capacityResultSchema.js";
 import { checkCommandResultSchema } from "../../results/checkResultSchema.js";
 import { stackComparisonResultSchema } from "../../results/comparisonResultSchema.js";
@@ -57,6 +58,9 @@ const clusterInput = baseInput.extend({
   "max-time": scalarArg("Stop after this time and return the estimate so far, such as 10s."),
 });
 
+/** An assessment without the details that would crowd out the other results of a list. */
+const briefAssessment = assessmentSchema.omit({ intervals: true, causes: true });
+
 const metricsOutput = runResultSchema
   .pick({
     understood: true,
@@ -68,6 +72,7 @@ const metricsOutput = runResultSchema
     slo: true,
   })
   .extend({
+    assessment: assessmentSchema,
     cost: z
       .object({ infrastructure: z.number(), outage: estimateSchema.nullable(), currency: z.string() })
       .describe("Annual cost."),
@@ -78,6 +83,7 @@ const metricsOutput = runResultSchema
   });
 
 const comparedOutput = metricsOutput.extend({
+  assessment: briefAssessment,
   scenario: z.string(),
   architecture: z.string().optional().describe("Absent for a stack."),
 });
@@ -87,7 +93,7 @@ const timesOutput = z.object({ mean: estimateSchema, p95: estimateSchema }).null
 export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
   run: {
     description:
-      "Estimate the availability, annual downtime and cost of one cluster or a stack of services, with the causes of downtime and a production forecast.",
+      "Estimate the availability, annual downtime and cost of one cluster or a stack of services, in each scope: cluster, infrastructure and production.",
     input: clusterInput,
     output: metricsOutput,
   },
@@ -110,6 +116,7 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
         sweepResultSchema.shape.points.element.extend({
           result: metricsOutput
             .pick({ availability: true, downtimePerYear: true, objectives: true, cost: true })
+            .extend({ assessment: briefAssessment })
             .nullable(),
         }),
       ),
@@ -119,13 +126,13 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
     description:
       "Work out how many nodes a growing load needs to meet an availability target, and from when. For a stack, work out how many spare hosts each pool needs.",
     input: baseInput.extend({
-      ...flagArgs("arch", "availability", "demand", "capacity-per-node", "horizon"),
+      ...flagArgs("arch", "availability", "demand", "capacity-per-node", "horizon", "environment", "scope"),
       growth: scalarArg("Yearly growth of the load, such as 25%."),
-      zones: scalarArg("Also work out the nodes needed to survive the loss of one of this many zones."),
+      zones: scalarArg("Spread the nodes over this many zones, and work out how many survive the loss of one."),
     }),
     output: capacityPlanResultSchema
-      .pick({ steps: true, zoneLoss: true })
-      .extend({ pools: poolCapacityResultSchema.shape.pools })
+      .pick({ steps: true, zoneLoss: true, outOfReach: true })
+      .extend({ assessment: assessmentSchema, pools: poolCapacityResultSchema.shape.pools })
       .partial(),
   },
   trace: {
@@ -150,6 +157,8 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
       budget: scalarArg("Maximum infrastructure cost, such as $50k/y. For a stack, the most that its changes may add."),
     }),
     output: z.object({
+      scope: assessmentSchema.shape.scope,
+      assessment: assessmentSchema.nullable().describe("Of the recommendation."),
       obstacle: planResultSchema.shape.obstacle.optional(),
       recommendation: z
         .union([
@@ -181,13 +190,14 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
   check: {
     description:
       "Review config files for availability risks, or validate scenario files. Each finding has a line number, an estimated effect and a fix.",
-    input: baseInput.extend(flagArgs("rto")),
-    output: checkCommandResultSchema.pick({ review: true }),
+    input: baseInput.extend(flagArgs("rto", "scope")),
+    output: checkCommandResultSchema.pick({ assessment: true, review: true }),
   },
   import: {
     description: "Convert config files to a hasim scenario. Each value names the line that it came from.",
     input: baseInput.extend({
       environment: scalarArg("Where the system runs: cloud, datacenter, server-room or none."),
+      ...flagArgs("scope"),
     }),
     output: importResultSchema,
   },

@@ -118,27 +118,61 @@ export interface ScopeTableLabels {
   readonly own: string;
   /** What the deciding scope decides. Default: "the exit code". */
   readonly decides?: string;
+  /** True in a report, which highlights a row without an arrow and whose readers have no flags to set. */
+  readonly isReport?: boolean;
   /** The range of the downtime in production, such as "36m to 5.6d". */
   readonly range?: string | undefined;
+}
+
+/** What is shown of one scope. `verdict` is absent if there are no targets. */
+export interface ScopeRow {
+  readonly scope: DowntimeScope;
+  readonly downtime: string;
+  readonly availability: string;
+  readonly verdict: Inline | undefined;
+  /** The largest causes that the scope adds. */
+  readonly causes: string;
+}
+
+/** Lists a row for each scope, or only for the deciding one if there is no environment to tell them apart. */
+export function listScopeRows(assessment: Assessment, own: string): ScopeRow[] {
+  const { environment, targets } = assessment;
+  return (environment === "none" ? [assessment.scope] : SCOPES).map((scope, i) => {
+    const causes = i === 0 ? [own, ...listAddedCauses(assessment, "cluster")] : listAddedCauses(assessment, scope);
+    const isForecast = scope === "production" && listAddedCauses(assessment, scope).length > 0;
+    return {
+      scope,
+      downtime: `${isForecast ? "~" : ""}${formatScopeDowntime(assessment, scope)}`,
+      availability: formatScopeAvailability(assessment, scope),
+      verdict: targets.length > 0 ? formatVerdictCell(targets, scope) : undefined,
+      causes: causes.slice(0, MAX_NAMED_CAUSES - (targets.length > 1 ? 1 : 0)).join(", ") || "nothing",
+    };
+  });
+}
+
+/** Says what the wider scopes assume, and explains the footnote on a verdict. */
+export function explainScopes(assessment: Assessment, range: string | undefined, flag = ""): string {
+  const partial = unique(
+    assessment.targets.filter(({ clusterOnlyIn }) => clusterOnlyIn).map(({ name }) => name.slice(0, 3).toUpperCase()),
+  );
+  return flattenAndDropFalsy(
+    `Wider scopes assume a typical ${formatEnvironmentName(assessment)}${flag}${range ? `; real services in production range from ${range}` : ""}.`,
+    partial.length > 0 &&
+      `* The ${joinWithAnd(partial)} ${partial.length > 1 ? "count" : "counts"} only the cluster scope's failures.`,
+  ).join(" ");
 }
 
 /** Builds the table of the downtime, availability and verdicts in each scope. An arrow marks the one that decides. */
 export function buildScopeTable(assessment: Assessment, labels: ScopeTableLabels): Section {
   const { scope: deciding, environment, targets } = assessment;
-  const { subject = "Scope", own, decides = "the exit code", range } = labels;
-  const shown = environment === "none" ? [deciding] : SCOPES;
-  const rows = shown.map((scope): Inline[] => {
-    const isNarrowest = scope === shown[0];
-    const causes = [...(isNarrowest ? [own] : []), ...listAddedCauses(assessment, isNarrowest ? "cluster" : scope)];
-    const isForecast = scope === "production" && listAddedCauses(assessment, scope).length > 0;
-    return [
-      capitalize(scope),
-      `${isForecast ? "~" : ""}${formatScopeDowntime(assessment, scope)}`,
-      formatScopeAvailability(assessment, scope),
-      ...(targets.length > 0 ? [formatVerdictCell(targets, scope)] : []),
-      causes.slice(0, MAX_NAMED_CAUSES - (targets.length > 1 ? 1 : 0)).join(", ") || "nothing",
-    ];
-  });
+  const { subject = "Scope", own, decides = "the exit code", range, isReport } = labels;
+  const rows = listScopeRows(assessment, own).map(({ scope, downtime, availability, verdict, causes }) => [
+    capitalize(scope),
+    downtime,
+    availability,
+    ...(verdict ? [verdict] : []),
+    causes,
+  ]);
   const header = [
     subject,
     "Downtime/yr",
@@ -149,24 +183,41 @@ export function buildScopeTable(assessment: Assessment, labels: ScopeTableLabels
   if (environment === "none")
     return [
       table(rows, { header }),
-      paragraph(muted("With environment: none, all three scopes are equal."), { indent: 2 }),
+      paragraph(muted(`With ${isReport ? "no environment" : "environment: none"}, all three scopes are equal.`), {
+        indent: 2,
+      }),
     ];
-  const partial = unique(
-    targets.filter(({ clusterOnlyIn }) => clusterOnlyIn).map(({ name }) => name.slice(0, 3).toUpperCase()),
-  );
-  const legend = flattenAndDropFalsy(
-    `→ decides ${decides} (--scope). Wider scopes assume a typical ${formatEnvironmentName(assessment)} (--environment)${range ? `; real services in production range from ${range}` : ""}.`,
-    partial.length > 0 &&
-      `* The ${joinWithAnd(partial)} ${partial.length > 1 ? "count" : "counts"} only the cluster scope's failures.`,
-  );
-  return [
-    table(rows, { header, highlight: SCOPES.indexOf(deciding) }),
-    paragraph(muted(legend.join(" ")), { indent: 2 }),
-  ];
+  const legend = isReport
+    ? `The ${deciding} scope decides ${decides}. ${explainScopes(assessment, range)}`
+    : `→ decides ${decides} (--scope). ${explainScopes(assessment, range, " (--environment)")}`;
+  return [table(rows, { header, highlight: SCOPES.indexOf(deciding) }), paragraph(muted(legend), { indent: 2 })];
+}
+
+/** Names a scope and what it counts, for a chart or a caption. */
+const SCOPE_CAPTIONS: Readonly<Record<DowntimeScope, string>> = {
+  cluster: "Cluster scope: without the outages of the environment",
+  infrastructure: "Infrastructure scope: without releases and other operational causes",
+  production: "Production scope: all causes count",
+};
+
+/** Returns the caption for the scope of some assessments; undefined if none has an environment. */
+export function captionScope(assessments: readonly Assessment[]): string | undefined {
+  const scopes = unique(assessments.filter(({ environment }) => environment !== "none").map(({ scope }) => scope));
+  return scopes.length > 1 ? `The scopes differ: ${joinWithAnd(scopes)}` : scopes[0] && SCOPE_CAPTIONS[scopes[0]];
+}
+
+/** Returns the caption for the scope of a plan, which has no assessment if it recommends nothing. */
+export const captionPlanScope = ({ scope, assessment }: PlanAssessment): string | undefined =>
+  assessment ? captionScope([assessment]) : SCOPE_CAPTIONS[scope];
+
+/** The keys that the plans of clusters and stacks share. */
+export interface PlanAssessment {
+  readonly scope: DowntimeScope;
+  readonly assessment: Assessment | null;
 }
 
 /** Names the only target, "99.99%" or "RTO 1m", or else says that the column counts those that are met. */
-function labelTargets([first, ...others]: readonly AssessedTarget[]): string {
+export function labelTargets([first, ...others]: readonly AssessedTarget[]): string {
   if (others.length > 0 || first!.service !== undefined) return "Targets";
   const { name, asked, limit } = first!;
   return name === "availability" ? asked.split(" ")[0]! : `${formatTargetLabel(name)}${limit ? ` ${limit}` : ""}`;

@@ -5,6 +5,7 @@ import type { RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import type { SweepResult } from "../../results/sweepResultSchema.js";
+import { captionScope } from "../assessment/assessmentText.js";
 import { rankDesignsByForecast } from "../forecast/designComparison.js";
 import { createChangeFrontChart } from "../stackPlan/changeFrontChart.js";
 import { createPlannedSystemCharts } from "../stackPlan/plannedSystemCharts.js";
@@ -62,8 +63,9 @@ export const createServiceStackCharts = (result: StackResult): ChartsByName =>
   });
 
 const createOutageCharts = (result: RunResult | StackResult) => ({
-  outages: result.outageDuration && createOutageDurationChart(result),
-  years: result.yearlyDowntime && createDowntimeExceedanceChart(result.yearlyDowntime),
+  outages: result.outageDuration && createOutageDurationChart(result, captionScope([result.assessment])),
+  years:
+    result.yearlyDowntime && createDowntimeExceedanceChart(result.yearlyDowntime, captionScope([result.assessment])),
 });
 
 /** Creates the charts of `compare`. The forecast chart shows the design that does best in production. */

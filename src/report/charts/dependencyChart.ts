@@ -2,6 +2,7 @@ import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { groupBy, sumBy, unique } from "../../kernel/collections.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
+import { captionScope, findWiderScopeAtRisk } from "../assessment/assessmentText.js";
 import { isPortfolio } from "../stack/servicesTable.js";
 import { getScenarioTitle } from "./scenarioTitle.js";
 import { truncateToPixels } from "./style/textWidth.js";
@@ -39,7 +40,7 @@ type Note = string | false | undefined;
 
 /** Creates the picture of the stack that `run` or `solve` evaluated. */
 export function createDependencyChart(result: StackResult): Chart {
-  const targets = groupBy(result.objectives, ({ service }) => service);
+  const targets = groupBy(result.assessment.targets, ({ service }) => service);
   const services = Object.entries(result.services).map(([name, service]): [string, PicturedService] => [
     name,
     {
@@ -49,7 +50,7 @@ export function createDependencyChart(result: StackResult): Chart {
       seconds: service.downtimePerYear.mean ?? 0,
       targets: (targets.get(name) ?? []).map(({ name: objective, asked, limit, verdict }) => ({
         text: objective === "availability" ? `target ${asked}` : `${objective.toUpperCase()} ${limit ?? asked}`,
-        isMet: verdict === "undecided" ? null : verdict === "met",
+        isMet: verdict === "inconclusive" ? null : verdict === "met",
       })),
     },
   ]);
@@ -59,9 +60,10 @@ export function createDependencyChart(result: StackResult): Chart {
       downtime: result.downtimePerYear.mean ?? 0,
       downtimeLabel: formatDowntimeLabel(result.downtimePerYear),
       isPortfolio: isPortfolio(result),
+      widerScopeAtRisk: findWiderScopeAtRisk(result.assessment),
       services: new Map(services),
     },
-    result.forecast?.isModeled === false && "Outages of the environment are excluded",
+    captionScope([result.assessment]),
   );
 }
 
@@ -111,7 +113,8 @@ function describeFinding(picture: SystemPicture): string {
     const missing = judged.filter((_, i) => verdicts[i]!.includes(false));
     if (missing.length === 1) return `${missing[0]!.name} misses a target`;
     if (missing.length > 1) return `${missing.length} of ${judged.length} services miss a target`;
-    if (judged.length > 0 && !verdicts.flat().includes(null)) return "Every service meets its targets";
+    const limit = picture.widerScopeAtRisk ? `, but some are at risk in the ${picture.widerScopeAtRisk} scope` : "";
+    if (judged.length > 0 && !verdicts.flat().includes(null)) return `Every service meets its targets${limit}`;
     return `${ranked[0]!.name} is down the longest, ${ranked[0]!.service.downtime} per year`;
   }
   if (picture.downtimeLabel === "none") return "The stack is never down in this model";

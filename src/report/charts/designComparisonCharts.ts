@@ -5,6 +5,7 @@ import { sumBy, unique } from "../../kernel/collections.js";
 import { type ComparableResult, includesStack, toComparableResult } from "../../results/comparableResult.js";
 import type { DesignWithClusterCount, StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { Estimate } from "../../results/runResult.js";
+import { captionScope } from "../assessment/assessmentText.js";
 import { getMeanTotalCost } from "../run/costText.js";
 import { listDowntimePhaseShares } from "../run/downtimeCauses.js";
 import { truncateToPixels } from "./style/textWidth.js";
@@ -54,9 +55,9 @@ export function createDowntimeComparisonChart(comparison: Pick<StackComparisonRe
         "Annual downtime",
         labels.map((label, i) => ({ ...label, value: getMeanOrBound(results[i]!.perService.downtimePerYear) })),
       ),
+      captionScope(results.map(({ assessment }) => assessment)),
       hasStack ? "The downtime of a stack is end to end" : "Downtime is per service",
       level < 1 && `Lines show ${formatPercent(level)} confidence intervals`,
-      results.every(({ forecast }) => forecast?.isModeled === false) && "Outages of the environment are excluded",
     ),
     spacing: 24,
     hconcat: [downtimePanel(results, names, labels, width), (hasStack ? servicePanel : phasePanel)(results, names)],
@@ -236,6 +237,7 @@ export function createCostComparisonChart(comparison: ComparisonChartInput): Cha
         isPriced ? "Total annual cost" : "Annual infrastructure cost",
         labels.map((label, i) => ({ ...label, value: getMeanTotalCost(costs[i]!.cost) })),
       ),
+      isPriced && captionScope(comparison.results.map(({ assessment }) => assessment)),
       services > 1 && `Costs are for ${services} services`,
       totals.some(({ low, high }) => high > low) && "Lines show confidence intervals",
       !isPriced && "No cost of downtime was given, so it is not included",

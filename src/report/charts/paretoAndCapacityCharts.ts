@@ -5,8 +5,10 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { log } from "../../kernel/math/deterministicMath.js";
 import type { InferReadonlySchemaType } from "../../kernel/statistics/estimateSchemas.js";
 import { formatCandidate } from "../../planner/candidates/candidateNames.js";
+import type { Assessment } from "../../results/assessmentSchema.js";
 import type { capacityPlanResultSchema } from "../../results/capacityResultSchema.js";
 import type { planResultSchema } from "../../results/planResultSchema.js";
+import { captionPlanScope, captionScope } from "../assessment/assessmentText.js";
 import { getScenarioTitle } from "./scenarioTitle.js";
 import { placeLabelsWithoutOverlap, samplePolyline } from "./style/labelPlacement.js";
 import { wrapToPixels } from "./style/textWidth.js";
@@ -40,7 +42,8 @@ export const MAX_LEGEND_ROWS = 14;
  * Creates a scatter plot of each candidate's infrastructure cost against its downtime. A line joins the Pareto front,
  * and a legend names the candidates on it. A candidate with no modeled downtime lies on the bottom edge.
  */
-export function createParetoChart({ scenario, currency, candidates, pareto, recommendation }: PlanChartData): Chart {
+export function createParetoChart(plan: PlanChartData): Chart {
+  const { scenario, currency, candidates, pareto, recommendation } = plan;
   const chosen = recommendation?.candidate.id;
   const downtimes = candidates.map(({ downtimePerYear: { mean, high } }) => mean ?? high);
   const { domain, ...time } = createLogTimeAxis(downtimes);
@@ -105,7 +108,12 @@ export function createParetoChart({ scenario, currency, candidates, pareto, reco
     ],
   };
   return {
-    title: createChartTitle(describeFeasibleCount(candidates), getScenarioTitle(scenario), PARETO_FRONT_NOTE),
+    title: createChartTitle(
+      describeFeasibleCount(candidates),
+      getScenarioTitle(scenario),
+      captionPlanScope(plan),
+      PARETO_FRONT_NOTE,
+    ),
     spacing: 16,
     resolve: { scale: { color: "independent", shape: "independent" } },
     vconcat: [
@@ -158,8 +166,8 @@ function legendTable(rows: readonly (readonly string[])[], bold: number) {
 /** The fields of a `capacity` result that its chart needs. */
 export type CapacityChartData = Pick<
   InferReadonlySchemaType<typeof capacityPlanResultSchema>,
-  "scenario" | "horizon" | "steps"
->;
+  "scenario" | "horizon" | "steps" | "outOfReach"
+> & { readonly assessment?: Assessment };
 
 const SERIES = ["Needed for the load", "With spares", "To survive the loss of a zone"];
 
@@ -167,7 +175,13 @@ const SERIES = ["Needed for the load", "With spares", "To survive the loss of a 
  * Creates a chart of node counts over the years: those needed to serve the load, the total with spares, and the total
  * needed to survive the loss of a zone.
  */
-export function createNodeCountGrowthChart({ scenario, horizon, steps }: CapacityChartData): Chart {
+export function createNodeCountGrowthChart({
+  scenario,
+  horizon,
+  steps,
+  outOfReach,
+  assessment,
+}: CapacityChartData): Chart {
   const values = [...steps, { ...steps.at(-1)!, after: horizon }].flatMap(({ after, need, nodes, withoutZone }) => {
     const counts = withoutZone === null ? [need, nodes] : [need, nodes, withoutZone];
     return counts.map((count, i) => ({ year: after / YEAR, count, kind: SERIES[i]! }));
@@ -186,6 +200,9 @@ export function createNodeCountGrowthChart({ scenario, horizon, steps }: Capacit
         ? `The cluster needs ${formatCountWithNoun(first, "node")} for the next ${formatDuration(horizon)}`
         : `The cluster needs ${formatCountWithNoun(first, "node")} now and ${last} within ${formatDuration(horizon)}`,
       getScenarioTitle(scenario),
+      outOfReach && assessment
+        ? `These counts cover the cluster's own failures. No count meets the target in the ${assessment.scope} scope`
+        : assessment && captionScope([assessment]),
     ),
     width: MAX_CHART_WIDTH - 70,
     height: 220,

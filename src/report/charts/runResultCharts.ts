@@ -19,10 +19,10 @@ import type {
   SiteFailoverStep,
   YearlyDowntimeDistribution,
 } from "../../results/runResult.js";
+import { captionScope, formatEnvironmentName } from "../assessment/assessmentText.js";
 import {
   describeProductionDowntime,
   type ForecastableResult,
-  formatOpsEnvironmentName,
   formatPerServiceSuffix,
   getResultSubjectNoun,
   listForecastCauses,
@@ -51,7 +51,7 @@ import {
  * its services is summed.
  */
 export function createDowntimeCausesChart(result: RunResult): Chart {
-  const { downtimeByPhase, downtimeByOrigin, perService, forecast, method } = result;
+  const { downtimeByPhase, downtimeByOrigin, perService, assessment, method } = result;
   const panels = [
     { name: "By cause", causes: listCauseBars(listDowntimeCauseShares(downtimeByOrigin)) },
     { name: "By phase", causes: listCauseBars(listDowntimePhaseShares(downtimeByPhase)) },
@@ -59,7 +59,7 @@ export function createDowntimeCausesChart(result: RunResult): Chart {
   const [largest] = listCauseBars(listDowntimeCauseShares(downtimeByOrigin));
   const title = createChartTitle(
     largest ? `${largest.text} of the downtime comes from ${largest.row}` : "No downtime was observed",
-    forecast?.isModeled === false && "Cluster only, without outages caused by the environment",
+    captionScope([assessment]),
     largest && method !== "exact" && "Lines show confidence intervals",
   );
   return drawCauses(title, panels, perService.services > 1 ? `, summed over ${perService.services} services` : "");
@@ -85,7 +85,7 @@ export function createForecastCausesChart(
     largest
       ? `In production, ${largest.share} of the downtime comes from ${largest.name}`
       : "No downtime is expected in production",
-    `Forecast for ${design ? `${design} in ` : ""}a typical ${formatOpsEnvironmentName(forecast)} environment: ${describeProductionDowntime(forecast)}`,
+    `Forecast for ${design ? `${design} in ` : ""}a typical ${formatEnvironmentName(forecast)} environment: ${describeProductionDowntime(forecast)}`,
   );
   return drawCauses(
     title,
@@ -167,12 +167,10 @@ type OutageTimes = Pick<RunResult, "outageDuration" | "rto"> &
   Partial<Pick<RunResult, "timeToDetect" | "timeToRecover">>;
 
 /** Creates a chart of the quantiles of outage duration, time to detect and time to recover, with the RTO marked. */
-export function createOutageDurationChart({
-  timeToDetect = null,
-  timeToRecover = null,
-  outageDuration,
-  rto,
-}: OutageTimes): Chart {
+export function createOutageDurationChart(
+  { timeToDetect = null, timeToRecover = null, outageDuration, rto }: OutageTimes,
+  scope?: string,
+): Chart {
   const durations = {
     "Time to detect": timeToDetect,
     "Time to recover": timeToRecover,
@@ -199,6 +197,7 @@ export function createOutageDurationChart({
   return {
     title: createChartTitle(
       `Half of all outages end within ${formatRoughDuration(outages.p50)}, and 95% within ${formatRoughDuration(outages.p95)}`,
+      scope,
       "Thick bar: p5 to p95. Tick: p50. Thin bar: up to p99. Dot: longest observed",
     ),
     width,
@@ -242,7 +241,7 @@ function rtoMarker(seconds: number, x: object, unit = 1) {
 const MIN_NOTABLE_PROBABILITY = 0.01;
 
 /** Creates a chart of how bad a single year can be: the fraction of years whose downtime exceeds each threshold. */
-export function createDowntimeExceedanceChart({ without, within }: YearlyDowntimeDistribution): Chart {
+export function createDowntimeExceedanceChart({ without, within }: YearlyDowntimeDistribution, scope?: string): Chart {
   const limits = within.toSorted((a, b) => a.seconds - b.seconds);
   const values = [
     probabilityBar("Any downtime", complementEstimate(without)),
@@ -259,6 +258,7 @@ export function createDowntimeExceedanceChart({ without, within }: YearlyDowntim
   return {
     title: createChartTitle(
       worst.mean ? `A service has ${amount} downtime in ${worst.text} of years` : "No year with downtime was observed",
+      scope,
       "Downtime varies from year to year. Lines show confidence intervals",
     ),
     width,

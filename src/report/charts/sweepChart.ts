@@ -2,6 +2,7 @@ import { includesStack } from "../../results/comparableResult.js";
 import { getServiceDowntime, type NamedRunResult, toNamedRunResults } from "../../results/namedRunResults.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { SweepResult } from "../../results/sweepResultSchema.js";
+import { captionScope } from "../assessment/assessmentText.js";
 import { CHART_COLORS } from "./style/theme.js";
 import { clampErrorBarsToLogAxis, createLogTimeAxis, formatDowntimeLabel } from "./style/timeAxis.js";
 import {
@@ -60,6 +61,7 @@ export function createSweepChart(sweep: SweepResult): Chart {
       lowest === highest
         ? `Annual downtime does not change with ${name}: ${lowest}`
         : `Annual downtime ranges from ${lowest} to ${highest} across the sweep`,
+      captionScope(rows.map(({ assessment }) => assessment)),
       observed.some(({ level }) => level < 1) && "Bands show confidence intervals",
       unobserved.length > 0 && "A triangle is an upper bound, where no outage was observed",
       kept.length < ranked.length &&

@@ -58,7 +58,7 @@ export function rankDesignsByForecast(rows: readonly NamedRunResult[]): Design[]
   return designs.sort((a, b) => getDowntime(a) - getDowntime(b));
 }
 
-const getDowntime = ({ forecast }: Design): number => forecast.perService.downtimePerYear.mean;
+const getDowntime = ({ assessment }: Design): number => assessment.downtimePerYear.production;
 
 /** Ratios of downtime below which a difference between designs is invisible at two digits, or matters little. */
 const NEGLIGIBLE_RATIO = 1.01;

@@ -6,7 +6,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type { Estimate, RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
-import { formatCauseLabel, formatShareList, formatTargetName, formatWholePercent } from "../format/labels.js";
+import { formatCauseLabel, formatShareList, formatWholePercent } from "../format/labels.js";
 
 /** A result that can have a production forecast. */
 export type ForecastableResult = RunResult | StackResult;
@@ -102,26 +102,6 @@ const formatForecastCause = (cause: string, subject = "cluster"): string =>
 export const describeLargestCauses = ({ causes }: ProductionDowntimeForecast, subject?: string): string =>
   formatShareList(causes.map(({ cause, share }) => ({ name: formatForecastCause(cause, subject), share })));
 
-export const formatOpsEnvironmentName = ({ environment }: ProductionDowntimeForecast): string =>
-  environment === "datacenter" ? "data center" : environment.replace("-", " ");
-
-/** Lists the targets that are at risk in production, each with the value to expect instead. */
-export const listAtRiskTargets = (
-  forecast: ProductionDowntimeForecast | null | undefined,
-): ProductionDowntimeForecast["atRisk"] =>
-  (forecast?.atRisk ?? []).map((risk) =>
-    risk.name === "availability" && risk.service === undefined
-      ? { ...risk, expected: formatDowntimeAsAvailability(forecast!.perService.downtimePerYear.mean) }
-      : risk,
-  );
-
-export const describeAtRiskTarget = ({
-  name,
-  expected,
-  service,
-}: ProductionDowntimeForecast["atRisk"][number]): string =>
-  `${service === undefined ? "" : `${service}: `}${formatTargetName(name)}: in production, expect ${expected}`;
-
 /** Suggests how to judge the cluster alone, if a missed RTO also covers the outages of the environment. */
 export function formatClusterOnlyRtoHint({ assessment, forecast, rto }: ForecastableResult): string[] {
   const applies = assessment.scope !== "cluster" && forecast?.covers === "all" && rto?.verdict === "missed";
@@ -132,13 +112,9 @@ export function formatClusterOnlyRtoHint({ assessment, forecast, rto }: Forecast
     : [];
 }
 
-/** States the range of a forecast in full sentences. */
-export const describeForecastRange = (forecast: ProductionDowntimeForecast): string =>
-  `Real deployments differ. Your long-run average is probably ${formatForecastRange(forecast)} of downtime per year (90% range).`;
-
 /** Explains what a forecast's range means, and whether the result's other metrics include the environment. */
 export const explainForecastRange = (forecast: ProductionDowntimeForecast): string =>
-  `${describeForecastRange(forecast)} ${
+  `Real deployments differ. Your long-run average is probably ${formatForecastRange(forecast)} of downtime per year (90% range). ${
     forecast.isModeled
       ? `The other results and the verdicts include these causes${forecast.covers === "all" ? "" : ", except for the RTO and RPO"}.`
       : "To count all these causes in the other results and the verdicts, use --scope production. To describe how your team works, add changes: and practices: to the scenario."

@@ -2,7 +2,7 @@
 
 import { formatRoughDuration } from "../../input/units/duration.js";
 import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
-import { buildScopeTable } from "../assessment/assessmentText.js";
+import { buildScopeTable, formatEnvironmentName } from "../assessment/assessmentText.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
 import { type Block, code, heading, paragraph, type Section, table, titledSection } from "../format/document.js";
 import {
@@ -10,15 +10,15 @@ import {
   explainForecastRange,
   type ForecastableResult,
   formatForecastRange,
-  formatOpsEnvironmentName,
   formatPerServiceSuffix,
   getResultSubjectNoun,
   listForecastCauses,
 } from "./phrases.js";
 
 /** Builds the table of a result's downtime and verdicts in each scope. */
-export const buildResultScopeTable = (result: ForecastableResult): Section =>
+export const buildResultScopeTable = (result: ForecastableResult, isReport = false): Section =>
   buildScopeTable(result.assessment, {
+    ...(isReport && { isReport, decides: "the verdicts and the other figures" }),
     subject: formatPerServiceSuffix(result) === "" ? "Scope" : "Per service",
     own: describeModeledFailures(result),
     range: result.forecast && formatForecastRange(result.forecast),
@@ -28,8 +28,8 @@ export const buildResultScopeTable = (result: ForecastableResult): Section =>
 const buildProductionHeading = (forecast: ProductionDowntimeForecast): Block =>
   heading(
     forecast.isModeled
-      ? `In production (${formatOpsEnvironmentName(forecast)} environment)`
-      : [`In production (typical ${formatOpsEnvironmentName(forecast)}; change with `, code("--environment"), ")"],
+      ? `In production (${formatEnvironmentName(forecast)} environment)`
+      : [`In production (typical ${formatEnvironmentName(forecast)}; change with `, code("--environment"), ")"],
   );
 
 /** Adds to a heading the scope of a result's own metrics: "Metrics (cluster scope)". */

@@ -2,7 +2,8 @@ import { formatInteger } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
-import { collectDistinctTexts, getOverallVerdict, type NamedRunResult } from "../../results/namedRunResults.js";
+import { collectDistinctTexts, type NamedRunResult } from "../../results/namedRunResults.js";
+import { summarizeAssessment } from "../assessment/assessmentText.js";
 import { listNamedResults, mergeWarnings } from "../comparison/comparedDesigns.js";
 import { describeComparisonConclusion } from "../comparison/conclusion.js";
 import { buildComparisonDetailSections, buildIntervalLegend } from "../comparison/detailsText.js";
@@ -18,7 +19,6 @@ import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { formatWorstDataLossCell } from "../run/dataLossPhrases.js";
 import { buildSloSections } from "../sloSections.js";
 import { appendix, chart, type ReportDocument } from "./reportDocument.js";
-import { getVerdictTone } from "./runResultReport.js";
 import {
   buildLimitsSection,
   buildMergedAssumptionSections,
@@ -86,9 +86,6 @@ function createTitle(results: readonly NamedRunResult[]): string {
 
 /** Returns the tone of the best verdict among several results, or undefined if they have no targets. */
 export function getBestVerdictTone(results: readonly NamedRunResult[]): Tone | undefined {
-  const verdicts = results.map(getOverallVerdict);
-  if (results.some((result) => getOverallVerdict(result) === "met" && getVerdictTone(result.source) === "pass"))
-    return "pass";
-  if (verdicts.includes("met") || verdicts.includes("undecided")) return "warning";
-  return verdicts.includes("missed") ? "fail" : undefined;
+  const tones = results.map(({ assessment }) => summarizeAssessment(assessment).tone);
+  return (["pass", "warning", "fail"] as const).find((tone) => tones.includes(tone));
 }

@@ -2,11 +2,18 @@
 
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { toSentence } from "../../planner/explanation/sentences.js";
+import type { Assessment } from "../../results/assessmentSchema.js";
 import { collectDistinctTexts } from "../../results/namedRunResults.js";
 import type { ReportedAssumption, RunResult } from "../../results/runResult.js";
+import {
+  buildScopeTable,
+  describeTargetVerdict,
+  findWiderScopeAtRisk,
+  type ScopeTableLabels,
+} from "../assessment/assessmentText.js";
 import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import { buildAssumptionList, describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
-import { list, type Section, titledSection } from "../format/document.js";
+import { list, type Section, type Tone, titledSection } from "../format/document.js";
 
 /** Returns the scenario's title. If it has none, or only a one-word name, `description` says what the report is about. */
 export function createReportTitle(scenario: string, description: string): string {
@@ -42,6 +49,23 @@ export const buildLimitsSection = (...items: readonly (string | readonly string[
 
 export const listWarningSentences = (warnings: RunResult["warnings"]): string[] =>
   warnings.map(({ text }) => toSentence(text));
+
+/** Returns the tone of advice: a warning if the targets that it meets are at risk in a wider scope. */
+export const getAdviceTone = (assessment: Assessment | null | undefined): Tone =>
+  assessment && findWiderScopeAtRisk(assessment) ? "warning" : "pass";
+
+/** Says where the targets that some advice meets are at risk; empty if they hold in every scope. */
+export const describeAdviceLimit = (assessment: Assessment | null | undefined, subject: string): string[] =>
+  assessment && findWiderScopeAtRisk(assessment) ? [describeTargetVerdict(assessment, subject)!] : [];
+
+/** Builds the table of scopes for some advice; empty if the scopes are equal, or if an earlier release stored it. */
+export const buildAdviceScopeSection = (
+  assessment: Assessment | null | undefined,
+  labels: ScopeTableLabels,
+): Section =>
+  assessment && assessment.environment !== "none"
+    ? titledSection("Downtime by scope", ...buildScopeTable(assessment, { ...labels, isReport: true }))
+    : [];
 
 export const DEFAULTS_NOTE = "The model uses defaults where no measurement was given.";
 

@@ -10,7 +10,7 @@ import { buildPoolSections } from "../stack/poolsTable.js";
 import { buildServicesSection } from "../stack/servicesTable.js";
 import { listStackConclusions } from "../stack/stackConclusions.js";
 import { appendix, chart, type ReportDocument } from "./reportDocument.js";
-import { buildKeyFigures, buildResultLimits, getVerdictTone } from "./runResultReport.js";
+import { buildKeyFigures, buildReportScopeTable, buildResultLimits, getVerdictTone } from "./runResultReport.js";
 import { createReportTitle } from "./sharedReportParts.js";
 
 /** A taller picture, in pixels, would be unreadable on the first page, which then lists `MAX_SERVICES` instead. */
@@ -25,7 +25,13 @@ export function buildServiceStackReport(result: StackResult): ReportDocument {
     kind: "Availability report",
     title: createReportTitle(result.scenario, "End-to-end availability of the service stack"),
     conclusion: { tone: getVerdictTone(result), sentences: listStackConclusions(result) },
-    firstPage: [buildKeyFigures(result), ...buildTargetsSection(result), ...overview, ...buildResultLimits(result)],
+    firstPage: [
+      buildKeyFigures(result),
+      ...buildReportScopeTable(result),
+      ...buildTargetsSection(result),
+      ...overview,
+      ...buildResultLimits(result),
+    ],
     appendices: [
       appendix("The system", fits ? [] : chart("services")),
       appendix(

@@ -3,15 +3,19 @@ import type { CapacityPlanResult } from "../../results/capacityResultSchema.js";
 import { list, paragraph, table, titledSection } from "../format/document.js";
 import { appendix, chart, type ReportDocument } from "../html/reportDocument.js";
 import {
+  buildAdviceScopeSection,
   buildLimitsSection,
   buildMergedAssumptionSections,
   createReportTitle,
+  describeAdviceLimit,
   describeRelianceOnDefaults,
 } from "../html/sharedReportParts.js";
 import {
+  describeCapacityCost,
   describeFinalAvailability,
   describeZoneLossOptions,
   explainNodeCount,
+  explainOutOfReach,
   formatCapacityHeadline,
   LOAD_SHARING_EXPLANATIONS,
   listCapacityGrowthRows,
@@ -22,7 +26,7 @@ const MAX_FIRST_PAGE_STEPS = 8;
 
 /** Builds the report of `capacity`. */
 export function buildCapacityReport(result: CapacityPlanResult): ReportDocument {
-  const { steps, zoneLoss, spread, notes, assumptions } = result;
+  const { steps, assessment, outOfReach, zoneLoss, spread, notes, assumptions } = result;
   const [header, ...rows] = listCapacityGrowthRows(steps);
   const availability = flattenAndDropFalsy(describeFinalAvailability(result), LOAD_SHARING_EXPLANATIONS[spread]);
   const schedule = titledSection(
@@ -34,8 +38,22 @@ export function buildCapacityReport(result: CapacityPlanResult): ReportDocument 
   return {
     kind: "Capacity plan",
     title: createReportTitle(result.scenario, "How many nodes do we need, and when?"),
-    conclusion: { tone: undefined, sentences: [formatCapacityHeadline(result), explainNodeCount(result)] },
+    conclusion: {
+      tone: outOfReach ? "fail" : undefined,
+      sentences: flattenAndDropFalsy(
+        formatCapacityHeadline(result),
+        explainOutOfReach(result),
+        explainNodeCount(result),
+        !outOfReach && describeAdviceLimit(assessment, "This size"),
+        assessment && describeCapacityCost(result),
+      ),
+    },
     firstPage: [
+      ...buildAdviceScopeSection(assessment, {
+        subject: "Today's size",
+        own: "the design's failures",
+        decides: "the size",
+      }),
       ...(isShort ? schedule : []),
       chart("growth"),
       ...titledSection("If a zone is lost", list(zoneLoss ? describeZoneLossOptions(zoneLoss, result) : [])),

@@ -4,10 +4,18 @@ import { formatOperatingPractices } from "../../planner/environment/operatingPra
 import { toSentence } from "../../planner/explanation/sentences.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
-import { code, heading, list, muted, paragraph, titledSection } from "../format/document.js";
+import { code, heading, list, muted, paragraph, type Section, titledSection } from "../format/document.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { appendix, chart, columns, keyFigures, type ReportBlock, type ReportDocument } from "../html/reportDocument.js";
-import { buildShortList, createReportTitle, DEFAULTS_NOTE, FULL_WIDTH_LIST_ROOM } from "../html/sharedReportParts.js";
+import {
+  buildAdviceScopeSection,
+  buildShortList,
+  createReportTitle,
+  DEFAULTS_NOTE,
+  describeAdviceLimit,
+  FULL_WIDTH_LIST_ROOM,
+  getAdviceTone,
+} from "../html/sharedReportParts.js";
 import { buildPurchaseScheduleSection, buildPurchaseTable } from "./billOfMaterialsText.js";
 import {
   describeDecision,
@@ -30,16 +38,20 @@ type Recommendation = NonNullable<PlanResult["recommendation"]>;
  * scenario key, flag or candidate id.
  */
 export function buildPlanReport(plan: PlanResult): ReportDocument {
-  const { recommendation, currency, assumed, assumptions } = plan;
+  const { recommendation, assessment, currency, assumed, assumptions } = plan;
   const chosen = findRecommendedResult(plan);
   const title = createReportTitle(plan.scenario, "Should we invest in high availability or disaster recovery?");
-  const sentences = [describeDecision(plan), ...explainDecision(plan)];
+  const sentences = [
+    describeDecision(plan),
+    ...explainDecision(plan),
+    ...describeAdviceLimit(assessment, "The recommended design"),
+  ];
   const rows = selectStrategyRows(plan);
   const room = computeListRoom(rows.length, [title, ...sentences].join(" ").length);
   return {
     kind: "Decision paper",
     title,
-    conclusion: { tone: recommendation ? "pass" : "fail", sentences },
+    conclusion: { tone: recommendation ? getAdviceTone(assessment) : "fail", sentences },
     firstPage: [
       ...buildStrategyComparison(plan, rows),
       ...(recommendation && chosen
@@ -53,6 +65,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
         flattenAndDropFalsy(plan.obstacle?.text, describeSafeguardsAndPractices(recommendation)).map((text) =>
           paragraph(text),
         ),
+        buildPlanScopeSection(plan),
         recommendation ? titledSection("Bill of materials", buildPurchaseTable(recommendation, currency)) : [],
         buildPurchaseScheduleSection(recommendation?.growing ?? null, currency),
         buildWarningsSection(recommendation?.warnings ?? []),
@@ -66,6 +79,9 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
     ],
   };
 }
+
+export const buildPlanScopeSection = ({ assessment }: PlanResult): Section =>
+  buildAdviceScopeSection(assessment, { subject: "Recommended", own: "the design's failures", decides: "the plan" });
 
 /**
  * Returns how many characters each of the two lists at the foot of the first page can hold. The constants are measured

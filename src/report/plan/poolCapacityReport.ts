@@ -2,6 +2,7 @@ import type { PoolCapacityResult } from "../../results/poolCapacityResultSchema.
 import { heading, list, paragraph, titledSection } from "../format/document.js";
 import { appendix, type ReportDocument } from "../html/reportDocument.js";
 import {
+  buildAdviceScopeSection,
   buildLimitsSection,
   buildMergedAssumptionSections,
   createReportTitle,
@@ -12,7 +13,7 @@ import { buildPoolTables, describePoolLoad, formatPoolHeadline, listPoolConclusi
 
 /** Builds the report of `capacity` for a stack with pools. */
 export function buildPoolCapacityReport(result: PoolCapacityResult): ReportDocument {
-  const { pools, warnings, notes, assumptions } = result;
+  const { pools, assessment, warnings, notes, assumptions } = result;
   return {
     kind: "Capacity plan",
     title: createReportTitle(result.scenario, "How many spare hosts do we need?"),
@@ -26,6 +27,7 @@ export function buildPoolCapacityReport(result: PoolCapacityResult): ReportDocum
         paragraph(describePoolLoad(pool)),
         ...buildPoolTables(result, pool).flat(),
       ]),
+      ...buildAdviceScopeSection(assessment, { subject: "Whole stack", own: "service failures", decides: "the size" }),
       ...buildLimitsSection(listWarningSentences(warnings), describeRelianceOnDefaults(assumptions)),
     ],
     appendices: [

@@ -1,6 +1,7 @@
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
+import { captionPlanScope, formatScopeDowntime } from "../assessment/assessmentText.js";
 import { heading, type Inline, muted, paragraph, type Section, strong, table } from "../format/document.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { describeAssumedSafeguards } from "./alternativesText.js";
@@ -80,8 +81,16 @@ export function buildStrategyComparison(plan: PlanResult, rows: readonly Strateg
 }
 
 /** The caveat on the downtime column, which a reader of the first page must not miss. */
-const describeForecastAccuracy = ({ environment }: PlanResult): string =>
-  `${environment?.isIncluded ? "" : "Downtime here is for the cluster only. "}Downtime in production is a rough forecast that can be off by a factor of several.`;
+function describeForecastAccuracy(plan: PlanResult): string {
+  const { assessment, scope } = plan;
+  const production = assessment && scope !== "production" && assessment.environment !== "none";
+  return flattenAndDropFalsy(
+    captionPlanScope(plan)?.concat("."),
+    production
+      ? `In production, expect about ${formatScopeDowntime(assessment, "production")} a year, a rough forecast that can be off by a factor of several.`
+      : "Downtime in production is a rough forecast that can be off by a factor of several.",
+  ).join(" ");
+}
 
 function buildLegend(plan: PlanResult, rows: readonly ComparisonRow[]): string {
   const { comparison, services } = plan;

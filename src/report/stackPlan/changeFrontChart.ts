@@ -3,6 +3,7 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
+import { captionPlanScope } from "../assessment/assessmentText.js";
 import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import { placeLabelsWithoutOverlap, samplePolyline } from "../charts/style/labelPlacement.js";
 import { CHART_COLORS } from "../charts/style/theme.js";
@@ -111,6 +112,7 @@ export function createChangeFrontChart(plan: StackPlanResult): Chart {
     title: createChartTitle(
       describeFront(plan, measure.isLoss),
       getScenarioTitle(plan.scenario),
+      captionPlanScope(plan),
       `The line is the Pareto front: the least ${measure.isLoss ? "outage cost" : "downtime"} that each amount can buy`,
       front.length < plan.front.length && "Far more expensive choices are not shown",
     ),

@@ -2,6 +2,7 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { groupBy } from "../../kernel/collections.js";
 import type { DetailedChangeSetResult, StackPlanResult } from "../../results/stackPlanResultSchema.js";
+import { captionPlanScope, findWiderScopeAtRisk } from "../assessment/assessmentText.js";
 import { createSystemChart } from "../charts/dependencyChart.js";
 import type { PicturedService, SystemPicture } from "../charts/system/systemPicture.js";
 import type { Chart } from "../charts/vegaLitePrimitives.js";
@@ -10,7 +11,7 @@ import { formatTargetName, isPortfolio } from "./stackPlanSentences.js";
 /** Creates the pictures of a stack today and, if the plan changes anything, afterwards. */
 export function createPlannedSystemCharts(plan: StackPlanResult): { services: Chart; after: Chart | false } {
   const shown = (plan.recommendation ?? plan.closest)!;
-  const note = plan.notCountedPerYear > 0 && "Outages of the environment are excluded";
+  const note = captionPlanScope(plan);
   return {
     services: createSystemChart(toPicture(plan, plan.today), note, "Today: "),
     after: shown.changes.length > 0 && createSystemChart(toPicture(plan, shown), note, "After the changes: "),
@@ -22,6 +23,7 @@ const formatDowntime = (seconds: number): string => (seconds === 0 ? "none" : fo
 function toPicture(plan: StackPlanResult, set: DetailedChangeSetResult): SystemPicture {
   const targets = groupBy(set.targets, ({ service }) => service);
   const subjects = new Set(plan.changes.filter(({ id }) => set.changes.includes(id)).map(({ subject }) => subject));
+  const isRecommended = set.changes.length === plan.recommendation?.changes.length;
   const before = new Map(Object.entries(plan.today.services));
   // A service that gets a fallback moves to a new name, and its old name stands for both.
   for (const [name, { kind, dependsOn }] of Object.entries(set.services)) {
@@ -52,6 +54,7 @@ function toPicture(plan: StackPlanResult, set: DetailedChangeSetResult): SystemP
     downtime: set.downtimePerYear,
     downtimeLabel: formatDowntime(set.downtimePerYear),
     isPortfolio: isPortfolio(plan),
+    widerScopeAtRisk: plan.assessment && isRecommended ? findWiderScopeAtRisk(plan.assessment) : undefined,
     services: new Map(services),
   };
 }

@@ -8,9 +8,12 @@ import { list, paragraph, titledSection } from "../format/document.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { appendix, chart, columns, type KeyFigure, keyFigures, type ReportDocument } from "../html/reportDocument.js";
 import {
+  buildAdviceScopeSection,
   buildShortList,
   createReportTitle,
+  describeAdviceLimit,
   describeRelianceOnDefaults,
+  getAdviceTone,
   listWarningSentences,
 } from "../html/sharedReportParts.js";
 import {
@@ -37,7 +40,7 @@ const [CHANGES_ROOM, FOOT_ROOM] = [640, 560];
  * it has no scenario key or flag.
  */
 export function buildStackPlanReport(plan: StackPlanResult): ReportDocument {
-  const { recommendation, assumptions, warnings, currency } = plan;
+  const { recommendation, assessment, assumptions, warnings, currency } = plan;
   const shown = (recommendation ?? plan.closest)!;
   const changes = plan.changes
     .filter(({ id }) => shown.changes.includes(id))
@@ -53,8 +56,14 @@ export function buildStackPlanReport(plan: StackPlanResult): ReportDocument {
     kind: "Decision paper",
     title: createReportTitle(plan.scenario, "Where should we invest in availability?"),
     conclusion: {
-      tone: recommendation ? "pass" : "fail",
-      sentences: [describeStackDecision(plan), dropInstructions(listStackPlanReasons(plan)).join(" ")],
+      tone: recommendation ? getAdviceTone(assessment) : "fail",
+      sentences: [
+        describeStackDecision(plan),
+        [
+          ...dropInstructions(listStackPlanReasons(plan)),
+          ...describeAdviceLimit(assessment, "The recommendation"),
+        ].join(" "),
+      ],
     },
     firstPage: [
       keyFigures(listKeyFigures(plan, shown)),
@@ -75,6 +84,7 @@ export function buildStackPlanReport(plan: StackPlanResult): ReportDocument {
       appendix(
         "Options and changes",
         buildChangeSetsSection(plan),
+        buildAdviceScopeSection(assessment, { subject: "Recommended", own: "service failures", decides: "the plan" }),
         titledSection("Targets", ...buildStackTargetsSection(plan)),
         buildChangesSection(plan),
         buildBreakEvenSection(plan),

@@ -4,18 +4,25 @@ import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlCha
 import { getPreferredKey } from "../../input/document/synonyms.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import {
-  describeAtRiskTarget,
-  describeLargestCauses,
+  describeTargetVerdict,
+  explainScopes,
+  labelTargets,
+  listScopeRows,
+  type ScopeRow,
+  summarizeAssessment,
+} from "../../report/assessment/assessmentText.js";
+import {
+  describeModeledFailures,
   dropWarningsCoveredByForecast,
-  formatClusterOnlyDowntime,
+  type ForecastableResult,
   formatForecastRange,
-  formatOpsEnvironmentName,
-  formatProductionDowntime,
-  listAtRiskTargets,
+  getResultSubjectNoun,
 } from "../../report/forecast/phrases.js";
-import { formatTargetLabel } from "../../report/format/labels.js";
+import type { Span } from "../../report/format/document.js";
+import { formatServiceTargetLabel } from "../../report/format/verdictBlocks.js";
 import { formatRunResultSummary } from "../../report/run/summaryText.js";
 import { formatServiceStackSummary } from "../../report/serviceStackOutput.js";
+import type { Assessment, TargetVerdict } from "../../results/assessmentSchema.js";
 import { createJsonFormatter } from "../../results/json.js";
 import { type RunResult, runResultSchema } from "../../results/runResult.js";
 import { type StackResult, stackResultSchema } from "../../results/serviceStackResult.js";
@@ -36,13 +43,13 @@ import {
 
 /** The long-run metrics that the page shows. Unavailability, downtime and outages are per service. */
 export interface DisplayedAvailabilityMetrics
-  extends Pick<RunResult, "unavailability" | "downtimePerYear" | "outagesPerYear" | "objectives" | "warnings"> {
-  readonly forecast: ProductionForecastText | undefined;
+  extends Pick<RunResult, "unavailability" | "downtimePerYear" | "outagesPerYear" | "warnings">,
+    DisplayedAssessment {
   readonly name: string;
   /** The scenario's other settings, field by field, which distinguish designs with the same name. */
   readonly fields: readonly string[];
   readonly services: number;
-  readonly cost: Pick<StackResult["cost"], "infrastructure" | "outage" | "currency">;
+  readonly cost: Pick<StackResult["cost"], "outage">;
   /** How often per year an active node is falsely declared dead, because it stalls or its heartbeats are lost. */
   readonly falseFailovers: number;
   /** For a stack, the services, sites and pools that its downtime comes from. */
@@ -51,42 +58,47 @@ export interface DisplayedAvailabilityMetrics
   readonly printed?: { readonly text: string; readonly json: string };
 }
 
-/** A production forecast, phrased as on the command line. Downtimes are per year and service. */
-export interface ProductionForecastText {
-  readonly isModeled: boolean;
-  /** "cluster" or "stack". `alone` is its downtime without the environment. */
-  readonly subject: string;
-  readonly alone: string;
-  readonly inProduction: string;
-  /** The environment, the range and the largest causes. */
-  readonly context: string;
-  readonly risks: readonly string[];
-}
-
-function formatForecast(
-  forecast: RunResult["forecast"] | null,
-  subject: "cluster" | "stack",
-  modeled: RunResult["downtimePerYear"],
-  isRough: boolean,
-): ProductionForecastText | undefined {
-  if (!forecast) return undefined;
-  return {
-    isModeled: forecast.isModeled,
-    subject,
-    alone: isRough
-      ? formatPreliminaryDuration(forecast.clusterDowntimePerYear > 0 ? forecast.clusterDowntimePerYear : modeled)
-      : formatClusterOnlyDowntime(forecast, modeled),
-    inProduction: isRough
-      ? formatPreliminaryDuration(forecast.perService.downtimePerYear.mean)
-      : formatProductionDowntime(forecast),
-    context: `The production forecast adds the outages of a typical ${formatOpsEnvironmentName(forecast)} (90% range: ${formatForecastRange(forecast)}). Largest causes: ${describeLargestCauses(forecast, subject)}.`,
-    risks: listAtRiskTargets(forecast).map(describeAtRiskTarget),
+/** An assessment, phrased as on the command line. */
+export interface DisplayedAssessment {
+  readonly assessment: Assessment;
+  readonly scopes: readonly ScopeRow[];
+  /** What the wider scopes assume. */
+  readonly legend: string;
+  /** Absent if there are no targets, or the estimate is too rough to judge them. */
+  readonly verdict?: {
+    readonly summary: Span;
+    readonly sentence: string;
+    /** The heading for the verdicts in `scopes`. */
+    readonly label: string;
+    readonly targets: readonly { readonly verdict: TargetVerdict; readonly text: string }[];
   };
 }
 
-/** Replaces the name of each target with its display label. */
-const labelTargets = (objectives: RunResult["objectives"]): RunResult["objectives"] =>
-  objectives.map((objective) => ({ ...objective, name: formatTargetLabel(objective.name) }));
+function displayRoughAssessment(assessment: Assessment, own: string): DisplayedAssessment {
+  const untargeted = { ...assessment, targets: [] };
+  const scopes = listScopeRows(untargeted, own).map((row) => {
+    const [mean, { high }] = [assessment.downtimePerYear[row.scope], assessment.intervals[row.scope]];
+    return { ...row, downtime: formatPreliminaryDuration({ mean: mean > 0 || high === 0 ? mean : null, high }) };
+  });
+  return { assessment, scopes, legend: explainScopes(untargeted, undefined) };
+}
+
+function displayAssessment(result: ForecastableResult): DisplayedAssessment {
+  const { assessment, forecast } = result;
+  const sentence = describeTargetVerdict(assessment, `The ${getResultSubjectNoun(result)}`);
+  const targets = assessment.targets.map(({ verdict, name, service, asked, got }) => ({
+    verdict,
+    text: `${formatServiceTargetLabel(name, service)}: ${got} (target: ${asked})`,
+  }));
+  return {
+    assessment,
+    scopes: listScopeRows(assessment, describeModeledFailures(result)),
+    legend: explainScopes(assessment, forecast && formatForecastRange(forecast)),
+    ...(sentence && {
+      verdict: { summary: summarizeAssessment(assessment), sentence, label: labelTargets(assessment.targets), targets },
+    }),
+  };
+}
 
 export const QUICK_ESTIMATE_RUN_OPTIONS: Partial<SolverRunOptions> = {
   method: "crude",
@@ -108,8 +120,8 @@ export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunO
     const common = { name: formatStackSizeSummary(stack), fields, services: 1, falseFailovers: 0 };
     if (limit) {
       const figures = estimateStackFigures(stack, limit.method === "crude");
-      const forecast = formatForecast(figures.forecast, "stack", figures.downtimePerYear, true);
-      return { ...figures, ...common, forecast, causes: listDowntimeCauses(figures), objectives: [], warnings: [] };
+      const displayed = displayRoughAssessment(figures.assessment, "service failures");
+      return { ...figures, ...common, ...displayed, causes: listDowntimeCauses(figures), warnings: [] };
     }
     const result = evaluateStack(stack, options);
     return {
@@ -117,8 +129,7 @@ export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunO
       ...common,
       causes: listDowntimeCauses(result),
       warnings: dropWarningsCoveredByForecast(result),
-      forecast: formatForecast(result.forecast, "stack", result.downtimePerYear, false),
-      objectives: labelTargets(result.objectives),
+      ...displayAssessment(result),
       printed: {
         text: formatServiceStackSummary(escapeControlCharsDeep(result), PLAIN_TEXT_STYLE),
         json: createJsonFormatter(stackResultSchema)(result),
@@ -127,25 +138,24 @@ export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunO
   }
   const query = resolveDesignOrThrow(parsed);
   const evaluated = evaluateDesign(query.scenario, query.design, options);
-  const { architecture, understood, perService, cost, objectives } = evaluated;
+  const { architecture, understood, perService, cost, assessment } = evaluated;
   const name = `${architecture}: ${understood}`;
   const metrics = {
     ...perService,
     name,
     fields,
     cost,
-    objectives: labelTargets(objectives),
     warnings: dropWarningsCoveredByForecast(evaluated),
-    forecast: formatForecast(evaluated.forecast, "cluster", perService.downtimePerYear, limit !== undefined),
     falseFailovers: countFalseFailovers(query.scenario),
   };
-  if (limit) return metrics;
+  if (limit) return { ...metrics, ...displayRoughAssessment(assessment, describeModeledFailures(evaluated)) };
   const result = {
     ...evaluated,
     ...analyzeInputUncertainty(createPresetRangeVariants(query, parsed), evaluated, options),
   };
   return {
     ...metrics,
+    ...displayAssessment(result),
     printed: {
       text: formatRunResultSummary(escapeControlCharsDeep(result), PLAIN_TEXT_STYLE),
       json: createJsonFormatter(runResultSchema)(result),

@@ -32,11 +32,11 @@ export interface DesignSettingControl {
 }
 
 const NONE = "none";
-/** The option for having no `environment:` key, in which case a typical environment counts only in the forecast. */
+/** The option for having no `environment:` key, in which case the wider scopes assume a typical one. */
 const TYPICAL = "not set";
 const WITNESS = "majority with a witness";
 /** The fields that a stack sets once at its top level, not per service. */
-const STACK_LEVEL_FIELDS = ["seed", "downtimeCost", "environment"];
+const STACK_LEVEL_FIELDS = ["seed", "downtimeCost", "environment", "scope"];
 
 /** Returns the number of seconds of silence after which a node is declared dead. */
 export function getDetectionTimeout({ experiment }: Scenario): number {

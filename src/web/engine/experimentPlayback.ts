@@ -9,6 +9,7 @@ import { getPlatform } from "../../platforms/registry.js";
 import { formatEventKind } from "../../report/drill/drillLabels.js";
 import { type ChaosExperimentResult, type DrillTimelineEvent, drillResultSchema } from "../../results/drillResult.js";
 import { createJsonFormatter } from "../../results/json.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { RawScenario } from "../../scenario/schema.js";
@@ -33,6 +34,8 @@ import {
 export interface ExperimentPlayback extends ClusterDiagram {
   readonly setting: PlaybackScenarioAndFaults;
   readonly title: string | undefined;
+  /** The scope that decides the long-run results. */
+  readonly scope: DowntimeScope;
   /** The diagram of the whole stack, if the scenario is one. */
   readonly application: ApplicationDiagram | undefined;
   /** False for a stack without a cluster, whose playback is that of a placeholder. */
@@ -111,6 +114,7 @@ export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): 
     ...diagram,
     setting: { ...setting, service },
     title: root.title,
+    scope: parsed.scenario.environment.scope,
     application,
     hasCluster: clusters[0] !== PLACEHOLDER_CLUSTER,
     services: clusters.flatMap((entry) => entry.service ?? []),

@@ -9,13 +9,14 @@ import {
   muted,
   paragraph,
   preformatted,
+  type Tone,
   table,
   titledSection,
 } from "../../report/format/document.js";
 import { layOutReport } from "../../report/html/layOutReport.js";
 import { renderHtmlBlocks } from "../../report/html/renderHtmlBlocks.js";
 import { appendix, chart, columns, type ReportBlock } from "../../report/html/reportDocument.js";
-import { DEFAULTS_NOTE } from "../../report/html/sharedReportParts.js";
+import { DEFAULTS_NOTE, describeAdviceLimit } from "../../report/html/sharedReportParts.js";
 import {
   describeDecision,
   describeTies,
@@ -26,6 +27,7 @@ import { describeAnnualCost } from "../../report/plan/planCosts.js";
 import {
   buildObstacles,
   buildPlanReport,
+  buildPlanScopeSection,
   CHANGES_TITLE,
   MAX_REASONS,
   NO_CHANGE_FOUND,
@@ -42,6 +44,7 @@ export interface RecommendationHtml {
   /** The decision and its main reasons, as plain text. */
   readonly headline: string;
   readonly reasons: readonly string[];
+  readonly tone: Tone | undefined;
   /** The options, the chart and the risks, as HTML in which all text is escaped. */
   readonly evidence: string;
   /** The whole report, as an HTML file. */
@@ -71,6 +74,7 @@ export function renderRecommendation(plan: PlanResult, needs: string): Recommend
           plan,
           rows.map((row, i) => ({ ...row, label: `${toOptionLetter(i)}. ${row.label}` })),
         ),
+        ...buildPlanScopeSection(plan),
         chart("risks"),
       ],
       buildChartSection(plan, options, rows.length),
@@ -98,7 +102,9 @@ export function renderRecommendation(plan: PlanResult, needs: string): Recommend
       chosen &&
         [`Cost: ${describeAnnualCost(chosen, currency)}.`, ...describeSafeguardsAndPractices(recommendation)].join(" "),
       [...listDecidingReasons(plan).slice(0, MAX_REASONS), ...describeTies(plan)].join(" "),
+      describeAdviceLimit(plan.assessment, "The recommended design"),
     ),
+    tone: report.conclusion.tone,
     evidence,
     report: layOutReport(
       { ...report, appendices: [...report.appendices, input] },

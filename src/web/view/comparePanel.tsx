@@ -9,10 +9,11 @@ import {
   scenariosKeptForComparison,
 } from "../state/longRunMetrics.js";
 import { playScenarioFromStart } from "../state/scenarioAndFaultActions.js";
+import { renderInline } from "./renderInline.js";
 
 /** Returns the annual cost per service, so that five services on six nodes can be compared with five pairs. */
-const costPerService = ({ cost, services }: DisplayedAvailabilityMetrics): number =>
-  (cost.infrastructure + (cost.outage?.mean ?? 0)) / services;
+const costPerService = ({ assessment, services }: DisplayedAvailabilityMetrics): number =>
+  assessment.annualCost / services;
 
 const MAX_FIELDS = 6;
 
@@ -68,7 +69,10 @@ function ComparisonTable({ scenarios, current }: { scenarios: readonly string[];
           <th scope="col">Design</th>
           <th scope="col">Annual downtime per service</th>
           <th scope="col">
-            {known.some(({ cost }) => cost.outage) ? "Total annual" : "Annual infrastructure"} cost per service
+            {known.some(({ cost, assessment }) => cost.outage || assessment.annualCost > assessment.infrastructureCost)
+              ? "Total annual"
+              : "Annual infrastructure"}{" "}
+            cost per service
           </th>
         </tr>
       </thead>
@@ -80,6 +84,7 @@ function ComparisonTable({ scenarios, current }: { scenarios: readonly string[];
               <th scope="row">
                 {metrics?.name ?? errorsByScenario.value.get(scenario) ?? "Computing…"}
                 <small class="own">{distinct[i]}</small>
+                {metrics?.verdict && <small class="own">{renderInline(metrics.verdict.summary)}</small>}
                 <span class="row">
                   {scenario === current ? (
                     <small>shown above</small>
@@ -106,23 +111,22 @@ function ComparisonTable({ scenarios, current }: { scenarios: readonly string[];
                   <Bar
                     {...metrics.downtimePerYear}
                     max={maxDowntime}
-                    label={`${formatDowntime(metrics)}${metrics.printed ? "" : " (refining…)"}`}
+                    label={`${formatDowntime(metrics)}${metrics.scopes.length > 1 ? ` in the ${metrics.assessment.scope} scope` : ""}${metrics.printed ? "" : " (refining…)"}`}
                   />
                 )}
-                {metrics?.forecast && (
-                  <small class="other">
-                    {metrics.forecast.isModeled
-                      ? `${metrics.forecast.subject} only: ${metrics.forecast.alone}`
-                      : `in production: ${metrics.forecast.inProduction}`}
-                  </small>
-                )}
+                <small class="other">
+                  {metrics?.scopes
+                    .filter(({ scope }) => scope !== metrics.assessment.scope)
+                    .map(({ scope, downtime }) => `${scope}: ${downtime}`)
+                    .join(" · ")}
+                </small>
               </td>
               <td>
                 {metrics && (
                   <Bar
                     mean={costPerService(metrics)}
                     max={maxCost}
-                    label={formatMoneyAmount(costPerService(metrics), metrics.cost.currency)}
+                    label={formatMoneyAmount(costPerService(metrics), metrics.assessment.currency)}
                   />
                 )}
               </td>

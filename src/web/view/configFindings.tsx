@@ -1,10 +1,11 @@
-import type { Block, Inline } from "../../report/format/document.js";
+import type { Block } from "../../report/format/document.js";
 import type { DisplayedFinding, DisplayedReview } from "../engine/configFindings.js";
 import { describeMetricsChange } from "../formatTimeAndMetricChanges.js";
 import { appliedFixes, configImport, toggleFix } from "../state/configFilesState.js";
 import { metricsByScenario } from "../state/longRunMetrics.js";
 import { currentPlayback } from "../state/playbackState.js";
 import { playScenarioFromStart } from "../state/scenarioAndFaultActions.js";
+import { renderInline } from "./renderInline.js";
 
 /** Further findings are folded, unless they are errors, so that the simulation stays near. */
 const MAX_UNFOLDED_FINDINGS = 6;
@@ -90,10 +91,3 @@ function renderBlock(block: Block) {
     )
   );
 }
-
-const renderInline = (inline: Inline) =>
-  [inline].flat().map((span) => {
-    if (typeof span === "string") return span;
-    const Tag = span.tone === "code" ? "code" : span.tone === "strong" ? "b" : "span";
-    return <Tag key={span}>{span.text}</Tag>;
-  });

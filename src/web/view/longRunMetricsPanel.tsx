@@ -3,15 +3,16 @@ import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatMoneyAmount, formatRoughMoney, formatYearlyRate } from "../../input/format/numbers.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatAvailability } from "../../input/units/fraction.js";
-import type { DisplayedAvailabilityMetrics, ProductionForecastText } from "../engine/availabilityMetrics.js";
+import type { DisplayedAssessment, DisplayedAvailabilityMetrics } from "../engine/availabilityMetrics.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { formatPreliminary, formatPreliminaryAvailability } from "../formatPreliminaryDuration.js";
 import { describeMetricsChange, formatDowntime } from "../formatTimeAndMetricChanges.js";
 import { errorsByScenario, metricsByScenario, scenarioAwaitingMetrics } from "../state/longRunMetrics.js";
 import { previousPlayback } from "../state/playbackState.js";
+import { changeDesignControlAndReplay, pendingDesignControlValues } from "../state/scenarioAndFaultActions.js";
+import { renderInline } from "./renderInline.js";
 
-const VERDICT_CLASSES = { met: "good", missed: "bad", undecided: "doubt" };
-const VERDICT_LABELS = { met: "met", missed: "missed", undecided: "inconclusive" };
+const TARGET_CLASSES = { met: "good", missed: "bad", inconclusive: "doubt" };
 
 export function LongRunMetricsPanel({ play }: { play: ExperimentPlayback }) {
   const { scenario } = play.setting;
@@ -20,7 +21,7 @@ export function LongRunMetricsPanel({ play }: { play: ExperimentPlayback }) {
   const last = useRef(metrics);
   last.current = metrics ?? (errorsByScenario.value.has(scenario) ? undefined : last.current);
   const error = errorsByScenario.value.get(scenario);
-  const scope = play.application
+  const subject = play.application
     ? ", end to end"
     : metrics && metrics.services > 1
       ? `, per service (${metrics.services} services)`
@@ -28,25 +29,27 @@ export function LongRunMetricsPanel({ play }: { play: ExperimentPlayback }) {
   return (
     <div class="answer" aria-busy={!metrics?.printed && !error}>
       <h2>
-        Long-term average{scope}{" "}
+        Long-term average{subject}{" "}
         {!metrics?.printed && !error && <small>{metrics ? "(refining…)" : "(computing…)"}</small>}
       </h2>
       {error && <p class="complaint">{error}</p>}
-      {last.current?.forecast && <ForecastMetrics {...last.current.forecast} />}
+      {last.current && last.current.scopes.length > 1 && (
+        <ScopeTable {...last.current} chosen={pendingDesignControlValues.value.scope ?? play.scope} />
+      )}
       {last.current && <HeadlineMetrics {...last.current} />}
       <p class="change" role="status" aria-busy={scenarioAwaitingMetrics.value !== undefined}>
         {metrics && describeChange(play, metrics)}
       </p>
       {metrics?.printed && (
         <>
-          {metrics.objectives.map(({ verdict, name, asked, got }) => (
-            <p key={name + asked} class="verdict">
-              <b class={VERDICT_CLASSES[verdict]}>{VERDICT_LABELS[verdict]}</b> {name}: {got} (target: {asked})
+          {metrics.verdict && (
+            <p class="verdict">
+              {renderInline(metrics.verdict.summary)}. {metrics.verdict.sentence}
             </p>
-          ))}
-          {metrics.forecast?.risks.map((risk) => (
-            <p key={risk} class="verdict">
-              <b class="doubt">at risk</b> {risk}
+          )}
+          {metrics.verdict?.targets.map(({ verdict, text }) => (
+            <p key={text} class="verdict">
+              <b class={TARGET_CLASSES[verdict]}>{verdict}</b> {text}
             </p>
           ))}
           <details>
@@ -62,25 +65,48 @@ export function LongRunMetricsPanel({ play }: { play: ExperimentPlayback }) {
   );
 }
 
-/**
- * Shows the downtime of the cluster alone next to the forecast for production, and a heading for the metrics that
- * follow.
- */
-function ForecastMetrics({ isModeled, subject, alone, inProduction, context }: ProductionForecastText) {
+/** Shows the downtime and the verdicts in each scope, and lets the user choose the one that decides. */
+function ScopeTable({ assessment, scopes, legend, verdict, chosen }: DisplayedAssessment & { chosen: string }) {
   return (
     <>
-      <dl>
-        <Metric name={`${subject} downtime/year`} text={alone} />
-        <Metric name="in production" text={inProduction} />
-      </dl>
-      <p class="causes">{context}</p>
-      <h3>{isModeled ? "In production" : subject === "stack" ? "Stack only" : "Cluster only"}</h3>
+      <table class="scopes">
+        <thead>
+          <tr>
+            <th scope="col">Scope that decides</th>
+            <th scope="col">Downtime/year</th>
+            {verdict && <th scope="col">{verdict.label}</th>}
+          </tr>
+        </thead>
+        <tbody>
+          {scopes.map((row, i) => (
+            <tr key={row.scope}>
+              <th scope="row">
+                <label>
+                  <input
+                    type="radio"
+                    name="scope"
+                    checked={row.scope === chosen}
+                    onChange={() => changeDesignControlAndReplay("scope", row.scope)}
+                  />
+                  <b>{row.scope}</b>
+                  <small>{`${i > 0 ? "+ " : ""}${row.causes}`}</small>
+                </label>
+              </th>
+              <td>{row.downtime}</td>
+              {row.verdict && <td>{renderInline(row.verdict)}</td>}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p class="causes">{legend}</p>
+      <h3>In the {assessment.scope} scope</h3>
     </>
   );
 }
 
 function HeadlineMetrics(metrics: DisplayedAvailabilityMetrics) {
   const { unavailability, outagesPerYear, cost, services, falseFailovers, printed } = metrics;
+  const { infrastructureCost, currency } = metrics.assessment;
   const all = services > 1 ? `, all ${services} services` : "";
   const estimate = printed ? formatPointEstimate : formatPreliminary;
   const { mean, low, high } = unavailability;
@@ -96,11 +122,11 @@ function HeadlineMetrics(metrics: DisplayedAvailabilityMetrics) {
         }
       />
       <Metric name="downtime/year" text={formatDowntime(metrics)} />
-      <Metric name={`infrastructure cost/year${all}`} text={formatMoneyAmount(cost.infrastructure, cost.currency)} />
+      <Metric name={`infrastructure cost/year${all}`} text={formatMoneyAmount(infrastructureCost, currency)} />
       {cost.outage ? (
         <Metric
           name={`downtime cost/year${all}`}
-          text={estimate(cost.outage, (amount) => formatRoughMoney(amount, cost.currency))}
+          text={estimate(cost.outage, (amount) => formatRoughMoney(amount, currency))}
         />
       ) : (
         <Metric name="outages" text={estimate(outagesPerYear, formatYearlyRate)} />

@@ -11,6 +11,7 @@ import {
 } from "../state/plannerState.js";
 import { currentPlayback } from "../state/playbackState.js";
 import { playScenarioFromStart, quickCallEngineWorker } from "../state/scenarioAndFaultActions.js";
+import { VERDICT_CLASSES } from "./renderInline.js";
 import { EquivalentCliCommand } from "./scenarioEditAndExportPanel.js";
 
 export function PlannerFormPanel() {
@@ -97,10 +98,10 @@ function Question({ name, question, answer, ifBlank, complaint: validationError 
   );
 }
 
-function Recommendation({ headline, reasons, evidence, report, scenario, needs, text }: PlannerRecommendation) {
+function Recommendation({ headline, reasons, tone, evidence, report, scenario, needs, text }: PlannerRecommendation) {
   return (
     <>
-      <div class={`conclusion ${scenario === null ? "bad" : "good"}`}>
+      <div class={`conclusion ${VERDICT_CLASSES[tone!]}`}>
         <div>
           <h3>{headline}</h3>
           {reasons.map((reason) => (

@@ -19,6 +19,8 @@ export interface SystemPicture extends Pick<StackResult, "scenario" | "seen" | "
   readonly downtimeLabel: string;
   /** True if the user-facing services are separate applications, so that each one's own downtime is what matters. */
   readonly isPortfolio: boolean;
+  /** The narrowest scope, beyond that of the picture, in which its targets are not met. */
+  readonly widerScopeAtRisk?: string | undefined;
   readonly services: ReadonlyMap<string, PicturedService>;
 }
 

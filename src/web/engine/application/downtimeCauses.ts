@@ -1,12 +1,11 @@
 import { YEAR } from "../../../input/units/timeConstants.js";
-import { groupBy, sumBy } from "../../../kernel/collections.js";
+import { groupBy } from "../../../kernel/collections.js";
 import { exactEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
 import type { StackResult } from "../../../results/serviceStackResult.js";
-import { forecastStackDowntime } from "../../../study/forecast/stackForecast.js";
+import { assessSystem } from "../../../study/assessment/assessSystem.js";
 import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
 import { buildEstimatedDiagram, readStackEstimate } from "../../../study/stack/estimateStack.js";
-import { listDefaultsUsedByStack } from "../../../study/stack/notesAndWarnings.js";
-import { listStackCosts } from "../../../study/stack/stackCost.js";
+import { sumInfrastructure } from "../../../study/stack/stackCost.js";
 import { describeFailureDomains } from "../../../study/stack/stackStructure.js";
 
 /** A service, site or pool, with the end-to-end downtime per year that would be avoided if it never failed. */
@@ -51,6 +50,11 @@ export function estimateStackFigures(query: ServiceStackWithDesigns, isRough: bo
   const entries = [...groupBy(stack.members.keys(), (member) => stack.members[member].name)];
   const unavailability = exactEstimate(share);
   const estimate = readStackEstimate(query, diagram);
+  const cost = {
+    infrastructure: sumInfrastructure(query),
+    ...estimate.priceLosses(),
+    currency: scenario.prices.currency,
+  };
   const untargeted = {
     ...scenario.objectives,
     availability: undefined,
@@ -64,15 +68,7 @@ export function estimateStackFigures(query: ServiceStackWithDesigns, isRough: bo
     outagesPerYear: exactEstimate(perYear),
     services: Object.fromEntries(entries.map(([name, copies]) => [name, { wouldSave: YEAR * measureImpact(copies) }])),
     ...describeFailureDomains(query, share * YEAR, () => diagram),
-    cost: {
-      infrastructure: sumBy(listStackCosts(query), (cost) => cost.perYear),
-      outage: estimate.priceLosses().outage,
-      currency: scenario.prices.currency,
-    },
-    forecast: forecastStackDowntime(
-      scenario,
-      { whole: estimate.whole.judge(untargeted) },
-      listDefaultsUsedByStack(query),
-    ),
+    cost,
+    assessment: assessSystem({ environment: scenario.environment, whole: estimate.whole.judge(untargeted), cost }),
   };
 }
