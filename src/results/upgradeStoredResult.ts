@@ -65,7 +65,8 @@ function restoreAssessment(result: Stored<RunResult | StackResult>): Assessment 
     currency: cost.currency,
     targets: objectives.map((row) => {
       const verdict = toTargetVerdict(row.verdict);
-      const isAtRisk = forecast?.atRisk.some(({ name }) => name === row.name) ?? false;
+      const service = "service" in row ? row.service : undefined;
+      const isAtRisk = forecast?.atRisk.some((risk) => risk.name === row.name && risk.service === service) ?? false;
       const isKnown = (of: DowntimeScope): boolean =>
         !forecast || of === scope || (verdict === "met" ? !isAtRisk : isWithinScope(scope, of));
       return {

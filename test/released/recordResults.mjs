@@ -1,0 +1,31 @@
+// Stores some whole results of a release in results.jsonl, as a user might have kept them.
+// Usage: node test/released/recordResults.mjs FOLDER [the release's bin/hasim.js, this build's by default]
+import { spawnSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+
+const [folder, program = "dist/bin/hasim.js"] = process.argv.slice(2);
+const PAIR = "--arch active-passive --availability 99.99%";
+const QUICK = "--method crude --replications 20 --workers 1";
+
+const COMMANDS = [
+  `run ${PAIR} --downtime-cost $200/min ${QUICK}`,
+  `run ${PAIR} --environment datacenter ${QUICK}`,
+  `run stack.yaml ${QUICK}`,
+  `compare --arch single,active-passive ${QUICK}`,
+  `sweep ${PAIR} --vary nodes=2 ${QUICK}`,
+  "capacity --demand 1000/s --capacity-per-node 500/s --availability 99.9%",
+];
+
+const lines = COMMANDS.flatMap((typed) => {
+  const options = { cwd: join(folder, "files"), encoding: "utf8" };
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [resolve(program), ...typed.split(" "), "--json"],
+    options,
+  );
+  if (stdout === "" && status !== 2) throw new Error(`hasim ${typed}: ${stderr}`);
+  // Exit code 2: the release does not have one of the flags yet.
+  return status === 2 ? [] : `${JSON.stringify([typed, JSON.parse(stdout)])}\n`;
+});
+writeFileSync(join(folder, "results.jsonl"), lines.join(""));
