@@ -87,6 +87,19 @@ describe("hasim mcp, called by the official MCP client", () => {
     expect(JSON.stringify(result)).not.toContain("hunter2");
   });
 
+  it.for([
+    ["run", { arch: "single" }, "assessment"],
+    ["compare", { arch: "single,active-passive" }, "results.1.assessment"],
+    ["sweep", { arch: "single", vary: ["mttr=4h"] }, "points.0.result.assessment"],
+    ["capacity", { demand: "900/s", "capacity-per-node": "500/s", availability: "99%" }, "assessment"],
+    ["plan", { text: "stack: {services: {db: {availability: 99.9%}}}", availability: "99%" }, "assessment"],
+    ["check", { text: readExampleFile("patroni.yml") }, "assessment"],
+  ])("returns the assessment of %s in the scope that is asked for", async ([name, args, path]) => {
+    const result = await call(name, { ...args, scope: "production" });
+    expect(result).toHaveProperty(`structuredContent.${path}.scope`, "production");
+    expect(result).toHaveProperty(`structuredContent.${path}.downtimePerYear.infrastructure`, expect.any(Number));
+  });
+
   it("reports invalid input as the command does, and never writes a file", async () => {
     const named = await call("run", { arch: "single", files: ["--csv=out.csv"] });
     expect(named).toMatchObject({

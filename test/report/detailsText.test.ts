@@ -37,7 +37,7 @@ test("the detailed output begins with the modeled design and has its sections in
 describe("objectives", () => {
   it("shows the verdict, target and result of each", () => {
     const text = format(missedObjectivesResult);
-    expect(text).toMatch(/FAIL: 1 of 2 targets missed\n.*The cluster misses its RTO target\./s);
+    expect(text).toMatch(/FAIL: 1 of 2 targets missed \(cluster scope\)\n.*The cluster misses its RTO target\./s);
     expect(section(text, "Targets").split("\n")).toEqual([
       "Targets",
       "  ✓ Availability  99.966% to 99.97%  target 99.9%",

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { compare, rows, stack } from "../../src/index.js";
+import { compare, rows, simulate, stack } from "../../src/index.js";
 import { formatRoughDuration } from "../../src/input/units/duration.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
 import { createRunResultCharts } from "../../src/report/charts/chartsByCommand.js";
@@ -23,7 +23,7 @@ import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/w
 import { applyDesignControlToScenario } from "../../src/web/engine/designControls.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { readAppendices, readFirstPage } from "./html/reportHelpers.js";
-import { missedObjectivesResult, simulatedResult } from "./sampleResults.js";
+import { missedObjectivesResult, simulatedResult, withAssessment } from "./sampleResults.js";
 
 const HOUR = 3600;
 const STYLE = { color: false, width: 80 };
@@ -53,23 +53,30 @@ function createForecast(hours: number, changes: Partial<ProductionDowntimeForeca
   };
 }
 
-const result: RunResult = { ...simulatedResult, forecast: createForecast(8.8) };
-const atRisk: RunResult = {
+const result: RunResult = withAssessment({ ...simulatedResult, forecast: createForecast(8.8) });
+const atRisk: RunResult = withAssessment({
   ...result,
   objectives: [missedObjectivesResult.objectives[0]!],
   forecast: createForecast(8.8, { atRisk: [{ name: "availability", asked: "99.9%", expected: "99.8996 %" }] }),
-};
+});
 
 describe("the forecast of a cluster", () => {
-  it("opens the summary with the downtime to plan for, and says what each figure includes", () => {
+  it("opens the summary with the downtime of the design, and says what each scope adds", () => {
     const text = formatRunResultSummary(result, STYLE);
     expect(text).toContain("Each active node runs one of 5 separate services.");
-    expect(unwrap(text)).toContain("Plan for about 8h 50m of downtime per service per year in production.");
-    expect(text).toMatch(/^ {2}Cluster only +53m +99\.99% +\S/m);
-    expect(text).toMatch(/^→ In production +8h 50m +99\.8996% +plus releases, dependencies/m);
-    expect(text).toContain("In production (typical server room; change with --environment)");
-    expect(text).toMatch(/90% range +your long-run average is probably 53m to 88h per year/);
-    expect(text).toContain("releases 50%, dependencies 25%, zone outages 15%, the cluster 10%");
+    // The zones add 15% of 8.8 h to the cluster's 52.6 min.
+    expect(unwrap(text)).toContain(
+      "Node failures cause 53m of downtime a year per service. With all 6 nodes in one zone, expect 2h 10m from the infrastructure",
+    );
+    expect(text).toMatch(/^→ Cluster +53m +99\.99% +node failures$/m);
+    expect(text).toMatch(/^ {2}Infrastructure +2h 10m +99\.97\d*% +zone$/m);
+    expect(text).toMatch(/^ {2}Production +~8h 50m +99\.8997% +releases, dependencies$/m);
+    expect(unwrap(text)).toContain(
+      "a typical server room (--environment); real services in production range from 53m to 88h",
+    );
+    expect(formatRunResultDetails(result, STYLE)).toMatch(
+      /releases +50%.*dependencies +25%.*zone outages +15%.*the cluster +10%/s,
+    );
   });
 
   it.each([
@@ -85,12 +92,12 @@ describe("the forecast of a cluster", () => {
   it("marks a target as at risk and keeps its verdict", async () => {
     for (const text of [formatRunResultSummary(atRisk, STYLE), formatRunResultDetails(atRisk, STYLE)])
       expect(text).toMatch(
-        /PASS: 1 of 1 target met \(cluster only\).*✓ Availability.*! Availability is at risk: in production, expect 99\.8996%/s,
+        /PASS: 1 of 1 target met \(cluster only\).*Cluster [^\n]*✓.*Production [^\n]*99\.8997% +✗.*✓ Availability/s,
       );
     const report = buildRunResultReport(atRisk);
     expect(report.conclusion.tone).toBe("warning");
     expect(await readFirstPage(report)).toMatch(
-      /meets its availability target.*Availability is at risk: in production, expect 99\.8996%/,
+      /meets its availability target on its own, but .*Cluster 53m 99\.99% ✓.*Production ~8h 50m 99\.8997% ✗/,
     );
   });
 
@@ -109,13 +116,14 @@ describe("the forecast of a cluster", () => {
   });
 
   it("says what the metrics and a missed RTO cover when the environment is modeled", () => {
+    const scenario = { architecture: "active-passive", environment: "cloud" };
     const format = (covers: ProductionDowntimeForecast["covers"]) =>
       formatRunResultSummary(
-        { ...missedObjectivesResult, forecast: createForecast(8.8, { isModeled: true, covers }) },
+        simulate({ ...scenario, objectives: { rto: "1s", covers } }, {}, { ...QUICK, replications: 20 }),
         STYLE,
       );
-    expect(format("all")).toMatch(/Targets \(in production\).*objectives\.covers.*Cluster only +53m/s);
-    expect(unwrap(format("cluster"))).toContain("The RTO and RPO count only cluster failures.");
+    expect(format("all")).toMatch(/^ {2}Cluster .*^→ Production.*Targets \(production scope\).*objectives\.covers/ms);
+    expect(unwrap(format("cluster"))).toContain("* The RTO counts only the cluster scope's failures.");
     expect(format("cluster")).not.toContain("objectives.covers");
   });
 
@@ -125,9 +133,10 @@ describe("the forecast of a cluster", () => {
     );
     const report = buildRunResultReport(result);
     expect(await readFirstPage(report)).toMatch(
-      /Availability 99\.8996% in production.*Downtime\/year 8h 50m in production.*53m to 88h/,
+      /Availability 99\.99% cluster scope.*Downtime\/year 53m cluster scope.*Infrastructure 2h 10m.*Production ~8h 50m 99\.8997%.*53m to 88h/,
     );
-    expect(report.firstPage).toContainEqual({ kind: "chart", name: "forecast" });
+    expect(report.firstPage).toContainEqual({ kind: "chart", name: "causes" });
+    expect(report.appendices.flatMap(({ blocks }) => blocks)).toContainEqual({ kind: "chart", name: "forecast" });
     expect(readAppendices(report)).toContain("disruption.release.every");
     expect(JSON.stringify(createRunResultCharts(result).get("forecast"))).toContain('"text":"4h 20m (50%)","mean":4.4');
   });
@@ -141,15 +150,16 @@ describe("the forecast of a cluster", () => {
 
 describe("the forecasts of several designs", () => {
   it.each([
-    [8.02, "In production the choice hardly matters: each is down about 8h a year."],
-    [8.8, "In production the choice matters little: b is down 8h 50m a year, 10% more than a (8h)."],
-    [12, "In production the choice matters: b is down 12h a year, 50% more than a (8h)."],
-    [28, "In production the choice matters: b is down 28h a year, 3.5 times as long as a (8h)."],
+    [8.02, "With the infrastructure, the choice hardly matters: each is down about 8h a year."],
+    [8.8, "With the infrastructure, the choice matters little: b is down 8h 50m a year, 10% more than a (8h)."],
+    [12, "With the infrastructure, the choice matters: b is down 12h a year, 50% more than a (8h)."],
+    [28, "With the infrastructure, the choice matters: b is down 28h a year, 3.5 times as long as a (8h)."],
   ])("are compared in one sentence: %d h against 8 h", (hours, sentence) => {
-    const results = [
-      { ...simulatedResult, architecture: "b", forecast: createForecast(hours) },
-      { ...simulatedResult, architecture: "a", forecast: createForecast(8) },
-    ];
+    const create = (architecture: string, infrastructure: number): RunResult => {
+      const downtimePerYear = { cluster: 60, infrastructure: infrastructure * HOUR, production: 50 * HOUR };
+      return { ...result, architecture, assessment: { ...result.assessment, downtimePerYear } };
+    };
+    const results = [create("b", hours), create("a", 8)];
     expect(describeDowntimeGapAmongDesigns(toNamedRunResults({ results }))).toBe(sentence);
   });
 
@@ -160,10 +170,12 @@ describe("the forecasts of several designs", () => {
     expect(rows(comparison).map(({ forecast }) => forecast)).toEqual(seconds);
     for (const format of [formatComparisonSummary, formatComparisonDetails]) {
       const text = format(comparison, STYLE);
-      expect(text).toMatch(new RegExp(`production.*\\n +single .* \\d+m .* ${hours}`));
-      expect(text).toMatch(/In production the choice.*typical\s+data\s+center/s);
+      expect(text).toMatch(new RegExp(`Infrastructure +Production.*\\n +single .* \\d+m .* ${hours}`));
+      expect(text).toMatch(/With the infrastructure, the choice.*typical\s+data\s+center/s);
     }
-    expect(buildComparisonReport(comparison).conclusion.sentences.join(" ")).toContain("In production the choice");
+    expect(buildComparisonReport(comparison).conclusion.sentences.join(" ")).toContain(
+      "With the infrastructure, the choice",
+    );
   });
 
   it("count a modeled environment once for all copies of a design", { tags: "deep" }, () => {
@@ -177,16 +189,19 @@ describe("the forecasts of several designs", () => {
     expect([inCloud.purchases[0]!.copies, toBoth / toOne]).toEqual([2, expect.closeTo(1, 2)]);
   });
 
-  it("add one column to a sweep, and three to its CSV", () => {
+  it("add the other scopes to a sweep, and three columns to its CSV", () => {
     const points = [
-      { ...atRisk, forecast: { ...createForecast(1), atRisk: atRisk.forecast!.atRisk } },
+      withAssessment({ ...atRisk, forecast: { ...createForecast(1), atRisk: atRisk.forecast!.atRisk } }),
       simulatedResult,
     ];
     const sweep = {
       vary: [{ name: "environment", values: ["0", "1"] }],
       points: points.map((result, i) => ({ at: { environment: String(i) }, result, why: null })),
     };
-    expect(formatSweepText(sweep, STYLE)).toMatch(/production.*\n.* 1h .*met, at risk\n.* – /);
+    // The made-up forecast adds 15% and 90% of an hour. Without an environment, the scopes are equal.
+    expect(formatSweepText(sweep, STYLE)).toMatch(
+      /Infrastructure +Production.*\n.* 53m +1h +1h 50m +✓ met, at risk\n.* 53m +53m +53m +–/,
+    );
     const [head, ...lines] = formatSweepCsv(sweep)
       .trim()
       .split("\n")
@@ -201,10 +216,10 @@ it("the forecast of a stack opens its text output and its report", async () => {
   const result = stack("stack: {services: {api: {availability: 99.99%}}}\nobjectives: {availability: 99.98%}");
   for (const format of [formatServiceStackSummary, formatServiceStackDetails])
     expect(format(result, STYLE)).toMatch(
-      /^End-to-end availability is 99\.99%.*is at risk.*Stack only +53m.*In production/ms,
+      /^End-to-end availability is 99\.99%.*but\snot\sonce\sthe\sinfrastructure\scounts.*Cluster +53m +99\.99% +✓.*Production [^\n]*✗/ms,
     );
   expect(await readFirstPage(buildServiceStackReport(result))).toMatch(
-    /availability is 99\.99%.*Downtime\/year 53m stack only/,
+    /availability is 99\.99%.*Downtime\/year 53m cluster scope.*Infrastructure 3h 30m 99\.96% ✗/,
   );
 });
 
@@ -214,14 +229,35 @@ it("choosing an environment on the web page changes the scenario and its forecas
   const choose = (text: string, value: string) =>
     applyDesignControlToScenario(text, undefined, before.drill, "environment", value).scenario;
   const inCloud = choose(scenario, "cloud");
-  expect(computeDisplayedMetrics(inCloud, QUICK_ESTIMATE_RUN_OPTIONS).forecast).toMatchObject({
-    context: expect.stringContaining("typical cloud"),
-    isModeled: true,
+  expect(computeDisplayedMetrics(inCloud, QUICK_ESTIMATE_RUN_OPTIONS)).toMatchObject({
+    legend: expect.stringContaining("typical cloud"),
+    assessment: { scope: "production" },
   });
   const after = simulateExperimentPlayback({ scenario: inCloud })!;
   const control = after.controls.find(({ name }) => name === "environment")!;
   expect([control.value, after.drill]).toEqual(["cloud", before.drill]);
   expect(choose(inCloud, control.options![0]!)).not.toContain("environment");
+});
+
+it.each([
+  ["a cluster", "architecture: active-passive\n"],
+  ["a stack without a cluster", "stack: {services: {api: {availability: 99.999%}}}\n"],
+])("choosing a scope on the web page changes the verdict on %s, but not the playback", (_, design) => {
+  const scenario = `${design}objectives: {availability: 99.99%}\n`;
+  const before = simulateExperimentPlayback({ scenario })!;
+  const wider = applyDesignControlToScenario(scenario, undefined, before.drill, "scope", "infrastructure").scenario;
+  const after = simulateExperimentPlayback({ scenario: wider })!;
+  expect([before.scope, after.scope, after.drill]).toEqual(["cluster", "infrastructure", before.drill]);
+  const [own, all] = [scenario, wider].map((text) => computeDisplayedMetrics(text));
+  expect([own!.verdict!.summary, all!.verdict!.summary]).toEqual([
+    { text: "PASS: 1 of 1 target met (cluster only)", tone: "warning" },
+    { text: "FAIL: 1 of 1 target missed (infrastructure scope)", tone: "fail" },
+  ]);
+  // The closed form of one run, the first estimate of the other, and its final result agree.
+  const rough = computeDisplayedMetrics(wider, QUICK_ESTIMATE_RUN_OPTIONS);
+  expect(rough.verdict).toBeUndefined();
+  for (const { assessment } of [own!, rough])
+    expect(Math.abs(assessment.downtimePerYear.infrastructure / all!.downtimePerYear.mean! - 1)).toBeLessThan(0.25);
 });
 
 it("a stack's environment is neither a service nor a single point of failure", () => {

@@ -132,6 +132,19 @@ describe.skipIf(skipBrowserTests)("the page in Chromium", () => {
       await expectReadable(page);
     });
 
+    it("shows all three scopes, and judges the targets in the one that is chosen", async () => {
+      const scenario = "architecture: active-passive\nobjectives: {availability: 99.99%}\n";
+      const page = await openPage(DEFAULT_PAGE_URL + (await encodeShareLink({ setting: { scenario } })), display);
+      await waitForFinalMetrics(page);
+      expect(await readInnerText(page, ".answer")).toMatch(
+        /Cluster.*✓.*Infrastructure.*✗.*Production.*✗.*met \(cluster only\)/s,
+      );
+      await page.getByRole("radio", { checked: true }).press("ArrowDown");
+      await page.getByText("FAIL: 1 of 1 target missed (infrastructure scope)").first().waitFor();
+      expect(await page.getByLabel("Scenario text").inputValue()).toContain("scope: infrastructure");
+      await expectReadable(page);
+    });
+
     it("shares the state as a link and as a file", async () => {
       const page = await openPage((await servePage()).address, display);
       await press(findButton(page, "Partition the network"));

@@ -54,7 +54,7 @@ describe("the chart of cost against downtime", () => {
 it("accepts an environment as the first answer of the form", () => {
   const { questions, needs } = buildPlannerQuestionnaire({ environment: "cloud" });
   expect(questions.flatMap(({ complaint }) => complaint ?? [])).toEqual([]);
-  expect(needs).toMatch(/^environment: cloud.*\nneeds: \{\}$/m);
+  expect(needs).toMatch(/^environment: cloud.*\nscope: infrastructure.*\nneeds: \{\}$/m);
 });
 
 it("explains a plan without a recommendation in full, and keeps its title as text", { tags: "deep" }, () => {

@@ -8,6 +8,7 @@ import type { StackComparisonResult } from "../../results/comparisonResultSchema
 import { findLowestDowntimeResult, getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
 import { subtractResults } from "../../results/resultDifferences.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
+import { findWiderScopeAtRisk } from "../assessment/assessmentText.js";
 import { describeDowntimeGapAmongDesigns } from "../forecast/designComparison.js";
 import { formatWholePercent } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
@@ -67,8 +68,10 @@ const listNames = (designs: readonly ComparedDesign[]): string => joinWithAnd(de
 
 function describeTargets(designs: readonly ComparedDesign[]): string[] {
   if (designs.every(({ objectives }) => objectives.length === 0)) return [];
-  const targets = designs.some(({ objectives }) => objectives.length > 1) ? "the targets" : "the target";
   const met = designs.filter((design) => getOverallVerdict(design) === "met");
+  const atRisk = met.find(({ assessment }) => findWiderScopeAtRisk(assessment));
+  const plural = designs.some(({ objectives }) => objectives.length > 1) ? "s" : "";
+  const targets = `the target${plural}${atRisk ? ` in the ${atRisk.assessment.scope} scope` : ""}`;
   const open = designs.filter((design) => getOverallVerdict(design) === "undecided");
   const judged = designs.filter(({ objectives }) => objectives.length > 0);
   if (met.length === 0 && judged.length < designs.length && open.length === 0)

@@ -11,11 +11,12 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import { collectDistinctTexts, getServiceDowntime, type NamedRunResult } from "../../results/namedRunResults.js";
+import { captionScope } from "../assessment/assessmentText.js";
 import {
   describeAtRiskDesigns,
-  describeMetricScope,
   LARGEST_CAUSES_COLUMN,
-  listDowntimeForecastColumns,
+  nameEnvironments,
+  SCOPE_COLUMNS,
 } from "../forecast/designComparison.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
 import { type Block, list, muted, paragraph, type Section, table, titledSection } from "../format/document.js";
@@ -75,14 +76,15 @@ export function buildComparisonDetailSections(comparison: StackComparisonResult)
         ["Availability", ({ perService }) => formatAvailabilityEstimate(perService.unavailability)],
         ["Downtime/yr", (result) => formatDurationEstimate(getServiceDowntime(result))],
       ),
-      ...flattenAndDropFalsy(describeMetricScope(results, false)).map(note),
+      ...flattenAndDropFalsy(captionScope(results.map(({ assessment }) => assessment))).map((text) => note(`${text}.`)),
     ),
     !results.some(({ forecast }) => forecast)
       ? []
       : titledSection(
-          `Downtime/year ${scope} in production`,
-          byDesign(...listDowntimeForecastColumns(results)),
+          `Downtime/year ${scope}, by scope`,
+          byDesign(...SCOPE_COLUMNS),
           byDesign(LARGEST_CAUSES_COLUMN),
+          note(`The wider scopes assume a typical ${nameEnvironments(results)} (--environment).`),
         ),
     titledSection(
       `Outages ${scope}`,

@@ -1,4 +1,4 @@
-// Compares the production forecasts of several designs.
+// Compares several designs across the scopes.
 
 import { formatNumber } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
@@ -6,16 +6,11 @@ import { groupBy, maxBy, minBy, unique } from "../../kernel/collections.js";
 import { type ComparableResult, includesStack } from "../../results/comparableResult.js";
 import { collectDistinctTexts, type NamedRunResult } from "../../results/namedRunResults.js";
 import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
-import { SCOPES } from "../../scenario/environment/scope.js";
+import { type DowntimeScope, SCOPES } from "../../scenario/environment/scope.js";
 import { findWiderScopeAtRisk, formatEnvironmentName, formatScopeDowntime } from "../assessment/assessmentText.js";
 import { capitalize, formatTargetName, formatWholePercent } from "../format/labels.js";
 import type { TableColumn } from "../format/tableColumns.js";
-import {
-  describeLargestCauses,
-  formatClusterOnlyDowntime,
-  formatForecastRange,
-  formatProductionDowntime,
-} from "./phrases.js";
+import { describeLargestCauses, formatForecastRange } from "./phrases.js";
 
 /** Creates a table column that shows a dash for results without a forecast. */
 const createColumn = (
@@ -27,27 +22,26 @@ const createColumn = (
 const getSubjectNoun = (results: readonly ComparableResult[]): string =>
   !includesStack(results) ? "cluster" : results.every(({ services }) => services) ? "stack" : "design";
 
-const createModelOnlyColumn = (results: readonly ComparableResult[]): TableColumn<ComparableResult> =>
-  createColumn(`${capitalize(getSubjectNoun(results))} only`, (forecast, { perService }) =>
-    formatClusterOnlyDowntime(forecast, perService.downtimePerYear),
-  );
-const PRODUCTION_COLUMN = createColumn("In production", formatProductionDowntime);
+const createScopeColumn = (scope: DowntimeScope): TableColumn<ComparableResult> => [
+  capitalize(scope),
+  ({ assessment }) => formatScopeDowntime(assessment, scope),
+];
 
 /** Lists the columns with the downtime in each scope that does not decide, to follow the column of the one that does. */
 export const listOtherScopeColumns = (results: readonly ComparableResult[]): TableColumn<ComparableResult>[] =>
   SCOPES.filter((other) =>
     results.some(({ assessment: { scope, environment } }) => environment !== "none" && scope !== other),
-  ).map((scope) => [capitalize(scope), ({ assessment }) => formatScopeDowntime(assessment, scope)]);
+  ).map(createScopeColumn);
 
-/** Lists table columns for the downtime of the cluster alone, the downtime in production, and its 90% range. */
-export const listDowntimeForecastColumns = (results: readonly ComparableResult[]): TableColumn<ComparableResult>[] => [
-  createModelOnlyColumn(results),
-  PRODUCTION_COLUMN,
+/** The columns for the downtime in each scope, and for the 90% range of that in production. */
+export const SCOPE_COLUMNS: readonly TableColumn<ComparableResult>[] = [
+  ...SCOPES.map(createScopeColumn),
   createColumn("90% range", formatForecastRange),
 ];
 
-export const LARGEST_CAUSES_COLUMN: TableColumn<ComparableResult> = createColumn("Largest causes", (forecast, result) =>
-  describeLargestCauses(forecast, getSubjectNoun([result])),
+export const LARGEST_CAUSES_COLUMN: TableColumn<ComparableResult> = createColumn(
+  "Largest causes in production",
+  (forecast, result) => describeLargestCauses(forecast, getSubjectNoun([result])),
 );
 
 type Design = NamedRunResult & { readonly forecast: ProductionDowntimeForecast };
@@ -75,11 +69,17 @@ export function describeDowntimeGapAmongDesigns(rows: readonly NamedRunResult[])
   const [best, worst] = [minBy(placed, getSeconds), maxBy(placed, getSeconds)];
   const [min, max] = [best, worst].map(({ assessment }) => formatScopeDowntime(assessment, "infrastructure"));
   const ratio = getSeconds(worst) / getSeconds(best);
-  if (!(ratio >= NEGLIGIBLE_RATIO))
+  if (min === max || !(ratio >= NEGLIGIBLE_RATIO))
     return `With the infrastructure, the choice hardly matters: each is down about ${min} a year.`;
   const extent = ratio < SMALL_RATIO ? "matters little" : "matters";
   const more = ratio < 2 ? `${formatWholePercent(ratio - 1)} more than` : `${formatNumber(ratio, 2)} times as long as`;
   return `With the infrastructure, the choice ${extent}: ${worst.name} is down ${max} a year, ${more} ${best.name} (${min}).`;
+}
+
+/** Names the environments of some results, such as "cloud or data center"; empty if they have none. */
+export function nameEnvironments(results: readonly ComparableResult[]): string {
+  const placed = results.map(({ assessment }) => assessment).filter(({ environment }) => environment !== "none");
+  return joinWithAnd(collectDistinctTexts(placed, formatEnvironmentName), "or");
 }
 
 /** Says in which scope the availability, downtime and verdicts of these results are, and what the other columns show. */
@@ -87,8 +87,7 @@ export function describeMetricScope(results: readonly ComparableResult[], isPerS
   const unit = isPerService ? "per service, " : getSubjectNoun(results) === "stack" ? "end to end, " : "";
   const assessments = results.map(({ assessment }) => assessment);
   const scopes = collectDistinctTexts(assessments, ({ scope }) => scope);
-  const placed = assessments.filter(({ environment }) => environment !== "none");
-  const environments = joinWithAnd(collectDistinctTexts(placed, formatEnvironmentName), "or");
+  const environments = nameEnvironments(results);
   const isPartial = assessments.some(({ scope, targets }) =>
     targets.some(({ clusterOnlyIn }) => clusterOnlyIn?.includes(scope)),
   );
@@ -96,7 +95,7 @@ export function describeMetricScope(results: readonly ComparableResult[], isPerS
     scopes.length === 1
       ? `Availability and downtime are ${unit}in the ${scopes[0]} scope (--scope).`
       : `Availability and downtime are ${unit}in different scopes (${scopes.join(", ")}); use --scope to compare like with like.`,
-    placed.length > 0 &&
+    environments !== "" &&
       `The other scopes' columns are downtime per year too, in a typical ${environments} (--environment).`,
     isPartial && "The RTO and RPO count only the cluster scope's failures.",
   ).join(" ");

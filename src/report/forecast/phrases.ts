@@ -4,7 +4,7 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPredictedAvailability } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
-import type { Estimate, RunResult } from "../../results/runResult.js";
+import type { RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import { formatCauseLabel, formatShareList, formatWholePercent } from "../format/labels.js";
 
@@ -48,31 +48,13 @@ export const formatDowntimeAsAvailability = (downtimePerYear: number): string =>
 export const formatForecastRange = ({ perService: { downtimePerYear } }: ProductionDowntimeForecast): string =>
   `${formatRoughDuration(downtimePerYear.low)} to ${formatRoughDuration(downtimePerYear.high)}`;
 
-/** Formats one service's yearly downtime in production: "7h 10m". */
-export const formatProductionDowntime = ({ perService }: ProductionDowntimeForecast): string =>
-  formatRoughDuration(perService.downtimePerYear.mean);
-
 /** Formats a downtime that may be negligible. */
 export const formatSmallDowntime = (seconds: number): string =>
   seconds < 1e-3 ? "<1ms" : formatRoughDuration(seconds);
 
-/**
- * Formats one service's yearly downtime without the environment: "1m 28s".
- * @param modeled the result's own downtime per service, whose upper bound is shown if no outage was observed.
- */
-export function formatClusterOnlyDowntime(
-  { clusterDowntimePerYear }: ProductionDowntimeForecast,
-  modeled: Estimate,
-  unit = "",
-): string {
-  if (clusterDowntimePerYear > 0) return formatSmallDowntime(clusterDowntimePerYear) + unit;
-  if (modeled.mean === null && Number.isFinite(modeled.high)) return `<${formatRoughDuration(modeled.high)}${unit}`;
-  return modeled.level === 1 ? "none" : "none observed";
-}
-
 /** Describes the downtime in production: "7h 10m/year (99.92%), 90% range 43m to 71h". */
 export const describeProductionDowntime = (forecast: ProductionDowntimeForecast): string =>
-  `${formatProductionDowntime(forecast)}/year (${formatDowntimeAsAvailability(forecast.perService.downtimePerYear.mean)}), 90% range ${formatForecastRange(forecast)}`;
+  `${formatRoughDuration(forecast.perService.downtimePerYear.mean)}/year (${formatDowntimeAsAvailability(forecast.perService.downtimePerYear.mean)}), 90% range ${formatForecastRange(forecast)}`;
 
 /** A cause of forecast downtime, with its name and share formatted for display. */
 export interface ForecastDowntimeCause {

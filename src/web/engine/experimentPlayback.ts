@@ -175,7 +175,7 @@ function buildExperiment(
   setting: PlaybackScenarioAndFaults,
 ): ScenarioWithDesign & { drill: string; faults: readonly ScheduledFault[] } {
   // The environment counts only in the long-run metrics. In the playback, only injected faults occur.
-  const { expect, drill: _, objectives, environment, experiment = {}, ...design } = cluster;
+  const { expect, drill: _, objectives, environment, scope, experiment = {}, ...design } = cluster;
   const { trials, thresholds, steadyState, lasts, faults: own, ...settings } = experiment;
   const faults: readonly ScheduledFault[] = setting.faults?.length ? setting.faults : (own ?? [DEFAULT_FAULT]);
   const drill = serializeEditedScenario(
