@@ -52,12 +52,15 @@ export function computeExternalOutageProfile(
   const cached = (keyParts: unknown[], find: () => ExternalOutageProfile): ExternalOutageProfile =>
     getOrCompute(environment.outageProfiles, JSON.stringify([name, ...keyParts]), find);
   const domains = cluster.spec.sites?.map(({ kind, within, first, end }) => [kind, within, end > first]);
-  const unsafe = name && explainHowSplitBrainOccurs(cluster) && { ...changes, repairContract: undefined };
+  const stated = { ...changes, state: cluster.state };
+  const unsafe = name &&
+    environment.scope !== "cluster" &&
+    explainHowSplitBrainOccurs(cluster) && { ...changes, repairContract: undefined };
   // Which outages remain depends on the storage and on where the nodes are. Only a split brain's length depends on more.
   return cached([cluster.environment.otherOutages.map(({ origin }) => origin), domains, unsafe], () => {
-    const splitBrains = unsafe ? estimateSplitBrainOutages(context, changes, name) : [];
+    const splitBrains = unsafe ? estimateSplitBrainOutages(context, stated, name) : [];
     const evaluate = (practices: readonly OperatingPracticeName[]) =>
-      computeOutagesUnderPractices(context, changes, name, practices, environment.scope, splitBrains);
+      computeOutagesUnderPractices(context, stated, name, practices, environment.scope, splitBrains);
     const baseline = evaluate([])!;
     return cached([baseline.outages.map(({ cause }) => cause).join(), splitBrains[0]?.unavailability], () => {
       const helps = (practice: OperatingPracticeName): boolean =>
@@ -103,10 +106,10 @@ export function computeOutagesUnderPractices(
     ...buildPracticeScenarioFields(context.document, practices, presets),
   };
   const baseline = {
+    state: context.base.state,
     ...changes,
     ...keys,
     ...buildPracticeScenarioFields(context.document, [], presets),
-    state: context.base.state,
   };
   const scenario = deriveCandidateScenario(context, baseline);
   const team = parseTeam(keys);

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { plan, simulate, solve } from "../../../src/index.js";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
+import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
 import { formatPlanSummary } from "../../../src/report/plan/planText.js";
 import { formatRecommendedScenario } from "../../../src/report/plan/recommendedScenario.js";
@@ -36,7 +37,7 @@ describe("on preset failure data", () => {
     expect(planned.environment).toMatchObject({ name: "cloud", isIncluded: true, isSpecified: false });
     expect(planned.measures!.rows.find(({ measure }) => measure === "spread")!.isChosen).toBe(true);
     for (const text of [unwrap(brief(planned)), JSON.stringify(buildPlanReport(planned))]) {
-      expect(text).toContain("a typical cloud environment");
+      expect(text).toContain("a typical cloud");
       expect(text).toContain("faster rollback");
     }
     expect(brief(planned)).not.toContain("…");
@@ -66,12 +67,13 @@ describe("the environment is left out", () => {
   it.each([
     ["with the user's own failure data", own],
     ["with environment: none", `${own}\nenvironment: none`],
-  ])("%s, and the summary says what it would add", (_, more) => {
+  ])("%s, and the plan says what it would add", (_, more) => {
     const planned = plan(buildRequest("objectives: {availability: 99%}", more, "single"));
     expect(findChosen(planned).downtimePerYear.mean! / (4 * 3600)).toBeCloseTo(1, 2);
     const typical = listEnvironmentOutages(parseValidScenario("architecture: single\nstate: stateless\nprices: cloud"));
     expect(planned.environment!.downtimePerYear).toBeCloseTo(YEAR * combineOutageUnavailability(typical), 3);
-    expect(unwrap(brief(planned))).toMatch(
+    expect(brief(planned)).toMatch(more === own ? /\n {2}Production +~\d+h/ : /all three scopes are equal/);
+    expect(unwrap(formatPlanDetails(planned, { color: false, width: 80 }))).toMatch(
       /cluster only\. In production, a typical cloud environment would add .*\/year\./,
     );
     expect(planned.measures).toBeUndefined();
@@ -176,8 +178,9 @@ describe("an RTO or RPO without a class", () => {
     expect(zone!.extraCostPerYear).toBeGreaterThan(0);
     expect(release).toMatchObject({ extraCostPerYear: null, isEstimate: true });
     expect(unwrap(brief(planned))).toMatch(
-      /Not covered .*Zone loss about \$3,600\/year.*Bad releases no option covers it/,
+      /Not covered .*zone loss \(about \$3,600\/year to cover\).* and bad releases/,
     );
+    expect(unwrap(formatPlanDetails(planned, { color: false, width: 80 }))).toContain("No option covers bad releases.");
     expect(JSON.stringify(buildPlanReport(planned))).toContain(zone!.text);
   });
 

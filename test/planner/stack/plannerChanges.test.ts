@@ -54,16 +54,16 @@ const proposeInZones = (s: object) =>
   });
 
 describe("the changes proposed for a cluster of a stack", () => {
-  it("give a single stateful server a standby with its safeguards, and nothing that it lacks today", () => {
+  it("give a single stateful server a standby with the safeguards of a cluster's plan", () => {
     const { apply, labels } = proposeFor({ architecture: "single", mtbf: "2y" });
     const pair = apply("2-node active-passive");
     expect(pair).toMatchObject({
       nodes: 2,
       replication: { mode: "sync" },
       quorum: { witness: { kind: "cloud" } },
+      backup: { every: "24h" },
       node: { failures: { hardware: { life: "2y" } } },
     });
-    expect(Object.keys(pair!)).not.toContain("backup");
     expect(labels().join()).not.toContain("active-active");
   });
 
@@ -73,7 +73,7 @@ describe("the changes proposed for a cluster of a stack", () => {
     };
     const services = { db: { architecture: "single" }, web: { architecture: "single", state: "stateless" } };
     const { labels } = propose({ stack: { services }, needs });
-    expect([labels("db"), labels("web")]).toEqual([[], ["2-node active-active"]]);
+    expect([labels("db"), labels("web")]).toEqual([[], ["2-node active-active", "2-node active-active in 2 racks"]]);
   });
 
   it("keep the load of a cluster that needs all but one of its nodes", () => {
@@ -126,7 +126,8 @@ describe("the changes proposed for a cluster of a stack", () => {
   });
 
   it("include cheaper designs only if downgrades are allowed, and respect the other constraints", () => {
-    const list = (constraints: object) => proposeFor({ architecture: "quorum" }, { needs: { constraints } }).labels();
+    const list = (constraints: object) =>
+      proposeFor({ architecture: "quorum" }, { scope: "cluster", needs: { constraints } }).labels();
     expect(list({})).toEqual(["add 2 nodes (5 in total)", "spare server on site"]);
     expect(list({ maxNodes: 4, repairContracts: ["four-hour"] })).toEqual([]);
     expect(list({ keep: ["s"] })).toEqual([]);

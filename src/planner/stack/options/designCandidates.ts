@@ -101,7 +101,8 @@ function createResizingRequest(service: ServiceAlone): ParsedPlanRequest | undef
   const maySpread = name !== "none" && scope !== "cluster" && stack.today.stack.sites.length === 0 && !sites;
   return {
     ...context,
-    ...(maySpread && { environment: createExternalOutageSources(name, scope) }),
+    // The stack counts the environment's outages, so the candidates need only its name.
+    ...(maySpread && { environment: createExternalOutageSources(name, "cluster") }),
     document: { ...context.document, sites, ...load },
     base: { ...context.base, spec: { ...placed.spec, ...(sharesSpares && { spares: undefined }) } },
     needs: {
