@@ -9,6 +9,7 @@ import {
   createReportTitle,
   describeAdviceLimit,
   describeRelianceOnDefaults,
+  getAdviceTone,
 } from "../html/sharedReportParts.js";
 import {
   describeCapacityCost,
@@ -39,7 +40,7 @@ export function buildCapacityReport(result: CapacityPlanResult): ReportDocument 
     kind: "Capacity plan",
     title: createReportTitle(result.scenario, "How many nodes do we need, and when?"),
     conclusion: {
-      tone: outOfReach ? "fail" : undefined,
+      tone: outOfReach ? "fail" : getAdviceTone(assessment),
       sentences: flattenAndDropFalsy(
         formatCapacityHeadline(result),
         explainOutOfReach(result),

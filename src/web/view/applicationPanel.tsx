@@ -122,7 +122,7 @@ const ServiceDetails = ({ name, description: [summary, ...paragraphs] }: Service
 
 function DowntimeCauses(props: { metrics: DisplayedAvailabilityMetrics; getShare: ShareLookup; count: number }) {
   const { metrics, getShare, count } = props;
-  const { downtimePerYear, unavailability, causes = [], assessment } = metrics;
+  const { downtimePerYear, unavailability, causes = [], assessment, scopes } = metrics;
   if (!downtimePerYear.mean) return <h2>No downtime was observed</h2>;
   const largest = causes.filter(({ seconds }) => seconds >= 0.005 * downtimePerYear.mean!).slice(0, count);
   return (
@@ -140,7 +140,8 @@ function DowntimeCauses(props: { metrics: DisplayedAvailabilityMetrics; getShare
       ))}
       <small>
         Each share is the downtime that would be avoided if that part never failed, so shares can overlap.
-        {assessment.environment !== "none" && ` These figures are in the ${assessment.scope} scope.`}
+        {scopes.length > 1 && ` These figures are in the ${assessment.scope} scope.`}
+        {scopes.length > 1 && assessment.scope !== "production" && ` In production, expect ${scopes.at(-1)!.downtime}.`}
       </small>
     </div>
   );

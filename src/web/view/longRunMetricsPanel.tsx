@@ -44,7 +44,7 @@ export function LongRunMetricsPanel({ play }: { play: ExperimentPlayback }) {
         <>
           {metrics.verdict && (
             <p class="verdict">
-              {renderInline(metrics.verdict.summary)}. {metrics.verdict.sentence}
+              {renderInline(metrics.verdict.summary)} {metrics.verdict.sentence}
             </p>
           )}
           {metrics.verdict?.targets.map(({ verdict, text }) => (
