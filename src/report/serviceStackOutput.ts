@@ -194,11 +194,18 @@ const stackCostRows = ({ infrastructure, outage, credits, dataLoss, currency }: 
   ...(credits ? [["SLA credits/year", formatMoneyEstimate(credits, currency)]] : []),
 ];
 
-/** Describes the single points of failure. The environment is not one, because it is not a service. */
+/**
+ * Describes the single points of failure. The environment is not one, because it is not a service, nor is a
+ * redundant cluster that only a site in the list takes down.
+ */
 const listSinglePoints = ({ singlePoints, services }: StackResult): string[] =>
   singlePoints
     .filter((point) => "site" in point || services[point.service]?.understood !== ENVIRONMENT_SERVICE_DESCRIPTION)
+    .filter((point) => "site" in point || !failsOnlyWithListedSites(point.faults, singlePoints))
     .map(describeSinglePoint);
+
+const failsOnlyWithListedSites = (faults: readonly string[], points: readonly SinglePointOfFailure[]): boolean =>
+  faults.length > 0 && faults.every((fault) => points.some((point) => "site" in point && point.site === fault));
 
 /** Describes a service with the failures that bring it down, or a site with the services that fail with it. */
 function describeSinglePoint(point: SinglePointOfFailure): string {
