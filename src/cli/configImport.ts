@@ -20,7 +20,7 @@ import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { sumBy } from "../kernel/collections.js";
 import { formatConfigImportHeader } from "../report/configReview/importText.js";
-import { resolveScope } from "../scenario/environment/scope.js";
+import { HOSTING_ENVIRONMENT_NAMES } from "../scenario/environment/environmentSchema.js";
 import { STACK_SCENARIO_TOP_LEVEL_KEYS } from "../scenario/stack/stackChecks.js";
 import { MAX_STACK_SERVICES } from "../scenario/stack/stackSchema.js";
 import { withEnvironmentAndScope } from "../study/configReview/systemScope.js";
@@ -130,12 +130,13 @@ export async function importAsScenario(
   const adapted = services.map((service) => (scope === "needs" && !isStack ? asCurrentDesign(service) : service));
   const changed = adapted.map((service) => applyValidOverrides(withPlatform(service, flags.platform), flags));
   const selected = { ...system, services: changed };
-  // A valid --environment overrides the file's in any case, and decides only whether production is the default.
-  const given =
-    flags.environment === undefined ? {} : { scope: resolveScope({ environment: String(flags.environment) }) };
+  // The scenario's validation reports an invalid --environment.
+  const environment = HOSTING_ENVIRONMENT_NAMES.find(
+    (name) => foldCaseAndSeparators(name) === foldCaseAndSeparators(String(flags.environment)),
+  );
   const isJudged = listFolders(files).length > 0 && (scope === "stack" || scope === "needs");
   const imported = buildImportSummaryAndScenario(
-    isJudged ? withEnvironmentAndScope(selected, given) : selected,
+    isJudged ? withEnvironmentAndScope(selected, { environment }) : selected,
     [],
     !isStack,
   );

@@ -33,9 +33,14 @@ export async function reviewConfigFiles(
 ): Promise<SystemReview | { readonly scenarios: readonly string[] }> {
   const [catalog, rto, progress] = [loadPresetCatalog(), parseRtoFlag(flags), createProgressLine("services")];
   const [folder] = listFolders(paths);
-  const place = (system: ImportedSystem): ImportedSystem => withDefaultScope(system, readScopeFlags(flags));
+  const given = readScopeFlags(flags);
   const review = (system: ImportedSystem): SystemReview => ({
-    review: reviewImportedSystem(place(applyOverridesToSystem(system, flags)), catalog, rto, progress),
+    review: reviewImportedSystem(
+      withDefaultScope(applyOverridesToSystem(system, flags), given),
+      catalog,
+      rto,
+      progress,
+    ),
   });
   try {
     if (folder === undefined) return review(await readSystemFromConfigFiles(paths, flags));
@@ -54,8 +59,9 @@ export async function reviewConfigFiles(
         "cannot be used with --base, which compares whole systems; put corrections in hasim.yaml",
       );
     return compareRevisions(
-      { name: nameRevision(String(flags.base)), commit: commit!, system: place(before) },
-      place(system),
+      { name: nameRevision(String(flags.base)), commit: commit!, system: before },
+      system,
+      given,
       catalog,
       rto,
       progress,

@@ -111,7 +111,11 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     INITIAL_VERSION,
     { version: "1.1", since: "0.2.0", adds: "review, moved" },
     { version: "1.2", since: "0.3.0", adds: "review.repository, review.endToEnd, comparison" },
-    { version: "1.3", since: "0.4.0", adds: "assessment, review.assessment, release" },
+    {
+      version: "1.3",
+      since: "0.4.0",
+      adds: "assessment, review.assessment, release, and in review.endToEnd singlePointSites, services.impactPerYear and services.ownDowntimePerYear",
+    },
   ],
   import: [
     { ...INITIAL_VERSION, since: "0.2.0" },

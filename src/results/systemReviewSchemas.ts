@@ -78,6 +78,12 @@ export const endToEndReviewSchema = z
         name: stringSchema,
         isNeeded: z.boolean().describe("Whether an entry point needs it. Only then does it count toward the downtime."),
         role: stringSchema.nullable().describe("What it is if it does not serve users, such as monitoring."),
+        impactPerYear: downtime
+          .exactOptional()
+          .describe("The end-to-end downtime avoided if it never failed, as wouldSave of run."),
+        ownDowntimePerYear: downtime
+          .exactOptional()
+          .describe("Its downtime with that of its zones and region, but without its dependencies, as own of run."),
       }),
     ),
     sharedCauses: z
@@ -103,6 +109,9 @@ export const endToEndReviewSchema = z
     singlePoints: stringListSchema.describe(
       "The needed services that one failure takes down. Incomplete if unmodeled or gaps is not empty, a file was not read, or a needed service has the finding unknown-count.",
     ),
+    singlePointSites: stringListSchema
+      .exactOptional()
+      .describe("The regions, zones and other sites of which each takes the system down."),
     unmodeled: z
       .array(z.object({ name: stringSchema, understood: stringSchema, ...location }))
       .describe("Needed services that could not be modeled. Their downtime is not included."),

@@ -41,7 +41,9 @@ describe("commands accept a cluster's config files", () => {
     const folder = createTempFolder();
     await runHasim(["import", "p", "--out", "s.yaml"], files, folder);
     const { stdout } = await runHasim(["run", "s.yaml", ...QUICK, "--json"], {}, folder);
-    expect(await json("run", "p", "--environment", "datacenter", ...QUICK)).toEqual(JSON.parse(stdout));
+    expect(await json("run", "p", "--environment", "datacenter", "--scope", "cluster", ...QUICK)).toEqual(
+      JSON.parse(stdout),
+    );
   });
 
   it("replaces the DCS stub with the DCS's own file", async () => {

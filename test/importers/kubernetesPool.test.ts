@@ -162,7 +162,7 @@ describe("the estimate for one workload", () => {
   const system = importSystem(
     list(deployment("api", 1, probe), deployment("db", 1, {}, {}, "StatefulSet"), deployment("web")),
   );
-  const evaluator = createImportedServiceEvaluator(loadPresetCatalog(), system.services);
+  const evaluator = createImportedServiceEvaluator(loadPresetCatalog(), system);
   const [api, , web] = system.services;
   /** Returns the downtime that a service has in the stack without that of its dependencies, here the database. */
   function getOwnDowntime(whole: ImportedSystem, service: number): number {

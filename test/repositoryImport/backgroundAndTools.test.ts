@@ -26,7 +26,9 @@ describe("background work", () => {
     const { backgroundWork, services } = await review(files);
     expect(backgroundWork).toMatchObject([{ name: "worker", uses: ["redis"] }]);
     expect(services.filter(({ isNeeded }) => isNeeded)).toMatchObject([{ name: "web" }]);
-    const { stdout } = await runIn(writeRepository(files), "check .");
+    const folder = writeRepository(files);
+    expect((await runIn(folder, "check .")).stdout).toMatch(/Not counted: .*worker \(background work\)/);
+    const { stdout } = await runIn(folder, "check . --details");
     expect(stdout).toMatch(/Background work.*\n.* worker \(all\.yaml:\d+\) uses redis\n/);
     expect(stdout).toContain("Not counted: redis (used by background work).");
     expect(stdout.replace(/\s+/g, " ")).toContain(

@@ -8,7 +8,7 @@ const writeChart = (replicas: string, values: Record<string, string>) => ({
   ...values,
 });
 const check = async (files: Record<string, string>) =>
-  (await runIn(writeRepository(files), "check . --render")).stdout.replace(/\s+/g, " ");
+  (await runIn(writeRepository(files), "check . --render --details")).stdout.replace(/\s+/g, " ");
 const writeRelease = (repository: string, values: string) => `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
 metadata: {name: shop}
@@ -132,7 +132,7 @@ count: 2
     const output = await check(files);
     expect(output).toContain("single-replica shop.yaml.gotmpl:3");
     expect(output).toContain("Not read helmfile.yaml");
-    expect(output).toContain("Read - Helm: 4 files");
+    expect(output).toMatch(/Read - Helm: (?:\S+, ){3}[^\s,]+ /);
   });
 
   it("deploys only the charts that it releases", async () => {

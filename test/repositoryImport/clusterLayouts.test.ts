@@ -531,7 +531,7 @@ it("skips a broken kustomization beside those that Flux deploys", async () => {
     "apps/web.yaml": writeWeb(),
     "scanner/kustomization.yaml": "resources: [gone.yaml]",
   });
-  const { stdout } = await runIn(folder, "check .");
+  const { stdout } = await runIn(folder, "check . --details");
   expect(stdout).toContain("scanner: lists a file that does not exist");
   expect(stdout).not.toContain("cannot-be-built");
 });

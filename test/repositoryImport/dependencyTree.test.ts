@@ -54,14 +54,18 @@ describe("the dependency tree", () => {
   });
 
   it.each([
-    [1, /─ east or west +\d+m \d+s each /],
-    [3, /─ east or west +see below .*\n +├─ east +\d+m \d+s .*\n(?:.*\n)? +└─ west +<1s /],
-  ])("shows the figure of each alternative if the second has %i replicas", async (replicas, rows) => {
+    [1, /\n {2}west +\d+m \d+s /],
+    [3, /\n {2}west +<1s /],
+  ])("shows the figure of each alternative if the second has %i replicas", async (replicas, west) => {
     const folder = writeRepository({
       "app.yaml": [workload("web", 2), workload("east", 1), workload("west", replicas)].join("---\n"),
       "hasim.yaml": "services: {web: {dependsOn: [{anyOf: [east, west]}]}}",
     });
-    expect((await runIn(folder, "check .")).stdout).toMatch(rows);
+    const { stdout } = await runIn(folder, "check . --details");
+    // Users are down only while both are, so either has the same small impact.
+    expect(stdout).toMatch(/─ east or west +<?\d+(?:\.\d)?s each /);
+    expect(stdout).toMatch(/\n {2}east +\d+m \d+s /);
+    expect(stdout).toMatch(west);
   });
 
   it("names the common folder once if the paths are too long", async () => {

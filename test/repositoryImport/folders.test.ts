@@ -162,7 +162,7 @@ describe("environments", () => {
 
 describe("the end-to-end downtime", () => {
   it("is that of the needed services in series", async () => {
-    const settings = "services:\n  web: {availability: 99.9%}\n  api: {availability: 99.5%}\n";
+    const settings = "scope: cluster\nservices:\n  web: {availability: 99.9%}\n  api: {availability: 99.5%}\n";
     const folder = writeRepository({
       ...SHOP,
       "k8s/grafana.yaml": workload("grafana", 1, {}, "grafana/grafana"),

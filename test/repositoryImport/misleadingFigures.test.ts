@@ -78,14 +78,14 @@ spec: {scaleTargetRef: {kind: Deployment, name: api}, minReplicas: two, maxRepli
 
 describe("an availability above six nines", () => {
   it("is shown as a bound with what is not modeled, and stays exact in JSON", async () => {
-    const base = commitAll(writeRepository({ "web.yaml": workload("web", 1) }));
+    const base = commitAll(writeRepository({ "web.yaml": workload("web", 1), "hasim.yaml": "scope: cluster" }));
     const folder = writeRepository({ "web.yaml": workload("web", 2) }, base);
     const comment = (await runIn(folder, "check . --base main --format markdown")).stdout;
     expect(comment).toMatch(/Availability \| 99\.99\d+% \| \\?>99\.9999% /);
     expect(comment).toMatch(/not modeled: bad releases, .*pods that share a node, .*load balancer.* region/);
     for (const command of ["check .", "run ."]) expect((await runIn(folder, command)).stdout).not.toMatch(/99\.9999\d/);
     const text = (await runIn(folder, "check . --format markdown")).stdout;
-    expect(text).toMatch(/^### Expected downtime of web: .*1s\/year from the modeled failures alone/);
+    expect(text).toMatch(/^### Expected downtime of web: .*1s\/year \(cluster scope\) from the modeled failures alone/);
     expect(text).toMatch(/Downtime excludes \| bad releases, .*pods that share a node, .*load balancer.* region/);
     const { downtimePerYear } = (await checkAsJson(folder)).review.endToEnd;
     expect(downtimePerYear).toBeGreaterThan(0);

@@ -34,7 +34,10 @@ describe("check --base", () => {
   ])("says in one line that changing %s moves nothing", async (_, files) => {
     const folder = change(files);
     const { code, stdout } = await comment(folder, "--fail-on note,missed-target");
-    expect([code, stdout]).toEqual([0, "hasim: no change in downtime, cost or findings compared with main.\n"]);
+    expect([code, stdout]).toEqual([
+      0,
+      "hasim: no change in downtime, cost or findings compared with main (infrastructure scope).\n",
+    ]);
     const { before, after } = (await checkAsJson(folder, "--base main")).comparison.downtimePerYear;
     expect(after).toBe(before);
   });
@@ -67,7 +70,7 @@ describe("check --base", () => {
 
   it("splits the difference among its causes, and gates on a newly missed target", async () => {
     const settings = (api: string, more = "") =>
-      `objectives: {availability: 99.7%}\nservices:\n  web: {availability: 99.9%}\n  api: {availability: ${api}, price: $1200/y}\n${more}`;
+      `scope: cluster\nobjectives: {availability: 99.7%}\nservices:\n  web: {availability: 99.9%}\n  api: {availability: ${api}, price: $1200/y}\n${more}`;
     const folder = change(
       {
         "hasim.yaml": settings("99.8%", "  tax: {availability: 99.5%, price: $2400/y}\n"),
@@ -232,7 +235,7 @@ describe("check --base", () => {
   it("shows enough digits to tell a missed target from the result", async () => {
     const write = (availability: string) => ({
       "web.yaml": workload("web", 2),
-      "hasim.yaml": `objectives: {availability: 99.982%}\nservices:\n  web: {availability: ${availability}}\n`,
+      "hasim.yaml": `scope: cluster\nobjectives: {availability: 99.982%}\nservices:\n  web: {availability: ${availability}}\n`,
     });
     const { stdout } = await comment(change(write("99.981%"), write("99.99%")));
     expect(stdout).toContain("availability is 99.981%; the target is 99.982%");

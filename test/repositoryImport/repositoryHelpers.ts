@@ -46,7 +46,7 @@ export const checkAsJson = async (folder: string, flags = "") =>
 
 /** The keys of a review whose values come from evaluating the system. */
 const EVALUATED_KEYS = new Set([
-  ...["downtimePerYear", "failover", "effect", "whyNotEstimated", "targets", "sharedCauses"],
+  ...["downtimePerYear", "failover", "effect", "whyNotEstimated", "targets", "sharedCauses", "singlePointSites"],
   ...["costPerYear", "staffCostPerYear", "downtimeCostPerYear", "currency"],
 ]);
 
@@ -57,7 +57,12 @@ const EVALUATED_KEYS = new Set([
 export async function reviewWithoutFigures(folder: string, flags: { env?: string; render?: boolean } = {}) {
   const openAsCurrentFolder = () => ({ ...openDiskTree(folder), root: "." });
   const system = restoreSecondaryServices(await readRepository([folder], flags, openAsCurrentFolder));
-  const evaluator = { downtime: () => undefined, splitBrains: () => undefined, failover: () => undefined };
+  const evaluator = {
+    assess: () => undefined,
+    downtime: () => undefined,
+    splitBrains: () => undefined,
+    failover: () => undefined,
+  };
   const estimator = () => ({ failure: "not evaluated" });
   const review = createSystemReviewer(system, loadPresetCatalog(), undefined, evaluator, estimator).review(system);
   const json = JSON.parse(formatJson(review));

@@ -22,7 +22,10 @@ describe("a system in a cloud", () => {
   it("does not take a machine beside manifests for an entry point, and agrees with its only service's figure", async () => {
     const machine = 'resource "aws_instance" "node" {\n  instance_type = "m5.large"\n}\n';
     const pinned = workload("web", 1).replace("      containers:", "      nodeName: node-1\n      containers:");
-    const { review } = await checkAsJson(writeRepository({ "main.tf": machine, "web.yaml": pinned }));
+    const { review } = await checkAsJson(
+      writeRepository({ "main.tf": machine, "web.yaml": pinned }),
+      "--scope cluster",
+    );
     expect(review.endToEnd.entryPoints.map(({ name }) => name)).toEqual(["web"]);
     const web = review.services.find(({ name }) => name === "web");
     expect(web.downtimePerYear.mean / review.endToEnd.downtimePerYear).toBeCloseTo(1, 3);

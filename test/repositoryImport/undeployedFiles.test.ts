@@ -171,11 +171,15 @@ it("tells findings of one rule apart, says what an effect is for, and locates ba
   api: {image: api, deploy: {restart_policy: {condition: none}}}
   worker: {image: shop, restart: always, depends_on: [api]}
 `;
-  const { stdout } = await runHasim(["check", "."], {}, writeTemporaryFolder({ "deploy/compose.yml": compose }));
+  const { stdout } = await runHasim(
+    ["check", ".", "--details"],
+    {},
+    writeTemporaryFolder({ "deploy/compose.yml": compose }),
+  );
   const text = stdout.replace(/\s+/g, " ");
   for (const name of ["web", "api"]) {
     expect(text).toMatch(new RegExp(`WARNING [\\w ]+: ${name} no-restart`));
-    expect(text).toMatch(new RegExp(`Effect downtime/year [^→]+→ [\\w ]+ for ${name} alone`));
+    expect(text).toMatch(new RegExp(`Effect avoids 6h[\\w ]* of downtime/year for ${name} alone`));
   }
   expect(text).toContain("Files are in deploy/ - worker (compose.yml:4)");
   expect(text).toContain("see hasim help check");

@@ -26,7 +26,7 @@ import { isGateFailed, parseFailOnFlag } from "../checkGate.js";
 import { booleanFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
-import { SCOPE_FLAG } from "../flags/scopeFlag.js";
+import { SCOPE_FLAGS } from "../flags/scopeFlag.js";
 import { readFileLines, readInputText } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
@@ -50,7 +50,7 @@ export const builder = (yargs: Argv): Argv =>
         "A repository's folder, scenario files, or the config files, manifests or Terraform plans of one system.",
       demandOption: true,
     })
-    .option("scope", SCOPE_FLAG)
+    .options(SCOPE_FLAGS)
     .option("rto", stringFlag("Findings:", "Report a failover that takes longer than this, such as 30s."))
     .option("nodes", stringFlag("Input:", "The number of nodes, if the config files do not say."))
     .option("set", stringFlag("Input:", "Override a platform setting, such as sentinels=3. Can be repeated."))
@@ -64,7 +64,7 @@ export const builder = (yargs: Argv): Argv =>
     )
     .option("save", stringFlag("Findings:", "Save the findings to this .json file, as a baseline for --diff."))
     .option("diff", stringFlag("Findings:", "Print what has changed since the baseline in this file."))
-    .option("details", booleanFlag("Output:", "List every finding, service and file of a repository."))
+    .option("details", booleanFlag("Output:", "List every finding, service, assumption and file."))
     .option("json", JSON_FLAG)
     .option("sarif", stringFlag("Output:", "Write the findings to this .sarif file, for code scanning tools."));
 
@@ -157,7 +157,7 @@ async function checkFiles(flags: Flags, files = flags.scenarios as readonly stri
 }
 
 const findUnusedFlags = (flags: Flags): Problem[] =>
-  ["service", "scope", "rto", "save", "diff", "nodes", "set", "env", "render", "base"]
+  ["service", "scope", "environment", "rto", "save", "diff", "nodes", "set", "env", "render", "base"]
     .filter((flag) => flags[flag] !== undefined)
     .map((flag) => ({
       file: `--${flag}`,

@@ -5,17 +5,13 @@ import { formatImportSummary } from "../../report/configReview/importText.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import { importResultSchema } from "../../results/configImportAndReviewSchemas.js";
 import { createJsonFormatter } from "../../results/json.js";
-import {
-  HOSTING_ENVIRONMENT_NAMES,
-  type HostingEnvironmentName,
-} from "../../scenario/environment/environmentSchema.js";
 import { inferHostingEnvironment } from "../../study/configReview/systemScope.js";
 import { convertSystemToScenario } from "../../study/configReview/systemToScenario.js";
 import { listImportedConfigFindings, readSystemForStack } from "../configImport.js";
-import { choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
+import { type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
-import { readScopeFlags, SCOPE_FLAG } from "../flags/scopeFlag.js";
+import { readScopeFlags, SCOPE_FLAGS } from "../flags/scopeFlag.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
@@ -32,11 +28,7 @@ export const builder = (yargs: Argv): Argv =>
       describe: "A repository's folder, or the config files, manifests or Terraform plans of one system.",
       demandOption: true,
     })
-    .option("environment", {
-      ...stringFlag("Input:", "Where the system runs. Default: cloud if the files indicate one, otherwise datacenter."),
-      ...choiceFlag(HOSTING_ENVIRONMENT_NAMES),
-    })
-    .option("scope", SCOPE_FLAG)
+    .options(SCOPE_FLAGS)
     .option("out", stringFlag("Output:", "Write the scenario to this .yaml file instead of printing it."))
     .option("json", JSON_FLAG);
 
@@ -52,10 +44,10 @@ export async function handler(flags: Flags): Promise<number> {
       );
   }
   const system = await readSystemForStack(files, flags);
-  const environment = flags.environment as HostingEnvironmentName | undefined;
-  const imported = convertSystemToScenario(system, readScopeFlags(flags));
-  const { name, why } = inferHostingEnvironment(system, environment);
-  const chosen = `${name} (${why})${environment ? "" : ". Change it with --environment."}`;
+  const given = readScopeFlags(flags);
+  const imported = convertSystemToScenario(system, given);
+  const { name, why } = inferHostingEnvironment(system, given.environment);
+  const chosen = `${name} (${why})${given.environment ? "" : ". Change it with --environment."}`;
   await writeFilesAndPrint([out && (() => writeFileAtomically(out, imported.scenario))], () =>
     formatCommandOutput(flags, imported, createJsonFormatter(importResultSchema), (read, style) =>
       out

@@ -66,6 +66,7 @@ export function buildComparisonSections(
   const { currency, unmodeled } = review.endToEnd!;
   const environment = review.repository?.environment?.name;
   const where = environment ? ` in ${environment}` : "";
+  const scope = review.assessment ? ` (${review.assessment.scope} scope)` : "";
   const newFindingsSection = titledSection(
     "New findings",
     list(listFindings(newFindings, (group) => describeNewFindings(group, style))),
@@ -96,7 +97,7 @@ export function buildComparisonSections(
   // The change may be in one of these files.
   const notRead = unread.length > 0 && `Not read: ${formatDistinctNames(unread)}.`;
   const development = describeDevelopmentCompose(review);
-  const unchanged = `hasim: no change in downtime, cost or findings${where} compared with ${base}.`;
+  const unchanged = `hasim: no change in downtime, cost or findings${where} compared with ${base}${scope}.`;
   if (
     !downtime &&
     !cost &&
@@ -124,7 +125,7 @@ export function buildComparisonSections(
       : "";
   const known = review.findings.length - newFindings.length;
   const footer = flattenAndDropFalsy(
-    `Estimates for ${nameEntryPoints(review.endToEnd!) || "the system"}${where}, from default failure rates and prices.`,
+    `Estimates for ${nameEntryPoints(review.endToEnd!) || "the system"}${where}${scope}, from default failure rates and prices.`,
     known > 0 && `${formatCountWithNoun(known, "finding")} from before ${known === 1 ? "remains" : "remain"}.`,
     notRead,
   );

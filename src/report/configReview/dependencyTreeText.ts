@@ -1,16 +1,16 @@
 import { getFolder } from "../../importers/repository/paths.js";
-import { SET_IN_SETTINGS } from "../../importers/shared/importedService.js";
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import { isAssumedEvidence, SET_IN_SETTINGS } from "../../importers/shared/importedService.js";
+import { formatDistinctNames, joinDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
-import { list, muted, paragraph, preformatted, type Section, titledSection } from "../format/document.js";
+import { heading, list, muted, paragraph, preformatted, type Section, titledSection } from "../format/document.js";
 import { measureLine, wrapInline } from "../format/wrapInline.js";
 import { hasOnlyStores } from "./endToEndText.js";
-import { formatDowntime } from "./findingText.js";
+import { formatDowntime, formatSeconds } from "./findingText.js";
 import { formatNames } from "./nameLists.js";
 
 type Edge = EndToEndReview["dependencies"][number];
@@ -59,12 +59,10 @@ function arrangeForReading({ entryPoints, dependencies }: EndToEndReview) {
 }
 
 /** Builds the tree below each entry point, and counts the nodes. */
-function buildTrees(endToEnd: EndToEndReview, modeled: ConfigReview["services"]): { roots: TreeNode[]; size: number } {
-  const downtimes = new Map(modeled.map(({ name, downtimePerYear }) => [name, downtimePerYear]));
-  const formatFigure = (name: string): string => {
-    const downtime = downtimes.get(name);
-    return downtime ? formatDowntime(downtime) : "unknown";
-  };
+function buildTrees(
+  endToEnd: EndToEndReview,
+  formatFigure: (name: string) => string,
+): { roots: TreeNode[]; size: number } {
   const { fronts, edges, toHost } = arrangeForReading(endToEnd);
   const seen = new Map<string, TreeNode>();
   let size = 0;
@@ -113,13 +111,17 @@ interface TreeRow {
   readonly figure: string;
   readonly at: SourceLocation;
   readonly evidence: string;
+  /** Whether the row would mislead without its evidence: it is assumed, or stands for more than it shows. */
+  readonly isEssential: boolean;
 }
 
 /** Deeper levels are not indented further. */
 const MAX_INDENT_LEVELS = 10;
 /** Without `--details`, the services that are repeated this often share a row. In a long tree, all repeated ones do. */
 const MIN_FOLDED_REPEATS = 3;
-const LONG_TREE_ROWS = 40;
+const LONG_TREE_ROWS = 10;
+/** A tree that is still long is replaced by this many services with the most impact. */
+const MAX_RANKED_ROWS = 5;
 /** A service that repeats this many dependencies of an earlier one, and has no others, refers to that one instead. */
 const MIN_SUMMARIZED_NEEDS = 5;
 
@@ -160,6 +162,7 @@ function listTreeRows(roots: readonly TreeNode[], minFolded: number): TreeRow[] 
       figure,
       at: link,
       evidence: `(${link.evidence}${other ? `, and ${nodes.length - 1} more` : ""})${earlier ? `; same dependencies as ${earlier.name}` : ""}`,
+      isEssential: Boolean(other ?? earlier) || isAssumedEvidence({ origin: link.evidence }),
     };
     const base = inner.slice(0, 3 * (MAX_INDENT_LEVELS - 1));
     return [
@@ -194,11 +197,13 @@ const MAX_REPEATED_FOLDER_WIDTH = 24;
 /**
  * Draws the rows with the evidence in a third column or, if that does not fit, on lines of its own. If whole paths do
  * not fit, or their common folder is long, the header names that folder.
+ * @param column the header of the figures.
+ * @param isDetailed whether to keep evidence that needs a second line.
  */
-function drawTree(body: readonly TreeRow[], width: number): string[] {
+function drawTree(body: readonly TreeRow[], column: string, width: number, isDetailed: boolean): string[] {
   const widest = (title: string, getText: (row: TreeRow) => string): number =>
     body.reduce((max, row) => Math.max(max, measure(getText(row))), measure(title));
-  const figureWidth = widest("Down/year", ({ figure }) => figure);
+  const figureWidth = widest(column, ({ figure }) => figure);
   const nameWidth = Math.min(
     widest("Service", ({ branch, name, names }) => branch + (names[1] ? "" : name)),
     width - figureWidth - 4,
@@ -209,7 +214,7 @@ function drawTree(body: readonly TreeRow[], width: number): string[] {
   const folder = excess > 0 || measure(common) > MAX_REPEATED_FOLDER_WIDTH ? common : "";
   const isBeside = excess <= measure(folder);
   const drawRow = (
-    { branch, continuation, name, figure }: Omit<TreeRow, "at" | "evidence" | "names">,
+    { branch, continuation, name, figure }: Omit<TreeRow, "at" | "evidence" | "names" | "isEssential">,
     evidence: string,
   ) => {
     const [first = "", ...more] = wrapPlain(name, nameWidth - branch.length);
@@ -224,8 +229,12 @@ function drawTree(body: readonly TreeRow[], width: number): string[] {
   };
   return [
     ...(folder ? wrapPlain(`Files are in ${folder}`, width - 2) : []),
-    ...drawRow({ branch: "", continuation: "", name: "Service", figure: "Down/year" }, isBeside ? "Found at" : ""),
-    ...body.flatMap((row) => drawRow(row, `${formatSourceLocation(row.at).slice(folder.length)} ${row.evidence}`)),
+    ...drawRow({ branch: "", continuation: "", name: "Service", figure: column }, isBeside ? "Found at" : ""),
+    ...body.flatMap((row) => {
+      const place = formatSourceLocation(row.at).slice(folder.length);
+      const lines = drawRow(row, `${place} ${row.evidence}`);
+      return isDetailed || lines.length === 1 || row.isEssential ? lines : drawRow(row, place);
+    }),
   ].map((line) => `  ${line}`.trimEnd());
 }
 
@@ -249,58 +258,45 @@ function describeUncounted(
       : "hasim found no path from an entry point to it";
   };
   const byReason = groupBy(
-    services.filter(({ name, isNeeded }) => !isNeeded && !workers.has(name)),
-    ({ name, role }) => role ?? explain(name),
+    services.filter(({ name, isNeeded }) => !isNeeded && !(isDetailed && workers.has(name))),
+    ({ name, role }) => (workers.has(name) ? "background work" : (role ?? explain(name))),
   );
   return [...byReason]
     .map(([reason, group]) => {
       const names = group.map(({ name }) => name);
       const why = group.length > 1 ? reason.replace(/to it$/, "to them") : reason;
-      return `${formatNames(names, isDetailed || group.length <= 12)} (${why})`;
+      return `${formatNames(names, isDetailed)} (${why})`;
     })
     .join("; ");
 }
 
-/** Without `--details`, background work has at most this many lines. */
-const MAX_BACKGROUND_LINES = 8;
-
 /** Lists the workers and event-driven functions, with one line for those that use the same services. */
-function buildBackgroundSection({ backgroundWork }: EndToEndReview, isDetailed: boolean): Section {
+function buildBackgroundSection({ backgroundWork }: EndToEndReview): Section {
   if (backgroundWork.length === 0) return [];
   const folder = findCommonFolder(backgroundWork.map(({ file }) => file));
   const groups = [...groupBy(backgroundWork, ({ uses }) => uses.toSorted().join()).values()];
-  const shown = isDetailed ? groups : groups.slice(0, MAX_BACKGROUND_LINES);
-  const hidden = groups.slice(shown.length).flat().length;
-  const lines = shown.map((group) => {
+  const lines = groups.map((group) => {
     const [first, other] = group;
     const where = other ? "" : ` (${formatSourceLocation(first).slice(folder.length)})`;
-    const uses = first.uses.length > 0 ? formatNames(first.uses, isDetailed) : "nothing that the files show";
-    return `${formatNames(
-      group.map(({ name }) => name),
-      isDetailed,
-    )}${where} ${other ? "use" : "uses"} ${uses}`;
+    const uses = first.uses.length > 0 ? joinDistinctNames(first.uses) : "nothing that the files show";
+    return `${joinDistinctNames(group.map(({ name }) => name))}${where} ${other ? "use" : "uses"} ${uses}`;
   });
   return titledSection(
     "Background work, which does not count toward the downtime",
-    ...(folder && shown.some((group) => group.length === 1)
+    ...(folder && groups.some((group) => group.length === 1)
       ? [paragraph(`Files are in ${folder}`, { indent: 2 })]
       : []),
-    list(hidden > 0 ? [...lines, `and ${hidden} more (--details lists them)`] : lines),
+    list(lines),
   );
 }
 
-/** Without `--details`, more lines of other uses than this become one, and a line names at most this many. */
-const MAX_USE_LINES = 6;
-const MAX_USES_PER_LINE = 24;
-
 /** Lists what the needed services use besides each other, with one line for the services that use the same. */
-function buildOtherUsesSection({ otherUses }: EndToEndReview, isDetailed: boolean): Section {
+function buildOtherUsesSection({ otherUses }: EndToEndReview): Section {
   if (otherUses.length === 0) return [];
   const folder = findCommonFolder(otherUses.map(({ file }) => file));
   const describe = (uses: EndToEndReview["otherUses"]): string => {
     const distinct = [...groupBy(uses, ({ evidence }) => evidence).values()].map(([first]) => first);
-    const shown = isDetailed ? distinct : distinct.slice(0, MAX_USES_PER_LINE);
-    const byFile = [...groupBy(shown, ({ file }) => file)].map(([file, same]) =>
+    const byFile = [...groupBy(distinct, ({ file }) => file)].map(([file, same]) =>
       [
         ...groupBy(
           same.toSorted((a, b) => a.line - b.line),
@@ -313,21 +309,16 @@ function buildOtherUsesSection({ otherUses }: EndToEndReview, isDetailed: boolea
         )
         .join(", "),
     );
-    const hidden = distinct.length - shown.length;
-    return `${formatNames(
-      uses.map(({ from }) => from),
-      isDetailed,
-    )}: ${byFile.join("; ")}${hidden > 0 ? `; and ${hidden} more (--details lists them)` : ""}`;
+    return `${joinDistinctNames(uses.map(({ from }) => from))}: ${byFile.join("; ")}`;
   };
   const alike = groupBy([...groupBy(otherUses, ({ from }) => from).values()], (uses) =>
     uses.map(({ evidence }) => evidence).join(),
   );
   const groups = [...alike.values()].map((same) => same.flat());
-  const isMerged = !isDetailed && groups.length > MAX_USE_LINES;
   return titledSection(
     "Possible dependencies in settings and permissions, which are not counted",
     ...(folder ? [paragraph(`Files are in ${folder}`, { indent: 2 })] : []),
-    list(isMerged ? [`Among ${describe(otherUses)}`] : groups.map(describe)),
+    list(groups.map(describe)),
   );
 }
 
@@ -340,36 +331,63 @@ export function buildDependencySections(
   services: ConfigReview["services"],
   isDetailed: boolean,
 ): Section[] {
-  const { roots, size } = buildTrees(endToEnd, services);
-  const minFolded = isDetailed ? Number.POSITIVE_INFINITY : size > LONG_TREE_ROWS ? 1 : MIN_FOLDED_REPEATS;
+  const impacts = new Map(endToEnd.services.map(({ name, impactPerYear }) => [name, impactPerYear]));
+  const alone = new Map(services.map(({ name, downtimePerYear }) => [name, downtimePerYear]));
+  const hasImpacts = endToEnd.downtimePerYear !== null;
+  const { roots, size } = buildTrees(endToEnd, (name) => {
+    const [impact, downtime] = [impacts.get(name), alone.get(name)];
+    return impact !== undefined
+      ? formatSeconds(impact)
+      : downtime && !hasImpacts
+        ? formatDowntime(downtime)
+        : "unknown";
+  });
+  const minFolded = isDetailed ? Number.POSITIVE_INFINITY : size > 2 * LONG_TREE_ROWS ? 1 : MIN_FOLDED_REPEATS;
   const rows = listTreeRows(roots, minFolded);
+  const isRanked = !isDetailed && rows.length > LONG_TREE_ROWS;
+  const getImpact = ({ names }: TreeRow): number => impacts.get(names[0]!) ?? 0;
+  const needed = isRanked ? rows.filter(({ figure }) => !/^(?:optional|see )/.test(figure)) : rows;
+  const shown = isRanked
+    ? needed
+        .toSorted((a, b) => Math.round(getImpact(b)) - Math.round(getImpact(a)))
+        .slice(0, MAX_RANKED_ROWS)
+        .map((row) => ({ ...row, branch: "", continuation: "" }))
+    : rows;
   const optional = new Set(rows.flatMap(({ names, figure }) => (figure === "optional" ? names : [])));
-  const uncounted = describeUncounted(endToEnd, optional, isDetailed);
-  const hasRegion = endToEnd.sharedCauses.some(({ kind }) => kind === "region");
+  const otherUses = isDetailed ? 0 : unique(endToEnd.otherUses.map(({ evidence }) => evidence)).length;
+  const uncounted = flattenAndDropFalsy<string>(
+    describeUncounted(endToEnd, optional, isDetailed),
+    otherUses > 0 &&
+      `${otherUses} possible ${otherUses > 1 ? "dependencies" : "dependency"} in settings and permissions`,
+  );
   const legend = flattenAndDropFalsy<string>(
-    `Each figure is for that service alone, without its dependencies${hasRegion ? " or outages of the whole region" : ""}.`,
+    hasImpacts
+      ? "Impact is the end-to-end downtime avoided if the service never failed."
+      : "Each figure is for that service alone, without its dependencies.",
+    isRanked && "--details draws the whole tree.",
     services.some(({ values }) => /^azure-/.test(String(values.managed))) &&
       "Azure's multi-tenant services are estimated from their SLAs, which gives more downtime than the outage records used for AWS and Google Cloud.",
-    "The total counts an outage once, even if it hits several services.",
-    optional.size > 0 &&
-      (endToEnd.dependencies.every(({ hard, evidence }) => hard || evidence === SET_IN_SETTINGS)
-        ? "Optional means that requests succeed without it."
-        : "Optional means that hasim assumes that requests succeed without it, judging by the kind of service and how it is used."),
-    rows.length < size && "--details shows the line of every dependency.",
-    "To add or remove a dependency, write a hasim.yaml (see hasim help check).",
+    isDetailed && [
+      ...(optional.size === 0
+        ? []
+        : endToEnd.dependencies.every(({ hard, evidence }) => hard || evidence === SET_IN_SETTINGS)
+          ? ["Optional means that requests succeed without it."]
+          : [
+              "Optional means that hasim assumes that requests succeed without it, judging by the kind of service and how it is used.",
+            ]),
+      "To add or remove a dependency, write a hasim.yaml (see hasim help check).",
+    ],
   );
+  const title = hasOnlyStores(endToEnd) ? "Data stores" : "What users depend on";
   return [
-    rows.length === 0
-      ? []
-      : titledSection(
-          hasOnlyStores(endToEnd) ? "Data stores" : "What users depend on",
-          preformatted((width) => drawTree(rows, width)),
-        ),
     flattenAndDropFalsy(
-      uncounted !== "" && paragraph(`Not counted: ${uncounted}.`, { indent: 2 }),
-      rows.length > 0 && paragraph(muted(legend.join(" ")), { indent: 2 }),
+      rows.length > 0 && [
+        heading(isRanked ? `${title}: the worst ${shown.length} of ${needed.length}` : title),
+        preformatted((width) => drawTree(shown, hasImpacts ? "Impact/yr" : "Down/year", width, isDetailed)),
+        paragraph(muted(legend.join(" ")), { indent: 2 }),
+      ],
+      uncounted.length > 0 && paragraph(`Not counted: ${uncounted.join("; ")}.`, { indent: 2 }),
     ),
-    buildBackgroundSection(endToEnd, isDetailed),
-    buildOtherUsesSection(endToEnd, isDetailed),
+    ...(isDetailed ? [buildBackgroundSection(endToEnd), buildOtherUsesSection(endToEnd)] : []),
   ];
 }

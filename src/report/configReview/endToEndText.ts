@@ -14,10 +14,11 @@ import {
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
 import { type Inline, type Section, table, verdictMark, warning } from "../format/document.js";
 import { formatSeconds } from "./findingText.js";
-import { isBelowModelLimit } from "./modelLimitText.js";
+import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
 import { formatNames } from "./nameLists.js";
 
 export const formatMonthlyCost = (perYear: number, currency: string): string =>
@@ -40,8 +41,12 @@ const listUnknownEntryPoints = ({ entryPoints, unmodeled }: EndToEndReview): str
 const isMostlyUnknown = (endToEnd: EndToEndReview): boolean =>
   endToEnd.entryPoints.length > 1 && 2 * listUnknownEntryPoints(endToEnd).length > endToEnd.entryPoints.length;
 
-/** States the end-to-end downtime in one sentence, with the needed services that it leaves out. */
-export function describeEndToEnd(endToEnd: EndToEndReview, isDetailed: boolean): string {
+/** Whether the end-to-end figure is that of the entry points, and not only of what they depend on. */
+export const isDowntimeKnown = (endToEnd: EndToEndReview): boolean =>
+  endToEnd.downtimePerYear !== null && 2 * listUnknownEntryPoints(endToEnd).length <= endToEnd.entryPoints.length;
+
+/** States the end-to-end downtime in one sentence, with its scope and the needed services that it leaves out. */
+export function describeEndToEnd(endToEnd: EndToEndReview, scope: DowntimeScope, isDetailed: boolean): string {
   const { downtimePerYear, whyNotEstimated, unmodeled, entryPoints } = endToEnd;
   if (downtimePerYear === null) return `End-to-end downtime is unknown: ${whyNotEstimated}.`;
   const omitted = flattenAndDropFalsy<string>(
@@ -53,8 +58,8 @@ export function describeEndToEnd(endToEnd: EndToEndReview, isDetailed: boolean):
     endToEnd.clustersWithoutWorkloads.length > 0 && "its Kubernetes workloads",
   );
   const modeled = isBelowModelLimit(downtimePerYear) ? " from the modeled failures alone" : "";
-  const scope = endToEnd.gaps.length > 0 ? ", counting only what is in the diagram" : modeled;
-  const missing = omitted.length > 0 ? `, not counting ${omitted.join(" or ")}` : scope;
+  const partial = endToEnd.gaps.length > 0 ? ", counting only what is in the diagram" : modeled;
+  const missing = ` (${scope} scope)${omitted.length > 0 ? `, not counting ${omitted.join(" or ")}` : partial}`;
   const unknown = listUnknownEntryPoints(endToEnd);
   if (unknown.length > 0 && entryPoints.length === 1)
     return `The downtime of ${unknown[0]} is unknown. Expected downtime of what it depends on: ${formatSeconds(downtimePerYear)}/year${missing}.`;
@@ -96,7 +101,7 @@ const listUnreadFiles = ({ repository }: ConfigReview): readonly { file: string;
 /** Lists the single points of failure. It says that there is none only if everything that users need was modeled. */
 function describeSinglePoints(review: ConfigReview, isDetailed: boolean): string {
   const { endToEnd, services } = review;
-  const { singlePoints, unmodeled, sharedCauses, clustersWithoutWorkloads, gaps } = endToEnd!;
+  const { singlePoints, singlePointSites: sites = [], unmodeled, clustersWithoutWorkloads, gaps } = endToEnd!;
   const needed = new Set(endToEnd!.services.flatMap(({ name, isNeeded }) => (isNeeded ? name : [])));
   const uncounted = review.findings.find(({ code, service }) => code === "unknown-count" && needed.has(service));
   const [gap] = flattenAndDropFalsy<string>(
@@ -108,9 +113,9 @@ function describeSinglePoints(review: ConfigReview, isDetailed: boolean): string
   );
   const isComplete = gap === undefined;
   if (singlePoints.length > 0)
-    return `${isComplete ? "" : "at least "}${singlePoints.length}: ${singlePoints.length > 10 ? formatNames(singlePoints, isDetailed) : singlePoints.join(", ")}`;
+    return `${isComplete ? "" : "at least "}${singlePoints.length}: ${singlePoints.length > 10 ? formatNames(singlePoints, isDetailed) : singlePoints.join(", ")}${sites.length > 0 ? `; also ${joinWithAnd(sites)}` : ""}`;
   const provided = flattenAndDropFalsy<string>(
-    sharedCauses.some(({ kind }) => kind === "region") && "the region",
+    sites,
     services.some(({ values }) => values.managed) && "the provider's managed services",
   );
   if (isComplete) return `none found${provided.length > 0 ? `, apart from ${joinWithAnd(provided)}` : ""}`;
@@ -158,10 +163,11 @@ function describeAvailability({ downtimePerYear, unmodeled, entryPoints, gaps }:
   return `${isPartial ? "at most " : ""}${figure}${scope}`;
 }
 
-/** Builds the table of key figures. */
+/** Builds the table of key figures. Without `--details`, it omits what the table of scopes shows. */
 export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): Section {
   const endToEnd = review.endToEnd!;
-  const { unmodeled, pools } = endToEnd;
+  const { unmodeled, pools, targets, entryPoints, gaps, downtimePerYear } = endToEnd;
+  const isQualified = entryPoints.length > 1 || unmodeled.length + gaps.length > 0;
   const { environment } = review.repository ?? {};
   const row = (label: string, value: Inline | false | null | undefined): Inline[][] => (value ? [[label, value]] : []);
   const isBroken = ({ reason }: { reason: string }): boolean => reason.endsWith(BUILD_FAILURE);
@@ -181,10 +187,15 @@ export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): S
             )} (see the first finding)`,
           ),
       ),
-      ...row("Availability", !isMostlyUnknown(endToEnd) && describeAvailability(endToEnd)),
-      ...row("Downtime includes", describeSharedCauses(endToEnd)),
-
-      ...endToEnd.targets.flatMap((target) => row("Target", [verdictMark(target.isMet), ` ${describeTarget(target)}`])),
+      ...row(
+        "Availability",
+        (isDetailed || isQualified) && !isMostlyUnknown(endToEnd) && describeAvailability(endToEnd),
+      ),
+      ...row("Downtime includes", isDetailed && describeSharedCauses(endToEnd)),
+      ...row("Downtime excludes", isBelowModelLimit(downtimePerYear) && describeUnmodeledCauses(review)),
+      ...targets
+        .filter(({ isMet }) => isDetailed || !isMet)
+        .flatMap((target) => row("Target", [verdictMark(target.isMet), ` ${describeTarget(target)}`])),
       ...row(
         "Not modeled",
         unmodeled.length > 0 &&
@@ -207,12 +218,12 @@ export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): S
             `${formatNames(
               unread.map(({ file }) => file),
               isDetailed,
-            )} (${unread.some(({ reason }) => reason.includes("--render")) ? "add --render to read Helm charts" : "see below"})`,
+            )} (${unread.some(({ reason }) => reason.includes("--render")) ? "add --render to read Helm charts" : isDetailed ? "see below" : "--details says why"})`,
           ),
       ),
       ...row("Single points of failure", describeSinglePoints(review, isDetailed)),
       ...row("Cost", describeCost(endToEnd)),
-      ...row("Runs on", pools.map(({ understood }) => understood).join("; ")),
+      ...row("Runs on", isDetailed && pools.map(({ understood }) => understood).join("; ")),
       ...row(
         "Environment",
         environment &&

@@ -4,6 +4,7 @@ import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatYearlyRate } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
+import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import {
   type ConfigReview,
   type ConfigReviewFinding,
@@ -75,22 +76,28 @@ export function describeFindingEffect({ of, now, mended }: Effect, rule?: string
   return `${label} ${format(now)} → ${format(mended)}${isInconclusive ? " (inconclusive)" : ""}`;
 }
 
+/** Returns a service's downtime without its dependencies, as `run` gives it if the system could be estimated. */
+export function getOwnDowntime(name: string, { services, endToEnd }: System): Estimate | null | undefined {
+  const inSystem = endToEnd?.services.find((service) => service.name === name)?.ownDowntimePerYear;
+  const alone = services.find((service) => service.name === name)?.downtimePerYear;
+  return inSystem === undefined ? alone : exactEstimate(inSystem);
+}
+
 /**
- * Describes an effect so that the reader finds its first figure among those of the services. One that starts from
- * another figure holds only under the finding's condition, and is given as a difference.
+ * Describes an effect so that a service has only one figure for its downtime. An effect that starts from another, as it
+ * leaves out the region or holds only under the finding's condition, is given as a difference.
  */
-function describeEffectOnService(
-  { service, code: rule }: ConfigReviewFinding,
-  effect: Effect,
-  { services, endToEnd }: System,
-): string {
+function describeEffectOnService({ service, code: rule }: ConfigReviewFinding, effect: Effect, system: System): string {
+  const { services, endToEnd } = system;
   const own = services.find(({ name }) => name === service)?.downtimePerYear;
   const scope = (endToEnd || services.length > 1) && effect.of === "downtime" ? ` for ${service} alone` : "";
   if (effect.of !== "downtime" || !own || !effect.mended) return describeFindingEffect(effect, rule) + scope;
   const avoided = (effect.now.mean ?? 0) - (effect.mended.mean ?? 0);
+  const difference = `avoids ${formatSeconds(avoided)} of downtime/year${scope}`;
   if (effect.now.low > own.high && formatDowntime(effect.now) !== formatDowntime(own) && avoided >= 1)
-    return `avoids ${formatSeconds(avoided)} of downtime/year${scope} if this risk applies; the estimates above assume that it does not`;
-  return describeFindingEffect(effect) + scope;
+    return `${difference} if this risk applies; the estimates above assume that it does not`;
+  const isShown = formatDowntime(effect.now) === formatDowntime(getOwnDowntime(service, system)!);
+  return isShown || effect.now.low <= effect.mended.high ? describeFindingEffect(effect) + scope : difference;
 }
 
 /**

@@ -1,11 +1,11 @@
 import { isSettingsFile } from "../../importers/repository/findDeployables.js";
 import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
-import { formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { ConfigImportSummary, ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
-import { buildScopeTable } from "../assessment/assessmentText.js";
+import { buildScopeTable, formatScopeDowntime } from "../assessment/assessmentText.js";
 import {
   code,
   headline,
@@ -20,12 +20,13 @@ import {
 import type { TerminalStyle } from "../format/renderDocument.js";
 import { buildBaselineDiffSection } from "./baselineDiff.js";
 import { buildDependencySections } from "./dependencyTreeText.js";
-import { buildEndToEndFacts, describeEndToEnd, describeGaps } from "./endToEndText.js";
+import { buildEndToEndFacts, describeEndToEnd, describeGaps, isDowntimeKnown } from "./endToEndText.js";
 import {
   buildFindingSection,
   countFindings,
   formatDowntime,
   formatFailoverTime,
+  getOwnDowntime,
   markCodeSpans,
 } from "./findingText.js";
 import { abridgeNameLists } from "./nameLists.js";
@@ -46,7 +47,7 @@ export function describeFindingCount(review: ConfigReview): string {
   if (findings.length === 0 && isIncomplete)
     return `No findings in ${nameConfigFiles(review)}, but not everything could be evaluated.`;
   const isGrouped = repository && groupAlikeFindings(findings).length < findings.length;
-  return `Found ${countFindings(findings) || "no problems"} in ${nameConfigFiles(review)}${isGrouped ? ", grouped below by their fix" : ""}.`;
+  return `Found ${countFindings(findings) || "no problems"} in ${nameConfigFiles(review)}${isGrouped ? ", grouped by their fix" : ""}.`;
 }
 
 /** Describes the only service, or names the formats and counts the services. */
@@ -64,22 +65,14 @@ export function describeDevelopmentCompose({ repository }: ConfigImportSummary):
 export const listAssumptions = ({ services }: ConfigImportSummary): string[] =>
   unique(services.flatMap(({ assumed }) => assumed));
 
-/** The number of assumptions, and of unmodeled items, in the short form. */
-const MAX_LIMITS = 12;
-
 /** Builds the lists of what the files do not say, and of what they say that the model leaves out. */
 export function buildImportLimitSections(
   imported: ConfigImportSummary,
   style: TerminalStyle,
-  isShort = false,
   isDetailed = false,
 ): Section[] {
-  const abridge = <T>(items: readonly T[]): (T | string)[] =>
-    isShort && items.length > MAX_LIMITS + 1
-      ? [...items.slice(0, MAX_LIMITS), `and ${items.length - MAX_LIMITS} more (--details lists them)`]
-      : [...items];
   const assumed = [
-    ...abridge(listAssumptions(imported)),
+    ...listAssumptions(imported),
     "default failure rates and repair times (`hasim run --details` lists them)",
   ];
   const omitted = imported.leftOut.map((item) => [
@@ -89,29 +82,21 @@ export function buildImportLimitSections(
   ]);
   return [
     titledSection("Assumed", list(assumed.map((text) => markCodeSpans(text, style)))),
-    titledSection("Not modeled", list(abridge(omitted))),
+    titledSection("Not modeled", list(omitted)),
   ];
 }
-
-/** Lists what the services are, with those that are alike in one item. */
-const buildServiceListSection = ({ services }: ConfigReview): Section =>
-  titledSection(
-    "Services",
-    list(
-      [...groupBy(services, ({ understood }) => understood)].map(
-        ([text, group]) =>
-          `${group.length > 12 ? formatDistinctNames(group.map(({ name }) => name)) : group.map(({ name }) => name).join(", ")}: ${text}`,
-      ),
-    ),
-  );
 
 function buildServiceSections(review: ConfigReview): Section[] {
   const { services } = review;
   if (services.length === 0) return [];
   const hasFailover = services.some(({ failover }) => failover);
-  const rows = services.map(({ name, understood, downtimePerYear, failover }) => [
+  const formatOwn = (name: string): string => {
+    const own = getOwnDowntime(name, review);
+    return own ? formatDowntime(own) : "–";
+  };
+  const rows = services.map(({ name, understood, failover }) => [
     name,
-    downtimePerYear ? formatDowntime(downtimePerYear) : "–",
+    formatOwn(name),
     ...(hasFailover ? [failover ? formatFailoverTime(failover) : "–"] : []),
     ...(services.length > 1 ? [understood] : []),
   ]);
@@ -127,45 +112,75 @@ function buildServiceSections(review: ConfigReview): Section[] {
   return [titledSection("Estimates", table(rows, { header })), [paragraph(muted(legend), { indent: 2 })]];
 }
 
-/** Without `--details`, a system's output has at most this many kinds of finding, and other services for each. */
-const MAX_FINDING_GROUPS = 12;
-const MAX_ALIKE_FINDINGS = 5;
+/**
+ * Without `--details`, the errors and this many kinds of finding are explained, and a few more are only named. Markdown
+ * is not read on a terminal's screen, and so has more room.
+ */
+const MAX_EXPLAINED = { system: 1, cluster: 2, markdown: 12 } as const;
+const MAX_NAMED = 3;
+const MAX_ALIKE_FINDINGS = 2;
 
-/** Builds the findings. In the short form, the notes about services that users do not need are only counted. */
-function buildFindingSections(
-  { findings, endToEnd, services }: ConfigReview,
-  style: TerminalStyle,
-  isShort: boolean,
-): Section[] {
+/** Builds the findings. The short form ends with a count of all that it leaves out. */
+function buildFindingSections(review: ConfigReview, style: TerminalStyle, isDetailed: boolean): Section[] {
+  const { findings, endToEnd } = review;
   const uncounted = new Set(endToEnd?.services.flatMap(({ name, isNeeded }) => (isNeeded ? [] : name)));
   const groups = groupAlikeFindings(
-    isShort ? findings.filter(({ service, severity }) => severity !== "note" || !uncounted.has(service)) : findings,
+    findings.filter(({ service, severity }) => isDetailed || severity !== "note" || !uncounted.has(service)),
   );
-  const shown = isShort ? groups.filter(([{ severity }], i) => i < MAX_FINDING_GROUPS || severity === "error") : groups;
-  const byRule = groupBy(shown, ([first]) => first.code);
-  const listed = new Set(shown.flat());
+  const max = MAX_EXPLAINED[style.markdown ? "markdown" : endToEnd ? "system" : "cluster"];
+  const explained = groups.filter(([{ severity }], i) => isDetailed || i < max || severity === "error");
+  const named = style.markdown ? [] : groups.filter((group) => !explained.includes(group)).slice(0, MAX_NAMED);
+  const byRule = groupBy([...explained, ...named], ([first]) => first.code);
+  const build = (group: (typeof groups)[number]): Section =>
+    buildFindingSection(
+      group,
+      style,
+      isDetailed ? findings.length : MAX_ALIKE_FINDINGS,
+      review,
+      byRule.get(group[0].code)!.length > 1,
+    );
+  if (isDetailed) return explained.map(build);
+  const listed = new Set([...explained, ...named].flat());
   const hidden = findings.filter((finding) => !listed.has(finding));
-  const about = formatDistinctNames(hidden.map(({ service, file }) => service || file));
+  const [assumed, { leftOut }, skipped] = [listAssumptions(review), review, review.repository?.skipped ?? []];
+  const rest = flattenAndDropFalsy<string>(
+    named.length > 0 && `the ${named.length > 1 ? "fixes for these" : "fix for this"}`,
+    hidden.length > 0 &&
+      `${countFindings(hidden)} about ${formatDistinctNames(hidden.map(({ service, file }) => service || file))}`,
+    assumed.length > 0 && formatCountWithNoun(assumed.length, "assumption"),
+    leftOut.length > 0 && `${formatCountWithNoun(leftOut.length, "item")} that hasim does not model`,
+    skipped.length > 0 && formatCountWithNoun(skipped.length, "skipped file"),
+  );
   return [
-    ...shown.map((group) =>
-      buildFindingSection(
-        group,
-        style,
-        isShort ? MAX_ALIKE_FINDINGS : findings.length,
-        { services, endToEnd },
-        byRule.get(group[0].code)!.length > 1,
-      ),
-    ),
-    hidden.length > 0
-      ? [paragraph([`Not shown: ${countFindings(hidden)} about ${about}. To see them: `, code("--details")])]
-      : [],
+    ...explained.map(build),
+    [
+      ...named.map((group) => build(group)[0]!),
+      ...(rest.length > 0 ? [paragraph([`Not shown: ${rest.join(", ")}. To see them: `, code("--details")])] : []),
+    ],
   ];
+}
+
+/** States the downtime of what was checked, with the scope. Undefined if a cluster cannot be evaluated. */
+function describeDowntime({ endToEnd, assessment, services }: ConfigReview, isDetailed: boolean): string | undefined {
+  if (endToEnd) return describeEndToEnd(endToEnd, assessment?.scope ?? "cluster", isDetailed);
+  return (
+    assessment &&
+    `Expected downtime of ${services[0]!.name}: ${formatScopeDowntime(assessment, assessment.scope)}/year (${assessment.scope} scope).`
+  );
+}
+
+function buildScopeSection({ assessment, endToEnd }: ConfigReview): Section {
+  if (!assessment || (endToEnd && !isDowntimeKnown(endToEnd))) return [];
+  // The sites that the files name are part of what they describe.
+  const sites = unique(endToEnd?.sharedCauses.flatMap(({ kind }) => (kind === "pool" ? [] : `${kind}s`)) ?? []);
+  const own = sites.length > 0 ? ["services", ...sites].join(", ") : endToEnd ? "service failures" : "node failures";
+  return buildScopeTable(assessment, { own, ...(assessment.targets.length === 0 && { decides: "the headline" }) });
 }
 
 /**
  * Builds the output of `check` for config files or a repository.
  * @param changes the changes since the baseline, if there is one.
- * @param isDetailed whether to list every finding, service and file of a repository.
+ * @param isDetailed whether to list every finding, service, assumption and file.
  */
 export function buildConfigReviewSections(
   review: ConfigReview,
@@ -173,33 +188,32 @@ export function buildConfigReviewSections(
   style: TerminalStyle,
   isDetailed = false,
 ): Section[] {
-  const { endToEnd, repository } = review;
-  const found = describeFindingCount(review);
-  const checked = paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 });
-  const isShort = repository !== undefined && !isDetailed;
-  const caveat = [describeDevelopmentCompose(review), endToEnd && describeGaps(endToEnd, isDetailed)].flatMap((text) =>
-    text ? [paragraph(warning(text))] : [],
+  const { endToEnd } = review;
+  const [downtime, found] = [describeDowntime(review, isDetailed), describeFindingCount(review)];
+  const caveats = flattenAndDropFalsy(
+    describeDevelopmentCompose(review),
+    endToEnd && describeGaps(endToEnd, isDetailed),
   );
-  const scopes = review.assessment
-    ? buildScopeTable(review.assessment, { own: endToEnd ? "service failures" : "node failures" })
-    : [];
-  const opening = endToEnd
-    ? [
-        repository
-          ? [headline(describeEndToEnd(endToEnd, isDetailed)), ...caveat, paragraph(found), checked]
-          : [headline(found), checked, paragraph(describeEndToEnd(endToEnd, isDetailed)), ...caveat],
-        scopes,
-        buildEndToEndFacts(review, isDetailed),
-        ...buildDependencySections(endToEnd, review.services, isDetailed),
-      ]
-    : [[headline(found), checked]];
   return [
-    ...opening,
+    flattenAndDropFalsy(
+      headline(downtime ?? found),
+      caveats.map((text) => paragraph(warning(text))),
+      downtime !== undefined && paragraph(found),
+      (isDetailed || review.services.length === 1) &&
+        paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 }),
+    ),
+    buildScopeSection(review),
+    ...(endToEnd
+      ? [buildEndToEndFacts(review, isDetailed), ...buildDependencySections(endToEnd, review.services, isDetailed)]
+      : []),
     changes ? buildBaselineDiffSection(changes) : [],
-    ...buildFindingSections(review, style, isShort),
-    ...(isShort ? [buildServiceListSection(review)] : buildServiceSections(review)),
-    endToEnd ? [] : scopes,
-    ...buildImportLimitSections(review, style, isShort, isDetailed),
-    ...buildRepositoryFileSections(review, style, isDetailed),
+    ...buildFindingSections(review, style, isDetailed),
+    ...(isDetailed
+      ? [
+          ...buildServiceSections(review),
+          ...buildImportLimitSections(review, style, true),
+          ...buildRepositoryFileSections(review, style, true),
+        ]
+      : []),
   ];
 }

@@ -1,4 +1,5 @@
 import { getImportedPlatformSettings } from "../../importers/daemonSettingLimits.js";
+import type { ImportedSystem } from "../../importers/importSystem.js";
 import { isImportedWorkload, toStandaloneService } from "../../importers/pooledServices.js";
 import type { ImportedService } from "../../importers/shared/importedService.js";
 import { serviceToScenarioValues } from "../../importers/toScenario.js";
@@ -18,6 +19,7 @@ import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../method/solverRunO
 import { withRoughPlatformTiming } from "../platformFaultTiming.js";
 import { computeIfFeasible } from "./attemptComputation.js";
 import { createStackServiceEstimator, withoutProbeSettings } from "./stackServiceEstimator.js";
+import { getStatedScope } from "./systemScope.js";
 
 /** Rough run options: a finding needs only two digits, and there may be dozens of findings. */
 const QUICK_OPTIONS: SolverRunOptions = { ...DEFAULT_RUN_OPTIONS, precision: 0.1, maxEvents: 250_000, mttfEvents: 1 };
@@ -47,8 +49,15 @@ const MANY_SERVICES = 8;
 
 export function createImportedServiceEvaluator(
   catalog: PresetCatalog,
-  services: readonly ImportedService[],
+  system: Pick<ImportedSystem, "services" | "scenarioFields">,
 ): ImportedServiceEvaluator {
+  const { services } = system;
+  // In a cloud, the provider replaces failed nodes, which changes a service's own downtime too.
+  const isRented = getStatedScope(system).environment === "cloud";
+  const toScenario = (service: ImportedService): object => ({
+    ...(isRented && { environment: "cloud", scope: "cluster" }),
+    ...serviceToScenarioValues(service),
+  });
   const clusters = services.filter((service) => service.design && !isImportedWorkload(service)).length;
   const isLarge = services.length > MANY_SERVICES;
   const shared: SolverRunOptions = {
@@ -79,17 +88,17 @@ export function createImportedServiceEvaluator(
   const needsStack = (service: ImportedService): boolean =>
     isImportedWorkload(service) || (service.fields.managed ?? service.fields.availability) !== undefined;
   const drill = cached((scenario) => simulatePlatformDrill(scenario, scenario.drill!));
-  const estimateInStack = createStackServiceEstimator(catalog, services);
+  const estimateInStack = createStackServiceEstimator(catalog, services, isRented);
   return {
     downtime: (service) =>
-      needsStack(service) ? estimateInStack(service) : down(serviceToScenarioValues(service))?.downtimePerYear,
+      needsStack(service) ? estimateInStack(service) : down(toScenario(service))?.downtimePerYear,
     assess(service, topFields) {
       const top = Object.fromEntries(topFields.map(({ path, value }) => [path[0], value]));
       return needsStack(service)
         ? undefined
         : inEnvironment({ ...serviceToScenarioValues(service), ...top })?.assessment;
     },
-    splitBrains: (service) => split(serviceToScenarioValues(service))?.splitBrain.incidentsPerYear,
+    splitBrains: (service) => split(toScenario(service))?.splitBrain.incidentsPerYear,
     failover(given, fault = "hostLoss") {
       const service = toStandaloneService(fault === "hostLoss" ? withoutProbeSettings(given) : given);
       const { fields, othersServe } = service;

@@ -14,29 +14,40 @@ import { checkLostServices } from "./checkLostServices.js";
 import { matchRenames } from "./matchRenames.js";
 import { createSystemReviewer } from "./reviewSystem.js";
 import type { EstimatedSystem } from "./systemEstimator.js";
+import { getStatedScope, type ScopeOptions, withEnvironmentAndScope } from "./systemScope.js";
 
 /**
  * Reviews a system and compares it with an earlier revision. Both are evaluated with the same random numbers, so only
  * what changed makes a difference.
- * @param base the earlier revision, with its name for people.
+ * @param base the earlier revision, with its name for people. It is judged in the scope of the current one.
  */
 export function compareRevisions(
   base: { readonly name: string; readonly commit: string; readonly system: ImportedSystem },
-  system: ImportedSystem,
+  revision: ImportedSystem,
+  given: ScopeOptions,
   catalog: PresetCatalog,
   rto?: number,
   progress?: ProgressCallback,
 ): { readonly review: ConfigReview; readonly comparison: RevisionComparison } {
+  const system = withEnvironmentAndScope(revision, given);
   const reviewer = createSystemReviewer(system, catalog, rto);
   // The current revision comes first, so that its figures are the same with and without a comparison.
   const current = reviewer.review(system, progress);
-  const { system: baseSystem, oldNames } = matchRenames(base.system, system);
+  const { system: renamed, oldNames } = matchRenames(base.system, system);
+  // One cloud resource selects the environment and the prices of a whole system. Adding the first must not move all the
+  // rest, so each revision has its own only if they have no service in common.
+  const hasMoved = !renamed.services.some(({ name }) => system.services.some((other) => other.name === name));
+  const { environment, scope } = getStatedScope(system);
+  const baseSystem = withEnvironmentAndScope(renamed, {
+    scope,
+    environment: hasMoved || getStatedScope(renamed).environment ? given.environment : environment,
+  });
   const earlier = reviewer.review(baseSystem);
   const unreadable = { before: listBrokenFiles(earlier, current), after: listBrokenFiles(current, earlier) };
   const lost = unreadable.after.length > 0 ? [] : checkLostServices(baseSystem, system);
   const review = { ...current, findings: [...lost, ...current.findings] };
   const [before, after] = [earlier.endToEnd!, review.endToEnd!];
-  const [old, now] = withSamePrices(baseSystem, system);
+  const [old, now] = hasMoved ? [baseSystem, system] : withSamePrices(baseSystem, system);
   const estimateCost = (version: EstimatedSystem): number | null => {
     if (version.services.length === 0) return 0;
     const estimate = reviewer.estimateSystem(version);
@@ -70,7 +81,7 @@ export function compareRevisions(
   return { review, comparison: isComparable ? comparison : withoutDifferences(comparison) };
 }
 
-/** One cloud resource selects cloud prices for a whole system, so adding the first must not reprice all the rest. */
+/** Gives both revisions the price list that either has. */
 function withSamePrices(before: EstimatedSystem, after: EstimatedSystem): [EstimatedSystem, EstimatedSystem] {
   const prices = [...after.services, ...before.services]
     .map((service) => getStackFields(service).prices ?? service.pool?.fields.prices)

@@ -40,6 +40,7 @@ export function reviewEndToEnd(
   const isOnlyFront =
     unknown.length > 0 && !isBroken && !system.services.some((one) => needed.has(one.name) && isStore(one));
   const downtime = isOnlyFront ? null : (estimate?.downtime ?? null);
+  const single = downtime === null ? undefined : estimate!.listSinglePoints();
   return {
     downtimePerYear: downtime,
     whyNotEstimated: isOnlyFront
@@ -85,6 +86,7 @@ export function reviewEndToEnd(
       name,
       isNeeded: needed.has(name),
       role: auxiliaryRole ?? null,
+      ...(downtime !== null && estimate!.measureService(name)),
     })),
     sharedCauses: downtime === null ? [] : estimate!.listSharedCauses(),
     pools: listImportedPools(system.services).map(({ name, summary, at, fields }) => ({
@@ -98,7 +100,8 @@ export function reviewEndToEnd(
       .map(({ name }) => name),
     lacksDatabase: "repository" in system && lacksDatabase(system, needed),
     gaps: listReadingGaps(system, needed, hasNoRedundancy),
-    singlePoints: listSinglePoints(system),
+    singlePoints: listSinglePoints(system, single?.services),
+    singlePointSites: single?.sites ?? [],
     unmodeled: listNeededUnmodeledServices(system).map(({ name, summary, at }) => ({
       name,
       understood: summary,
@@ -151,8 +154,15 @@ const hasNoRedundancy = ({ design, standalone, fields, findings = [] }: Imported
   Number(fields["pods.need"]?.value) >= Number(fields["pods.count"]?.value) ||
   findings.some(({ code, severity }) => SINGLE_POINT_CODES.has(code) && severity !== "note");
 
-/** Lists the services without redundancy whose failure alone takes an entry point down. */
-function listSinglePoints({ services, unmodeled, entryPoints }: ImportedSystem): string[] {
+const restartsOnHost = ({ isGuest, findings = [] }: ImportedService): boolean =>
+  isGuest === true && !findings.some(({ code }) => code === "no-restart");
+
+/**
+ * Lists the services without redundancy whose failure alone takes an entry point down.
+ * @param modeled those that the model shows, if it could be evaluated. The files show some more, such as those that are
+ * not modeled. A container that restarts on its host is none, because the host is the single point.
+ */
+function listSinglePoints({ services, unmodeled, entryPoints }: ImportedSystem, modeled?: readonly string[]): string[] {
   const byName = new Map([...services, ...unmodeled].map((service) => [service.name, service]));
   function listCritical(roots: readonly string[]): Set<string> {
     const critical = new Set(roots);
@@ -168,7 +178,9 @@ function listSinglePoints({ services, unmodeled, entryPoints }: ImportedSystem):
   }
   const getCritical = memoize((name: string): ReadonlySet<string> => listCritical([name]));
   const critical = listCritical(entryPoints.map(({ name }) => name));
-  return [...services, ...unmodeled]
-    .filter((service) => critical.has(service.name) && hasNoRedundancy(service))
-    .map(({ name }) => name);
+  const isSingle = (service: ImportedService): boolean =>
+    modeled?.includes(service.name)
+      ? !service.findings?.some(({ code }) => code === "unknown-count")
+      : critical.has(service.name) && hasNoRedundancy(service) && !(modeled && restartsOnHost(service));
+  return [...services, ...unmodeled].filter(isSingle).map(({ name }) => name);
 }

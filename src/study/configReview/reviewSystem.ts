@@ -53,7 +53,7 @@ export function createSystemReviewer(
   typical: ImportedSystem,
   catalog: PresetCatalog,
   rto?: number,
-  evaluator: ImportedServiceEvaluator = createImportedServiceEvaluator(catalog, typical.services),
+  evaluator: ImportedServiceEvaluator = createImportedServiceEvaluator(catalog, typical),
   estimateSystem: SystemEstimator = createSystemEstimator(catalog),
 ): SystemReviewer {
   const listFindings = (service: ImportedService): ConfigFinding[] => {

@@ -40,6 +40,7 @@ export const withoutProbeSettings = (service: ImportedService): ImportedService 
 export function createStackServiceEstimator(
   catalog: PresetCatalog,
   services: readonly ImportedService[],
+  isRented: boolean,
 ): (service: ImportedService) => Estimate | undefined {
   const evaluate = memoize((text: string): ((name: string) => number) | undefined => {
     const parsed = parseScenario(text, "service", catalog);
@@ -53,7 +54,7 @@ export function createStackServiceEstimator(
     return (name) => YEAR * diagram.getMeans({ service: indexes.get(name)!, part: "own" }).share;
   });
   // The system has one price list, which also decides how quickly the hosts of its pools are replaced.
-  const prices = services.find(({ fields }) => fields.prices)?.fields.prices?.value;
+  const prices = services.find(({ fields }) => fields.prices)?.fields.prices?.value ?? (isRented ? "cloud" : undefined);
   const evaluateStack = (members: readonly ImportedService[]) =>
     evaluate(JSON.stringify({ environment: "none", prices, ...buildStackDocument(members) }));
   const simplify = (service: ImportedService): ImportedService => withoutProbeSettings({ ...service, dependsOn: [] });

@@ -7,7 +7,7 @@ import type { ImportedSystem } from "../../importers/importSystem.js";
 import { buildStackDocument } from "../../importers/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { sumBy } from "../../kernel/collections.js";
+import { groupBy, sumBy } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
@@ -18,6 +18,8 @@ import { annualize } from "../annualCost.js";
 import { withRoughPlatformTiming } from "../platformFaultTiming.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../stack/estimateStack.js";
+import { buildPoolResults } from "../stack/pools/poolResult.js";
+import { findSinglePointsOfFailure } from "../stack/singlePointsOfFailure.js";
 import { listStackCosts } from "../stack/stackCost.js";
 import type { StackEstimate } from "../stack/stackEstimate.js";
 import { describeFailureDomains } from "../stack/stackStructure.js";
@@ -37,6 +39,10 @@ export interface SystemEstimate {
   listSharedCauses(): EndToEndReview["sharedCauses"];
   /** Returns the downtime of a service, including what its dependencies cause. */
   getDowntime(name: string): number;
+  /** Returns a service's impact on users and its downtime without dependencies. Undefined if it is not in the stack. */
+  measureService(name: string): { readonly impactPerYear: number; readonly ownDowntimePerYear: number } | undefined;
+  /** Lists the services and the sites that `run` reports as single points of failure. */
+  listSinglePoints(): { readonly services: readonly string[]; readonly sites: readonly string[] };
 }
 
 /** What an estimate needs of a system. */
@@ -87,7 +93,8 @@ const describeFailure = ({ path, message }: { readonly path: string; readonly me
 
 function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate): SystemEstimate {
   const { scenario, stack } = query;
-  const indexes = new Map(stack.members.map(({ name }, member) => [name, member]));
+  const { diagram } = estimate;
+  const copies = groupBy(stack.members.keys(), (member) => stack.members[member]!.name);
   const costs = listStackCosts(query);
   const staffTime = costs
     .flatMap(({ items }) => items)
@@ -101,9 +108,31 @@ function readEstimate(query: ServiceStackWithDesigns, estimate: StackEstimate): 
     listTargets: estimate.listTargets,
     assess: () => estimate.assess(),
     listSharedCauses: () =>
-      (
-        describeFailureDomains(query, estimate.whole.unavailability * YEAR, () => estimate.diagram).failureDomains ?? []
-      ).flatMap(({ name, kind, wouldSave }) => (wouldSave ? { name, kind, downtimePerYear: wouldSave } : [])),
-    getDowntime: (name) => estimate.getService(indexes.get(name)!).unavailability * YEAR,
+      (describeFailureDomains(query, estimate.whole.unavailability * YEAR, () => diagram).failureDomains ?? []).flatMap(
+        ({ name, kind, wouldSave }) => (wouldSave ? { name, kind, downtimePerYear: wouldSave } : []),
+      ),
+    getDowntime: (name) => estimate.getService(copies.get(name)![0]).unavailability * YEAR,
+    measureService(name) {
+      const members = copies.get(name);
+      if (!members) return undefined;
+      const [service] = members;
+      const impact =
+        members.length > 1 ? estimate.getImpact(members) : diagram.improvementPotential(diagram.whole.down, service);
+      return {
+        impactPerYear: YEAR * impact,
+        ownDowntimePerYear: YEAR * diagram.getMeans({ service, part: "own" }).share,
+      };
+    },
+    listSinglePoints() {
+      const { points } = findSinglePointsOfFailure(query, diagram, buildPoolResults(stack));
+      const sites = stack.sites.map(({ name }) => name);
+      const causes = points.flatMap((point) => ("site" in point ? point.site : point.faults));
+      const isOwn = (faults: readonly string[]): boolean =>
+        faults.length === 0 || faults.some((fault) => !sites.includes(fault));
+      return {
+        services: points.flatMap((point) => ("service" in point && isOwn(point.faults) ? point.service : [])),
+        sites: sites.filter((name) => causes.includes(name)),
+      };
+    },
   };
 }

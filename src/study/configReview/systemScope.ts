@@ -11,16 +11,26 @@ export interface ScopeOptions {
   readonly scope?: DowntimeScope | undefined;
 }
 
+const findField = ({ scenarioFields }: Pick<ImportedSystem, "scenarioFields">, key: string) =>
+  scenarioFields.find(({ path }) => path[0] === key);
+
+/** Returns the environment and the scope that hasim.yaml or `withEnvironmentAndScope` has given a system. */
+export const getStatedScope = (system: Pick<ImportedSystem, "scenarioFields">): ScopeOptions => ({
+  environment: findField(system, "environment")?.value as HostingEnvironmentName | undefined,
+  scope: findField(system, "scope")?.value as DowntimeScope | undefined,
+});
+
 /**
  * Chooses the environment of an imported system, with the reason: the one given, else cloud if the files show one, else
  * datacenter.
  */
 export function inferHostingEnvironment(
-  { cloudEvidence, services, scenarioFields }: ImportedSystem,
+  system: ImportedSystem,
   given?: HostingEnvironmentName,
 ): { readonly name: HostingEnvironmentName; readonly why: string } {
   if (given) return { name: given, why: "set by --environment" };
-  const stated = scenarioFields.find(({ path }) => path[0] === "environment");
+  const { cloudEvidence, services } = system;
+  const stated = findField(system, "environment");
   if (stated) return { name: stated.value as HostingEnvironmentName, why: stated.comment! };
   const managed = services.find(({ fields }) => fields.managed);
   const why = cloudEvidence ?? (managed && `${formatSourceLocation(managed.at)}: a managed service`);
@@ -39,17 +49,15 @@ export function withEnvironmentAndScope<System extends ImportedSystem>(
   given: ScopeOptions = {},
 ): System {
   const { name, why } = inferHostingEnvironment(system, given.environment);
-  const stated = system.scenarioFields.find(({ path }) => path[0] === "scope")?.value as DowntimeScope | undefined;
+  const stated = getStatedScope(system);
   const scope = resolveScope(
-    { environment: given.environment, scope: given.scope ?? stated },
+    { environment: given.environment ?? stated.environment, scope: given.scope ?? stated.scope },
     "repository" in system ? "infrastructure" : "cluster",
   );
   const others = system.scenarioFields.filter(({ path }) => path[0] !== "environment" && path[0] !== "scope");
   return {
     ...system,
-    omissions: system.omissions.filter(
-      ({ text }) => name !== "cloud" || scope === "cluster" || text !== REGION_LOSS_UNMODELED_NOTE,
-    ),
+    omissions: system.omissions.filter(({ text }) => name !== "cloud" || text !== REGION_LOSS_UNMODELED_NOTE),
     scenarioFields: [
       { path: ["environment"], value: name, comment: why },
       { path: ["scope"], value: scope, comment: SCOPE_COMMENT },
@@ -58,6 +66,6 @@ export function withEnvironmentAndScope<System extends ImportedSystem>(
   };
 }
 
-/** Applies the defaults of a repository. Named files keep those of a scenario, unless a scope is given. */
+/** Applies the defaults of a repository. Named files keep those of a scenario, unless a scope or an environment is given. */
 export const withDefaultScope = <System extends ImportedSystem>(system: System, given: ScopeOptions = {}): System =>
-  "repository" in system || given.scope ? withEnvironmentAndScope(system, given) : system;
+  "repository" in system || given.scope || given.environment ? withEnvironmentAndScope(system, given) : system;
