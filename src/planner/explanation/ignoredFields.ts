@@ -114,6 +114,7 @@ export function explainIgnoredFields(
       objectives.compliance !== undefined && (rto ?? rpo ?? raw.batch ?? raw.stream) === undefined,
       "there is no RTO, RPO or deadline (see --rto and --rpo)",
     ],
+    ["scope", (raw.scope ?? "cluster") !== "cluster" && raw.environment === "none", "there is no environment"],
     ["practices", raw.practices !== undefined && !environment, NO_ENVIRONMENT_REASON],
     ["calibration", raw.calibration !== undefined && !environment, NO_ENVIRONMENT_REASON],
     ["slo", raw.slo !== undefined, "only hasim run reads it (a plan takes --availability)"],

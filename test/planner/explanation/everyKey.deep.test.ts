@@ -78,6 +78,7 @@ batch: {every: 1d, takes: 23h, deadline: 23.1h}
 requests: {takes: 10s}
 pattern: {growth: 90%}
 environment: server-room
+scope: production
 changes: {deploys: 9/day, failureRate: 50%}
 practices: [on-call]
 calibration: {outageRate: 100}
