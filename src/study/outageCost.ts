@@ -64,8 +64,14 @@ export function estimateCostWeightedDowntime(scenario: Scenario, metrics: ModelM
           hourly.peakFactor,
         )
       : down;
-  if (!work?.effectiveTime || work.effectiveTime.mean === null)
-    return addFailedRequests(priced, estimateFailedRequestShare(scenario, metrics));
+  if (!work?.effectiveTime || work.effectiveTime.mean === null) {
+    const failed = estimateFailedRequestShare(scenario, metrics);
+    if (failed === 0) return priced;
+    // Failed requests can be most of the cost, so the interval needs the sampling error of the share served.
+    const { low, high, ...sum } = addFailedRequests(priced, failed);
+    const error = (metrics.served.high - metrics.served.low) / 2;
+    return { ...sum, low: Math.max(0, low - error), high: high + error };
+  }
   return priced === down
     ? complementEstimate(work.effectiveTime)
     : shiftEstimate(priced, estimateTrainingTimeLostShare(metrics));
