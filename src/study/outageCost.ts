@@ -140,16 +140,19 @@ export function expectedShortfall(years: DurationHistogram, level: number): Esti
   return { mean: shortfall, low: Math.max(q, shortfall - half), high: shortfall + half, level };
 }
 
+/** Whether unserved requests have a price. They have none where work waits, or `service.minimum` accepts a share. */
+export const pricesFailedRequests = ({ spec }: Pick<Scenario, "spec">, services: number): boolean =>
+  (spec.stream ?? spec.batch ?? spec.checkpoints) === undefined && services <= 1 && (spec.load?.minimum ?? 1) >= 1;
+
 /**
  * Estimates the share of requests that fail while the service counts as up, such as those sent to a dead node until it
- * is detected. It is 0 where work waits instead of failing, and where `service.minimum` accepts a share of the load.
+ * is detected. It is 0 where they have no price.
  */
 export function estimateFailedRequestShare(
-  { spec }: Pick<Scenario, "spec">,
+  scenario: Pick<Scenario, "spec">,
   { served, perService }: ModelMetrics,
 ): number {
-  const mayWait = (spec.stream ?? spec.batch ?? spec.checkpoints) !== undefined;
-  if (mayWait || served.mean === null || perService.services > 1 || (spec.load?.minimum ?? 1) < 1) return 0;
+  if (served.mean === null || !pricesFailedRequests(scenario, perService.services)) return 0;
   const down = perService.unavailability.mean ?? 0;
   const failed = 1 - served.mean - down;
   return failed > ROUNDING_ERROR * down + Number.EPSILON ? failed : 0;

@@ -18,7 +18,7 @@ import { buildMeasurementSpecWithWorkload } from "../../study/evaluateDesign.js"
 import { combineUnavailability } from "../../study/forecast/environmentOutages.js";
 import { buildMeasurementSpec } from "../../study/method/buildMeasurementSpec.js";
 import { findLongestMeanRepair } from "../../study/method/warmup.js";
-import { getHourlyDowntimeCostProfile } from "../../study/outageCost.js";
+import { getHourlyDowntimeCostProfile, pricesFailedRequests } from "../../study/outageCost.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { computeAddedSlaCredits } from "../environment/externalOutageCosts.js";
 import { computeFailureFreeCost } from "../environment/practiceVariants.js";
@@ -67,6 +67,8 @@ export function createSelectionContender(
   const costPerSecond = goal === "cost" ? (charges?.perSecond ?? 0) : 1;
   const pricedIndex = design.model.levels.indexOf(COST_WEIGHTED_DOWNTIME_REWARD);
   const peak = goal === "cost" && pricedIndex >= 0 ? getHourlyDowntimeCostProfile(scenario)?.peakFactor : undefined;
+  const countsRequests = goal === "cost" && pricesFailedRequests(scenario, design.model.services.count);
+  const servedIndex = countsRequests ? design.model.levels.indexOf("served") : -1;
   const credits = charges?.credits ? maxSlaCreditsForOutage(charges.credits, incident) : 0;
   const surcharge = (charges?.surcharge(incident) ?? 0) + credits;
   const addedCredits =
@@ -96,7 +98,8 @@ export function createSelectionContender(
       const atPeak = work[COST_WEIGHTED_DOWNTIME_REWARD]
         ? (work[COST_WEIGHTED_DOWNTIME_REWARD].mean ?? 0)
         : row[ReplicationResultColumn.REWARDS + pricedIndex]! / horizon;
-      const lostWork = work.effectiveTime ? Math.max(0, 1 - (work.effectiveTime.mean ?? 1) - down) : 0;
+      const served = servedIndex < 0 ? 1 : row[ReplicationResultColumn.REWARDS + servedIndex]! / horizon;
+      const lostWork = Math.max(0, 1 - (work.effectiveTime?.mean ?? served) - down);
       const costWeighted = (peak === undefined ? down : peak * atPeak) + lostWork;
       const sample: TenYearSimulationSample = {
         down: combineUnavailability(
