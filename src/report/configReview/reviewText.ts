@@ -106,7 +106,7 @@ function buildServiceSections(review: ConfigReview): Section[] {
     ...(hasFailover ? ["Failover time"] : []),
     ...(services.length > 1 ? ["Configuration"] : []),
   ];
-  const legend = `Downtime is for each ${review.endToEnd ? "service" : "cluster"} alone. It excludes the services it depends on${review.endToEnd ? "" : " and site, network and release outages"}.${
+  const legend = `Downtime is for each ${review.endToEnd ? "service" : "cluster"} alone. It excludes the services it depends on${review.endToEnd ? ", but includes outages of the zones and regions that it is placed in" : " and site, network and release outages"}.${
     hasFailover ? " Failover time is the mean after a host failure." : ""
   }`;
   return [titledSection("Estimates", table(rows, { header })), [paragraph(muted(legend), { indent: 2 })]];
