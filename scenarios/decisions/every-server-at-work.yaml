@@ -2,8 +2,8 @@
 #
 # Both designs cost 2 × $5,160 a year for servers and $4,000 for labor. Active-active adds a load balancer ($2,000), and
 # active-passive adds cluster software (2 × $700). The extra $600 avoids failovers, which cause 1m 28s of downtime a year, or
-# $2,924. Active-active is the expensive design only when software is licensed per active server, or when data must be kept
-# consistent.
+# $2,924. The requests that reach a dead server until it is detected cost only about $220. Active-active is the expensive design
+# only when software is licensed per active server, or when data must be kept consistent.
 # Run: hasim plan scenarios/decisions/every-server-at-work.yaml
 # Variants: data-kept-in-step.yaml, licensed-where-it-serves.yaml.
 title: Active-active or active-passive for a stateless search service?
