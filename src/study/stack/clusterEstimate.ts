@@ -45,10 +45,10 @@ const evaluateRoughly: (cluster: ScenarioWithDesign) => RoughMetrics = memoize((
   const { sum, sumOfSquares } = getSystemOutageStats(sample);
   const seconds = sample.replications * sample.observation.horizon;
   const [observed, error, mean] = [sum / seconds, Math.sqrt(sumOfSquares) / seconds, metrics.unavailability.mean ?? 0];
+  // A noisy sample is consistent with almost any mean, so it confirms one only if it is also close to it.
+  const allowed = ACCEPTED_ERROR * mean + Math.min(2 * error, ACCEPTED_ERROR * mean);
   const isAccurate =
-    mean > 0 &&
-    error <= (solved ? 2 : 1) * ACCEPTED_ERROR * mean &&
-    Math.abs(observed - mean) <= 2 * error + ACCEPTED_ERROR * mean;
+    mean > 0 && error <= (solved ? 2 : 1) * ACCEPTED_ERROR * mean && Math.abs(observed - mean) <= allowed;
   // The upper bound of a simulation allows for a long outage that it did not observe.
   return { metrics, doubt: isAccurate ? 0 : solved ? mean : metrics.unavailability.high - mean };
 }, new WeakMap());
