@@ -50,17 +50,23 @@ export function moveToScope(
   const isolate = (down: number): number =>
     Math.max(0, (down - from.independent) / (1 - from.independent) - from.simulated);
   const isNarrower = isWithinScope(scope, environment.scope);
-  const [source, convert] =
-    isNarrower && ownUnavailability ? [ownUnavailability, add] : [unavailability, (down: number) => add(isolate(down))];
+  // Subtracting the environment's outages from a sample of them leaves mostly noise, so prefer the cluster's own sample.
+  const own =
+    ownUnavailability && (isNarrower || isMorePrecise(ownUnavailability, unavailability)) ? ownUnavailability : null;
+  const [source, convert] = own ? [own, add] : [unavailability, (down: number) => add(isolate(down))];
   // Sampling error must not put a scope above a wider one.
-  const mean = Math.min(convert(source.mean ?? 0), isNarrower ? (unavailability.mean ?? 1) : 1);
+  const clamp = isNarrower ? Math.min : Math.max;
+  const mean = clamp(convert(source.mean ?? 0), unavailability.mean ?? (isNarrower ? 1 : 0));
   return {
     mean: mean > 0 ? mean : source.mean && 0,
     low: Math.min(mean, convert(source.low)),
-    high: convert(Math.min(1, source.high)),
+    high: Math.max(mean, convert(Math.min(1, source.high))),
     level: source.level,
   };
 }
+
+/** Whether the first estimate is a sample with a narrower interval than the second. */
+const isMorePrecise = (a: Estimate, b: Estimate): boolean => a.high > a.low && a.high - a.low < b.high - b.low;
 
 /** The shares of time in which a scope's outages keep the service down. */
 interface ScopeShares {

@@ -41,11 +41,11 @@ export function forecastProductionDowntime(
   /** Removes the environment's modeled part from an unavailability. */
   const isolate = (down: number) =>
     Math.max(0, (down - included) / (1 - included) - (scope === "cluster" ? 0 : simulated));
-  const forecast = (modeled: Estimate) => {
+  const forecast = (modeled: Estimate, ownUnavailability?: Estimate) => {
     const { mean, low, high } = modeled;
     const cluster = isolate(mean ?? 0);
     const expected =
-      moveToScope(environment, { unavailability: modeled, simulatedCauses }, "production").mean ??
+      moveToScope(environment, { unavailability: modeled, ownUnavailability, simulatedCauses }, "production").mean ??
       combineOutageUnavailability(outages);
     const specified = (1 - presetShare) * cluster;
     const fromPresets = Math.max(0, expected - specified);
@@ -62,7 +62,7 @@ export function forecastProductionDowntime(
       availability: { mean: 1 - expected, low: 1 - max, high: 1 - min },
     };
   };
-  const perService = forecast(whole.unavailability);
+  const perService = forecast(whole.unavailability, whole.ownUnavailability);
   const cluster = whole.ownUnavailability
     ? (whole.ownUnavailability.mean ?? 0)
     : isolate(whole.unavailability.mean ?? 0);
@@ -71,7 +71,7 @@ export function forecastProductionDowntime(
     environment: name,
     isModeled,
     covers: coversEnvironment(scenario.objectives, scope) ? "all" : "cluster",
-    ...forecast(unavailability),
+    ...(unavailability.mean === whole.unavailability.mean ? perService : forecast(unavailability)),
     perService,
     clusterDowntimePerYear: cluster * YEAR,
     causes: apportion(perService.downtimePerYear.mean, causes),
