@@ -1,6 +1,9 @@
 // Sends one generated system through every command that accepts it, and checks that their assessments agree.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import fc from "fast-check";
-import { expect } from "vitest";
+import { expect, it } from "vitest";
+import { simulate, stack } from "../../src/index.js";
 import { SCOPES } from "../../src/scenario/environment/scope.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 
@@ -74,7 +77,21 @@ const toFields = ({ availability, rto, downtimeCost, scope }) => ({
   scope,
 });
 
-const QUICK = ["--max-events", "30000"];
+/** Tests seeded samples of some systems: the first in `npm test`, and the others in the deep group. */
+export function testSystems(routes, systems, check, count) {
+  const [first, ...others] = fc
+    .sample(systems, { seed: 1, numRuns: count })
+    .map((system, i) => [i + 1, JSON.stringify(system), system]);
+  it.each([first])(`${routes} agree on system %i: %s`, (_i, _, system) => check(system));
+  it.each(others)(`${routes} agree on system %i: %s`, { tags: "deep" }, (_i, _, system) => check(system));
+}
+
+const MAX_EVENTS = 30_000;
+const QUICK = ["--max-events", `${MAX_EVENTS}`];
+
+/** Assesses a scenario as `run` does, but skips the variation of defaults, which takes most of that command's time. */
+const assess = (scenario, overrides = {}, evaluate = simulate) =>
+  evaluate(scenario, overrides, { maxEvents: MAX_EVENTS }).assessment;
 
 /** Runs a command, and checks that its exit code follows from its verdicts unless it is a plan's. */
 async function ask(args, files = {}, folder = undefined) {
@@ -147,14 +164,14 @@ export async function checkCluster({ design, state, prices, mtbf, targets }) {
   };
   const byFlags = (await ask(["run", ...flags, ...QUICK])).assessment;
   expect(byFlags.scope).toBe(targets.scope);
-  expect((await ask(["run", "one.yaml", ...QUICK], files)).assessment).toEqual(byFlags);
+  expect(assess(files["one.yaml"])).toEqual(byFlags);
   const another = SCOPES[(SCOPES.indexOf(targets.scope) + 1) % SCOPES.length];
   const kept = await ask(["plan", "keep.yaml"], files);
   expectAgreement(
     {
       flags: byFlags,
-      "another scope": (await ask(["run", "one.yaml", "--scope", another, ...QUICK], files)).assessment,
-      stack: (await ask(["run", "stack.yaml", ...QUICK], files)).assessment,
+      "another scope": assess(files["one.yaml"], { scope: another }),
+      stack: assess(files["stack.yaml"], {}, stack),
       compare: (await ask(["compare", "one.yaml", "other.yaml", ...QUICK], files)).results[0].assessment,
       ...(kept.assessment && { "plan of the stack (tree)": kept.assessment }),
     },
@@ -170,13 +187,9 @@ export async function checkCurrentSetup({ design, state, prices, mtbf, targets }
   const { architecture, nodes, ...rest } = { state, mtbf, ...design };
   const contract = prices === "cloud" ? "cloud-replace" : "four-hour";
   // A plan's RTO counts the cluster's failures in every scope, and a plan needs as few nodes up as the load does.
-  const common = toFlags({
-    ...rest,
-    prices,
-    ...targets,
-    covers: targets.rto && "cluster",
-    need: architecture === "active-active" ? 2 : undefined,
-  });
+  const need = architecture === "active-active" ? 2 : undefined;
+  const covers = targets.rto && "cluster";
+  const common = toFlags({ ...rest, prices, ...targets, covers, need });
   const today = [
     "--today",
     `${architecture}/${nodes}/${contract}`,
@@ -193,12 +206,19 @@ export async function checkCurrentSetup({ design, state, prices, mtbf, targets }
     "plan.yaml": "needs: {constraints: {newPractices: false}}",
   });
   const option = plan.options.find(({ is }) => is.includes("today"));
-  const { assessment } = await ask([
-    "run",
-    ...toFlags({ arch: architecture, nodes, repairContract: contract }),
-    ...common,
-    ...QUICK,
-  ]);
+  const { objectives, ...others } = toFields(targets);
+  const assessment = assess(
+    JSON.stringify({
+      ...rest,
+      ...others,
+      architecture,
+      nodes,
+      prices,
+      repairContract: contract,
+      service: { need },
+      objectives: { ...objectives, covers },
+    }),
+  );
   const { mean, low, high } = option.downtimePerYear;
   expect(plan.scope).toBe(targets.scope);
   expect(option.infrastructure).toBeCloseTo(assessment.infrastructureCost, -1);
@@ -222,7 +242,7 @@ export async function checkPlan({ state, prices, isStack, targets }) {
   const plan = await ask(["plan", "needs.yaml", ...toFlags(targets), "--out", "out.yaml"], files, folder);
   expect(plan.scope).toBe(targets.scope ?? "infrastructure");
   if (!plan.recommendation) return expect(plan.assessment).toBeNull();
-  const { assessment } = await ask(["run", "out.yaml", ...QUICK], {}, folder);
+  const assessment = assess(readFileSync(join(folder, "out.yaml"), "utf8"), {}, isStack ? stack : simulate);
   expect(assessment.scope).toBe(plan.scope);
   expectAgreement({ run: assessment, "plan (tree)": plan.assessment }, targets.downtimeCost);
 }
