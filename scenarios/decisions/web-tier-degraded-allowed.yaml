@@ -3,6 +3,7 @@
 # Two servers then carry the 60% that counts as up. Both are needed for that, so there is no redundancy and no high availability.
 # Run: hasim plan scenarios/decisions/web-tier-degraded-allowed.yaml
 title: Web tier with no limit on degraded time
+scope: production
 needs:
   services: [{name: web, kind: stateless, demand: 4000/s, capacityPerNode: 1500/s, minimum: 60%}]
   objectives: {availability: 99.9%}

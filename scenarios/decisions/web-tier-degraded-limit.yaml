@@ -6,6 +6,7 @@
 # Run: hasim plan scenarios/decisions/web-tier-degraded-limit.yaml
 # Variant: web-tier-degraded-allowed.yaml.
 title: Web tier that may be degraded for one hour a month
+scope: production
 needs:
   services: [{name: web, kind: stateless, demand: 4000/s, capacityPerNode: 1500/s, minimum: 60%}]
   objectives: {availability: 99.9%, degraded: 1h/month}
