@@ -81,8 +81,8 @@ const buildStackSummarySections = (result: StackResult): Section[] => [
   buildSummaryWarningsSection(result),
   ...buildHistorySections(result),
   buildFooter(
-    flattenAndDropFalsy(describeEstimatedDefaults(result.assumptions), describeMethod(result)).join(" "),
-    result.method === "exact" ? "More" : undefined,
+    flattenAndDropFalsy(describeEstimatedDefaults(result.assumptions), `Seed ${result.seed}`).join(" "),
+    "Method and confidence intervals",
   ),
 ];
 

@@ -117,3 +117,16 @@ describe("the network partitions of a pair in a stack", () => {
       expect(evaluate(scope, { db: PAIR }, { objectives }).assessment.targets).toMatchObject([{ verdicts }]);
   });
 });
+
+it.each(["--arch n+1 --nodes 6 --rto 2m", "shop.yaml"])("run %s prints about 30 lines", async (input) => {
+  const shop = `stack:
+  services:
+    web: {architecture: active-active, state: stateless, dependsOn: [db, cache]}
+    db: {managed: aws-rds-multi-az}
+    cache: {managed: aws-elasticache}
+`;
+  const args = `run ${input} --availability 99.9% --scope infrastructure`.split(" ");
+  const { stdout } = await runHasim(args, { "shop.yaml": shop });
+  expect(stdout).toContain("→ Infrastructure");
+  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(35);
+});

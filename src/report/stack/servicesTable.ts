@@ -47,6 +47,7 @@ const NAME: Column = ["Service", ([name, { count }]) => (count ? `${name} ×${co
 const OWN: Column = ["On its own", ([, { own }]) => (own ? POINT_FORMATTERS.seconds(own.downtimePerYear) : "–")];
 const TOTAL: Column = ["With dependencies", ([, { downtimePerYear }]) => POINT_FORMATTERS.seconds(downtimePerYear)];
 const IMPACT: Column = ["Impact", ([, { wouldSave }]) => formatRoughDuration(Math.max(0, wouldSave))];
+const CAUSED: Column = ["Downtime caused", IMPACT[1]];
 const DESIGN: Column = ["Design", ([, service]) => [service.understood, ...describeDelays(service)].join("; ")];
 
 /** Names the longest failover and recovery times of a service, which explain its downtime with dependencies. */
@@ -70,7 +71,7 @@ export function buildServicesSection(result: StackResult, max = Number.POSITIVE_
   const hasTotals = isSeparate || max === Number.POSITIVE_INFINITY;
   const columns = [
     NAME,
-    ...(isSeparate ? [] : [IMPACT]),
+    ...(isSeparate ? [] : [hasTotals ? IMPACT : CAUSED]),
     ...(hasTotals ? [OWN, TOTAL] : []),
     ...(hasCosts ? [cost] : []),
     DESIGN,
@@ -79,17 +80,14 @@ export function buildServicesSection(result: StackResult, max = Number.POSITIVE_
   const totals = [...(isSeparate ? [] : ["impact"]), ...(hasCosts ? ["cost"] : [])].join(" and ");
   const legend = [
     isSeparate ? "" : "Impact is the end-to-end downtime avoided if the service never failed.",
-    hasTotals ? '"With dependencies" adds the time that it is down because a service it needs is down.' : "",
+    '"With dependencies" adds the time that it is down because a service it needs is down.',
     hasCopies ? `Downtime is per copy${totals && `, and ${totals} for all copies`}.` : "",
     isSeparate ? describeEnvironment(result) : "",
   ];
   const rest = `and ${ranked.length - max} more${isSeparate ? "" : " with no greater impact"}`;
-  return titledSection(
-    "Downtime/year by service",
-    table(rows, { header: header! }),
-    ...(ranked.length > max ? [paragraph(rest, { indent: 2 })] : []),
-    paragraph(muted(legend.filter((text) => text !== "").join(" ")), { indent: 2 }),
-  );
+  const blocks = [table(rows, { header: header! }), ...(ranked.length > max ? [paragraph(rest, { indent: 2 })] : [])];
+  const note = paragraph(muted(legend.filter((text) => text !== "").join(" ")), { indent: 2 });
+  return hasTotals ? titledSection("Downtime/year by service", ...blocks, note) : blocks;
 }
 
 /** Sorts the applications first, by downtime cost and then by downtime, followed by the services that they share. */

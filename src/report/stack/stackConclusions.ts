@@ -46,6 +46,9 @@ const URGENCY: Readonly<Record<ObjectiveVerdict, number>> = { missed: 0, undecid
 /** Builds the verdict of each target. If there are more than `max`, those that are not met come first. */
 export function buildStackTargetsSection(result: StackResult, max = Number.POSITIVE_INFINITY): Section {
   const { objectives } = result;
+  // The table of scopes already shows a lone availability target with its result.
+  const [first, second] = objectives;
+  if (Number.isFinite(max) && first?.name === "availability" && isOfStack(first) && !second) return [];
   if (objectives.length <= max) return buildTargetsSection(result);
   const shown = objectives.toSorted((a, b) => URGENCY[a.verdict] - URGENCY[b.verdict]).slice(0, max);
   return [
