@@ -211,8 +211,9 @@ function listDowntimeColumns({ vary }: SweepResult, rows: readonly NamedRunResul
   if (rows.every(isPortfolioRow)) return [["Any application down/yr", formatDowntime]];
   const others = listOtherScopeColumns(rows);
   // The paths into a stack and the other scopes take room, and the availability follows from the downtime.
-  const availability =
-    (includesStack(rows) && vary.length > 1) || others.length > 0 ? [] : [createPointMetricColumn("availability")];
+  const isWide =
+    others.length > 0 ? vary.length > 1 || rows.some(hasObjectives) : vary.length > 1 && includesStack(rows);
+  const availability = isWide ? [] : [createPointMetricColumn("availability")];
   return [...availability, ["Downtime/yr", formatDowntime], ...others];
 }
 
