@@ -46,7 +46,7 @@ export const formatCapacityPlan = createDocumentFormatter((result: CapacityPlanR
 });
 
 /** Builds the table of today's size in each scope, with every target unless the availability is the only one. */
-export const buildCapacityScopeTable = ({ assessment, steps }: CapacityPlanResult): Section => [
+const buildCapacityScopeTable = ({ assessment, steps }: CapacityPlanResult): Section => [
   ...buildScopeTable(assessment, {
     subject: formatNodes(steps[0]!.nodes),
     own: "the design's failures",

@@ -27,7 +27,7 @@ const [MONEY_ROUNDING, TARGET_ROUNDING] = [1e-6, 1e-7];
 /** Removing less than this share of the remaining downtime or loss is not worth a change. */
 const NEGLIGIBLE_SHARE = 1e-3;
 
-export const isTargetMet = (miss: number): boolean => miss <= 1 + TARGET_ROUNDING;
+const isTargetMet = (miss: number): boolean => miss <= 1 + TARGET_ROUNDING;
 
 /** Returns how far the targets are missed in all; 0 if they are met. */
 export const measureShortfall = ({ misses }: ChangeSetFigures): number =>
