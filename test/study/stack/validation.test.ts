@@ -30,7 +30,7 @@ const INVALID_STACKS: Readonly<Record<string, readonly [text: string, said: read
     [/web\.takover: unknown key; try "takeover"/, /web\.service\.need: 7 nodes must be up, but there are only 3/],
   ],
   "single-cluster fields next to the stack": [
-    `${services(PAIR)}\narchitecture: single\nobjectives: {rto: 5min, rtoFrom: detection}`,
+    `${services(PAIR)}\narchitecture: single\nobjectives: {rto: 5min, rtoFrom: declaration}`,
     [
       /^x\.yaml:4:1 architecture: is not allowed at the top level of a stack/,
       /objectives\.rtoFrom: is not supported in a stack/,
