@@ -82,7 +82,7 @@ const buildStackSummarySections = (result: StackResult): Section[] => [
   ...buildHistorySections(result),
   buildFooter(
     flattenAndDropFalsy(describeEstimatedDefaults(result.assumptions), `Seed ${result.seed}`).join(" "),
-    "Method and confidence intervals",
+    "Method and intervals",
   ),
 ];
 

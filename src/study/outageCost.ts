@@ -140,9 +140,14 @@ export function expectedShortfall(years: DurationHistogram, level: number): Esti
   return { mean: shortfall, low: Math.max(q, shortfall - half), high: shortfall + half, level };
 }
 
-/** Whether unserved requests have a price. They have none where work waits, or `service.minimum` accepts a share. */
+/**
+ * Whether unserved requests have a price. They have none where work waits, or `service.minimum` accepts a share. With a
+ * demand pattern, the share served is weighted by demand, so it cannot tell them from downtime at the peak.
+ */
 export const pricesFailedRequests = ({ spec }: Pick<Scenario, "spec">, services: number): boolean =>
-  (spec.stream ?? spec.batch ?? spec.checkpoints) === undefined && services <= 1 && (spec.load?.minimum ?? 1) >= 1;
+  (spec.stream ?? spec.batch ?? spec.checkpoints ?? spec.pattern) === undefined &&
+  services <= 1 &&
+  (spec.load?.minimum ?? 1) >= 1;
 
 /**
  * Estimates the share of requests that fail while the service counts as up, such as those sent to a dead node until it

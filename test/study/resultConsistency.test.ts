@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { RpoResult } from "../../src/objectives/objectiveResultSchemas.js";
+import { NO_DATA_TO_LOSE } from "../../src/objectives/rpo.js";
 import { formatRunResultSummary } from "../../src/report/run/summaryText.js";
 import type { RunResult } from "../../src/results/runResult.js";
 import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
@@ -37,8 +38,13 @@ const scenarios = fc
   .filter((text) => !("validationErrors" in buildDesignFromScenario(parseValidScenario(text))));
 
 /** Lists each RPO objective with the row that reports it. */
-function listRpoVerdicts({ rpo, objectives }: RunResult) {
+function listRpoVerdicts({ rpo, objectives }: RunResult, isStateless: boolean) {
   const rows = objectives.filter(({ name }) => name.startsWith("rpo"));
+  if (isStateless) {
+    expect(rpo).toBeNull();
+    expect(new Set(rows.map(({ verdict, got }) => `${verdict}: ${got}`))).toEqual(new Set([`met: ${NO_DATA_TO_LOSE}`]));
+    return [];
+  }
   const results: Pick<RpoResult, "objective" | "verdict" | "causes">[] = !rpo
     ? []
     : rpo.byClass
@@ -54,7 +60,7 @@ it("warnings, verdicts, text and metrics agree with one another", { tags: "deep"
       const result = evaluateScenarioText(text, { method: "exact" });
       const brief = formatRunResultSummary(result, { width: 200, color: false });
       const codes = result.warnings.map(({ code }) => code);
-      const times = listRpoVerdicts(result);
+      const times = listRpoVerdicts(result, text.includes("state: stateless"));
       for (const { row, verdict, causes } of times) {
         expect(row.verdict).toBe(verdict);
         const losses = Object.values(causes);

@@ -105,7 +105,7 @@ describe("the network partitions of a pair in a stack", () => {
     const [added, modeled] = [evaluate("cluster", two), evaluate("infrastructure", two)];
     expectRatio(getPartitions(added), 2 * alone, 0.05);
     expectRatio(modeled.downtimePerYear.mean!, added.assessment.downtimePerYear.infrastructure, 0.01);
-    expect(modeled.warnings.map(({ code }) => code)).toEqual(["two-nodes-alone"]);
+    expect(modeled.warnings.filter(({ text }) => /partition/.test(text))).toMatchObject([{ code: "two-nodes-alone" }]);
     expect(getPartitions(evaluate("cluster", { web: { ...PAIR, state: "stateless" } }))).toBe(0);
   });
 
