@@ -59,11 +59,14 @@ describe("hasim mcp, called by the official MCP client", () => {
   it("truncates a long result and says what is missing", async () => {
     const deployment = (i) =>
       `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: app-${i}}\nspec: {template: {spec: {containers: [{image: x}]}}}\n`;
-    const result = await call("check", { text: Array.from({ length: 150 }, (_, i) => deployment(i)).join("---\n") });
-    const { review, omitted, words: args } = result.structuredContent;
+    const text = Array.from({ length: 150 }, (_, i) => deployment(i)).join("---\n");
+    const result = await call("check", { text });
+    const { review, omitted } = result.structuredContent;
     expect(JSON.stringify(result).length).toBeLessThan(64_000);
     expect(omitted).toContainEqual({ path: "review.services", shown: review.services.length, total: 150 });
-    expect(args).toMatch(/\[Incomplete: \d+ more characters are omitted/);
+    // The text of check is short for any system, but that of import grows with it.
+    const { words } = (await call("import", { text })).structuredContent;
+    expect(words).toMatch(/\[Incomplete: \d+ more characters are omitted/);
   });
 
   it.for([
