@@ -109,6 +109,13 @@ describe("a plan for a stack", () => {
     );
   });
 
+  it("says that its RTO counts the environment in production, and meets it without", () => {
+    const constraints = { ...UP_TO_A_PAIR, newPractices: false };
+    const request = { ...ONE_SERVER, environment: "datacenter", objectives: { rto: "60s" }, needs: { constraints } };
+    expect(unwrap(formatStackPlanSummary(planStack(request), STYLE))).toMatch(/^No set .* use --covers cluster\./);
+    expect(planStack(request, { "objectives.covers": "cluster" }).recommendation).not.toBeNull();
+  });
+
   it("says why a server without a copy of its data misses an RPO", () => {
     const planned = planStack({ ...ONE_SERVER, needs: { objectives: { rpo: "0s" }, constraints: { keep: "all" } } });
     const { met, unmet } = planned.today.targets[0];

@@ -2,6 +2,7 @@ import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
+import { asMappingOrEmpty } from "../../planner/rawScenarioFields.js";
 import { describeSwitch } from "../../planner/stack/changeNames.js";
 import type { ChangeSetResult, DetailedChangeSetResult, StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import { formatTargetLabel } from "../format/labels.js";
@@ -145,8 +146,14 @@ function explainObstacle(plan: StackPlanResult, closest: DetailedChangeSetResult
   }
   if (isInconclusive(closest)) return [reach];
   const [largest] = Object.entries(closest.services).sort(([, a], [, b]) => b.impact - a.impact);
+  const { covers } = asMappingOrEmpty(plan.asked.objectives);
   return flattenAndDropFalsy(
     reach,
+    plan.scope === "production" &&
+      plan.asked.environment !== "none" &&
+      covers !== "cluster" &&
+      missed.some(({ objective }) => objective === "rto") &&
+      "In production, a stack's RTO also counts bad releases and other outages of the environment. To leave them out, as the plan for a cluster does, use --covers cluster.",
     largest &&
       missed.some(({ service, objective }) => service === null && objective === "availability") &&
       `Of the remaining downtime, ${largest[0]} causes the most (${formatRoughDuration(largest[1].impact)} per year).`,
