@@ -3,14 +3,17 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { charts, draw, report } from "../../src/index.js";
 import { assessmentSchema } from "../../src/results/assessmentSchema.js";
+import type { RunResult } from "../../src/results/runResult.js";
 import { upgradeStoredResult } from "../../src/results/upgradeStoredResult.js";
-import { readLines } from "../released/releaseFolders.mjs";
 
 const RELEASED = join(import.meta.dirname, "../released");
 
 /** Reads the results that a release stored, each with its command. */
 const readResults = (release: string) =>
-  readLines(join(RELEASED, release, "results.jsonl")).map((line) => JSON.parse(line));
+  readFileSync(join(RELEASED, release, "results.jsonl"), "utf8")
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
 const readPlan = (release: string, file: string) => [
   file,
   JSON.parse(readFileSync(join(RELEASED, release, "files", file), "utf8")),
@@ -26,10 +29,13 @@ describe.each(["0.1.0", "0.2.0", "0.3.0"])("the results that %s stored", (releas
     const results = stored
       .map(([, result]) => upgradeStoredResult(result))
       .flatMap(
-        (result) => result.results ?? result.points?.map((point) => point.result) ?? (result.steps ? [] : result),
+        (result) =>
+          result.results ??
+          result.points?.map((point: { result: RunResult }) => point.result) ??
+          (result.steps ? [] : result),
       );
     expect(results.length).toBeGreaterThanOrEqual(5);
-    for (const { assessment, perService, downtimePerYear, cost, objectives, forecast } of results) {
+    for (const { assessment, perService, downtimePerYear, cost, objectives, forecast } of results as RunResult[]) {
       expect(assessmentSchema.safeParse(assessment).error).toBeUndefined();
       const { scope, downtimePerYear: down, annualCost, targets } = assessment;
       expect(scope).toBe(forecast?.isModeled ? "production" : "cluster");
@@ -40,7 +46,7 @@ describe.each(["0.1.0", "0.2.0", "0.3.0"])("the results that %s stored", (releas
       expect(annualCost).toBeCloseTo(cost.total?.mean ?? cost.infrastructure, 6);
       expect(targets.map(({ verdict }) => verdict)).toEqual(objectives.map(({ verdict }) => verdict));
       for (const { name } of forecast?.atRisk ?? [])
-        expect(targets.find((target) => target.name === name).verdicts).toMatchObject({
+        expect(targets.find((target) => target.name === name)!.verdicts).toMatchObject({
           cluster: "met",
           production: "missed",
         });
