@@ -112,7 +112,8 @@ function describeSafeguards({ document }: ServiceAlone, changes: RawScenarioFiel
     isNew("fencing") && "fencing",
     isNew("backup") && "backup",
   ).filter((safeguard) => !label.includes(safeguard));
-  return added.length > 0 ? `Includes ${joinWithAnd(added.map(asFeature))}.` : undefined;
+  const unpriced = isNew("replication") || isNew("backup") ? " The price leaves out the storage for the copies." : "";
+  return added.length > 0 ? `Includes ${joinWithAnd(added.map(asFeature))}.${unpriced}` : undefined;
 }
 
 /** Says that a design loses writes that today's keeps, which its downtime does not show. */
