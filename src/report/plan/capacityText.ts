@@ -136,7 +136,11 @@ export function explainNodeCount({
   const { withoutZone } = steps[0]!;
   const cover =
     withoutZone !== null && nodes >= withoutZone ? "a zone" : spares === 1 ? "a node" : `up to ${formatNodes(spares)}`;
-  return `${load} You need ${formatInteger(spares)} more so that the load is still served with ${cover} down, which the ${target} target requires.`;
+  const limit =
+    withoutZone !== null && nodes < withoutZone
+      ? ` Surviving the loss of the largest zone would take ${formatNodes(withoutZone)}.`
+      : "";
+  return `${load} You need ${formatInteger(spares)} more so that the load is still served with ${cover} down, which the ${target} target requires.${limit}`;
 }
 
 /** States the availability at the end of the horizon, as solved or simulated. */
@@ -145,7 +149,9 @@ export function describeFinalAvailability({ steps, unavailability }: CapacityPla
   const availability = formatPointEstimate(complementEstimate(unavailability), formatAvailability);
   const subject = steps.length > 1 ? `With the final ${formatNodes(nodes)}` : `With ${formatNodes(nodes)}`;
   const bound =
-    steps.length > 1 ? " The ideal availability in the table assumes independent failures and instant failover." : "";
+    steps.length > 1 && steps[0]!.withoutZone === null
+      ? " The ideal availability in the table assumes independent failures and instant failover."
+      : "";
   return `${subject}, the expected availability is ${availability}.${bound}`;
 }
 
@@ -156,11 +162,11 @@ export function listCapacityGrowthRows(steps: readonly NodeCountMilestone[]): st
     i === 0 ? "now" : (step.date ?? `in ${formatRoughDuration(step.after)}`),
     formatRate(step.demand),
     ...[step.need, step.nodes - step.need, step.nodes, step.nodes - (steps[i - 1]?.nodes ?? 0)].map(formatInteger),
-    formatAvailability(1 - step.closedForm),
-    ...(inZones ? [formatInteger(step.withoutZone!)] : []),
+    // The ideal availability knows nothing of zones.
+    inZones ? formatInteger(step.withoutZone!) : formatAvailability(1 - step.closedForm),
   ]);
-  const head = ["When", "Peak load", "For load", "Spares", "Nodes", "To buy", "Ideal availability"];
-  return [[...head, ...(inZones ? ["Nodes for zone loss"] : [])], ...rows];
+  const last = inZones ? "To survive any zone" : "Ideal availability";
+  return [["When", "Peak load", "For load", "Spares", "Nodes", "To buy", last], ...rows];
 }
 
 /** Formats a value computed from presets, with its range. */
