@@ -184,7 +184,10 @@ describe("the default output of check", () => {
   });
 
   it("shows the worst of many services, and counts or names all that it leaves out", async () => {
-    const folder = writeRepository({ "app.yaml": many.join("---\n"), "broken.tf": 'resource "aws_db_instance" "db" {' });
+    const folder = writeRepository({
+      "app.yaml": many.join("---\n"),
+      "broken.tf": 'resource "aws_db_instance" "db" {',
+    });
     const { stdout } = await runIn(folder, "check .");
     expect(stdout).toMatch(/the worst 5 of 21\n.*\n {2}part17 /);
     expect(stdout).toMatch(/Not read +broken\.tf/);
