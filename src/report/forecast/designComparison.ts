@@ -93,8 +93,8 @@ export function describeMetricScope(results: readonly ComparableResult[], isPerS
   );
   return flattenAndDropFalsy(
     scopes.length === 1
-      ? `Availability and downtime are ${unit}in the ${scopes[0]} scope (--scope).`
-      : `Availability and downtime are ${unit}in different scopes (${scopes.join(", ")}); use --scope to compare like with like.`,
+      ? `Results are ${unit}in the ${scopes[0]} scope (--scope).`
+      : `Results are ${unit}in different scopes (${scopes.join(", ")}); use --scope to compare like with like.`,
     environments !== "" &&
       `The other scopes' columns are downtime per year too, in a typical ${environments} (--environment).`,
     isPartial && "The RTO and RPO count only the cluster scope's failures.",
