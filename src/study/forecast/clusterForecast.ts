@@ -10,8 +10,8 @@ import type { EvaluatedService } from "../assessment/evaluatedSystem.js";
 import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { runMonteCarloReplications } from "../method/runMonteCarlo.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
+import type { UnavailabilityByCause } from "./environmentOutages.js";
 import { combineOutageUnavailability } from "./environmentOutages.js";
-import type { UnavailabilityByCause } from "./productionForecast.js";
 import { replaceSpecAndReapplyPlatform } from "./removeEnvironmentOutages.js";
 
 /** A cluster's downtime, divided between its own failures and those causes of the environment that are simulated. */

@@ -4,6 +4,11 @@ import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { IndependentOutageCause } from "../../metrics/addOutagesInSeries.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
+export interface UnavailabilityByCause {
+  readonly cause: string;
+  readonly unavailability: number;
+}
+
 /** One cause of outages in an environment. Each outage takes down every service of the cluster. */
 export interface HostingEnvironmentOutage extends IndependentOutageCause {
   /** The time from the start of an outage to its end. */

@@ -10,12 +10,8 @@ import {
   combineUnavailability,
   listEnvironmentOutages,
   listModeledEnvironmentOutages,
+  type UnavailabilityByCause,
 } from "./environmentOutages.js";
-
-export interface UnavailabilityByCause {
-  readonly cause: string;
-  readonly unavailability: number;
-}
 
 /**
  * Forecasts the downtime in production: the model's, in series with the environment's outages that the model omits. For

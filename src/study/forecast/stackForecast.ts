@@ -13,8 +13,8 @@ import type {
 import type { EvaluatedSystem } from "../assessment/evaluatedSystem.js";
 import { buildDesignFromScenario } from "../evaluateDesign.js";
 import { simulateWithoutNodeFailures } from "./clusterForecast.js";
+import type { UnavailabilityByCause } from "./environmentOutages.js";
 import { combineOutageUnavailability, listModeledEnvironmentOutages } from "./environmentOutages.js";
-import type { UnavailabilityByCause } from "./productionForecast.js";
 import { forecastProductionDowntime } from "./productionForecast.js";
 
 /**
