@@ -25,7 +25,10 @@ import { formatServiceNames, formatSpares, listUtilizations } from "../stack/poo
 /** Formats the output of `hasim capacity` for a stack with pools. */
 export const formatPoolCapacity = createDocumentFormatter<PoolCapacityResult>((result) => [
   ...result.pools.flatMap((pool, i) => buildPoolSections(result, pool, i === 0 ? result.scenario : "")),
-  buildScopeTable(result.assessment, { subject: "Whole stack", own: "service failures", decides: "the size" }),
+  [
+    ...buildScopeTable(result.assessment, { subject: "Whole stack", own: "service failures", decides: "the size" }),
+    paragraph(muted("The whole stack is down whenever any service that users see is down."), { indent: 2 }),
+  ],
   buildWarningsSection(result.warnings),
   titledSection("Assumed", list(result.notes.filter((note) => !note.includes(": Platform ")))),
   flattenAndDropFalsy(describeEstimatedDefaults(result.assumptions)).map((text) =>
