@@ -2,6 +2,7 @@ import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatAvailability } from "../../input/units/fraction.js";
+import { sumBy } from "../../kernel/collections.js";
 import type { ChangeSetResult, StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
 import { list, paragraph, titledSection } from "../format/document.js";
@@ -42,9 +43,12 @@ const [CHANGES_ROOM, FOOT_ROOM] = [640, 560];
 export function buildStackPlanReport(plan: StackPlanResult): ReportDocument {
   const { recommendation, assessment, assumptions, warnings, currency } = plan;
   const shown = (recommendation ?? plan.closest)!;
-  const changes = plan.changes
-    .filter(({ id }) => shown.changes.includes(id))
-    .map(({ name, extraCost }) => `${name} (${formatExtraCost(extraCost, currency)}/year)`);
+  const chosen = plan.changes.filter(({ id }) => shown.changes.includes(id));
+  // One change can alter the price of another, and a reader will add them up.
+  const addsUp = Math.abs(sumBy(chosen, ({ extraCost }) => extraCost) - shown.extraCost) < 1;
+  const changes = chosen.map(
+    ({ name, extraCost }) => `${name} (${formatExtraCost(extraCost, currency)}/year${addsUp ? "" : " by itself"})`,
+  );
   const limits = flattenAndDropFalsy<string>(
     listStackPlanLimits(plan),
     listWarningSentences(warnings),
