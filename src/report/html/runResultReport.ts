@@ -4,7 +4,7 @@ import type { RunResult } from "../../results/runResult.js";
 import { formatScopeAvailability, formatScopeDowntime } from "../assessment/assessmentText.js";
 import { dropWarningsCoveredByForecast, type ForecastableResult, formatPerServiceSuffix } from "../forecast/phrases.js";
 import { buildResultScopeTable, withScope } from "../forecast/terminalText.js";
-import { type Section, type Tone, table, titledSection } from "../format/document.js";
+import { type Section, type Tone, table } from "../format/document.js";
 import { formatDesignName } from "../format/labels.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { getHeadlineVerdict, listRunConclusions } from "../run/conclusion.js";
@@ -41,6 +41,10 @@ export function buildRunResultReport(result: RunResult): ReportDocument {
     ["Data loss", describeWorstDataLoss(result)],
     ["Total annual cost", cost.total && describeAnnualCost(cost)],
   ] as const;
+  const design = table([
+    ["Design", describeModeledDesign(result)],
+    ...facts.flatMap(([label, value]) => (value ? [[label, value]] : [])),
+  ]);
   const otherCharts = ["causes", "forecast", "outages", "years", "layout", "failover", "checkpoints", "levers"];
   return {
     kind: "Availability report",
@@ -50,17 +54,11 @@ export function buildRunResultReport(result: RunResult): ReportDocument {
       buildKeyFigures(result),
       ...buildReportScopeTable(result),
       ...buildTargetsSection(result),
-      ...titledSection(
-        withScope("Design and outages", result),
-        table([
-          ["Design", describeModeledDesign(result)],
-          ...facts.flatMap(([label, value]) => (value ? [[label, value]] : [])),
-        ]),
-      ),
       chart(mainChart),
       ...buildResultLimits(result, result.defaultsThatMatter.slice(0, 1).map(describeMostInfluentialDefault)),
     ],
     appendices: [
+      appendix(withScope("Design and outages", result), [design]),
       appendix("Service level objective", ...buildSloSections(result)),
       appendix("Charts", otherCharts.filter((name) => name !== mainChart).map(chart)),
       appendix("Results and assumptions", buildWarningsSection(result.warnings), ...buildRunAppendixSections(result)),

@@ -57,7 +57,6 @@ export function buildCapacityReport(result: CapacityPlanResult): ReportDocument 
       }),
       ...(isShort ? schedule : []),
       chart("growth"),
-      ...titledSection("If a zone is lost", list(zoneLoss ? describeZoneLossOptions(zoneLoss, result) : [])),
       ...buildLimitsSection(
         describeRelianceOnDefaults(assumptions),
         Boolean(zoneLoss?.launches) &&
@@ -66,6 +65,7 @@ export function buildCapacityReport(result: CapacityPlanResult): ReportDocument 
       ),
     ],
     appendices: [
+      appendix("If a zone is lost", zoneLoss ? [list(describeZoneLossOptions(zoneLoss, result))] : []),
       appendix("Schedule", isShort ? [] : schedule),
       appendix("Assumptions", titledSection("Notes", list(notes)), buildMergedAssumptionSections([result])),
     ],
