@@ -1,3 +1,3 @@
 import { checkCapacity, loads, testSystems } from "./routes.js";
 
-testSystems("capacity and run", loads, checkCapacity, 30);
+testSystems("capacity and run", loads, checkCapacity, 24);

@@ -1,3 +1,3 @@
 import { checkCluster, clusters, testSystems } from "./routes.js";
 
-testSystems("flags, a scenario, a stack, compare and a stack's plan", clusters, checkCluster, 30);
+testSystems("flags, a scenario, a stack, compare and a stack's plan", clusters, checkCluster, 20);

@@ -1,4 +1,4 @@
 import { checkCurrentSetup, checkPlan, clusters, questions, testSystems } from "./routes.js";
 
-testSystems("plan --today and run", clusters, checkCurrentSetup, 40);
-testSystems("plan --out and run", questions, checkPlan, 20);
+testSystems("plan --today and run", clusters, checkCurrentSetup, 24);
+testSystems("plan --out and run", questions, checkPlan, 12);

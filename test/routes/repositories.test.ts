@@ -1,3 +1,3 @@
 import { checkRepository, repositories, testSystems } from "./routes.js";
 
-testSystems("check, run and import", repositories, checkRepository, 80);
+testSystems("check, run and import", repositories, checkRepository, 40);
