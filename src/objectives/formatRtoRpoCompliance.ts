@@ -22,7 +22,7 @@ export const INCIDENT_LABELS: Readonly<Record<DisruptionClass, string>> = {
 export const formatRtoRpoTarget = ({ of, seconds }: RtoRpoTarget): string =>
   of === undefined ? formatDuration(seconds) : `${formatDuration(seconds)} for ${INCIDENT_LABELS[of]}`;
 
-const getComplianceUnit = (compliance: RtoRpoComplianceTarget, of?: DisruptionClass): string =>
+export const getComplianceUnit = (compliance: RtoRpoComplianceTarget, of?: DisruptionClass): string =>
   typeof compliance !== "number" ? "years" : of ? INCIDENT_LABELS[of] : "incidents";
 
 /** Appends the required compliance to formatted times: "30s in 90% of incidents". */
@@ -51,7 +51,7 @@ export function explainUnconfirmedTarget(
   const required = getRequiredComplianceShare(compliance);
   // A plan adjusts its confidence level for repeated tests, so the result is shown as a plain range.
   const range = formatShareResult({ ...kept, mean: null }, required, { format: (share) => formatPercent(share, 1) });
-  if (range && kept.high - kept.low < Math.min(NARROW_SHARE_INTERVAL, (1 - required) / 2))
+  if (range && isSharePrecise(kept, required))
     return `it lies at the limit of ${target}, which ${range} of ${getComplianceUnit(compliance)} meet (${formatPercent(required)} required)`;
   return `too few ${getComplianceUnit(compliance)} were simulated to confirm ${target} (${range ? `${range} meet it; ` : ""}${formatPercent(required)} required)`;
 }
@@ -64,5 +64,6 @@ export const formatRtoRpoObjective = (objective: RtoRpoObjective, compliance: Rt
 export const explainUnmodeledDisruption = (of: DisruptionClass): string =>
   `the scenario has no ${INCIDENT_LABELS[of]} (add ${SETTINGS_BY_DISRUPTION_CLASS[of]})`;
 
-/** A share that is known to within this width and still undecided is too close to its target to tell. */
-const NARROW_SHARE_INTERVAL = 0.03;
+/** Whether a share is known so precisely that, if it is still undecided, it is too close to its target to tell. */
+export const isSharePrecise = ({ low, high }: ConfidenceInterval, required: number): boolean =>
+  high - low < Math.min(0.03, (1 - required) / 2);

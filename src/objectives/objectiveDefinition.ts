@@ -101,6 +101,8 @@ export interface ObjectiveShortfall {
   readonly unclear?: boolean;
   /** True if it is inconclusive for lack of measurements, which more simulation cannot make up for. */
   readonly hasFewObservations?: boolean;
+  /** True if it is inconclusive although its estimate is precise and meets the target. */
+  readonly isProbablyMet?: boolean;
 }
 
 /** A plan's assessment of one objective for one candidate. Its texts are produced on demand. */

@@ -8,6 +8,7 @@ import {
   formatComplianceTarget,
   formatRtoRpoObjective,
   formatRtoRpoTarget,
+  isSharePrecise,
   NEEDS_SIMULATION_TEXT,
 } from "./formatRtoRpoCompliance.js";
 import { compareWithMinimum } from "./formatShareResult.js";
@@ -151,12 +152,16 @@ function explainShortfall(
       unclear: true,
     };
   const target = `the RTO of ${formatRtoRpoTarget(time)}`;
+  const required = getRequiredComplianceShare(compliance);
   if (verdict === "undecided" && !fewObservations)
-    return createObjectiveShortfall(explainUnconfirmedTarget(target, kept, compliance), verdict);
+    return {
+      ...createObjectiveShortfall(explainUnconfirmedTarget(target, kept, compliance), verdict),
+      isProbablyMet: (kept.mean ?? 0) >= required && isSharePrecise(kept, required),
+    };
   const shown = verdict === "undecided" ? { ...kept, mean: null } : kept;
   const text = `${target} is met ${formatAchievedCompliance(shown, compliance)}`;
   if (fewObservations) return createSmallSampleShortfall(text, fewObservations);
-  return createObjectiveShortfall(text + compareWithMinimum(verdict, getRequiredComplianceShare(compliance)), verdict);
+  return createObjectiveShortfall(text + compareWithMinimum(verdict, required), verdict);
 }
 
 /** Returns the phrase that says where the RTO clock stops on a platform; empty without one. */

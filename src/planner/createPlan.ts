@@ -358,7 +358,7 @@ function buildRecommendation(
   const asMeasured = { ...candidateSet, evaluator: { ...candidateSet.evaluator, refine: () => false } };
   const wouldChangeIf = findBreakEvenPoints(asMeasured, chosen, others, requirements, variesModel, onProgress);
   const insight = sensitivity.result();
-  const closeCall = describeCloseCall(metrics, requirements.objectives.availability);
+  const closeCall = describeCloseCall(metrics, chosen.byObjective.rto, requirements.objectives);
   return {
     candidate: extractCandidateIdentity(candidate),
     scenario: exportCandidateScenario(context, candidate),

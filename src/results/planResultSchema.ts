@@ -284,7 +284,9 @@ export const planResultSchema = z
           ),
         closeCall: closeCallSchema
           .exactOptional()
-          .describe("Present if it lies so close to the availability target that another seed may decide otherwise."),
+          .describe(
+            "Present if it lies so close to the availability target or the RTO that another seed may decide otherwise.",
+          ),
         ties: stringListSchema.describe("Ids of options whose total cost does not differ significantly from it."),
       })
       .nullable(),

@@ -26,7 +26,7 @@ export interface PlanRequirements {
   readonly slaCredit: boolean;
   /** Cost per second of lost data. */
   readonly dataLossCost?: number | undefined;
-  /** True to accept an inconclusive availability whose precise estimate meets the target. It is the last resort. */
+  /** True to accept an inconclusive availability or RTO whose precise estimate meets the target. It is the last resort. */
   readonly acceptsCloseCall?: boolean;
 }
 
@@ -119,7 +119,8 @@ function assessAsMeasured(
       const result = objective.judge(requirements.objectives[name], evidence, requirements.objectives);
       byObjective[name] = result;
       if (name === "availability" && isAcceptedCloseCall(evaluator.measure(candidate), requirements)) continue;
-      misses.push(...result.misses.map((miss) => ({ ...miss, objective: name })));
+      for (const miss of result.misses)
+        if (!(miss.isProbablyMet && requirements.acceptsCloseCall)) misses.push({ ...miss, objective: name });
     }
   }
   return {

@@ -1,5 +1,6 @@
 import seedrandom from "seedrandom";
 import { getOrCompute } from "../../../src/kernel/memoize.js";
+import { isSharePrecise } from "../../../src/objectives/formatRtoRpoCompliance.js";
 import type { PlanCandidate } from "../../../src/planner/candidates/generateCandidates.js";
 import { chooseRecommendation, explainPlan } from "../../../src/planner/createPlan.js";
 import { listPracticeVariants } from "../../../src/planner/environment/practiceVariants.js";
@@ -172,6 +173,7 @@ function checkSeed(question: Question, { recommendation, candidates }: PlanResul
   const [own, rival] = [recommendation?.candidate.id, other].map((id) => candidates.find((one) => one.id === id));
   const { low = 0, high = 0 } = rival?.unclear ? rival.unavailability : {};
   if (low <= allowed && allowed <= high && high - low <= AT_TARGET * allowed) return [];
+  if (rival?.unclear && rival.rto === "undecided" && rival.kept && isSharePrecise(rival.kept, 0.9)) return [];
   if (recommendation?.closeCall && !(rival && rival.total.high < own!.total.low)) return [];
   return [`seed 1 gives ${recommendation?.candidate.id ?? "nothing"} and seed 2 gives ${other ?? "nothing"}`];
 }
