@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { parse } from "csv-parse/sync";
 import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import { INJECTED_FAULT_KINDS } from "../dist/cluster/faultInjection/injectedFault.js";
-import { IMPORTERS } from "../dist/importers/registry.js";
+import { IMPORTERS } from "../dist/importers/formats/registry.js";
 import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
 import { expandPresetPlaceholders } from "../dist/input/presets/catalog.js";
 import { OPTIONAL_METRIC_DEFINITIONS } from "../dist/metrics/designSpecificMetrics.js";

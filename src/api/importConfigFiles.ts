@@ -1,5 +1,5 @@
-import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
-import { openMemoryTree } from "../importers/repository/memoryTree.js";
+import { openMemoryTree } from "../importers/model/memoryTree.js";
+import { type ImportedSystem, importSystemFromFiles } from "../importers/repository/importSystem.js";
 import { createImportedTextFile } from "../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { parseDuration } from "../input/units/duration.js";

@@ -1,4 +1,12 @@
-import type { HelmRenderer } from "../importers/helm/renderer.js";
+import type { HelmRenderer } from "../importers/formats/helm/renderer.js";
+import { isTerraformSourceFile } from "../importers/formats/terraform/source/terraformFormat.js";
+import { IS_PLACEHOLDER } from "../importers/model/configValueReader.js";
+import {
+  type FileTree,
+  IGNORED_VALUES_REASON,
+  openRepository,
+  RepositoryLimitError,
+} from "../importers/model/walkTree.js";
 import {
   type ImportedRepository,
   type RepositoryImportOptions,
@@ -12,15 +20,7 @@ import {
   type SettingsTolerance,
 } from "../importers/repository/repositorySettings.js";
 import { listUnknownApplications } from "../importers/repository/unknownApplications.js";
-import {
-  type FileTree,
-  IGNORED_VALUES_REASON,
-  openRepository,
-  RepositoryLimitError,
-} from "../importers/repository/walkTree.js";
 import type { RepositorySettings } from "../importers/settings/parseSettings.js";
-import { IS_PLACEHOLDER } from "../importers/shared/configValueReader.js";
-import { isTerraformSourceFile } from "../importers/terraform/source/terraformFormat.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
 import type { InvalidInputResult, Problem } from "../input/diagnostics/inputProblem.js";
 import { formatCountWithNoun } from "../input/format/wordingHelpers.js";

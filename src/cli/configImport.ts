@@ -1,19 +1,19 @@
 import { explainEmptyRepository } from "../api/importFileTrees.js";
 import { createInputError, InputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import { listNeededUnmodeledServices } from "../importers/graph/modeledSystem.js";
-import { type ImportedSystem, importSystemFromFiles } from "../importers/importSystem.js";
-import { countWorkloadsInYamlText } from "../importers/kubernetes/manifests.js";
-import { toStandaloneService } from "../importers/pooledServices.js";
-import { isReplacedInAnotherZone } from "../importers/serviceOverrides.js";
-import { ImportDiagnostics } from "../importers/shared/configValueReader.js";
-import type { ConfigFinding, ImportedService } from "../importers/shared/importedService.js";
+import { countWorkloadsInYamlText } from "../importers/formats/kubernetes/manifests.js";
+import { listNeededUnmodeledServices } from "../importers/inference/modeledSystem.js";
+import { ImportDiagnostics } from "../importers/model/configValueReader.js";
+import type { ConfigFinding, ImportedService } from "../importers/model/importedService.js";
+import { type ImportedSystem, importSystemFromFiles } from "../importers/repository/importSystem.js";
+import { isReplacedInAnotherZone } from "../importers/repository/serviceOverrides.js";
+import { toStandaloneService } from "../importers/scenario/pooledServices.js";
 import {
   getServiceNodeCount,
   inferServiceArchitecture,
   patchImportedService,
   summarizeImportedService,
-} from "../importers/toScenario.js";
+} from "../importers/scenario/toScenario.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";

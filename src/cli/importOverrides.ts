@@ -1,10 +1,14 @@
 import { createInputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import type { ImportedSystem } from "../importers/importSystem.js";
-import { overrideNodeCount, overridePlatformSettings, overridePoolSizes } from "../importers/serviceOverrides.js";
-import type { ImportedService } from "../importers/shared/importedService.js";
-import { formatDistinctNames } from "../importers/shared/replicaZonesAndFindings.js";
-import { formatServicesAsScenario } from "../importers/toScenario.js";
+import { formatDistinctNames } from "../importers/formats/shared/replicaZonesAndFindings.js";
+import type { ImportedService } from "../importers/model/importedService.js";
+import type { ImportedSystem } from "../importers/repository/importSystem.js";
+import {
+  overrideNodeCount,
+  overridePlatformSettings,
+  overridePoolSizes,
+} from "../importers/repository/serviceOverrides.js";
+import { formatServicesAsScenario } from "../importers/scenario/toScenario.js";
 import { stripNounFromCount } from "../input/document/coerceScalar.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import { type Flags, parseIntegerFlag, parseSetFlagOverrides } from "./flags/flagHelpers.js";

@@ -1,12 +1,12 @@
 import { relative, sep } from "node:path";
 import { loadHclParser } from "../api/hclParser.js";
 import { createInputError, InputError } from "../api/inputError.js";
-import { joinPath } from "../importers/repository/paths.js";
-import type { RepositoryFiles } from "../importers/repository/project.js";
-import { ImportDiagnostics } from "../importers/shared/configValueReader.js";
-import { isModuleFile } from "../importers/terraform/source/moduleSource.js";
-import { createTerraformFormat } from "../importers/terraform/source/terraformFormat.js";
-import { isVariableFile } from "../importers/terraform/source/variableFiles.js";
+import { isModuleFile } from "../importers/formats/terraform/source/moduleSource.js";
+import { createTerraformFormat } from "../importers/formats/terraform/source/terraformFormat.js";
+import { isVariableFile } from "../importers/formats/terraform/source/variableFiles.js";
+import { ImportDiagnostics } from "../importers/model/configValueReader.js";
+import { joinPath } from "../importers/model/paths.js";
+import type { RepositoryFiles } from "../importers/model/project.js";
 import { type ImportedTextFile, normalizeLineEnds, UnparsableFileError } from "../input/configFiles/configFileText.js";
 import { decodeLeniently } from "../input/configFiles/decodeText.js";
 import { joinWithAnd } from "../input/format/wordingHelpers.js";

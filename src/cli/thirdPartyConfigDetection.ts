@@ -5,7 +5,7 @@ import {
   holdsOnlyComments,
   recognizeUnsupportedFile,
   resemblesHelmValues,
-} from "../importers/recognized/unsupportedFiles.js";
+} from "../importers/formats/recognized/unsupportedFiles.js";
 import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { resemblesScenario, textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
@@ -29,7 +29,7 @@ export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
   if (textHasScenarioMarkerKey(source.text)) return false;
   if (mentionsSloFormat(source.text) || resemblesHelmValues(source) || /\.(tf|tofu|tfvars)(\.json)?$/.test(file))
     return true;
-  const { detectImporter } = await import("../importers/importSystem.js");
+  const { detectImporter } = await import("../importers/repository/importSystem.js");
   return detectImporter(source) !== undefined || !resemblesScenario(source.text, file, loadPresetCatalog());
 }
 

@@ -3,9 +3,9 @@ import {
   findAddressesInCommand,
   findAddressesInFile,
   findAddressesInVariable,
-} from "../../src/importers/graph/addresses.js";
-import { classifyAuxiliaryRole } from "../../src/importers/graph/auxiliaryRoles.js";
-import type { CalledAddress } from "../../src/importers/shared/importedService.js";
+} from "../../src/importers/catalog/addresses.js";
+import { classifyAuxiliaryRole } from "../../src/importers/catalog/auxiliaryRoles.js";
+import type { CalledAddress } from "../../src/importers/model/importedService.js";
 
 const at = { file: "app.yaml", line: 10 };
 

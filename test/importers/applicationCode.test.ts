@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { listClientLibraries } from "../../src/importers/applicationCode/clientLibraries.js";
+import { listClientLibraries } from "../../src/importers/inference/applicationCode/clientLibraries.js";
 import { describeGraph, writeApp, writeEnv, writeIngress } from "./graphHelpers.js";
 import { readRepository } from "./repositoryHelpers.js";
 

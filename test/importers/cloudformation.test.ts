@@ -1,12 +1,12 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { cloudFormationImporter, translateTemplates } from "../../src/importers/cloudformation/importer.js";
-import { cloudFormationProjectFormat } from "../../src/importers/cloudformation/project.js";
-import { isCloudFormationTemplate } from "../../src/importers/cloudformation/template.js";
-import type { RepositoryFiles } from "../../src/importers/repository/project.js";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
-import { getNestedTerraformAttribute } from "../../src/importers/terraform/parseResources.js";
-import { explainUnknownValue, listResourceReferences } from "../../src/importers/terraform/valueMarkers.js";
+import { cloudFormationImporter, translateTemplates } from "../../src/importers/formats/cloudformation/importer.js";
+import { cloudFormationProjectFormat } from "../../src/importers/formats/cloudformation/project.js";
+import { isCloudFormationTemplate } from "../../src/importers/formats/cloudformation/template.js";
+import { getNestedTerraformAttribute } from "../../src/importers/formats/terraform/parseResources.js";
+import { explainUnknownValue, listResourceReferences } from "../../src/importers/formats/terraform/valueMarkers.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import type { RepositoryFiles } from "../../src/importers/model/project.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import {
   getImportErrors,

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { explainEmptyRepository } from "../../src/api/importFileTrees.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { linkServices } from "../../src/importers/graph/linkServices.js";
-import { parseEndpoints } from "../../src/importers/graph/parseEndpoints.js";
+import { parseEndpoints } from "../../src/importers/catalog/parseEndpoints.js";
+import { linkServices } from "../../src/importers/inference/linkServices.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import { createUnmodeledService } from "../../src/importers/model/importedService.js";
 import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
 import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
-import { createUnmodeledService } from "../../src/importers/shared/importedService.js";
 
 import { describeGraph, writeApp, writeEnv, writeIngress } from "./graphHelpers.js";
 import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/importSystem.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { MINUTE, YEAR } from "../../src/input/units/timeConstants.js";
 import { CONFIG_RULE_CODES } from "../../src/report/configReview/ruleDescriptions.js";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { renderWithHelm } from "../../src/cli/repository/helmRenderer.js";
-import { createHelmFormat } from "../../src/importers/helm/format.js";
+import { createHelmFormat } from "../../src/importers/formats/helm/format.js";
 import { findDeployables } from "../../src/importers/repository/findDeployables.js";
 import { catchUnparsable } from "../../src/input/configFiles/configFileText.js";
 import {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { resolveForEnvironment } from "../../src/importers/helm/helmfileTemplates.js";
+import { resolveForEnvironment } from "../../src/importers/formats/helm/helmfileTemplates.js";
 import { parseYamlConfigDocuments } from "../../src/input/configFiles/yamlConfigTree.js";
 
 const IS_PRODUCTION = 'eq .Environment.Name "prod"';

@@ -5,8 +5,12 @@ import { expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { findArchitecture } from "../../src/architectures/registry.js";
 import { readThirdPartyFile } from "../../src/cli/inputFiles.js";
-import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/importSystem.js";
-import { buildStackDocument, patchImportedService, serviceToScenarioValues } from "../../src/importers/toScenario.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
+import {
+  buildStackDocument,
+  patchImportedService,
+  serviceToScenarioValues,
+} from "../../src/importers/scenario/toScenario.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";

@@ -3,7 +3,7 @@ import { loadHclParser } from "../../src/api/hclParser.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
 import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
-import { overrideNodeCount } from "../../src/importers/serviceOverrides.js";
+import { overrideNodeCount } from "../../src/importers/repository/serviceOverrides.js";
 import { buildConfigReviewSections } from "../../src/report/configReview/reviewText.js";
 import { renderDocument } from "../../src/report/format/renderDocument.js";
 import { reviewImportedSystem } from "../../src/study/configReview/reviewSystem.js";

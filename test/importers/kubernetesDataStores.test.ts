@@ -1,9 +1,9 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { parseKubernetesManifests } from "../../src/importers/kubernetes/manifests.js";
-import { resolveDataStores } from "../../src/importers/kubernetes/stateful/resolveDataStores.js";
-import { parseKubernetesWorkloads } from "../../src/importers/kubernetes/workloads.js";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
+import { parseKubernetesManifests } from "../../src/importers/formats/kubernetes/manifests.js";
+import { resolveDataStores } from "../../src/importers/formats/kubernetes/stateful/resolveDataStores.js";
+import { parseKubernetesWorkloads } from "../../src/importers/formats/kubernetes/workloads.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./importHelpers.js";
 

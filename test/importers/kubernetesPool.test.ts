@@ -1,9 +1,9 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/importSystem.js";
-import { listImportedPools } from "../../src/importers/pooledServices.js";
-import { buildStackDocument, patchImportedService } from "../../src/importers/toScenario.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
+import { listImportedPools } from "../../src/importers/scenario/pooledServices.js";
+import { buildStackDocument, patchImportedService } from "../../src/importers/scenario/toScenario.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { MINUTE, YEAR } from "../../src/input/units/timeConstants.js";
 import { createImportedServiceEvaluator } from "../../src/study/configReview/cachedServiceEvaluator.js";

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { onTestFinished } from "vitest";
 import { stringify } from "yaml";
-import type { Project, RepositoryFiles } from "../../src/importers/repository/project.js";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import type { Project, RepositoryFiles } from "../../src/importers/model/project.js";
 import { formatSourceLocation } from "../../src/input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../src/input/configFiles/yamlConfigTree.js";
 

@@ -2,11 +2,11 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";
 import { readRepository } from "../../src/cli/repository/readRepository.js";
-import { parseKubernetesManifests } from "../../src/importers/kubernetes/manifests.js";
-import { kustomizeFormat } from "../../src/importers/kustomize/format.js";
-import { filterByEnvironment } from "../../src/importers/repository/environments.js";
+import { filterByEnvironment } from "../../src/importers/catalog/environments.js";
+import { parseKubernetesManifests } from "../../src/importers/formats/kubernetes/manifests.js";
+import { kustomizeFormat } from "../../src/importers/formats/kustomize/format.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { findDeployables } from "../../src/importers/repository/findDeployables.js";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { createDeployment, createRepositoryFiles, renderProject, type TestFiles } from "./kustomizeHelpers.js";
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { applyOverridesToSystem } from "../../src/cli/importOverrides.js";
-import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/importSystem.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { importChecked, readExampleFile } from "./importHelpers.js";
 

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { detectImporter } from "../../src/importers/importSystem.js";
-import { parseKubernetesManifests } from "../../src/importers/kubernetes/manifests.js";
-import { gitOpsReleasesToServices } from "../../src/importers/recognized/gitOpsReleases.js";
-import { recognizeUnsupportedFile } from "../../src/importers/recognized/unsupportedFiles.js";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
+import { parseKubernetesManifests } from "../../src/importers/formats/kubernetes/manifests.js";
+import { gitOpsReleasesToServices } from "../../src/importers/formats/recognized/gitOpsReleases.js";
+import { recognizeUnsupportedFile } from "../../src/importers/formats/recognized/unsupportedFiles.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import { detectImporter } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { getImportErrors, importChecked, readExampleFile, testWithRealSample } from "./importHelpers.js";
 

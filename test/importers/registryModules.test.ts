@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
-import { terraformImporter } from "../../src/importers/terraform/importer.js";
-import { getNestedTerraformAttribute } from "../../src/importers/terraform/parseResources.js";
-import { translateRegistryModule } from "../../src/importers/terraform/registryModules/translateModule.js";
+import { terraformImporter } from "../../src/importers/formats/terraform/importer.js";
+import { getNestedTerraformAttribute } from "../../src/importers/formats/terraform/parseResources.js";
+import { translateRegistryModule } from "../../src/importers/formats/terraform/registryModules/translateModule.js";
 import {
   explainUnknownValue,
   formatUnknownValue,
   listResourceReferences,
-} from "../../src/importers/terraform/valueMarkers.js";
+} from "../../src/importers/formats/terraform/valueMarkers.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../src/input/configFiles/yamlConfigTree.js";
 
 import { evaluateFiles } from "./terraformSource/sourceHelpers.js";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { cloudFormationImporter } from "../../src/importers/cloudformation/importer.js";
-import { recognizeUnsupportedFile } from "../../src/importers/recognized/unsupportedFiles.js";
-import { isConfigFileName } from "../../src/importers/repository/walkTree.js";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
+import { cloudFormationImporter } from "../../src/importers/formats/cloudformation/importer.js";
+import { recognizeUnsupportedFile } from "../../src/importers/formats/recognized/unsupportedFiles.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import { isConfigFileName } from "../../src/importers/model/walkTree.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { read } from "./terraformSystemHelpers.js";
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { cloudFormationImporter } from "../../src/importers/cloudformation/importer.js";
-import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/importSystem.js";
-import { inferEnvironment } from "../../src/importers/repository/environments.js";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
+import { inferEnvironment } from "../../src/importers/catalog/environments.js";
+import { cloudFormationImporter } from "../../src/importers/formats/cloudformation/importer.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { read, render } from "./terraformSystemHelpers.js";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { readRepository } from "../../src/cli/repository/readRepository.js";
-import { cloudFormationImporter } from "../../src/importers/cloudformation/importer.js";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
-import { terraformImporter } from "../../src/importers/terraform/importer.js";
+import { cloudFormationImporter } from "../../src/importers/formats/cloudformation/importer.js";
+import { terraformImporter } from "../../src/importers/formats/terraform/importer.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import { read, render } from "./terraformSystemHelpers.js";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/importSystem.js";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
-import { terraformImporter } from "../../src/importers/terraform/importer.js";
+import { terraformImporter } from "../../src/importers/formats/terraform/importer.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { HOUR } from "../../src/input/units/timeConstants.js";
 import { createSystemEstimator, type SystemEstimate } from "../../src/study/configReview/systemEstimator.js";
 import { importChecked } from "./importHelpers.js";

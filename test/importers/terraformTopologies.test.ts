@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { cloudFormationProjectFormat } from "../../src/importers/cloudformation/project.js";
-import type { ParameterizedTemplateFile } from "../../src/importers/cloudformation/template.js";
-import { fillInPresetValues } from "../../src/importers/presetValues.js";
-import type { RepositoryFiles } from "../../src/importers/repository/project.js";
-import { ImportDiagnostics } from "../../src/importers/shared/configValueReader.js";
+import { cloudFormationProjectFormat } from "../../src/importers/formats/cloudformation/project.js";
+import type { ParameterizedTemplateFile } from "../../src/importers/formats/cloudformation/template.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import type { RepositoryFiles } from "../../src/importers/model/project.js";
+import { fillInPresetValues } from "../../src/importers/scenario/presetValues.js";
 import { overridePreset } from "../../src/input/presets/catalog.js";
 import { read } from "./terraformSystemHelpers.js";
 

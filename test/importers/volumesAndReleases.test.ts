@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import type { HelmRenderer } from "../../src/importers/helm/renderer.js";
+import type { HelmRenderer } from "../../src/importers/formats/helm/renderer.js";
 import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
 import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
 import { describeGraph, writeApp, writeEnv, writeIngress, writeObject } from "./graphHelpers.js";

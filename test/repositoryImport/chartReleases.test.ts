@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createHelmFormat } from "../../src/importers/helm/format.js";
+import { createHelmFormat } from "../../src/importers/formats/helm/format.js";
 import { writeApp, writeEnv, writeIngress } from "../importers/graphHelpers.js";
 import { createRepositoryFiles, isInstalled } from "../importers/kustomizeHelpers.js";
 import { reviewWithoutFigures, writeRepository } from "./repositoryHelpers.js";

@@ -2,13 +2,13 @@
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { inferEnvironment } from "../../src/importers/repository/environments.js";
+import { inferEnvironment } from "../../src/importers/catalog/environments.js";
 import {
   type FileTree,
   MAX_REPOSITORY_BYTES,
   MAX_REPOSITORY_ENTRIES,
   openRepository,
-} from "../../src/importers/repository/walkTree.js";
+} from "../../src/importers/model/walkTree.js";
 import { reviewRepository } from "../../src/index.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
 import { checkAsJson, commitAll, git, runIn, workload, writeRepository } from "./repositoryHelpers.js";

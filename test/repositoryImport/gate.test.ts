@@ -4,7 +4,7 @@ import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { isGateFailed } from "../../src/cli/checkGate.js";
 import { readRevisions } from "../../src/cli/repository/readBaseRevision.js";
 import { readRepository } from "../../src/cli/repository/readRepository.js";
-import { openMemoryTree } from "../../src/importers/repository/memoryTree.js";
+import { openMemoryTree } from "../../src/importers/model/memoryTree.js";
 import { compareRevisions } from "../../src/study/configReview/compareRevisions.js";
 import { commitAll, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 

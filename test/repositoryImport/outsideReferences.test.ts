@@ -1,6 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { isAssumedEvidence } from "../../src/importers/shared/importedService.js";
+import { isAssumedEvidence } from "../../src/importers/model/importedService.js";
 import { importTexts, writeEcsService } from "./systemHelpers.js";
 
 it("does not need the module that holds a service's image", () => {

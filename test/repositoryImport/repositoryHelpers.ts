@@ -5,7 +5,7 @@ import { expect } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { openDiskTree } from "../../src/cli/repository/diskTree.js";
 import { readRepository } from "../../src/cli/repository/readRepository.js";
-import { restoreSecondaryServices } from "../../src/importers/secondaryServices.js";
+import { restoreSecondaryServices } from "../../src/importers/inference/secondaryServices.js";
 import { formatJson } from "../../src/results/json.js";
 import { createSystemReviewer } from "../../src/study/configReview/reviewSystem.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";

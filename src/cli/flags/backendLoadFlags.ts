@@ -1,9 +1,9 @@
 import { createInputError } from "../../api/inputError.js";
 import { MAX_WORKERS_PER_NODE } from "../../cluster/workload/requestPolicy.js";
-import type { ImportedSystem } from "../../importers/importSystem.js";
-import type { ImportedService } from "../../importers/shared/importedService.js";
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
-import { getServiceNodeCount } from "../../importers/toScenario.js";
+import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
+import type { ImportedSystem } from "../../importers/repository/importSystem.js";
+import { getServiceNodeCount } from "../../importers/scenario/toScenario.js";
 import { parseDuration } from "../../input/units/duration.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseThroughput } from "../../input/units/throughput.js";

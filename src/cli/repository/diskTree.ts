@@ -1,7 +1,7 @@
 import { type Dirent, existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
-import { getFolder } from "../../importers/repository/paths.js";
-import type { FileTree, TreeEntry } from "../../importers/repository/walkTree.js";
+import { getFolder } from "../../importers/model/paths.js";
+import type { FileTree, TreeEntry } from "../../importers/model/walkTree.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { runGit } from "./runGit.js";
 

@@ -1,6 +1,6 @@
 import { createInputError } from "../../api/inputError.js";
-import { indexByFolder } from "../../importers/repository/memoryTree.js";
-import { type FileTree, isConfigFileName, type TreeEntry } from "../../importers/repository/walkTree.js";
+import { indexByFolder } from "../../importers/model/memoryTree.js";
+import { type FileTree, isConfigFileName, type TreeEntry } from "../../importers/model/walkTree.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";

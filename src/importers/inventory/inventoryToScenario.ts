@@ -1,16 +1,16 @@
 // Describes an inventory as a stack: a pool for each cluster, and a service for each size of VM.
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy, maxBy, minBy, range, sumBy } from "../../kernel/collections.js";
-import type { ImportedSystem } from "../importSystem.js";
-import { formatMebibytes, MEBIBYTE } from "../pooledServices.js";
+import { buildZoneFailureDomains } from "../formats/shared/replicaZonesAndFindings.js";
 import {
   buildPlatformScenarioFields,
   createAssumedValue,
   type ImportedPool,
   type ImportedScenarioFields,
   type ImportedService,
-} from "../shared/importedService.js";
-import { buildZoneFailureDomains } from "../shared/replicaZonesAndFindings.js";
+} from "../model/importedService.js";
+import type { ImportedSystem } from "../repository/importSystem.js";
+import { formatMebibytes, MEBIBYTE } from "../scenario/pooledServices.js";
 import { sumResources } from "./inventoryTotals.js";
 import type { Inventory, InventoryCluster, Resources } from "./inventoryTypes.js";
 

@@ -2,16 +2,20 @@ import { formatSourceLocation, type ImportedTextFile } from "../../input/configF
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
-import { type CpuMemoryAmounts, type KubernetesManifest, parseKubernetesManifests } from "../kubernetes/manifests.js";
-import { type KubernetesNode, parseKubernetesNode } from "../kubernetes/nodes.js";
-import { listPodSpreadRules, nodeAcceptsWorkload } from "../kubernetes/schedulingRules.js";
+import {
+  type CpuMemoryAmounts,
+  type KubernetesManifest,
+  parseKubernetesManifests,
+} from "../formats/kubernetes/manifests.js";
+import { type KubernetesNode, parseKubernetesNode } from "../formats/kubernetes/nodes.js";
+import { listPodSpreadRules, nodeAcceptsWorkload } from "../formats/kubernetes/schedulingRules.js";
 import {
   isOwnedByController,
   type KubernetesWorkload,
   parseKubernetesWorkloads,
   sumPodRequests,
-} from "../kubernetes/workloads.js";
-import { ImportDiagnostics } from "../shared/configValueReader.js";
+} from "../formats/kubernetes/workloads.js";
+import { ImportDiagnostics } from "../model/configValueReader.js";
 import { UNNAMED_CLUSTER as cluster, InventoryBuilder } from "./buildInventory.js";
 import { sumResources } from "./inventoryTotals.js";
 import type { Inventory, Resources } from "./inventoryTypes.js";

@@ -6,7 +6,7 @@ import {
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import { decodeLeniently, detectEncoding } from "../../input/configFiles/decodeText.js";
-import { kubernetesImporter } from "../kubernetes/importer.js";
+import { kubernetesImporter } from "../formats/kubernetes/importer.js";
 import type { HostQuote, InputFile, Inventory, LoadHistory } from "./inventoryTypes.js";
 import { readKubernetesDump } from "./kubernetesDump.js";
 import { isPrometheusText, type LoadUnit, readLoadTable, readPrometheusLoad } from "./loadHistory.js";

@@ -1,23 +1,23 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
-import { addEdgesFromCode } from "../applicationCode/addEdges.js";
-import { listCodeFolders } from "../applicationCode/codeFolders.js";
-import { borrowComposeEdges } from "../graph/borrowEdges.js";
-import { importReadableFiles, type PartialImport } from "../importSystem.js";
-import { kubernetesImporter } from "../kubernetes/importer.js";
-import { BUILD_FAILURE } from "../kustomize/buildContext.js";
-import { heedReplicaComments } from "../replicaAdvice.js";
+import { kubernetesImporter } from "../formats/kubernetes/importer.js";
+import { BUILD_FAILURE } from "../formats/kustomize/buildContext.js";
+import { addEdgesFromCode } from "../inference/applicationCode/addEdges.js";
+import { listCodeFolders } from "../inference/applicationCode/codeFolders.js";
+import { borrowComposeEdges } from "../inference/borrowEdges.js";
+import { ImportDiagnostics } from "../model/configValueReader.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import type { RepositoryFiles } from "../model/project.js";
+import type { Repository } from "../model/walkTree.js";
+import { heedReplicaComments } from "../rules/replicaAdvice.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
-import { ImportDiagnostics } from "../shared/configValueReader.js";
-import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
 import { readExampleSecrets } from "./exampleSecrets.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
 import { EMPTY_FOOTPRINT, type Footprint, measureCloudProject, measureManifests } from "./footprints.js";
 import { readWithIdleServices } from "./idleServices.js";
+import { importReadableFiles, type PartialImport } from "./importSystem.js";
 import { chooseInstallations, type InstallationChoice } from "./installations.js";
-import type { RepositoryFiles } from "./project.js";
-import type { Repository } from "./walkTree.js";
 
 /** Reads selections of a repository's projects and files. Each is rendered at most once. */
 interface DeployableReader {

@@ -3,11 +3,11 @@ import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { memoize } from "../../kernel/memoize.js";
-import { interpolate } from "../compose/variables.js";
+import { interpolate } from "../formats/compose/variables.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import type { RepositoryFiles } from "../model/project.js";
+import type { Repository } from "../model/walkTree.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
-import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
-import type { RepositoryFiles } from "./project.js";
-import type { Repository } from "./walkTree.js";
 
 /** Manifests, their templates, Compose files and env files. */
 const TEMPLATED_FILE = /\.(?:ya?ml|tmpl|tpl|envsubst|env)$|(?:^|\/)\.env\.[\w.-]+$/;

@@ -1,9 +1,9 @@
-import { composeImporter, DOCKER_HOST } from "../compose/importer.js";
-import type { ImportedSystem } from "../importSystem.js";
-import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
+import { composeImporter, DOCKER_HOST } from "../formats/compose/importer.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import type { RepositoryFiles } from "../model/project.js";
 import { isCloudProject } from "./deployableReader.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
-import type { RepositoryFiles } from "./project.js";
+import type { ImportedSystem } from "./importSystem.js";
 
 /** A Compose file that was read although it may be for development. */
 export interface DevelopmentCompose {

@@ -1,11 +1,11 @@
 import { createImportedTextFile } from "../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments, type RenderedYamlFile } from "../../input/configFiles/yamlConfigTree.js";
 import { createYamlScalar, withoutYamlKeys, withYamlEntries } from "../../input/configFiles/yamlTreeEdits.js";
-import { kubernetesImporter } from "../kubernetes/importer.js";
-import { EXAMPLE_SECRET } from "../kubernetes/manifests.js";
-import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
-import { getFileName } from "./paths.js";
-import type { RepositoryFiles } from "./project.js";
+import { kubernetesImporter } from "../formats/kubernetes/importer.js";
+import { EXAMPLE_SECRET } from "../formats/kubernetes/manifests.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import { getFileName } from "../model/paths.js";
+import type { RepositoryFiles } from "../model/project.js";
 
 const isExampleSecret = (path: string): boolean =>
   [/secret/i, /example|sample|template|\.dist\b/i, /\.ya?ml\b/].every((pattern) => pattern.test(getFileName(path)));

@@ -6,16 +6,6 @@ import {
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
-import { cloudFormationImporter } from "../cloudformation/importer.js";
-import { isForLocalTesting } from "../cloudformation/template.js";
-import { composeImporter } from "../compose/importer.js";
-import { detectImporter } from "../importSystem.js";
-import { kubernetesImporter } from "../kubernetes/importer.js";
-import { outageHistoryFileDetector } from "../outages/detectHistoryFile.js";
-import { holdsOnlyComments, recognizeUnsupportedFile } from "../recognized/unsupportedFiles.js";
-import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
-import { mentionsSloFormat } from "../slo/detectSloFormat.js";
-import { terraformImporter } from "../terraform/importer.js";
 import {
   CLOUD,
   type Deployable,
@@ -24,17 +14,27 @@ import {
   inferEnvironment,
   isForDevelopers,
   stripEnvironmentFromPath,
-} from "./environments.js";
-import { getFileName, getFolder, isInFolder, joinPath } from "./paths.js";
+} from "../catalog/environments.js";
+import { cloudFormationImporter } from "../formats/cloudformation/importer.js";
+import { isForLocalTesting } from "../formats/cloudformation/template.js";
+import { composeImporter } from "../formats/compose/importer.js";
+import { kubernetesImporter } from "../formats/kubernetes/importer.js";
+import { holdsOnlyComments, recognizeUnsupportedFile } from "../formats/recognized/unsupportedFiles.js";
+import { terraformImporter } from "../formats/terraform/importer.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import { getFileName, getFolder, isInFolder, joinPath } from "../model/paths.js";
 import {
   GIT_CRYPT_HEADER,
   GIT_CRYPT_REASON,
   type Project,
   type ProjectFormat,
   type RepositoryFiles,
-} from "./project.js";
+} from "../model/project.js";
+import { isConfigFileName, type Repository, type SkippedFile } from "../model/walkTree.js";
+import { outageHistoryFileDetector } from "../outages/detectHistoryFile.js";
+import { mentionsSloFormat } from "../slo/detectSloFormat.js";
+import { detectImporter } from "./importSystem.js";
 import { findRenderedTemplates } from "./renderedTemplates.js";
-import { isConfigFileName, type Repository, type SkippedFile } from "./walkTree.js";
 
 /** A project, or a file that is read on its own. */
 export interface RepositoryDeployable extends Deployable, Pick<Project, "render"> {

@@ -1,20 +1,20 @@
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
-import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
+import { classifyAuxiliaryRole } from "../catalog/auxiliaryRoles.js";
 import {
   getManagedName,
   getStoreKind,
   isInfrastructure,
   isWorker,
   runsOnContainerService,
-} from "../graph/serviceTraits.js";
-import { findStoreKind } from "../graph/storeKinds.js";
-import { listDistinctiveWords } from "../graph/words.js";
-import type { ImportedSystem } from "../importSystem.js";
-import { parseKubernetesManifests } from "../kubernetes/manifests.js";
-import { ImportDiagnostics } from "../shared/configValueReader.js";
-import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
-import { isInFolder } from "./paths.js";
-import type { RepositoryFiles } from "./project.js";
+} from "../catalog/serviceTraits.js";
+import { findStoreKind } from "../catalog/storeKinds.js";
+import { listDistinctiveWords } from "../catalog/words.js";
+import { parseKubernetesManifests } from "../formats/kubernetes/manifests.js";
+import { ImportDiagnostics } from "../model/configValueReader.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import { isInFolder } from "../model/paths.js";
+import type { RepositoryFiles } from "../model/project.js";
+import type { ImportedSystem } from "./importSystem.js";
 
 /** What a file or project deploys, in a form that can be compared across formats. */
 export interface Footprint {

@@ -1,12 +1,12 @@
 // A service that is scaled to 0 is left out of the graph, unless users may need it. Only the graph with it can tell.
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
-import { SCALED_TO_ZERO_CODE } from "../fatalFindings.js";
-import { listNeededServices } from "../graph/entryPoints.js";
-import { SECONDARY_TRACK } from "../graph/kubernetes/serviceDirectory.js";
-import { hasWorkerName, listTargets } from "../graph/serviceTraits.js";
-import type { ImportedSystem, PartialImport } from "../importSystem.js";
+import { hasWorkerName, listTargets } from "../catalog/serviceTraits.js";
+import { SECONDARY_TRACK } from "../formats/kubernetes/connections/serviceDirectory.js";
+import { listNeededServices } from "../inference/entryPoints.js";
+import { createUnmodeledService, type ImportedService, isAssumedEvidence } from "../model/importedService.js";
+import { SCALED_TO_ZERO_CODE } from "../scenario/fatalFindings.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
-import { createUnmodeledService, type ImportedService, isAssumedEvidence } from "../shared/importedService.js";
+import type { ImportedSystem, PartialImport } from "./importSystem.js";
 
 /**
  * Reads a system with its idle services. One that the files show to be needed is down, and one that may be needed is

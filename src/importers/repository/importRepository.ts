@@ -2,16 +2,7 @@ import type { ImportedTextFile } from "../../input/configFiles/configFileText.js
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy, unique } from "../../kernel/collections.js";
-import { findSoleMachine } from "../compose/foldHost.js";
-import { composeImporter } from "../compose/importer.js";
-import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
-import { runsOnContainerService } from "../graph/serviceTraits.js";
-import type { ImportedSystem } from "../importSystem.js";
-import type { RepositorySettings } from "../settings/parseSettings.js";
-import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
-import type { ImportedService } from "../shared/importedService.js";
-import { createDeployableReader, isCloudProject, rendersManifests } from "./deployableReader.js";
-import { borrowsCloudEnvironment, type DevelopmentCompose, findDevelopmentCompose } from "./developmentCompose.js";
+import { classifyAuxiliaryRole } from "../catalog/auxiliaryRoles.js";
 import {
   DEFAULT_ENVIRONMENT,
   type EnvironmentError,
@@ -20,8 +11,20 @@ import {
   isForDevelopers,
   type SelectedEnvironment,
   selectEnvironment,
-} from "./environments.js";
+} from "../catalog/environments.js";
+import { runsOnContainerService } from "../catalog/serviceTraits.js";
+import { composeImporter } from "../formats/compose/importer.js";
+import { findSoleMachine } from "../inference/foldHost.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import type { ImportedService } from "../model/importedService.js";
+import { getFileName, getFolder } from "../model/paths.js";
+import type { ProjectFormat } from "../model/project.js";
+import type { Repository, SkippedFile } from "../model/walkTree.js";
+import type { RepositorySettings } from "../settings/parseSettings.js";
+import { createDeployableReader, isCloudProject, rendersManifests } from "./deployableReader.js";
+import { borrowsCloudEnvironment, type DevelopmentCompose, findDevelopmentCompose } from "./developmentCompose.js";
 import { findDeployables, isSettingsFile, type RepositoryDeployable } from "./findDeployables.js";
+import type { ImportedSystem } from "./importSystem.js";
 import { addInstallations, describeInstallations, listInstallationNames } from "./installations.js";
 import {
   countChartWorkloads,
@@ -29,11 +32,8 @@ import {
   replaceLeftovers,
   suggestEnvironmentWithServices,
 } from "./leftovers.js";
-import { getFileName, getFolder } from "./paths.js";
-import type { ProjectFormat } from "./project.js";
 import { findGitOpsLeftovers, findLocalManifests, findRepeatedManifests } from "./undeployedManifests.js";
 import { listUnknownApplications } from "./unknownApplications.js";
-import type { Repository, SkippedFile } from "./walkTree.js";
 
 /** The system in a repository, and an account of the repository's files. */
 export interface ImportedRepository extends ImportedSystem {

@@ -9,7 +9,7 @@ import {
   type EnvironmentError,
   isForDevelopers,
   type SelectedEnvironment,
-} from "./environments.js";
+} from "../catalog/environments.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
 import type { Footprint } from "./footprints.js";
 

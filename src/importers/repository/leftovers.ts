@@ -1,16 +1,16 @@
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { classifyAuxiliaryRole } from "../graph/auxiliaryRoles.js";
-import { isIngressController } from "../graph/serviceTraits.js";
-import type { ImportedSystem } from "../importSystem.js";
-import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
+import { classifyAuxiliaryRole } from "../catalog/auxiliaryRoles.js";
 import {
   DEFAULT_ENVIRONMENT,
   type EnvironmentError,
   isForDevelopers,
   type SelectedEnvironment,
-} from "./environments.js";
-import { isInFolder, joinPath } from "./paths.js";
-import type { RepositoryFiles } from "./project.js";
+} from "../catalog/environments.js";
+import { isIngressController } from "../catalog/serviceTraits.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import { isInFolder, joinPath } from "../model/paths.js";
+import type { RepositoryFiles } from "../model/project.js";
+import type { ImportedSystem } from "./importSystem.js";
 
 /** Files that hold more services than this are a system of their own, whatever the environments add. */
 const MAX_LEFTOVER_SERVICES = 5;

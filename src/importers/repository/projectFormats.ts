@@ -1,13 +1,13 @@
-import { cloudFormationProjectFormat } from "../cloudformation/project.js";
-import { composeProjectFormat } from "../compose/projectFormat.js";
-import { createHelmFormat } from "../helm/format.js";
-import type { HelmRenderer } from "../helm/renderer.js";
-import { kustomizeFormat } from "../kustomize/format.js";
-import { nginxProjectFormat } from "../nginx/projectFormat.js";
-import { clusterlessFileFormat } from "../recognized/clusterlessFiles.js";
-import type { HclParser } from "../terraform/source/syntax/ast.js";
-import { createTerraformFormat } from "../terraform/source/terraformFormat.js";
-import type { ProjectFormat } from "./project.js";
+import { cloudFormationProjectFormat } from "../formats/cloudformation/project.js";
+import { composeProjectFormat } from "../formats/compose/projectFormat.js";
+import { createHelmFormat } from "../formats/helm/format.js";
+import type { HelmRenderer } from "../formats/helm/renderer.js";
+import { kustomizeFormat } from "../formats/kustomize/format.js";
+import { nginxProjectFormat } from "../formats/nginx/projectFormat.js";
+import { clusterlessFileFormat } from "../formats/recognized/clusterlessFiles.js";
+import type { HclParser } from "../formats/terraform/source/syntax/ast.js";
+import { createTerraformFormat } from "../formats/terraform/source/terraformFormat.js";
+import type { ProjectFormat } from "../model/project.js";
 
 /** What some formats need from the layers above. */
 export interface ProjectTools {

@@ -1,6 +1,6 @@
 import { groupBy } from "../../kernel/collections.js";
-import { getFolder } from "./paths.js";
-import type { RepositoryFiles } from "./project.js";
+import { getFolder } from "../model/paths.js";
+import type { RepositoryFiles } from "../model/project.js";
 
 const TEMPLATE_FILE = /[._-](?:template|tmpl|tpl|envsubst)(?:\.ya?ml)?$/;
 const WORKLOAD_KIND = /^kind: *["']?(Deployment|StatefulSet)\b/m;

@@ -5,13 +5,13 @@ import {
   MAX_REPORTED_INPUT_ERRORS,
 } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
+import type { EnvironmentError } from "../catalog/environments.js";
+import { joinPath } from "../model/paths.js";
+import type { FileTree, Repository } from "../model/walkTree.js";
 import { parseRepositorySettings, type RepositorySettings } from "../settings/parseSettings.js";
 import { applyVariables, checkVariablesAreUsed } from "./deploymentVariables.js";
-import type { EnvironmentError } from "./environments.js";
 import { isSettingsFile } from "./findDeployables.js";
 import { type ImportedRepository, importRepository, type RepositoryImportOptions } from "./importRepository.js";
-import { joinPath } from "./paths.js";
-import type { FileTree, Repository } from "./walkTree.js";
 
 /**
  * Which errors in hasim.yaml an import goes past. `names`: names that no service has, as when a pull request removes a

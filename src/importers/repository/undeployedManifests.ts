@@ -3,16 +3,16 @@
 import { createImportedTextFile } from "../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../kernel/collections.js";
-import { listDistinctiveWords } from "../graph/words.js";
-import { ignoreUnparsable } from "../shared/ignoreUnparsable.js";
+import { isForDevelopers } from "../catalog/environments.js";
+import { listDistinctiveWords } from "../catalog/words.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import { getFileName, getFolder, joinPath } from "../model/paths.js";
+import type { RepositoryFiles } from "../model/project.js";
 import { isCloudProject, rendersManifests } from "./deployableReader.js";
 import { MOCK_IMAGE } from "./developmentCompose.js";
-import { isForDevelopers } from "./environments.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
 import type { Footprint } from "./footprints.js";
 import { WEB_SERVER_IMAGE } from "./installations.js";
-import { getFileName, getFolder, joinPath } from "./paths.js";
-import type { RepositoryFiles } from "./project.js";
 
 type Measure = (item: RepositoryDeployable) => Footprint;
 

@@ -1,6 +1,10 @@
-import { listNeededUnmodeledServices, listServicesThatUsersNeed, type ServiceGraph } from "../graph/modeledSystem.js";
-import { getStoreKind, isInfrastructure } from "../graph/serviceTraits.js";
-import type { ImportedService } from "../shared/importedService.js";
+import { getStoreKind, isInfrastructure } from "../catalog/serviceTraits.js";
+import {
+  listNeededUnmodeledServices,
+  listServicesThatUsersNeed,
+  type ServiceGraph,
+} from "../inference/modeledSystem.js";
+import type { ImportedService } from "../model/importedService.js";
 
 export const isStore = (service: ImportedService): boolean =>
   getStoreKind({ format: "Terraform", ...service }) !== undefined;

@@ -4,15 +4,15 @@ import {
   type Problem,
 } from "../../input/diagnostics/inputProblem.js";
 import { checkNameIsDefined } from "../../input/diagnostics/undefinedNameCheck.js";
-import { findEntryPoints, type ImportedEntryPoint, listNeededServices } from "../graph/entryPoints.js";
-import { listTargets, type ServiceWithConfigFormat } from "../graph/serviceTraits.js";
-import type { ImportDiagnostics } from "../shared/configValueReader.js";
+import { listTargets, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
+import { findEntryPoints, type ImportedEntryPoint, listNeededServices } from "../inference/entryPoints.js";
+import type { ImportDiagnostics } from "../model/configValueReader.js";
 import {
   createUnmodeledService,
   type ImportedDependency,
   type ImportedService,
   SET_IN_SETTINGS,
-} from "../shared/importedService.js";
+} from "../model/importedService.js";
 import { describeService, isFullyDescribed, listDescribedKeys } from "./describeService.js";
 import type { RepositorySettings } from "./parseSettings.js";
 

@@ -2,8 +2,8 @@ import { findArchitecture, listArchitectureNames } from "../../architectures/reg
 import { runsSingleJob } from "../../cluster/architectureTraits.js";
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
-import type { ConfigFinding } from "../shared/importedService.js";
-import { singleReplicaFinding } from "../shared/replicaZonesAndFindings.js";
+import { singleReplicaFinding } from "../formats/shared/replicaZonesAndFindings.js";
+import type { ConfigFinding } from "../model/importedService.js";
 import type { RepositorySettings } from "./parseSettings.js";
 
 /** Reports a service that hasim.yaml describes as one server or one managed instance. */

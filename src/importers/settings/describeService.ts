@@ -1,8 +1,8 @@
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { evenSplitPartSize, isObject, listEntries } from "../../kernel/collections.js";
 import { SERVICE_ROLE_KEYS } from "../../scenario/stack/stackSchema.js";
-import { isImportedWorkload } from "../pooledServices.js";
-import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../shared/importedService.js";
+import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../model/importedService.js";
+import { isImportedWorkload } from "../scenario/pooledServices.js";
 import { checkRedundancy } from "./checkRedundancy.js";
 import type { RepositorySettings } from "./parseSettings.js";
 

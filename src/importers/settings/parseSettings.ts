@@ -22,7 +22,7 @@ import { parseYaml } from "../../input/yaml/parseYaml.js";
 import { isObject, listEntries, range, unique } from "../../kernel/collections.js";
 import { CLUSTER_ONLY_OBJECTIVES } from "../../objectives/registry.js";
 import { getValueAtPath } from "../../scenario/parseNormalizedDocument.js";
-import type { ConfiguredNodes } from "../shared/importerInterface.js";
+import type { ConfiguredNodes } from "../model/importerInterface.js";
 import { type RawRepositorySettings, repositorySettingsSchema, TOP_LEVEL_OBJECTIVES } from "./settingsSchema.js";
 
 type Path = readonly FieldPathSegment[];

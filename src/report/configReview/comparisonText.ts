@@ -1,4 +1,4 @@
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";

@@ -1,6 +1,6 @@
-import { getFolder } from "../../importers/repository/paths.js";
-import { isAssumedEvidence, SET_IN_SETTINGS } from "../../importers/shared/importedService.js";
-import { formatDistinctNames, joinDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import { formatDistinctNames, joinDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import { isAssumedEvidence, SET_IN_SETTINGS } from "../../importers/model/importedService.js";
+import { getFolder } from "../../importers/model/paths.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";

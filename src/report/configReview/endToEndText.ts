@@ -1,6 +1,6 @@
-import { STORE_WITHOUT_APPLICATION } from "../../importers/graph/entryPoints.js";
-import { BUILD_FAILURE } from "../../importers/kustomize/buildContext.js";
-import { DEFAULT_ENVIRONMENT } from "../../importers/repository/environments.js";
+import { DEFAULT_ENVIRONMENT } from "../../importers/catalog/environments.js";
+import { BUILD_FAILURE } from "../../importers/formats/kustomize/buildContext.js";
+import { STORE_WITHOUT_APPLICATION } from "../../importers/inference/entryPoints.js";
 import { isSettingsFile } from "../../importers/repository/findDeployables.js";
 import { SECONDARY_COMPOSE_REASON } from "../../importers/repository/importRepository.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";

@@ -1,4 +1,4 @@
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatYearlyRate } from "../../input/format/numbers.js";

@@ -1,5 +1,5 @@
-import type { ConfigFinding } from "../../importers/shared/importedService.js";
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import type { ConfigFinding } from "../../importers/model/importedService.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { ConfigImportSummary } from "../../results/configImportAndReviewSchemas.js";

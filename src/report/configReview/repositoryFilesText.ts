@@ -1,5 +1,5 @@
-import { getFolder } from "../../importers/repository/paths.js";
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import { getFolder } from "../../importers/model/paths.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { ConfigImportSummary } from "../../results/configImportAndReviewSchemas.js";

@@ -1,5 +1,5 @@
+import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
 import { isSettingsFile } from "../../importers/repository/findDeployables.js";
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";

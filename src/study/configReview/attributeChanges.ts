@@ -1,7 +1,7 @@
-import type { ImportedEntryPoint } from "../../importers/graph/entryPoints.js";
-import { listImportedPools } from "../../importers/pooledServices.js";
-import type { ImportedPool, ImportedService } from "../../importers/shared/importedService.js";
-import { summarizeImportedService } from "../../importers/toScenario.js";
+import type { ImportedEntryPoint } from "../../importers/inference/entryPoints.js";
+import type { ImportedPool, ImportedService } from "../../importers/model/importedService.js";
+import { listImportedPools } from "../../importers/scenario/pooledServices.js";
+import { summarizeImportedService } from "../../importers/scenario/toScenario.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { RevisionComparison } from "../../results/configImportAndReviewSchemas.js";
 import { type ChangeDescription, describePoolChange, describeServiceChange } from "./describeChange.js";

@@ -1,9 +1,9 @@
-import { getImportedPlatformSettings } from "../../importers/daemonSettingLimits.js";
-import type { ImportedSystem } from "../../importers/importSystem.js";
-import { isImportedWorkload, toStandaloneService } from "../../importers/pooledServices.js";
-import type { ImportedService } from "../../importers/shared/importedService.js";
-import { serviceToScenarioValues } from "../../importers/toScenario.js";
-import { survivesNoLoss } from "../../importers/writeCopyFindings.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
+import type { ImportedSystem } from "../../importers/repository/importSystem.js";
+import { getImportedPlatformSettings } from "../../importers/rules/daemonSettingLimits.js";
+import { survivesNoLoss } from "../../importers/rules/writeCopyFindings.js";
+import { isImportedWorkload, toStandaloneService } from "../../importers/scenario/pooledServices.js";
+import { serviceToScenarioValues } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { BoundedCache, memoize } from "../../kernel/memoize.js";

@@ -1,13 +1,9 @@
-import { isScaledToZero } from "../../importers/fatalFindings.js";
-import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../../importers/graph/modeledSystem.js";
-import { listCalledServices } from "../../importers/graph/serviceTraits.js";
+import { listCalledServices } from "../../importers/catalog/serviceTraits.js";
+import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
+import { type ImportEvidence, type ImportedService, isAssumedEvidence } from "../../importers/model/importedService.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import { isCarrier } from "../../importers/repository/unknownApplications.js";
-import {
-  type ImportEvidence,
-  type ImportedService,
-  isAssumedEvidence,
-} from "../../importers/shared/importedService.js";
+import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
 import type { ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 
 export const SERVICE_LOST = "needed-service-lost";

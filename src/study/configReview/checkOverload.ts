@@ -1,6 +1,6 @@
 import { MAX_RETRIES, type RequestSettings, resolveRequestPolicy } from "../../cluster/workload/requestPolicy.js";
-import type { ConfigFinding, ImportedService, ProxyRequestHandling } from "../../importers/shared/importedService.js";
-import { getServiceNodeCount } from "../../importers/toScenario.js";
+import type { ConfigFinding, ImportedService, ProxyRequestHandling } from "../../importers/model/importedService.js";
+import { getServiceNodeCount } from "../../importers/scenario/toScenario.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";

@@ -1,8 +1,8 @@
-import { isScaledToZero } from "../../importers/fatalFindings.js";
-import { listServicesThatUsersNeed } from "../../importers/graph/modeledSystem.js";
+import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import { listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
-import { getStackFields } from "../../importers/toScenario.js";
+import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
+import { getStackFields } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type {

@@ -1,12 +1,12 @@
-import { explainNeverWorks } from "../../importers/fatalFindings.js";
-import { isImportedWorkload } from "../../importers/pooledServices.js";
-import type { ImportedDependency, ImportedPool, ImportedService } from "../../importers/shared/importedService.js";
+import type { ImportedDependency, ImportedPool, ImportedService } from "../../importers/model/importedService.js";
+import { explainNeverWorks } from "../../importers/scenario/fatalFindings.js";
+import { isImportedWorkload } from "../../importers/scenario/pooledServices.js";
 import {
   getStackFields,
   importedValueToScenarioNotation,
   listImportedServiceFields,
   summarizeImportedService,
-} from "../../importers/toScenario.js";
+} from "../../importers/scenario/toScenario.js";
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";

@@ -1,10 +1,11 @@
 // A target is missed while a needed service is down, and is not met while one is unknown.
-import { explainNeverWorks } from "../../importers/fatalFindings.js";
-import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../../importers/graph/modeledSystem.js";
-import type { ImportedSystem } from "../../importers/importSystem.js";
+
+import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
-import type { ImportedService } from "../../importers/shared/importedService.js";
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import type { ImportedSystem } from "../../importers/repository/importSystem.js";
+import { explainNeverWorks } from "../../importers/scenario/fatalFindings.js";
 import { unique } from "../../kernel/collections.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { SystemEstimator } from "./systemEstimator.js";

@@ -1,6 +1,6 @@
-import type { ImportedSystem } from "../../importers/importSystem.js";
-import { listImportedPools } from "../../importers/pooledServices.js";
-import type { ImportedService } from "../../importers/shared/importedService.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
+import type { ImportedSystem } from "../../importers/repository/importSystem.js";
+import { listImportedPools } from "../../importers/scenario/pooledServices.js";
 import { groupBy } from "../../kernel/collections.js";
 import { describeModel } from "./describeChange.js";
 

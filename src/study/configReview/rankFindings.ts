@@ -1,4 +1,4 @@
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import { type ConfigReviewFinding, FINDING_SEVERITIES } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";

@@ -1,18 +1,18 @@
-import { RUNS_ON_CLUSTER } from "../../importers/graph/clusterEdges.js";
-import { UNKNOWN_SETTINGS } from "../../importers/graph/kubernetes/connectServices.js";
+import { getStoreKind, listCalledServices, runsManagedCode } from "../../importers/catalog/serviceTraits.js";
+import { findStoreKind } from "../../importers/catalog/storeKinds.js";
+import { UNKNOWN_SETTINGS } from "../../importers/formats/kubernetes/connections/connectServices.js";
+import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import { RUNS_ON_CLUSTER } from "../../importers/inference/clusterEdges.js";
 import {
   createModeledServiceResolver,
   listNeededUnmodeledServices,
   listServicesThatUsersNeed,
-} from "../../importers/graph/modeledSystem.js";
-import { getStoreKind, listCalledServices, runsManagedCode } from "../../importers/graph/serviceTraits.js";
-import { findStoreKind } from "../../importers/graph/storeKinds.js";
-import type { ImportedSystem } from "../../importers/importSystem.js";
-import { listImportedPools } from "../../importers/pooledServices.js";
+} from "../../importers/inference/modeledSystem.js";
+import { type ImportedService, isAssumedEvidence } from "../../importers/model/importedService.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
+import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { isStore, listUnknownApplications } from "../../importers/repository/unknownApplications.js";
-import { type ImportedService, isAssumedEvidence } from "../../importers/shared/importedService.js";
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
+import { listImportedPools } from "../../importers/scenario/pooledServices.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import { judgeTargets } from "./judgeTargets.js";

@@ -1,18 +1,18 @@
-import { applyDaemonSettingLimits } from "../../importers/daemonSettingLimits.js";
-import { explainNeverWorks, withoutFatalFindings } from "../../importers/fatalFindings.js";
-import { listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
-import { getStoreKind } from "../../importers/graph/serviceTraits.js";
-import type { ImportedSystem } from "../../importers/importSystem.js";
-import { BUILD_FAILURE } from "../../importers/kustomize/buildContext.js";
-import { restoreSecondaryServices } from "../../importers/secondaryServices.js";
-import { IS_PLACEHOLDER } from "../../importers/shared/configValueReader.js";
-import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/shared/importedService.js";
+import { getStoreKind } from "../../importers/catalog/serviceTraits.js";
+import { BUILD_FAILURE } from "../../importers/formats/kustomize/buildContext.js";
+import { listNeededUnmodeledServices } from "../../importers/inference/modeledSystem.js";
+import { restoreSecondaryServices } from "../../importers/inference/secondaryServices.js";
+import { IS_PLACEHOLDER } from "../../importers/model/configValueReader.js";
+import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/model/importedService.js";
+import type { ImportedSystem } from "../../importers/repository/importSystem.js";
+import { applyDaemonSettingLimits } from "../../importers/rules/daemonSettingLimits.js";
+import { explainNeverWorks, withoutFatalFindings } from "../../importers/scenario/fatalFindings.js";
 import {
   getServiceNodeCount,
   importedValueToScenarioNotation,
   listImportedServiceFields,
   patchImportedService,
-} from "../../importers/toScenario.js";
+} from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";

@@ -1,4 +1,4 @@
-import type { ImportedService } from "../../importers/shared/importedService.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
 import { sumBy } from "../../kernel/collections.js";
 
 /** The largest fleet that is simulated as it is. */

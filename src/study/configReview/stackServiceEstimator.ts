@@ -1,6 +1,6 @@
-import { isImportedWorkload } from "../../importers/pooledServices.js";
-import type { ImportedService } from "../../importers/shared/importedService.js";
-import { buildStackDocument, getServiceNodeCount, patchImportedService } from "../../importers/toScenario.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
+import { isImportedWorkload } from "../../importers/scenario/pooledServices.js";
+import { buildStackDocument, getServiceNodeCount, patchImportedService } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";

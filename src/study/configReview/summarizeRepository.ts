@@ -1,5 +1,5 @@
-import type { ImportedSystem } from "../../importers/importSystem.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
+import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import type { ConfigImportSummary } from "../../results/configImportAndReviewSchemas.js";
 
 /** Gives an account of a repository's files as plain data. Returns no key for a system of named files. */

@@ -2,9 +2,9 @@ import {
   bypassUnmodeledServices,
   findNeededServiceThatIsDown,
   type ServiceGraph,
-} from "../../importers/graph/modeledSystem.js";
-import type { ImportedSystem } from "../../importers/importSystem.js";
-import { buildStackDocument } from "../../importers/toScenario.js";
+} from "../../importers/inference/modeledSystem.js";
+import type { ImportedSystem } from "../../importers/repository/importSystem.js";
+import { buildStackDocument } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";

@@ -1,5 +1,5 @@
-import type { ImportedSystem } from "../../importers/importSystem.js";
-import { REGION_LOSS_UNMODELED_NOTE } from "../../importers/importSystem.js";
+import type { ImportedSystem } from "../../importers/repository/importSystem.js";
+import { REGION_LOSS_UNMODELED_NOTE } from "../../importers/repository/importSystem.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";

@@ -1,14 +1,14 @@
-import { bypassUnmodeledServices, listNeededUnmodeledServices } from "../../importers/graph/modeledSystem.js";
-import type { ImportedSystem } from "../../importers/importSystem.js";
-import { toStandaloneService } from "../../importers/pooledServices.js";
-import { formatDistinctNames } from "../../importers/shared/replicaZonesAndFindings.js";
-import { runsInCloud } from "../../importers/stackSites.js";
+import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import { bypassUnmodeledServices, listNeededUnmodeledServices } from "../../importers/inference/modeledSystem.js";
+import type { ImportedSystem } from "../../importers/repository/importSystem.js";
+import { toStandaloneService } from "../../importers/scenario/pooledServices.js";
+import { runsInCloud } from "../../importers/scenario/stackSites.js";
 import {
   formatServicesAsScenario,
   listImportedAssumptions,
   serviceToScenarioValues,
   summarizeImportedService,
-} from "../../importers/toScenario.js";
+} from "../../importers/scenario/toScenario.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";

@@ -1,9 +1,9 @@
 import { unwrapOrThrowInputError } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
-import { detectImporter, type ImportedSystem, importSystemFromFiles } from "../../importers/importSystem.js";
-import { recognizeUnsupportedFile } from "../../importers/recognized/unsupportedFiles.js";
-import type { FindingBeforeAfterSpec, ImportedService } from "../../importers/shared/importedService.js";
-import { formatServicesAsScenario, patchImportedService } from "../../importers/toScenario.js";
+import { recognizeUnsupportedFile } from "../../importers/formats/recognized/unsupportedFiles.js";
+import type { FindingBeforeAfterSpec, ImportedService } from "../../importers/model/importedService.js";
+import { detectImporter, type ImportedSystem, importSystemFromFiles } from "../../importers/repository/importSystem.js";
+import { formatServicesAsScenario, patchImportedService } from "../../importers/scenario/toScenario.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import { decodeLeniently } from "../../input/configFiles/decodeText.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";

@@ -2,13 +2,13 @@
 import { execFileSync } from "node:child_process";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { toJson } from "../../../src/importers/terraform/source/conversions.js";
-import { evaluateOrUnknown } from "../../../src/importers/terraform/source/evaluateExpression.js";
-import { TERRAFORM_FUNCTIONS } from "../../../src/importers/terraform/source/functions/registry.js";
-import { EvaluationBudget } from "../../../src/importers/terraform/source/limits.js";
-import type { Scope } from "../../../src/importers/terraform/source/scope.js";
-import { containsMarker, createValue, type Value } from "../../../src/importers/terraform/source/values.js";
-import { convertValue, parseType } from "../../../src/importers/terraform/source/valueTypes.js";
+import { toJson } from "../../../src/importers/formats/terraform/source/conversions.js";
+import { evaluateOrUnknown } from "../../../src/importers/formats/terraform/source/evaluateExpression.js";
+import { TERRAFORM_FUNCTIONS } from "../../../src/importers/formats/terraform/source/functions/registry.js";
+import { EvaluationBudget } from "../../../src/importers/formats/terraform/source/limits.js";
+import type { Scope } from "../../../src/importers/formats/terraform/source/scope.js";
+import { containsMarker, createValue, type Value } from "../../../src/importers/formats/terraform/source/values.js";
+import { convertValue, parseType } from "../../../src/importers/formats/terraform/source/valueTypes.js";
 import { isInstalled, writeTemporaryFolder } from "../kustomizeHelpers.js";
 import { parser } from "./sourceHelpers.js";
 

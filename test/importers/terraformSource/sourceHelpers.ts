@@ -1,8 +1,11 @@
 import { loadHclParser } from "../../../src/api/hclParser.js";
-import type { RepositoryFiles } from "../../../src/importers/repository/project.js";
-import { ImportDiagnostics } from "../../../src/importers/shared/configValueReader.js";
-import type { EvaluatedTerraformFile, TerraformResource } from "../../../src/importers/terraform/parseResources.js";
-import { createTerraformFormat } from "../../../src/importers/terraform/source/terraformFormat.js";
+import type {
+  EvaluatedTerraformFile,
+  TerraformResource,
+} from "../../../src/importers/formats/terraform/parseResources.js";
+import { createTerraformFormat } from "../../../src/importers/formats/terraform/source/terraformFormat.js";
+import { ImportDiagnostics } from "../../../src/importers/model/configValueReader.js";
+import type { RepositoryFiles } from "../../../src/importers/model/project.js";
 import type { YamlConfigNode } from "../../../src/input/configFiles/yamlConfigTree.js";
 
 export const parser = await loadHclParser();

@@ -1,0 +1,110 @@
+import { majoritySize } from "../../../cluster/quorum/majority.js";
+import type { LocatedConfigEntry, SourceLocation } from "../../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
+import {
+  buildIgnoredQuorumBeforeAfterSpec,
+  buildImportedQuorumService,
+  type ImportedCluster,
+} from "../shared/quorumService.js";
+
+/** The settings of a node by their dotted names. A list is written with commas. */
+export type ElasticsearchSettings = ReadonlyMap<string, LocatedConfigEntry>;
+
+/** The sections that hold settings that matter for availability, and the most parts that their names have. */
+const SECTION = /^(cluster|node|discovery|network|opensearch\w*|opendistro\w*|plugins)(\.|$)/;
+const MAX_NAME_PARTS = 4;
+/** Aliases can make a small file describe a vast tree. */
+const MAX_SETTINGS = 10_000;
+
+/** Flattens the mappings of an elasticsearch.yml, in which `a: {b: 1}` means `a.b: 1`. */
+export function flattenElasticsearchSettings(root: YamlConfigNode): ElasticsearchSettings {
+  const settings = new Map<string, LocatedConfigEntry>();
+  const queue = root.entries.filter(({ key }) => SECTION.test(key)).map((node) => ({ key: node.key, node }));
+  for (const { key, node } of queue) {
+    const { text, items, entries, at, exists } = node;
+    if (exists && entries.length === 0)
+      settings.set(key, { key, at, text: text ?? items.map((item) => item.text).join() });
+    if (key.split(".").length < MAX_NAME_PARTS && queue.length < MAX_SETTINGS)
+      for (const child of entries) queue.push({ key: `${key}.${child.key}`, node: child });
+  }
+  return settings;
+}
+
+const SECONDS = new Map(Object.entries({ ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400 }));
+
+function parseTimeValue(
+  entry: LocatedConfigEntry | undefined,
+  notes: ImportDiagnostics,
+): ImportedValueWithOrigin<number> | undefined {
+  if (entry?.text === undefined) return undefined;
+  const [, count, unit = ""] = /^([1-9]\d{0,8}) ?(ms|[smhd])$/.exec(entry.text.trim().toLowerCase()) ?? [];
+  if (!count) return notes.reject(entry, "a whole number with a unit, such as 10s or 500ms");
+  return { ...createTimeValue(entry.key, Number(count) * SECONDS.get(unit)!), at: entry.at };
+}
+
+const createTimeValue = (origin: string, seconds: number): ImportedValueWithOrigin<number> => ({
+  value: Number(seconds.toPrecision(12)),
+  origin,
+  formatTime: (time) => (Number.isInteger(time) ? `${time}s` : `${Math.round(time * 1000)}ms`),
+});
+
+/**
+ * Describes an Elasticsearch or OpenSearch cluster by its master-eligible nodes.
+ * @param at the place of findings about settings that are absent.
+ */
+export function buildElasticsearchCluster(
+  entries: ElasticsearchSettings,
+  masters: ImportedValueWithOrigin<number>,
+  at: SourceLocation,
+  notes: ImportDiagnostics,
+  product = "Elasticsearch",
+): ImportedCluster {
+  const find = (key: string) =>
+    entries.get(`cluster.fault_detection.leader_check.${key}`) ??
+    entries.get(`cluster.fault_detection.follower_check.${key}`);
+  const checkTimeout =
+    parseTimeValue(find("timeout"), notes) ?? createTimeValue("cluster.fault_detection.leader_check.timeout", 10);
+  const { summary, design, fields, timeoutPath, findings } = buildImportedQuorumService({
+    name: "",
+    at: masters.at ?? at,
+    summary: masters.value > 2 ? `${product}, check timeout ${formatDuration(checkTimeout.value)}` : product,
+    voters: masters,
+    hosts: [],
+    platform: "elasticsearch",
+    settings: {
+      checkTimeout,
+      checkInterval: parseTimeValue(find("interval"), notes),
+      checkRetries: notes.parseCount(find("retry_count"), 1),
+      publishTimeout: parseTimeValue(entries.get("cluster.publish.timeout"), notes),
+    },
+    timeout: "checkTimeout",
+    findings: checkMinimumMasterNodes(entries, masters.value, notes),
+  });
+  return { summary, design, fields, timeoutPath, findings };
+}
+
+/** Before version 7, the quorum was a setting. Later versions ignore it, and have other names for discovery. */
+function checkMinimumMasterNodes(
+  entries: ElasticsearchSettings,
+  masters: number,
+  notes: ImportDiagnostics,
+): ConfigFinding[] {
+  const hosts = entries.get("discovery.zen.ping.unicast.hosts");
+  if (!hosts || entries.has("cluster.initial_master_nodes")) return [];
+  notes.omit(hosts.at, "The discovery of Elasticsearch 6 and earlier. The failover times are those of version 7.");
+  const minimum = notes.parseCount(entries.get("discovery.zen.minimum_master_nodes"), 1);
+  return flattenAndDropFalsy<ConfigFinding>(
+    (minimum?.value ?? 1) < majoritySize(masters) && {
+      code: "quorum-ignored",
+      severity: "error",
+      at: minimum?.at ?? hosts.at,
+      text: `minimum_master_nodes is less than a majority of the ${masters} nodes, so both sides of a network partition can elect a master (split brain).`,
+      change: `Set \`discovery.zen.minimum_master_nodes\` to ${majoritySize(masters)}.`,
+      effect: buildIgnoredQuorumBeforeAfterSpec(masters),
+    },
+  );
+}

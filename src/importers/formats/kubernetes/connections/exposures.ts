@@ -1,0 +1,95 @@
+import { getServiceLabel } from "../../../catalog/hostNames.js";
+import type { CalledAddress, ImportEvidence, ImportedService } from "../../../model/importedService.js";
+import type { KubernetesManifest } from "../manifests.js";
+import type { ResolvedWorkload } from "../stateful/dataStore.js";
+import type { ExternalRoute } from "./routes.js";
+import { isService, type ServiceDirectory } from "./serviceDirectory.js";
+
+/** How users reach a workload. */
+type Exposure = ImportEvidence &
+  Partial<Pick<ExternalRoute, "controller" | "authorizer">> & {
+    /** The Service, and all workloads that it selects. */
+    readonly service: string;
+    readonly names: readonly string[];
+  };
+
+/** Creates the entry point for an exposed Service that selects copies of one workload, of which one is enough. */
+export function createBalancer(exposure: Exposure, name: string, fallbacks: readonly string[]): ImportedService {
+  const { at, origin, service } = exposure;
+  return {
+    name: `Service ${service}`,
+    at,
+    summary: `Kubernetes Service for ${fallbacks.length + 1} workloads`,
+    fields: { availability: { value: "100%", origin: "a Service has no process of its own" } },
+    exposedBy: { at, origin },
+    dependsOn: [{ name, fallbacks, at, origin: `selected by Service ${service}` }],
+    calls: callIngressController(exposure),
+  };
+}
+
+/** Finds a UDP port of the node that a pod listens on, as media and game servers do. */
+export function findHostPort({ container }: ResolvedWorkload): ImportEvidence | undefined {
+  const port = container
+    .get("ports")
+    .items.find((one) => one.get("hostPort").exists && one.get("protocol").text === "UDP");
+  return port && { at: port.get("hostPort").at, origin: "a UDP port of its node" };
+}
+
+/** A worker often has a Service only so that Prometheus finds it. */
+export function isOnlyForMetrics({ spec }: KubernetesManifest): boolean {
+  const { items } = spec.get("ports");
+  return items.length > 0 && items.every((port) => /metrics|prometheus/.test(port.get("name").text ?? ""));
+}
+
+/** Finds how users reach each service. A route's backend that is not in the files is listed under its own name. */
+export function findExposures(
+  manifests: readonly KubernetesManifest[],
+  routes: readonly ExternalRoute[],
+  directory: ServiceDirectory,
+  services: ReadonlySet<string>,
+): Map<string, Exposure> {
+  const byOrigin = (a: ImportEvidence, b: ImportEvidence): number =>
+    Number(a.origin > b.origin) - Number(a.origin < b.origin);
+  const pick = (names: readonly string[]): string | undefined => names.find((name) => services.has(name));
+  const routed = routes.map((route) => {
+    const direct = directory.resolve(route.host, route.namespace);
+    const near =
+      direct.service || direct.names[0]
+        ? undefined
+        : directory.resolveNearMiss(route.host, { name: "", namespace: route.namespace });
+    const { names } = near ?? direct;
+    const origin = near ? `${route.origin}; ${near.doubt}` : route.origin;
+    const label = getServiceLabel(route.host);
+    return { ...route, origin, names, service: label, name: names[0] || services.has(label) ? pick(names) : label };
+  });
+  const published = manifests
+    .filter(
+      (manifest) =>
+        isService(manifest) &&
+        !isOnlyForMetrics(manifest) &&
+        /^(?:LoadBalancer|NodePort)$/.test(manifest.spec.get("type").text ?? ""),
+    )
+    .map((service) => {
+      const { text, at } = service.spec.get("type");
+      const names = directory.select(service);
+      return { name: pick(names), names, service: service.name, at, origin: `${text} Service ${service.name}` };
+    });
+  const exposures = new Map<string, Exposure>();
+  for (const { name, ...exposure } of [...routed.sort(byOrigin), ...published.sort(byOrigin)])
+    if (name !== undefined && !exposures.has(name) && !/(?:^|[ -])metrics$/.test(exposure.origin))
+      exposures.set(name, exposure);
+  return exposures;
+}
+
+export const callIngressController = (exposure: Exposure | undefined): CalledAddress[] =>
+  exposure?.controller
+    ? [
+        {
+          host: exposure.controller,
+          kind: "proxy",
+          at: exposure.at,
+          origin: `serves ${exposure.origin}`,
+          isUncertain: true,
+        },
+      ]
+    : [];

@@ -1,0 +1,217 @@
+import { firstExistingConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import type { KubernetesManifest } from "../manifests.js";
+import {
+  appendSuffixes,
+  createNode,
+  isFalse,
+  isTrue,
+  listTexts,
+  type OperatedPods,
+  type OperatedStore,
+  type Operator,
+  pickAffinity,
+  pickKeys,
+  readNestedSettings,
+  reportNoBackups,
+} from "./operator.js";
+
+/** Source: api/v1/cluster_types.go and the replication docs of CloudNativePG. */
+const cloudNativePg: Operator = {
+  name: "CloudNativePG",
+  kind: "postgresql.cnpg.io/Cluster",
+  read(object, index) {
+    const { name, namespace, spec } = object;
+    const affinity = spec.get("affinity");
+    const archives = spec
+      .get("plugins")
+      .items.some((plugin) => /barman|backrest|backup/.test(plugin.get("name").text ?? ""));
+    const hasBackups =
+      archives ||
+      ["barmanObjectStore", "volumeSnapshot"].some((key) => spec.get("backup", key).exists) ||
+      index.list("CronJob", namespace).some((job) => /backup|dump/.test(job.name)) ||
+      index.list("ScheduledBackup", namespace).some((backup) => backup.spec.get("cluster", "name").text === name);
+    const own = pickKeys(spec, { failoverDelay: "failoverDelay", maxSyncReplicas: "maxSyncReplicas" });
+    return [
+      {
+        product: "postgres",
+        type: "cloudNativePg",
+        pods: [
+          {
+            count: spec.get("instances"),
+            scheduling: [pickAffinity(affinity, "additionalPodAntiAffinity"), affinity, spec],
+            antiAffinity: !isFalse(affinity.get("enablePodAntiAffinity")) && {
+              topologyKey: affinity.get("topologyKey").text,
+              isRequired: affinity.get("podAntiAffinityType").text === "required",
+            },
+            resources: spec.get("resources"),
+            storageClass: firstExistingConfigNode(
+              spec.get("storage", "storageClass"),
+              spec.get("storage", "pvcTemplate", "storageClassName"),
+            ),
+            config: readNestedSettings(
+              own,
+              spec.get("postgresql"),
+              spec.get("probes", "readiness"),
+              spec.get("primaryLease"),
+            ),
+          },
+        ],
+        serviceNames: appendSuffixes(name, "-rw", "-ro", "-r"),
+        secretNames: [
+          ...appendSuffixes(name, "-app", "-superuser"),
+          ...listTexts(spec.get("bootstrap", "initdb", "secret", "name")),
+        ],
+        findings: [
+          !hasBackups &&
+            reportNoBackups(object, "Archive the WAL with the Barman Cloud plugin, and add a ScheduledBackup."),
+        ],
+        fixes: { "not-spread": "Remove `affinity.enablePodAntiAffinity: false`." },
+      },
+    ];
+  },
+};
+
+const cloudNativePgPooler: Operator = {
+  name: "PgBouncer",
+  kind: "postgresql.cnpg.io/Pooler",
+  read({ name, namespace, spec }, index) {
+    const [pod, cluster] = [spec.get("template", "spec"), spec.get("cluster", "name")];
+    const resources = pod.get("containers").items[0]?.get("resources") ?? pod.get("resources");
+    return [
+      {
+        pods: [{ count: spec.get("instances"), scheduling: [pod], resources }],
+        serviceNames: [name],
+        needs: { object: index.find("Cluster", cluster.text, namespace), by: cluster },
+        fixes: { "not-spread": "Add `topologySpreadConstraints` to `template.spec`." },
+      },
+    ];
+  },
+};
+
+const ZALANDO_FIXES = { "not-spread": "Set `enable_pod_antiaffinity: true` in the operator's configuration." };
+
+/** Source: the cluster manifest and operator parameter references of zalando/postgres-operator. */
+const zalando: Operator = {
+  name: "Zalando operator",
+  kind: "acid.zalan.do/postgresql",
+  read(object, index) {
+    const { name, spec } = object;
+    const settings = index.list("OperatorConfiguration")[0]?.tree.get("configuration");
+    const legacy = index.find("ConfigMap", "postgres-operator")?.tree.get("data");
+    const getParameter = (section: string, key: string) =>
+      settings?.get(section, key) ?? legacy?.get(key) ?? spec.get(key);
+    const hasBackups =
+      isTrue(spec.get("enableLogicalBackup")) ||
+      spec.get("env").items.some((variable) => /WAL|BACKUP/.test(variable.get("name").text ?? "")) ||
+      ["wal_s3_bucket", "wal_gs_bucket", "wal_az_storage_account"].some((key) => getParameter("aws_or_gcp", key).text);
+    const noBackups = reportNoBackups(
+      object,
+      "Configure WAL archiving in the operator, or set `enableLogicalBackup: true`.",
+    );
+    const users = ["postgres", ...spec.get("users").entries.map(({ key }) => key.replaceAll("_", "-"))];
+    const antiAffinity = isTrue(getParameter("kubernetes", "enable_pod_antiaffinity")) && {
+      topologyKey: getParameter("kubernetes", "pod_antiaffinity_topology_key").text,
+      isRequired: !isTrue(getParameter("kubernetes", "pod_antiaffinity_preferred_during_scheduling")),
+    };
+    const poolers = readZalandoPooler(object, antiAffinity);
+    return [
+      {
+        product: "postgres",
+        type: "patroni",
+        pods: [
+          {
+            count: spec.get("numberOfInstances"),
+            scheduling: [pickAffinity(spec), spec],
+            antiAffinity,
+            resources: spec.get("resources"),
+            storageClass: spec.get("volume", "storageClass"),
+            config: readNestedSettings(spec.get("patroni")),
+          },
+        ],
+        serviceNames: appendSuffixes(name, "", "-repl", "-pooler-repl", ...(poolers[0] ? [] : ["-pooler"])),
+        secretNames: users.map((user) => `${user}.${name}.credentials.postgresql.acid.zalan.do`),
+        // The operator's own configuration may archive every cluster, and is often kept elsewhere.
+        findings: [!hasBackups && { ...noBackups, severity: "note" }],
+        fixes: ZALANDO_FIXES,
+      },
+      ...poolers,
+    ];
+  },
+};
+
+/**
+ * Reads the pooler in front of the primary. A `connectionPooler` section turns it on unless `enableConnectionPooler` is
+ * false. Source: pkg/cluster/connection_pooler.go of zalando/postgres-operator.
+ */
+function readZalandoPooler(
+  object: KubernetesManifest,
+  antiAffinity: NonNullable<OperatedPods["antiAffinity"]>,
+): OperatedStore[] {
+  const [enabled, pooler] = [object.spec.get("enableConnectionPooler"), object.spec.get("connectionPooler")];
+  if (!(enabled.exists ? isTrue(enabled) : pooler.exists)) return [];
+  const count = pooler.get("numberOfInstances").withKey("connectionPooler.numberOfInstances");
+  return [
+    {
+      suffix: "-pooler",
+      title: "PgBouncer",
+      pods: [
+        {
+          count,
+          defaultCount: 2,
+          scheduling: [pickAffinity(object.spec), object.spec],
+          antiAffinity,
+          resources: pooler.get("resources"),
+        },
+      ],
+      serviceNames: [`${object.name}-pooler`],
+      needs: { object, by: firstExistingConfigNode(enabled, pooler) },
+      fixes: ZALANDO_FIXES,
+    },
+  ];
+}
+
+/** What PGO adds to the constraints of each instance set, which also spreads the instances over zones. */
+const PGO_SPREAD = ["kubernetes.io/hostname", "topology.kubernetes.io/zone"].map((topologyKey) => ({
+  maxSkew: "1",
+  topologyKey,
+  whenUnsatisfiable: "ScheduleAnyway",
+}));
+
+/**
+ * Reads the objects of Crunchy Data's PGO, and of Percona's operator, which derives from it. Source: internal/naming and
+ * postgrescluster/topology.go of CrunchyData/postgres-operator.
+ */
+function readPgo({ name, spec }: KubernetesManifest): OperatedStore[] {
+  const users = [name, ...spec.get("users").items.flatMap((user) => listTexts(user.get("name")))];
+  const spread = isTrue(spec.get("disableDefaultPodScheduling")) ? [] : PGO_SPREAD;
+  return [
+    {
+      product: "postgres",
+      type: "patroni",
+      pods: spec.get("instances").items.map((set, i) => ({
+        suffix: `-${i + 1}`,
+        count: set.get("replicas"),
+        scheduling: [
+          createNode({ topologySpreadConstraints: [...set.get("topologySpreadConstraints").items, ...spread] }, set.at),
+          set,
+        ],
+        resources: set.get("resources"),
+        storageClass: set.get("dataVolumeClaimSpec", "storageClassName"),
+        config: readNestedSettings(
+          spec.get("patroni", "dynamicConfiguration"),
+          pickKeys(spec.get("patroni"), { ttl: "leaderLeaseDurationSeconds", loop_wait: "syncPeriodSeconds" }),
+        ),
+      })),
+      serviceNames: appendSuffixes(name, "-primary", "-ha", "-replicas", "-pgbouncer"),
+      secretNames: users.map((user) => `${name}-pguser-${user}`),
+    },
+  ];
+}
+
+export const POSTGRES_OPERATORS: readonly Operator[] = [
+  cloudNativePg,
+  cloudNativePgPooler,
+  zalando,
+  { name: "Crunchy operator", kind: "postgres-operator.crunchydata.com/PostgresCluster", read: readPgo },
+  { name: "Percona operator", kind: "pgv2.percona.com/PerconaPGCluster", read: readPgo },
+];

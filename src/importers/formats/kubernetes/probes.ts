@@ -1,0 +1,141 @@
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import { formatPercent } from "../../../input/units/fraction.js";
+import {
+  assumeStartTime,
+  type ContainerStart,
+  computeStartSuccess,
+} from "../../../platforms/shared/incident/containerStart.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type {
+  ConfigFinding,
+  ImportedScenarioFields,
+  ImportedService,
+  ImportedValueWithOrigin,
+} from "../../model/importedService.js";
+import type { KubernetesWorkload } from "./workloads.js";
+
+type Seconds = ImportedValueWithOrigin<number>;
+
+const KILLED_WHILE_STARTING = "killed-while-starting";
+
+/** Finds the longest initial delay of a pod's readiness and startup probes. No pod is ready before its first probe. */
+const findReadinessDelay = (containers: readonly YamlConfigNode[], notes: ImportDiagnostics): Seconds | undefined =>
+  containers
+    .flatMap((container) => [container.get("readinessProbe"), container.get("startupProbe")])
+    .flatMap((probe) => notes.parseTime(probe.get("initialDelaySeconds"), "s") ?? [])
+    .sort((a, b) => b.value - a.value)[0];
+
+/**
+ * Computes the latest time at which a probe kills a container that does not answer yet. A startup probe holds off the
+ * liveness probe. The first probe comes up to one period after the initial delay.
+ */
+function findStartupBudget(container: YamlConfigNode, notes: ImportDiagnostics): Seconds | undefined {
+  const probe = ["startupProbe", "livenessProbe"].map((key) => container.get(key)).find(({ exists }) => exists);
+  if (!probe) return undefined;
+  const read = (key: string) => notes.parseTime(probe.get(key), "s")?.value;
+  // The API treats 0 as unset.
+  const failures = notes.parseCount(probe.get("failureThreshold"))?.value || 3;
+  const value = (read("initialDelaySeconds") ?? 0) + failures * (read("periodSeconds") || 10);
+  return { value, origin: probe.key, at: probe.at, formatTime: (seconds) => `${seconds}` };
+}
+
+/** Returns the seconds for which a container's shell command sleeps before it starts anything. */
+function parseInitialSleep(container: YamlConfigNode): number {
+  const words = ["command", "args"].flatMap((key) => container.get(key).items.map(({ text }) => text));
+  return Number(/^\S*sh -\w*c\s+sleep (\d{1,5})s?[ \t]*(?:;|&&|\n)\s*\S/.exec(words.join(" "))?.[1] ?? 0);
+}
+
+/** Estimates the time until a new pod is ready, in seconds. */
+export const estimateStartTime = ({ pod, container }: KubernetesWorkload, notes: ImportDiagnostics): ContainerStart =>
+  assumeStartTime(
+    Math.max(parseInitialSleep(container), findReadinessDelay(pod.get("containers").items, notes)?.value ?? 0),
+  );
+
+/** Builds the platform settings for the start of a pod. */
+export function buildStartupFields(workload: KubernetesWorkload, notes: ImportDiagnostics): ImportedScenarioFields {
+  const { pod, container } = workload;
+  const startupBudget = findStartupBudget(container, notes);
+  const { startFrom, startTo } = estimateStartTime(workload, notes);
+  if (startFrom === assumeStartTime().startFrom) return { startupBudget };
+  const probed = findReadinessDelay(pod.get("containers").items, notes);
+  const delay: Seconds =
+    probed?.value === startFrom
+      ? probed
+      : { value: startFrom, origin: "sleep", at: container.at, formatTime: (seconds) => `${seconds}` };
+  return {
+    startFrom: delay,
+    startTo: { ...delay, value: startTo, origin: `${delay.origin} plus up to ${formatDuration(startTo - startFrom)}` },
+    readinessDelay: delay,
+    startupBudget,
+  };
+}
+
+/** Builds the advice to let a container start for twice as long as it is expected to take. */
+const adviseStartupProbe = (startSeconds: number): string =>
+  `Give it a \`startupProbe\` with \`periodSeconds: 10\` and \`failureThreshold: ${Math.max(30, Math.ceil(startSeconds / 5))}\`.`;
+
+/**
+ * Adds a finding if a probe kills a container before it has started. That is certain only if the manifest shows the start
+ * time. A readiness delay merely shows what its author expects.
+ */
+export function addStartupProbeFinding(
+  service: ImportedService,
+  { name, pod }: KubernetesWorkload,
+  notes: ImportDiagnostics,
+): ImportedService {
+  const risks = pod.get("containers").items.flatMap((container) => {
+    const budget = findStartupBudget(container, notes);
+    if (!budget) return [];
+    // A command may succeed before the server has started.
+    const sleep = container.get(budget.origin, "exec").exists ? 0 : parseInitialSleep(container);
+    const expected = Math.max(sleep, findReadinessDelay([container], notes)?.value ?? 0);
+    const isCertain = sleep >= budget.value;
+    return isCertain || expected > budget.value ? [{ budget, expected: isCertain ? sleep : expected, isCertain }] : [];
+  });
+  const risk = risks.find(({ isCertain }) => isCertain) ?? risks[0];
+  if (!risk) return service;
+  const { budget, expected, isCertain } = risk;
+  const kills = `The ${budget.origin} of ${name} kills a container that does not answer within ${formatDuration(budget.value)}`;
+  const finding: ConfigFinding = {
+    code: KILLED_WHILE_STARTING,
+    severity: isCertain ? "error" : "warning",
+    isFatal: isCertain,
+    at: budget.at!,
+    text: isCertain
+      ? `${kills}, but its command sleeps for ${formatDuration(expected)} first. It never starts.`
+      : `${kills}, but its readinessProbe waits ${formatDuration(expected)} for it to start. If it takes that long, it never starts. The estimate assumes that it answers in time.`,
+    change: adviseStartupProbe(expected),
+  };
+  return {
+    ...service,
+    findings: [finding, ...(service.findings ?? [])],
+  };
+}
+
+/**
+ * Reports a probe that allows less than the start time that hasim.yaml or `--set` states.
+ * @param settings the effective settings of the service's platform.
+ */
+export function checkStatedStartTime<Service extends ImportedService>(service: Service, settings: object): Service {
+  const path = "platform.settings.startupBudget";
+  const { name, fields, findings = [] } = service;
+  const [budget, start] = [fields[path], settings as ContainerStart];
+  const success = budget ? computeStartSuccess(start) : 1;
+  if (!budget || success === 1) return service;
+  const outcome =
+    success === 0 ? "It never starts." : `It is killed and restarted in ${formatPercent(1 - success)} of its starts.`;
+  const finding: ConfigFinding = {
+    code: KILLED_WHILE_STARTING,
+    severity: success === 0 ? "error" : "warning",
+    isFatal: success === 0,
+    at: budget.at ?? service.at,
+    text: `${name} takes ${formatDuration(start.startFrom)} to ${formatDuration(start.startTo)} to start, but a probe kills it after ${formatDuration(start.startupBudget!)}. ${outcome}`,
+    change: adviseStartupProbe(start.startTo),
+    effect: { metric: "downtime", fixed: { fields: { [path]: undefined } } },
+  };
+  return {
+    ...service,
+    findings: [finding, ...findings.filter(({ code }) => code !== KILLED_WHILE_STARTING)],
+  };
+}

@@ -1,0 +1,166 @@
+import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
+import { formatFirstFewNames } from "../../model/listHelpers.js";
+import { isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
+
+export const listCibResources = (cib: PacemakerCib): ConfigFileDirective[] =>
+  cib.findAll("primitive").filter((block) => !isFenceDevice(block));
+
+const isOn = (pair: ConfigFileDirective | undefined): boolean => /^(true|on|yes|y|1)$/i.test(pair?.text ?? "");
+const isOff = (pair: ConfigFileDirective | undefined): boolean => /^(false|off|no|n|0)$/i.test(pair?.text ?? "");
+
+/** Returns the shortest monitor interval of a resource in its active role. */
+function findMonitorInterval(
+  resource: ConfigFileDirective,
+  notes: ImportDiagnostics,
+): ImportedValueWithOrigin<number> | undefined {
+  const monitors = resource.findAll("op").filter((op) => op.text === "monitor" && !isOff(op.get("enabled")));
+  const promoted = monitors.filter((op) => /^(master|promoted)$/i.test(op.get("role")?.text ?? ""));
+  return (promoted.length > 0 ? promoted : monitors)
+    .flatMap((op) => parsePacemakerInterval(op.get("interval"), notes) ?? [])
+    .filter(({ value }) => value > 0)
+    .sort((a, b) => a.value - b.value)[0];
+}
+
+/** Returns the longest monitor interval. The resources are treated as one service, and any of them may fail. */
+export const findLongestMonitorInterval = (
+  cib: PacemakerCib,
+  notes: ImportDiagnostics,
+): ImportedValueWithOrigin<number> | undefined =>
+  listCibResources(cib)
+    .flatMap((resource) => findMonitorInterval(resource, notes) ?? [])
+    .sort((a, b) => b.value - a.value)
+    .map((monitor) => ({ ...monitor, origin: "interval of the slowest monitor" }))[0];
+
+/** Pacemaker's INFINITY. */
+const INFINITE_SCORE = 1_000_000;
+
+/** Returns the lowest migration-threshold of any resource, with that resource's failure-timeout. */
+export function findMigrationLimit(
+  cib: PacemakerCib,
+  notes: ImportDiagnostics,
+): Partial<Record<"migrationThreshold" | "failureTimeout", ImportedValueWithOrigin<number> | undefined>> {
+  const findMeta = (resource: ConfigFileDirective, name: string) => resource.get(name) ?? cib.get("rsc_defaults", name);
+  const [lowest] = listCibResources(cib)
+    .flatMap((resource) => {
+      const entry = findMeta(resource, "migration-threshold");
+      const value = Number(entry?.text);
+      const isLimit = entry && Number.isInteger(value) && value > 0 && value < INFINITE_SCORE;
+      return isLimit ? [{ resource, threshold: { value, origin: entry.key, at: entry.at } }] : [];
+    })
+    .sort((a, b) => a.threshold.value - b.threshold.value);
+  if (!lowest) return {};
+  const timeout = parsePacemakerInterval(findMeta(lowest.resource, "failure-timeout"), notes);
+  return { migrationThreshold: lowest.threshold, failureTimeout: timeout && timeout.value > 0 ? timeout : undefined };
+}
+
+const ADDRESS_AGENT = /^(IPaddr2?|IPv6addr|aws-vpc-move-ip|aws[ev]ip|gcp-vpc-move-(vip|route))$/;
+/** Agents that neither serve on a floating address nor use a file system that moves with them. */
+const INDEPENDENT_AGENT =
+  /^(pingd?|controld|clvm|lvmlockd|o2cb|ClusterMon|SysInfo|Health\w+|MailTo|remote|VirtualDomain|Xen)$/;
+
+/** Finds the addresses and file systems that nothing ties to a service, if there is one. */
+function findUnrelatedResources(
+  cib: PacemakerCib,
+  resources: readonly ConfigFileDirective[],
+): Record<"unplaced" | "unordered", ConfigFileDirective[]> {
+  const listIds = (...keys: string[]) => new Set(keys.flatMap((key) => cib.findAll(key)).flatMap(({ args }) => args));
+  const [contained, colocated, ordered] = [listIds("group", "clone"), listIds("colocation"), listIds("order")];
+  const isFileSystem = ({ args }: ConfigFileDirective) => args[2] === "Filesystem";
+  const isSupport = (block: ConfigFileDirective) => isFileSystem(block) || ADDRESS_AGENT.test(block.args[2] ?? "");
+  const hasService = resources.some((block) => !isSupport(block) && !INDEPENDENT_AGENT.test(block.args[2] ?? ""));
+  const loose = resources.filter((block) => hasService && isSupport(block) && !contained.has(block.text));
+  // A constraint on a template applies to all its resources.
+  const isIn = (ids: ReadonlySet<string>, block: ConfigFileDirective) =>
+    ids.has(block.text) || ids.has(block.get("@template")?.text ?? block.text);
+  return {
+    unplaced: loose.filter((block) => !isIn(colocated, block)),
+    unordered: loose.filter((block) => isFileSystem(block) && isIn(colocated, block) && !isIn(ordered, block)),
+  };
+}
+
+const isUnmanaged = (resource: ConfigFileDirective): boolean =>
+  isOff(resource.get("is-managed")) || isOn(resource.get("maintenance"));
+
+const listStandbyNodes = (cib: PacemakerCib): ConfigFileDirective[] =>
+  cib.findAll("node").filter((node) => isOn(node.get("standby")) || isOn(node.get("maintenance")));
+
+/** Finds what keeps a resource from moving: it is unmanaged, or no second node may run it. */
+export function findObstacleToFailover(cib: PacemakerCib, nodes: number): ConfigFileDirective | undefined {
+  const standby = listStandbyNodes(cib);
+  return listCibResources(cib).find(isUnmanaged) ?? (nodes - standby.length < 2 ? standby[0] : undefined);
+}
+
+/** Lists the findings for resources, nodes and constraints, one for all that have the same weakness. */
+export function listCibResourceFindings(cib: PacemakerCib, notes: ImportDiagnostics): ConfigFinding[] {
+  const report = (
+    blocks: readonly ConfigFileDirective[],
+    code: string,
+    text: string,
+    change: string,
+  ): ConfigFinding | undefined =>
+    blocks[0] && {
+      code,
+      severity: "warning",
+      at: blocks[0].at,
+      text: `${text} Applies to: ${formatFirstFewNames(blocks.map((block) => block.text))}.`,
+      change,
+    };
+  const resources = listCibResources(cib);
+  const ignoresStop = (op: ConfigFileDirective) => op.text === "stop" && op.get("on-fail")?.text === "ignore";
+  const { unplaced, unordered } = findUnrelatedResources(cib, resources);
+  return flattenAndDropFalsy(
+    report(
+      unplaced,
+      "resources-not-grouped",
+      "No group or colocation keeps an address or file system on the node of its service. Pacemaker spreads unrelated resources over the nodes, and moves them one by one.",
+      "Put the resources of a service in one group, in the order in which they start: `pcs resource group add GROUP FIRST SECOND`.",
+    ),
+    report(
+      unordered,
+      "resources-not-ordered",
+      "No group or order constraint mounts a file system before its service starts, so the start can fail after a failover.",
+      "Add `pcs constraint order FILESYSTEM then SERVICE`, or put both in one group.",
+    ),
+    report(
+      resources.filter((block) => !findMonitorInterval(block, notes)),
+      "no-monitor",
+      "Without a recurring monitor operation, Pacemaker does not notice when a resource fails on a healthy node.",
+      "Add `op monitor interval=10s`.",
+    ),
+    report(
+      resources.filter(isUnmanaged),
+      "unmanaged",
+      "Pacemaker does not restart or move an unmanaged resource.",
+      "Remove `is-managed=false` or `maintenance=true` when the maintenance is done.",
+    ),
+    report(
+      resources.filter((block) => block.findAll("op").some(ignoresStop)),
+      "stop-ignored",
+      "A failed stop is treated as a success, so the resource may run on two nodes at once.",
+      "Remove `on-fail=ignore` from the stop operation.",
+    ),
+    report(
+      resources.filter((block) => isOff(block.get("AUTOMATED_REGISTER"))),
+      "rejoins-by-hand",
+      "After a failover, there is no standby until an operator registers the old primary.",
+      "Set `AUTOMATED_REGISTER=true`, unless you want to inspect the old primary's data first.",
+    ),
+    report(
+      listStandbyNodes(cib),
+      "node-in-standby",
+      "A node in standby or maintenance mode cannot take over resources.",
+      "Run `pcs node unstandby` or `pcs node unmaintenance`. With crmsh, run `crm node online` or `crm node ready`.",
+    ),
+    report(
+      cib
+        .findAll("location")
+        .filter(({ text }) => /^cli-(ban|prefer|standby)-/.test(text) && !/-(rule|expr)/.test(text)),
+      "leftover-constraint",
+      "A manual move or ban left a location constraint behind. It keeps a resource off a node, or moves it back and causes a second outage.",
+      "Run `pcs resource clear` or `crm resource clear`.",
+    ),
+  );
+}

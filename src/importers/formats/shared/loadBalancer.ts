@@ -1,0 +1,80 @@
+import { MAX_RETRIES } from "../../../cluster/workload/requestPolicy.js";
+import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { unique } from "../../../kernel/collections.js";
+import {
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedScenarioFields,
+  type ImportedService,
+  type ProxyRequestHandling,
+} from "../../model/importedService.js";
+import { formatFirstFewNames } from "../../model/listHelpers.js";
+
+/** Together with the balancer, this many backends fill a stack. */
+export const MAX_BACKENDS = 99;
+
+/** Builds a load balancer's own service: one instance, unless keepalived's files replace it. */
+export const buildBalancerService = (
+  product: string,
+  service: Pick<ImportedService, "name" | "at" | "dependsOn" | "calls" | "findings">,
+): ImportedService => ({
+  ...service,
+  summary: product,
+  design: "standbysFollow",
+  fields: { nodes: createAssumedValue(1, "a single load balancer, because no keepalived.conf was passed") },
+  stub: { formats: ["keepalived"] },
+  findings: [...(service.findings ?? []), singleBalancerFinding(product, service.at)],
+});
+
+const singleBalancerFinding = (product: string, at: SourceLocation): ConfigFinding => ({
+  code: "single-balancer",
+  severity: "note",
+  at,
+  text: `If this is the only ${product} instance, its failure makes every backend unreachable.`,
+  change: "Run two instances with keepalived, and pass keepalived.conf along with this file.",
+  effect: { metric: "downtime", fixed: { fields: { nodes: 2, "platform.name": "keepalived" } } },
+});
+
+/**
+ * Adds one finding for all single-server backends, on the first of them.
+ * @param fix the advice, and the platform that then detects a failed server.
+ * @param covered the names of backends that stand in for each other.
+ */
+export function addSingleServerFinding(
+  backends: readonly ImportedService[],
+  fix: { readonly change: string; readonly platform: string },
+  covered: ReadonlySet<string> = new Set(),
+): ImportedService[] {
+  const single = backends.filter(({ name, fields }) => fields.nodes?.value === 1 && !covered.has(name));
+  const names = unique(single.map(({ name }) => name));
+  return backends.map((backend) => {
+    if (backend !== single[0]) return backend;
+    const finding: ConfigFinding = {
+      code: "single-server",
+      severity: "warning",
+      at: backend.at,
+      text: `${formatFirstFewNames(names)} ${names.length === 1 ? "has" : "each have"} only one server, so there is nothing to fail over to.`,
+      change: fix.change,
+      effect: {
+        metric: "downtime",
+        fixed: { design: "sharesLoad", fields: { nodes: 2, "platform.name": fix.platform } },
+      },
+    };
+    return { ...backend, findings: flattenAndDropFalsy(backend.findings, finding) };
+  });
+}
+
+/**
+ * Builds a backend's `requests` section. The balancer's timeout is left out unless the file has it retry, because
+ * clients usually give up sooner.
+ */
+export function buildRequestFields(handling: ProxyRequestHandling | undefined): ImportedScenarioFields {
+  if (!handling) return {};
+  const { product: _, timeout, retries, ...queueing } = handling;
+  const isRetried = timeout && retries && retries.value > 0 && (timeout.at ?? retries.at);
+  const retrying = isRetried && { timeout, retries: { ...retries, value: Math.min(MAX_RETRIES, retries.value) } };
+  return Object.fromEntries(
+    Object.entries({ ...queueing, ...retrying }).map(([key, value]) => [`requests.${key}`, value]),
+  );
+}

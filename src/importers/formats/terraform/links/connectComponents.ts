@@ -1,0 +1,335 @@
+import { groupBy } from "../../../../kernel/collections.js";
+import { getManagedName, isWorker } from "../../../catalog/serviceTraits.js";
+import { toWords } from "../../../catalog/words.js";
+import { RUNS_ON_CLUSTER } from "../../../inference/clusterEdges.js";
+import type { BackgroundWork } from "../../../model/configValueReader.js";
+import type { ImportEvidence, ImportedDependency, ImportedService } from "../../../model/importedService.js";
+import { formatLocalName } from "../attributes.js";
+import type { CloudComponent, TerraformRoot } from "../components.js";
+import { isWorkload } from "../kubernetes/workload.js";
+import { callsOthers } from "../serviceTypes.js";
+import { addNamedEdges, listCalls } from "./addressCalls.js";
+import { addAdmittedEdges } from "./admittedEdges.js";
+import { addAssumedEdges } from "./assumedEdges.js";
+import { listContainerFindings } from "./containerFindings.js";
+import { findContainerHosts } from "./containerHosts.js";
+import { findDeadLetterQueues } from "./deadLetterQueues.js";
+import { type ComponentEdge, Dependencies } from "./dependencies.js";
+import { addDnsRouting } from "./dnsRouting.js";
+import { addGrantedDatabases, addInvokerEdges, addPermittedEdges } from "./grants.js";
+import { findTriggered, markBackgroundFunctions } from "./jobs.js";
+import { addMissingTargets } from "./missingTargets.js";
+import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
+import { listOtherUses } from "./otherUses.js";
+import { addProviderApiEdges } from "./providerApis.js";
+import { addReferencedEdges, isSecondaryStorage, isWebSocketApi } from "./referencedEdges.js";
+import { ResourceLinks } from "./resourceLinks.js";
+import {
+  ACCESS_HOST,
+  admitsOnlyAdmins,
+  DEAD_LETTER_QUEUE,
+  ERROR_PAGE,
+  endsItself,
+  findAuxiliaryRole,
+  findExposure,
+  findNonProductionCopies,
+  findPrivateServices,
+  findPublicBuckets,
+  listensOnHost,
+  ONE_OFF,
+  readsTableStream,
+} from "./roles.js";
+import { addSecretStoreEdges } from "./secretStores.js";
+import { readIngressRules } from "./securityGroups.js";
+import { ServiceGraph } from "./serviceGraph.js";
+
+/** The components that an engineer would draw, with their edges, entry points and roles, and those that are left out. */
+export interface ConnectedComponents {
+  readonly kept: readonly CloudComponent[];
+  readonly leftOut: readonly CloudComponent[];
+  /** The buckets, queues and the like that are left out because of their role. */
+  readonly auxiliary: readonly ImportedService[];
+  /** The functions that only events or schedules run. They are neither kept nor among those that are left out. */
+  readonly triggered: readonly BackgroundWork[];
+  readonly graph: ServiceGraph;
+}
+
+/** Connects the components of a system. Weaker evidence of a dependency counts only where stronger evidence is missing. */
+export function connectComponents(
+  roots: readonly TerraformRoot[],
+  own: readonly CloudComponent[],
+): ConnectedComponents {
+  const graph = new ServiceGraph(own, new ResourceLinks(roots.map(({ inventory }) => inventory)));
+  const rules = readIngressRules(own, graph);
+  const edges = new Dependencies();
+  addReferencedEdges(own, graph, edges);
+  addNamedEdges(own, graph, edges);
+  const { dns, idle } = addDnsRouting(graph, edges);
+  const added = [...dns, ...addMissingTargets(own, graph, edges)];
+  const components = [...own, ...added];
+  const isRouted = (component: CloudComponent) => edges.listCallers(component).some(({ kind }) => kind === "front");
+  const deadLetterQueues = findDeadLetterQueues(graph);
+  const imaged = new Set(
+    graph.links.resources
+      .filter(({ type }) => type === "aws_ami_from_instance")
+      .flatMap((image) => graph.findRoutes([image], []).map(({ to }) => to)),
+  );
+  const copies = findNonProductionCopies(own, edges);
+  for (const one of listNeededOnlyBy([...copies], components, edges)) if (one.kind === "storage") copies.add(one);
+  const roles = assignRoles(own, (component) => {
+    if (copies.has(component)) return "not production";
+    if (deadLetterQueues.has(component)) return DEAD_LETTER_QUEUE;
+    if (imaged.has(component) && !isRouted(component)) return "the source of a machine image";
+    if (!isRouted(component) && endsItself(component, graph)) return ONE_OFF;
+    if (!isRouted(component) && readsTableStream(component, graph)) return "a stream consumer";
+    const isServed = edges.listCallers(component).some((from) => from.kind === "front" && !findAuxiliaryRole(from));
+    if (component.kind === "storage" && isServed && findAuxiliaryRole(component) !== ERROR_PAGE) return undefined;
+    const isAccessHost = edges.listCallers(component).length === 0 && admitsOnlyAdmins(component, rules.get(component));
+    const hasWork = edges.listFrom(component).some(({ isSoft }) => !isSoft);
+    return (
+      findAuxiliaryRole(component) ??
+      (isAccessHost && !hasWork && component.kind === "application" ? ACCESS_HOST : undefined)
+    );
+  });
+  // A store that a service is configured with is in its diagram, whatever it is named.
+  const sideStores = new Set(
+    own
+      .filter((from) => !roles.has(from))
+      .flatMap((from) => edges.listFrom(from))
+      .flatMap(({ to, isVariable }) =>
+        isVariable && roles.has(to) && !callsOthers(to.kind) && !to.service.design && !to.service.standalone ? to : [],
+      ),
+  );
+  for (const store of sideStores) roles.delete(store);
+  for (const component of listNeededOnlyBy(idle, components, edges)) roles.set(component, STANDBY);
+  const isServing = (component: CloudComponent): boolean => !roles.has(component);
+  addSecretStoreEdges(own.filter(isServing), graph, edges);
+  const hosted = findContainerHosts(own, graph);
+  const hosts = groupBy(hosted, ({ edge }) => edge.to);
+  addAdmittedEdges(rules, isServing, hosts, graph, edges);
+  addPermittedEdges(own.filter(isServing), graph, edges);
+  addInvokerEdges(own.filter(isServing), graph, edges);
+  addGrantedDatabases(own.filter(isServing), graph, edges);
+
+  const exposures = new Map<CloudComponent, ImportEvidence>(
+    dns.map((component) => [component, { at: component.service.at, origin: "a public DNS name" }]),
+  );
+  const hasApplications = own.some((one) => one.kind === "application" && isServing(one));
+  const privateServices = findPrivateServices(graph);
+  for (const component of own.filter(({ kind }) => kind === "front")) {
+    const ends = [...edges.findReachable([component], (one) => one.kind === "front" && isServing(one))].filter(
+      (one) => one !== component && (one.kind !== "front" || !isServing(one) || edges.listFrom(one).length === 0),
+    );
+    // A CDN's main origin may be a host name that leads nowhere in the files.
+    const hasOtherOrigin = component.resources[0]!.values.get("origin").items.length > edges.listFrom(component).length;
+    if (ends[0] && !ends.some(isServing) && !(hasOtherOrigin && roles.get(ends[0]) === ERROR_PAGE))
+      roles.set(component, roles.get(ends[0])!);
+  }
+  for (const component of own) {
+    const targets = edges.listFrom(component);
+    const isUnused = component.kind === "front" && component.isOptional && targets.length === 0;
+    const mayBePublic = isServing(component) && !isUnused && !privateServices.has(component);
+    const exposure = mayBePublic && findExposure(component, graph, hasApplications, rules.get(component));
+    if (exposure) exposures.set(component, exposure);
+    else if (mayBePublic && isRestApi(component) && edges.listCallers(component).length === 0)
+      exposures.set(component, { at: component.service.at, origin: "a private API, whose callers are elsewhere" });
+  }
+  markBackgroundFunctions(components, [...exposures.keys()], graph, edges, roles);
+  for (const { from: to, edge } of hosted)
+    for (const front of isServing(to) && !isRouted(to) && listensOnHost(to, graph) ? edges.listCallers(edge.to) : [])
+      if (front.kind === "front")
+        edges.add(front, { to, at: to.service.at, origin: "it has the HTTP port of its host" });
+  addAssumedEdges(
+    components.filter((component) => isServing(component) && !hosts.has(component)),
+    (component) => exposures.has(component),
+    graph,
+    edges,
+  );
+  for (const { from, edge } of hosted) edges.add(from, edge);
+  const served = addClusterEdges(components.filter(isServing), exposures, edges);
+  addProviderApiEdges(own.filter(isServing), graph, edges);
+
+  // A public bucket must not take the place of applications whose own entry points are not in the files.
+  const mayAddBuckets = exposures.size > 0 || !own.some((other) => isServing(other) && callsOthers(other.kind));
+  const buckets = new Map(mayAddBuckets ? [...findPublicBuckets(graph)].filter(([bucket]) => isServing(bucket)) : []);
+  for (const [bucket, grant] of buckets) if (!exposures.has(bucket)) exposures.set(bucket, grant);
+
+  const isCalled = (component: CloudComponent) => edges.listCallers(component).some(isServing);
+  const isLeftOut = (component: CloudComponent): boolean => {
+    const { service, isOptional } = component;
+    // Machines and databases stay for their cost and their findings.
+    if (!isServing(component)) return !service.design && !service.standalone;
+    return isOptional && !isCalled(component) && !exposures.has(component) && edges.listFrom(component).length === 0;
+  };
+  const leftOut = new Set(components.filter(isLeftOut));
+  const isOnlyUnmodeled =
+    exposures.size === 0 &&
+    components.every((other) => !callsOthers(other.kind) || !isServing(other) || other.service.stub);
+  const reached = edges.findReachable([...exposures.keys(), ...served]);
+  const exposedRoots = new Set([...reached].map(({ root }) => root));
+  const findEntry = (component: CloudComponent): ImportEvidence | undefined => {
+    const { at, kubernetesNodes } = component.service;
+    // A public service is an entry point even if a background job calls it too.
+    const callers = edges
+      .listCallers(component)
+      .filter(
+        (from) =>
+          isServing(from) &&
+          (from.kind === "front" || !(buckets.has(component) || isWebSocketApi(component) || isCdn(component))),
+      );
+    if (callers.some((from) => !exposures.has(component) || from.kind === "front" || reached.has(from)))
+      return undefined;
+    // A cluster's own load balancers are created by its workloads, and are not in the files.
+    if (kubernetesNodes) return { at, origin: "the cluster, because no manifest shows what runs on it" };
+    if (served.has(component) && !exposures.has(component)) return { at, origin: "no other service calls it" };
+    // Otherwise the stores behind applications in remote modules would be the entry points.
+    const targets = edges.listFrom(component);
+    const hasPort = component.resources[0]!.values.get("container_port").exists;
+    const isFirst =
+      (isOnlyUnmodeled &&
+        callsOthers(component.kind) &&
+        (targets.length > 0 || hasPort) &&
+        !isWorker(component.service)) ||
+      (component.resources[0]?.type === "module" &&
+        !exposures.has(component) &&
+        !isWorker(component.service) &&
+        targets.some(({ to }) => to.kind === "database" && !reached.has(to)));
+    // A root module that exposes nothing may get its load balancer or security groups from elsewhere.
+    const isOnlyServer =
+      component.kind === "application" &&
+      isServing(component) &&
+      !component.service.stub &&
+      !exposedRoots.has(component.root) &&
+      exposedRoots.size > 0 &&
+      SERVER_NAME.test(toWords(formatLocalName(component.resources[0]!)));
+    return isFirst || isOnlyServer ? { at, origin: "no other service calls it" } : exposures.get(component);
+  };
+  const locate = createEvidenceLocator(own);
+  const locateEntry = (component: CloudComponent, evidence = findEntry(component)) =>
+    evidence && locate(evidence, component);
+  const eventDriven = findTriggered(components, graph);
+  const kept = components
+    .filter((component) => !leftOut.has(component))
+    .map((component) => ({ component, calls: added.includes(component) ? [] : listCalls(component, graph, edges) }))
+    .map(({ component, calls }) => ({
+      ...component,
+      service: {
+        ...component.service,
+        dependsOn: listDependencies(
+          edges
+            .listFrom(component)
+            .filter(({ to }) => !leftOut.has(to))
+            .map((edge) =>
+              sideStores.has(edge.to) || isSecondaryStorage(component, edge, edges) ? { ...edge, isSoft: true } : edge,
+            ),
+          locate,
+        ),
+        assumptions: [
+          ...(component.service.assumptions ?? []),
+          ...(edges.listFrom(component).some((edge) => !edge.isSoft && isSecondaryStorage(component, edge, edges))
+            ? [OPTIONAL_STORAGE]
+            : []),
+        ],
+        calls,
+        otherUses: added.includes(component) ? [] : listOtherUses(component, graph, edges, calls),
+        exposedBy: locateEntry(component),
+        auxiliaryRole: roles.get(component),
+        ...(component.kind === "application" &&
+          eventDriven.has(component) &&
+          !isCalled(component) && { isBackground: true }),
+        // Nobody runs two bastion hosts.
+        findings: listContainerFindings(
+          component,
+          graph,
+          hosted.some(({ from }) => from === component),
+        ).filter(({ effect, code }) => (!effect && code !== "unknown-count") || isServing(component)),
+      },
+    }));
+  const triggered = new Set([...leftOut].filter((one) => one.kind === "function" && eventDriven.has(one)));
+  const listUses = (from: CloudComponent): string[] => edges.listFrom(from).map(({ to }) => to.service.name);
+  return {
+    kept,
+    graph,
+    auxiliary: [...leftOut]
+      .filter((one) => !isServing(one) && one.kind !== "function" && !one.resources[0]!.isData)
+      .map((one) => ({ ...one.service, auxiliaryRole: roles.get(one) })),
+    triggered: [...triggered].map((one) => ({ name: one.service.name, at: one.service.at, uses: listUses(one) })),
+    leftOut: [...leftOut].filter((one) => !triggered.has(one) && (isServing(one) || one.kind === "function")),
+  };
+}
+
+const isCdn = ({ service }: CloudComponent): boolean => /cloudfront|-cdn$/.test(getManagedName(service));
+const isRestApi = ({ resources }: CloudComponent): boolean => resources[0]!.type === "aws_api_gateway_rest_api";
+
+const SERVER_NAME = /-(?:api|web|www|(?:back|front)-?end)(?:-server)?$/;
+const OPTIONAL_STORAGE = "object storage is optional for a service that also has a database or cache";
+const STANDBY = "a standby that gets no traffic";
+
+/** Lists these components together with those that no others need. */
+function listNeededOnlyBy(
+  roots: readonly CloudComponent[],
+  components: readonly CloudComponent[],
+  edges: Dependencies,
+): CloudComponent[] {
+  const below = edges.findReachable(roots);
+  const needed = edges.findReachable(components.filter((component) => !below.has(component)));
+  return [...below].filter((component) => roots.includes(component) || !needed.has(component));
+}
+
+/**
+ * Links the application's pods to the only cluster. If no route leads to any of them, returns those that users are
+ * taken to reach: the ones that use other services.
+ */
+function addClusterEdges(
+  serving: readonly CloudComponent[],
+  exposures: ReadonlyMap<CloudComponent, ImportEvidence>,
+  edges: Dependencies,
+): Set<CloudComponent> {
+  const pods = serving.filter(
+    ({ kind, resources: [resource] }) =>
+      kind === "application" &&
+      (isWorkload(resource!) || /\/(?:kubernetes|helm)$/.test(resource!.values.get("source").text ?? "")),
+  );
+  const reached = edges.findReachable([...exposures.keys()]);
+  const users = pods.filter((pod) => edges.listFrom(pod).length > 0 && !isWorker(pod.service));
+  const entries = new Set(pods.some((pod) => reached.has(pod)) ? [] : users);
+  const [to, other] = serving.filter(({ service }) => service.kubernetesNodes);
+  // A gateway before the cluster is what serves the pods' Ingresses.
+  const [gateway] = to && !other ? edges.listCallers(to).filter(({ kind }) => kind === "front") : [];
+  for (const pod of gateway ? pods : [])
+    if (exposures.has(pod)) edges.add(gateway!, { to: pod, ...exposures.get(pod)! });
+  for (const from of to && !other ? pods : [])
+    if (reached.has(from) || entries.has(from))
+      edges.add(from, { to: to!, at: to!.service.at, origin: RUNS_ON_CLUSTER });
+  return entries;
+}
+
+/** Assigns the auxiliary roles. A repository that runs nothing but tools, such as Jenkins, exists for those. */
+function assignRoles(
+  components: readonly CloudComponent[],
+  findRole: (component: CloudComponent) => string | undefined,
+): Map<CloudComponent, string> {
+  const roles = new Map<CloudComponent, string>();
+  for (const component of components) {
+    const role = findRole(component);
+    if (role) roles.set(component, role);
+  }
+  const applications = components.filter(({ kind }) => kind === "application");
+  const hasOthers = components.some((other) => !roles.has(other) && !other.isOptional && other.kind !== "front");
+  if (hasOthers && components.some((other) => !roles.has(other) && /application|function/.test(other.kind)))
+    return roles;
+  const tools = applications.filter((other) => roles.get(other) !== ACCESS_HOST);
+  for (const component of tools.length > 0 || hasOthers ? tools : applications) roles.delete(component);
+  return roles;
+}
+
+function listDependencies(edges: readonly ComponentEdge[], locate: EvidenceLocator): ImportedDependency[] {
+  const kept = edges.map((edge) => locate(edge, edge.to));
+  return [...groupBy(kept, (edge) => edge.pool ?? edge).values()].map(([{ to, at, origin, isSoft }, ...others]) => ({
+    name: to.service.name,
+    at,
+    origin,
+    ...(isSoft && { isSoft }),
+    ...(others.length > 0 && { fallbacks: others.map((other) => other.to.service.name) }),
+  }));
+}

@@ -1,0 +1,191 @@
+import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { getStoreKind, MOUNTS, offersProtocol } from "../../../catalog/serviceTraits.js";
+import { areCompatibleKinds, findStoreKind } from "../../../catalog/storeKinds.js";
+import { API_WORD, anyWord, listDistinctiveWords, toWords } from "../../../catalog/words.js";
+import type { CalledAddress } from "../../../model/importedService.js";
+import { formatLocalName } from "../attributes.js";
+import type { CloudComponent } from "../components.js";
+import { isWorkload } from "../kubernetes/workload.js";
+import type { TerraformResource } from "../parseResources.js";
+import { callsOthers, isPublicResource } from "../serviceTypes.js";
+import type { ComponentEdge, Dependencies } from "./dependencies.js";
+import { API_TYPE, BACKEND_POOLS, CONNECTORS, LAUNCH_SETTINGS, WORKFLOWS } from "./linkRules.js";
+import type { ResourceLink } from "./resourceLinks.js";
+import { describeRoute } from "./routeLabels.js";
+import type { Route, ServiceGraph } from "./serviceGraph.js";
+
+/** Whether a store whose address is not in the files is most likely one that a service is already linked to. */
+export function isLinkedStore({ store, origin }: CalledAddress, linked: readonly CloudComponent[]): boolean {
+  const wanted = findStoreKind(store);
+  return linked.some(({ kind, service }) => {
+    if (kind !== "cache" && kind !== "database") return false;
+    const found = getStoreKind({ ...service, format: "Terraform" });
+    // `DB_ENDPOINT` may mean a DynamoDB table, but `DB_HOST` does not.
+    if (service.engine === "dynamodb" && /host/i.test(origin) && !/dynamo/i.test(origin)) return false;
+    if (offersProtocol(service, wanted)) return true;
+    // A cache often serves as a broker.
+    if (wanted?.name === "message broker") return kind === "cache";
+    if (wanted?.name === "database" || !found) return kind === (wanted?.family === "cache" ? "cache" : "database");
+    return wanted?.family === "cloud API" || (wanted !== undefined && areCompatibleKinds(wanted, found));
+  });
+}
+
+/** Variables for an address that a service only compares, or hands to browsers. */
+export const NOT_CALLED =
+  anyWord(`cors origins? allow(?:ed)? permitted trusted csrf cookie redirects? callback logout cdn cloudfront assets? links?-base short-?links?
+  (?:front-?end|client|site|ui|web|app|public)-(?:base-)?(?:ur[il]s?|domain|host)`);
+
+/** Adds the edges that references show: first the routes of load balancers, then the addresses that applications use. */
+export function addReferencedEdges(
+  components: readonly CloudComponent[],
+  graph: ServiceGraph,
+  edges: Dependencies,
+): void {
+  const fronts = components.filter(({ kind }) => kind === "front");
+  const findEdges = (from: CloudComponent): ComponentEdge[] =>
+    graph
+      .findRoutes(graph.listMembers(from), [CONNECTORS, from.kind === "front" ? WORKFLOWS : LAUNCH_SETTINGS])
+      .flatMap((route) => {
+        const edge = from.kind === "front" ? createRoutingEdge(route) : createConfiguredEdge(route);
+        if (isFirewallInput(route.links[0]!)) return [];
+        // What a data source refers to is only how it is looked up.
+        return edge && !route.links[0]!.from.isData && !isOwnName(from, route, graph) ? edge : [];
+      });
+  for (const from of fronts) for (const edge of findEdges(from)) edges.add(from, edge);
+  const configured = new Map(
+    components.filter(({ kind }) => kind !== "front" && callsOthers(kind)).map((from) => [from, findEdges(from)]),
+  );
+  const served = new Map(fronts.map((front) => [front, [...edges.findReachable([front])]]));
+  const namesFrontOf = (from: CloudComponent, target: CloudComponent): boolean =>
+    configured.get(from)?.some(({ to }) => isPublicFront(to) && served.get(to)!.includes(target)) === true;
+  // Two sites that know each other's public address link to each other.
+  for (const [from, found] of configured)
+    for (const edge of found)
+      if (served.get(edge.to)?.includes(from)) addSiblingEdge(from, edge, edges);
+      else if (!isPublicFront(edge.to) || !served.get(edge.to)!.some((other) => namesFrontOf(other, from)))
+        edges.add(from, edge);
+}
+
+/** A remote module is given a security group both to join it and to admit it, so that shows no direction. */
+const isFirewallInput = ({ from, path }: ResourceLink): boolean =>
+  from.type === "module" && /security_group|(?:^|_)sg(?:_|$)/.test(path[0] ?? "");
+
+/** An API's address at the caller's own load balancer means the other target there that the address is named after. */
+function addSiblingEdge(from: CloudComponent, edge: ComponentEdge, edges: Dependencies): void {
+  if (!API_WORD.test(toWords(edge.origin))) return;
+  const own = listDistinctiveWords(from.service.name);
+  const siblings = edges.listFrom(edge.to).filter(({ to }) => to !== from && to.kind === "application");
+  const findNamed = (clue: string): ComponentEdge[] =>
+    siblings.filter(({ to }) =>
+      listDistinctiveWords(to.service.name).some(
+        (word) => !own.includes(word) && listDistinctiveWords(clue).includes(word),
+      ),
+    );
+  const isApi = own.some((word) => API_WORD.test(word));
+  const [sibling, other] =
+    [edge.hostLabel ?? "", isApi ? "" : `${edge.origin} api backend`].map(findNamed).find(({ length }) => length > 0) ??
+    [];
+  if (sibling && !other)
+    edges.add(from, { ...edge, to: sibling.to, origin: `${edge.origin}, through their load balancer` });
+}
+
+export const isPublicFront = ({ kind, resources }: CloudComponent): boolean =>
+  kind === "front" && isPublicResource(resources[0]!, kind);
+
+/** Whether a route leads through a name that the caller itself is registered under, as both halves of a blue/green pair are. */
+const isOwnName = (from: CloudComponent, { links }: Route, graph: ServiceGraph): boolean =>
+  links.some(
+    ({ to }) =>
+      to.type === "aws_service_discovery_service" &&
+      graph.listOutgoing(to).some((link) => graph.findOwner(link.to) === from),
+  );
+
+/** An Azure gateway lists its pools in its own resource, so its targets are known to be interchangeable if it has one. */
+const isBackendPool = ({ type, values }: TerraformResource): boolean =>
+  BACKEND_POOLS.test(type) ||
+  ["backend_address_pool", "backend_pool"].some((key) => values.get(key).items.length === 1);
+
+function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
+  const isDataSource = to.kind === "database" && API_TYPE.test(links[0]!.from.type);
+  if (!isDataSource && !callsOthers(to.kind) && to.kind !== "storage" && to.kind !== "queue") return undefined;
+  const workflow = links.find((link) => WORKFLOWS.test(link.to.type))?.to;
+  if (workflow) {
+    // Only an express workflow can answer a request.
+    const isExpress = ["type", "state_machine_type"].some((key) => workflow.values.get(key).text === "EXPRESS");
+    return { to, at: links.at(-1)!.at, origin: `a step of ${formatLocalName(workflow)}`, isSoft: !isExpress };
+  }
+  const group = findOriginGroup(links[0]!);
+  if (group) return { to, at: links[0]!.at, origin: "origin group", pool: group };
+  const pool = links.findLast(({ from }) => isBackendPool(from))?.from;
+  const link = pool ? links.at(-1)! : links[0]!;
+  const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : describeRoute(link);
+  return { to, at: link.at, origin, pool, isSoft: hasNoWeight(links[0]!) };
+}
+
+/** Finds the group of CloudFront origins, of which one is enough, that a link's origin is in. */
+function findOriginGroup({ from: { values }, path }: ResourceLink): YamlConfigNode | undefined {
+  const id = path[0] === "origin" && values.get("origin").items[Number(path[1])]?.get("origin_id").text;
+  return values
+    .get("origin_group")
+    .items.find((group) => group.get("member").items.some((one) => one.get("origin_id").text === id));
+}
+
+/** Whether a listener forwards none of its requests along a link, as to the idle half of a blue-green deployment. */
+const hasNoWeight = ({ from, path }: ResourceLink): boolean =>
+  path.includes("target_group") &&
+  path
+    .slice(0, -1)
+    .reduce((node, key) => node.items[Number(key)] ?? node.get(key), from.values)
+    .get("weight").text === "0";
+
+/** Products to which browsers report page views. */
+const ANALYTICS = anyWord("matomo plausible umami posthog");
+
+/** The address to which a task queue delivers what a service has enqueued. */
+const TASK_TARGET = anyWord("cloud-?tasks? cloudtasker tasks?-(?:handler|processor|target|worker)");
+
+/** Browsers connect to such an API. A service only gives them its address, or pushes messages. */
+export const isWebSocketApi = ({ resources }: CloudComponent): boolean =>
+  resources[0]!.values.get("protocol_type").text === "WEBSOCKET";
+
+function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
+  const { at, key } =
+    links.find(({ isVariable }) => isVariable) ??
+    links.find(({ from }) => LAUNCH_SETTINGS.test(from.type)) ??
+    links[0]!;
+  if (/^no_proxy$/i.test(key) || (callsOthers(to.kind) && NOT_CALLED.test(toWords(key)))) return undefined;
+  // A bucket that a boot script mentions is needed to start a machine, not to keep it running.
+  const isReadAtBoot =
+    to.service.fields.managed?.value === "aws-s3" && links.some(({ path }) => /^user_data/.test(path[0]!));
+  const [{ from, path, isVariable }] = links as [ResourceLink];
+  // In a chart's values, `host` says little without its section.
+  const keys = path.slice(1).filter((part) => /^[A-Za-z][\w-]{0,40}$/.test(part));
+  const origin = isWorkload(from) && !isVariable && keys[0] ? keys.slice(-2).join(".") : key;
+  return {
+    to,
+    at,
+    origin: path.includes("volume") && !isVariable ? `${MOUNTS} it as a volume` : origin,
+    isSoft:
+      to.kind === "topic" ||
+      isReadAtBoot ||
+      isWebSocketApi(to) ||
+      (callsOthers(to.kind) && [ANALYTICS, TASK_TARGET].some((words) => words.test(toWords(key)))),
+    isVariable: links.some((link) => link.isVariable),
+    hostLabel: links.flatMap(
+      ({ to }) => (to.type === "aws_route53_record" && to.values.get("name").text?.split(".")[0]) || [],
+    )[0],
+  };
+}
+
+export const isObjectStorage = ({ service }: CloudComponent): boolean =>
+  /^(?:aws-s3|azure-blob-storage|gcp-cloud-storage)$/.test(String(service.fields.managed?.value));
+
+/**
+ * Whether an edge leads to object storage that a variable names beside a database or cache. Such a bucket mostly holds
+ * uploads or exports, which few requests touch.
+ */
+export const isSecondaryStorage = (from: CloudComponent, edge: ComponentEdge, edges: Dependencies): boolean =>
+  from.kind !== "front" &&
+  edge.isVariable === true &&
+  isObjectStorage(edge.to) &&
+  edges.listFrom(from).some(({ to, isSoft }) => !isSoft && (to.kind === "database" || to.kind === "cache"));

@@ -1,0 +1,203 @@
+import { groupBy, minBy } from "../../kernel/collections.js";
+import { classifyFolderRole, isSideFeature } from "../catalog/auxiliaryRoles.js";
+import {
+  getStoreKind,
+  isApplication,
+  isInfrastructure,
+  isMount,
+  listCalledServices,
+  type ServiceWithConfigFormat,
+} from "../catalog/serviceTraits.js";
+import { mayMeanSameStore } from "../catalog/storeKinds.js";
+import { anyWord, toWords } from "../catalog/words.js";
+import type { ImportDiagnostics } from "../model/configValueReader.js";
+import { type ImportedDependency, isAssumedEvidence } from "../model/importedService.js";
+import { getFileName, getFolder } from "../model/paths.js";
+import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
+import type { RepositorySettings } from "../settings/parseSettings.js";
+import { assumeHiddenEdges } from "./assumeEdges.js";
+import { softenCallsToWorkers } from "./backgroundWorkers.js";
+import { breakCycles } from "./breakCycles.js";
+import { inferBeforeClusterEdges } from "./clusterEdges.js";
+import { findEntryPoints, type ImportedEntryPoint } from "./entryPoints.js";
+import { addRoleOfInternalTools } from "./internalTools.js";
+import { resolveCalls } from "./resolveCalls.js";
+import { dropFindingsOfCopies } from "./shards.js";
+import { dropUnlikelySharedEdges } from "./sharedSettings.js";
+
+type Service = ServiceWithConfigFormat;
+
+/** Adds the edges that files outside the deployment show. It runs after addresses are resolved, and before any guess. */
+export type EdgeEvidence = (services: Service[]) => Service[];
+
+interface LinkedServices {
+  readonly services: readonly Service[];
+  readonly entryPoints: readonly ImportedEntryPoint[];
+  readonly unknownNames: readonly UnknownServiceName[];
+}
+
+/**
+ * Completes the dependency graph of merged services, and corrects it as hasim.yaml says. In the result, each service has
+ * at most one edge to another, there is no cycle, and what is called but not described is an unmodeled service.
+ */
+export function linkServices(
+  merged: readonly Service[],
+  notes: ImportDiagnostics,
+  settings?: RepositorySettings,
+  addEvidence: EdgeEvidence = (services) => services,
+): LinkedServices {
+  const inferred = mergeUnknownStores(inferBeforeClusterEdges(merged, (services) => inferEdges(services, addEvidence)));
+  const corrected = settings && applyRepositorySettings(inferred, settings, notes);
+  const given = corrected?.entryPoints ?? [];
+  const cyclic = dropUncalledUnknowns(corrected?.services ?? inferred, given);
+  const services = breakCycles(cyclic, toNames(given.length > 0 ? given : findEntryPoints(cyclic)), notes);
+  const found = findEntryPoints(services);
+  // Removing the last edge to a service must not make it an entry point.
+  const orphans = new Set(corrected ? listCalled(inferred) : []);
+  for (const name of [...listCalled(cyclic), ...toNames(services.filter(({ exposedBy }) => exposedBy))])
+    orphans.delete(name);
+  const kept = found.filter(({ name }) => !orphans.has(name));
+  const entryPoints = [given, kept].find(({ length }) => length > 0) ?? found;
+  return {
+    services: dropFindingsOfCopies(services, toNames(entryPoints)),
+    entryPoints,
+    unknownNames: corrected?.unknownNames ?? [],
+  };
+}
+
+function inferEdges(merged: readonly Service[], addEvidence: EdgeEvidence): Service[] {
+  const stated = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
+  const resolved = addRoleOfInternalTools(
+    addRoleOfSideFeatures(addEvidence(dropStoresOfProxies(stated)).map(dropLinks)),
+  );
+  const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
+  const tidied = resolved.map((service) => ({
+    ...service,
+    dependsOn: isScraper(service) ? [] : tidyEdges(service, auxiliary),
+  }));
+  return assumeHiddenEdges(dropUncalledUnknowns(softenCallsToWorkers(tidied), []));
+}
+
+const SCRAPER = anyWord("prometheus vmagent telegraf metricbeat alloy gatus");
+
+/** Whether a service only watches those that it has the addresses of. */
+const isScraper = ({ name, auxiliaryRole }: Service): boolean =>
+  auxiliaryRole === "monitoring" && SCRAPER.test(toWords(name));
+
+const BACK_END = anyWord("back-?end api(?!-gateway)");
+const WEBSITE = /(?:^|-)(?:front-?end|ui|web-?app)(?:-(?:service|svc|deployment))?$/;
+
+/** A back end has the URL of a user interface in order to write links to it, as in mail. */
+function dropLinks(service: Service): Service {
+  const isLink = ({ name, origin }: ImportedDependency): boolean =>
+    WEBSITE.test(toWords(name)) && /^\S*ur[il]\b/i.test(origin);
+  return isApplication(service) && BACK_END.test(toWords(service.name))
+    ? { ...service, dependsOn: service.dependsOn?.filter((edge) => !isLink(edge)) }
+    : service;
+}
+
+/** A proxy often gets the same variables as the application behind it, but only that uses the stores. */
+function dropStoresOfProxies(services: readonly Service[]): Service[] {
+  const byName = new Map(services.map((service) => [service.name, service]));
+  const listNeeded = ({ dependsOn = [] }: Service): Service[] =>
+    dependsOn.flatMap(({ name, isSoft }) => (!isSoft && byName.get(name)) || []);
+  return services.map((service) => {
+    const [, proxy] = /(?:^|-)(nginx|caddy|gateway|proxy)$/.exec(toWords(service.name)) ?? [];
+    if (!proxy) return service;
+    const behind = listNeeded(service);
+    const stores = new Set(behind.filter((one) => !isApplication(one)).map(({ name }) => name));
+    const theirs = new Set(
+      behind
+        .filter(isApplication)
+        .flatMap(listNeeded)
+        .map(({ name }) => name),
+    );
+    const isCopied = (edge: ImportedDependency): boolean =>
+      stores.has(edge.name) &&
+      theirs.has(edge.name) &&
+      !isMount(edge) &&
+      edge.origin !== "depends_on" &&
+      (proxy === "nginx" || edge.importedFrom !== undefined);
+    return { ...service, dependsOn: service.dependsOn?.filter((edge) => !isCopied(edge)) };
+  });
+}
+
+/** An address that is not in the files means the store of that kind to which its service was linked in another way. */
+function mergeUnknownStores(services: readonly Service[]): Service[] {
+  const kinds = new Map(services.map((service) => [service.name, getStoreKind(service)]));
+  const unknown = new Set(toNames(services.filter(({ format, name, engine }) => format === "" && name === engine)));
+  const isSameStore = (vague: ImportedDependency, known: ImportedDependency): boolean => {
+    const [one, other] = [kinds.get(vague.name), kinds.get(known.name)];
+    const isPair = unknown.has(vague.name) && !unknown.has(known.name) && !known.isSoft;
+    return Boolean(isPair && one && other && one.family !== "cloud API" && mayMeanSameStore(one, other));
+  };
+  const merged = services.map((service) => {
+    const edges = service.dependsOn ?? [];
+    const vague = edges.filter(({ name }) => unknown.has(name));
+    const dependsOn = edges
+      .filter((edge) => !(unknown.has(edge.name) && edges.some((known) => isSameStore(edge, known))))
+      .map((edge) => {
+        const clue = isAssumedEvidence(edge) && vague.find((one) => isSameStore(one, edge));
+        return clue ? { ...edge, at: clue.at, origin: `assumed: ${clue.origin} points to it` } : edge;
+      });
+    return vague.length > 0 ? { ...service, dependsOn } : service;
+  });
+  return dropUncalledUnknowns(merged, []);
+}
+
+const toNames = (items: readonly { readonly name: string }[]): string[] => items.map(({ name }) => name);
+
+const listCalled = (services: readonly Service[]): string[] =>
+  services.filter(({ auxiliaryRole }) => !auxiliaryRole).flatMap(listCalledServices);
+
+const addRoleOfFolder = (service: Service): Service =>
+  service.format === "Terraform" && isApplication(service)
+    ? { ...service, auxiliaryRole: classifyFolderRole(getFileName(getFolder(service.at.file))) }
+    : service;
+
+/** An exporter that the application calls exports files, not metrics. Like a virus scanner, it serves one feature. */
+function addRoleOfSideFeatures(services: readonly Service[]): Service[] {
+  const called = new Set(
+    services
+      .filter(isApplication)
+      .flatMap(({ dependsOn = [] }) => dependsOn.filter(({ origin }) => !/otel|metric|statsd|prom/i.test(origin)))
+      .map(({ name }) => name),
+  );
+  return services.map((service) =>
+    called.has(service.name) && !service.exposedBy && isSideFeature(service.name)
+      ? { ...service, auxiliaryRole: "an optional feature" }
+      : service,
+  );
+}
+
+/** In a repository that holds nothing but a monitoring stack or a tool, that is the application. */
+function keepRolesIfNotAlone(services: readonly Service[]): readonly Service[] {
+  const modeled = services.filter((service) => !service.stub?.isUnmodeled && !isInfrastructure(service));
+  const tools = modeled.filter(
+    ({ name, auxiliaryRole }) => /monitoring|logging/.test(auxiliaryRole ?? "") && !/exporter/.test(name),
+  );
+  const usedByTools = new Set(tools.flatMap(listCalledServices));
+  const isPartOfTools = (service: Service) =>
+    service.auxiliaryRole || (usedByTools.has(service.name) && getStoreKind(service));
+  if (!modeled.every(isPartOfTools)) return services;
+  const promoted = new Set(modeled);
+  return services.map((service) => (promoted.has(service) ? { ...service, auxiliaryRole: undefined } : service));
+}
+
+/** Keeps the strongest edge to each other service. An application keeps serving without its monitoring. */
+function tidyEdges(
+  { name, dependsOn = [], auxiliaryRole }: Service,
+  auxiliary: ReadonlySet<string>,
+): ImportedDependency[] {
+  const weakness = ({ isSoft, fallbacks }: ImportedDependency): number => (isSoft ? 2 : fallbacks?.[0] ? 1 : 0);
+  const edges = dependsOn
+    .filter((edge) => edge.name !== name && !edge.fallbacks?.includes(name))
+    .map((edge) => (auxiliary.has(edge.name) && !auxiliaryRole ? { ...edge, isSoft: true } : edge));
+  return [...groupBy(edges, (edge) => edge.name).values()].map((same) => minBy(same, weakness));
+}
+
+/** Removes the services that exist only because of an address, once no edge leads to them. */
+function dropUncalledUnknowns(services: readonly Service[], entryPoints: readonly ImportedEntryPoint[]): Service[] {
+  const called = new Set([...toNames(entryPoints), ...services.flatMap(listCalledServices)]);
+  return services.filter(({ name, format }) => format !== "" || called.has(name));
+}
