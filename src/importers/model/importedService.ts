@@ -181,6 +181,8 @@ export interface ImportedService {
   readonly stub?: ServiceStub | undefined;
   /** Set if only a part of it can run, which no model describes, so that it gets no estimate. A sentence without a final period. */
   readonly whyDown?: string | undefined;
+  /** The settings that could reduce its redundancy, and that hasim does not read. Each is also listed as not modeled. */
+  readonly unreadSettings?: readonly UnreadSetting[] | undefined;
   /** The path of the field to shorten if failover takes longer than the RTO. */
   readonly timeoutPath?: string | undefined;
   /** Whether other replicas keep serving, so that for users a failover ends once the failure is detected. */
@@ -188,6 +190,13 @@ export interface ImportedService {
   /** For a backend of several active servers, how its load balancer queues and retries requests. */
   readonly requestHandling?: ProxyRequestHandling | undefined;
   readonly findings?: readonly ConfigFinding[] | undefined;
+}
+
+/** A setting that hasim does not read. While a needed service has one, its single points of failure are unknown. */
+export interface UnreadSetting {
+  /** Its key as the file spells it: "schedulerName". */
+  readonly key: string;
+  readonly at: SourceLocation;
 }
 
 /** The settings of a load balancer that decide what an overload does. Their names are the keys of `requests`. */
