@@ -32,16 +32,25 @@ export const summarizeImportedSystem = (system: ImportedSystem): ConfigImportSum
   ...summarizeRepository(system),
 });
 
+/** What a scenario is written from. The web page applies fixes to its services. */
+export type ScenarioDraft = Parameters<typeof formatServicesAsScenario>;
+
+/** Summarizes an imported system and generates its scenario. */
+export function buildImportSummaryAndScenario(...args: Parameters<typeof draftScenario>): ImportResult {
+  const { summary, draft } = draftScenario(...args);
+  return { ...summary, scenario: formatServicesAsScenario(...draft) };
+}
+
 /**
- * Summarizes an imported system and generates its scenario.
+ * Summarizes an imported system and decides what its scenario holds.
  * @param isCluster whether the command needs a single cluster. Otherwise a repository's only cluster becomes a stack if
  * it needs an unmodeled service or runs in a cloud, because only a stack names the first and has a region.
  */
-export function buildImportSummaryAndScenario(
+export function draftScenario(
   system: ImportedSystem,
   topFields: readonly CommentedYamlField[] = [],
   isCluster = false,
-): ImportResult {
+): { readonly summary: ConfigImportSummary; readonly draft: ScenarioDraft } {
   const { files, omissions } = system;
   const staysCluster = isCluster || (system.services.length === 1 && !("repository" in system));
   const hasTargets =
@@ -68,10 +77,7 @@ export function buildImportSummaryAndScenario(
   const title =
     services.length === 1 ? services[0]!.name : source ? application : files.map(({ file }) => file).join(", ");
   const fields = [...topFields, ...system.scenarioFields];
-  return {
-    ...summary,
-    scenario: formatServicesAsScenario(services, title, heading, fields, { entryPoints, unmodeled, isStack }),
-  };
+  return { summary, draft: [services, title, heading, fields, { entryPoints, unmodeled, isStack }] };
 }
 
 /** Builds the result of `import`: a system's scenario, with its environment and scope. */
