@@ -1,18 +1,8 @@
 import type { HelmRenderer } from "../importers/formats/helm/renderer.js";
 import { isTerraformSourceFile } from "../importers/formats/terraform/source/terraformFormat.js";
-import { IS_PLACEHOLDER } from "../importers/model/configValueReader.js";
-import {
-  type FileTree,
-  IGNORED_VALUES_REASON,
-  openRepository,
-  RepositoryLimitError,
-} from "../importers/model/walkTree.js";
-import {
-  type ImportedRepository,
-  type RepositoryImportOptions,
-  SECONDARY_COMPOSE_REASON,
-  SIDE_FOLDER_REASON,
-} from "../importers/repository/importRepository.js";
+import type { SkippedFile } from "../importers/model/project.js";
+import { type FileTree, openRepository, RepositoryLimitError } from "../importers/model/walkTree.js";
+import type { ImportedRepository, RepositoryImportOptions } from "../importers/repository/importRepository.js";
 import { listProjectFormats } from "../importers/repository/projectFormats.js";
 import {
   importRepositoryWithSettings,
@@ -86,16 +76,17 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
   const folder = { file: roots.join(", "), path: "" };
   if (scenarios[0] && files.length === 0)
     return [{ ...folder, message: "is a folder of scenarios; pass one of them", suggestion: scenarios[0] }];
-  const listSkipped = (cause: string): Problem[] =>
+  const listSkipped = (cause?: SkippedFile["kind"]): Problem[] =>
     skipped
-      .filter(({ reason }) => reason.startsWith(cause))
+      .filter(({ kind }) => !cause || kind === cause)
       .slice(0, 1)
       .map(({ file, reason }) => ({ file, path: "", message: `skipped: ${reason}` }));
   const causes = [
-    ...listSkipped(IGNORED_VALUES_REASON),
-    ...unreadable.map((problem) =>
-      problem.message.startsWith(IS_PLACEHOLDER)
-        ? { ...problem, message: `${IS_PLACEHOLDER}; give it a value under variables in hasim.yaml` }
+    ...listSkipped("ignoredValues"),
+    ...listSkipped("unreachable"),
+    ...unreadable.map(({ kind, ...problem }) =>
+      kind === "placeholder"
+        ? { ...problem, message: "is a template placeholder; give it a value under variables in hasim.yaml" }
         : problem,
     ),
     ...[...groupBy(unsupported, ({ reason }) => reason)].map(([reason, [{ file }, ...alike]]) => ({
@@ -104,8 +95,8 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
       message:
         alike.length > 0 ? `${reason} The same applies to ${formatCountWithNoun(alike.length, "other file")}.` : reason,
     })),
-    ...listSkipped(SECONDARY_COMPOSE_REASON),
-    ...listSkipped(SIDE_FOLDER_REASON),
+    ...listSkipped("secondaryCompose"),
+    ...listSkipped("sideFolder"),
     ...omissions.map(({ at, text }) => ({ ...at, path: "", message: `not modeled: ${text}` })),
   ].slice(0, MAX_LISTED_FILES);
   const where = environment?.others[0]
@@ -117,7 +108,7 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
       : "has no Terraform, Kubernetes, CloudFormation, Compose or cluster config files";
   const others = [
     ...files.map(({ file }) => ({ file, path: "", message: "defines nothing that runs" })).slice(0, MAX_LISTED_FILES),
-    ...listSkipped(""),
+    ...listSkipped(),
   ];
   return [{ ...folder, message }, ...(causes[0] || !files[0] ? causes : others)];
 }

@@ -1,7 +1,7 @@
 import { createInputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import { formatDistinctNames } from "../importers/formats/shared/replicaZonesAndFindings.js";
 import type { ImportedService } from "../importers/model/importedService.js";
+import { formatDistinctNames } from "../importers/model/listHelpers.js";
 import type { ImportedSystem } from "../importers/repository/importSystem.js";
 import {
   overrideNodeCount,

@@ -26,7 +26,13 @@ const importSummary = z.object({
   files: z.array(z.object({ file: stringSchema, format: stringSchema })),
   services: z.array(service),
   leftOut: z
-    .array(z.object({ ...location, text: stringSchema }))
+    .array(
+      z.object({
+        ...location,
+        text: stringSchema,
+        shortText: stringSchema.exactOptional().describe("The text with its long lists of names abridged."),
+      }),
+    )
     .describe("Settings and risks that affect availability but are not modeled."),
   repository: repositorySummarySchema.optional(),
 });
@@ -45,6 +51,14 @@ const finding = z.object({
   ...location,
   text: stringSchema,
   change: stringSchema.describe("The fix. Backticks enclose settings and commands."),
+  settings: z
+    .array(z.object({ name: stringSchema, value: stringSchema }))
+    .exactOptional()
+    .describe("The settings that the fix changes, as the file spells them, if hasim knows them."),
+  caveats: z
+    .array(z.object({ kind: stringSchema, subject: stringSchema.exactOptional() }))
+    .exactOptional()
+    .describe("The conditions and further steps of the fix. `change` describes them."),
   effect: z
     .object({
       of: z

@@ -140,12 +140,13 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.3",
       since: "0.4.0",
-      adds: "assessment, review.assessment, release, and in review.endToEnd singlePointSites, down, unknown, targets.verdict, targets.reason, services.impactPerYear and services.ownDowntimePerYear, and in comparison lostServices, settingsChanges and usesBaseSettings",
+      adds: "assessment, review.assessment, release, the settings and caveats of a finding, review.leftOut.shortText, the kind of a file in review.repository, and in review.endToEnd singlePointSites, down, unknown, targets.verdict, targets.reason, services.impactPerYear and services.ownDowntimePerYear, and in comparison lostServices, settingsChanges and usesBaseSettings",
     },
   ],
   import: [
     { ...INITIAL_VERSION, since: "0.2.0" },
     { version: "1.1", since: "0.3.0", adds: "repository" },
+    { version: "1.2", since: "0.4.0", adds: "leftOut.shortText, the kind of a file in repository" },
   ],
   fit: [
     { ...INITIAL_VERSION, since: "0.2.0" },

@@ -14,6 +14,12 @@ const location = { file: stringSchema, line: numberSchema };
 const evidence = { ...location, evidence: stringSchema.describe("What at that line shows it, such as DB_HOST.") };
 const downtime = numberSchema.describe("Expected downtime in seconds per year.");
 const fileWithReason = z.object({ file: stringSchema, reason: stringSchema });
+const skippedFile = fileWithReason.extend({
+  kind: z
+    .enum(["sideFolder", "secondaryCompose", "ignoredValues", "unlistedIngress", "unrenderedChart", "unreachable"])
+    .exactOptional()
+    .describe("Identifies some of the reasons, for programs."),
+});
 
 export const repositorySummarySchema = z
   .object({
@@ -25,10 +31,12 @@ export const repositorySummarySchema = z
     developmentCompose: fileWithReason
       .optional()
       .describe("A Compose file that was evaluated although it may be for development, and what suggests that."),
-    skipped: z.array(fileWithReason).describe("Files that do not belong to this deployment."),
-    unsupported: z.array(fileWithReason).describe("Files that belong to it but are not read, each with what to do."),
+    skipped: z.array(skippedFile).describe("Files that do not belong to this deployment."),
+    unsupported: z.array(skippedFile).describe("Files that belong to it but are not read, each with what to do."),
     unreadable: z
-      .array(z.object({ ...location, reason: stringSchema }))
+      .array(
+        z.object({ ...location, reason: stringSchema, kind: z.enum(["placeholder", "buildFailure"]).exactOptional() }),
+      )
       .describe("Files and values that are invalid. The rest was read."),
   })
   .describe("An account of the files, if a folder was given.");

@@ -35,7 +35,7 @@ describe("a container service that keeps data", () => {
   const SQLITE = 'image = "acme/app", environment = [{name = "DATABASE_URL", value = "sqlite:///app.db"}]';
 
   it("must move its SQLite database before it gets a second task", () => {
-    expect(getFix(readTask(SQLITE))).toMatch(/^More containers would each have their own data\. First move its SQLite/);
+    expect(getFix(readTask(SQLITE))).toMatch(/^More replicas would each have their own data\. First move its SQLite/);
     expect(getFix(readTask('image = "acme/app"'))).not.toContain("SQLite");
   });
 

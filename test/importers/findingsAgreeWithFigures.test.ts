@@ -1,11 +1,12 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
+import { RULES } from "../../src/importers/rules/registry.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { MINUTE, YEAR } from "../../src/input/units/timeConstants.js";
-import { CONFIG_RULE_CODES } from "../../src/report/configReview/ruleDescriptions.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { createSystemReviewer } from "../../src/study/configReview/reviewSystem.js";
 import { buildImportSummaryAndScenario } from "../../src/study/configReview/systemToScenario.js";
@@ -103,7 +104,7 @@ it("knows what every rule claims", () => {
     ...Object.keys({ ...NEVER_WORKS, ...SINGLE_POINTS, ...MANUAL_FAILOVERS }),
     ...OTHER_RULES.trim().split(/\s+/),
   ];
-  expect(known.toSorted()).toEqual(CONFIG_RULE_CODES.toSorted());
+  expect(known.toSorted()).toEqual(Object.keys(RULES).toSorted());
 });
 
 function importSystem(file: string): ImportedSystem {

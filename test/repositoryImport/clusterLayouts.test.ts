@@ -100,7 +100,7 @@ it("advises raising an autoscaler's maximum along with its minimum", () => {
   expect(importManifests(writeWeb(), scaler).find("web").findings).toMatchObject([
     {
       change:
-        "Set `minReplicas: 2`, and raise the autoscaler's maximum. If the service keeps state in memory or in local files, move that to a shared store first.",
+        "Set `minReplicas: 2`. Raise the autoscaler's maximum too. If the service keeps state in memory or in local files, move that to a shared store first.",
     },
   ]);
 });

@@ -1,7 +1,7 @@
 import { createInputError } from "../../api/inputError.js";
 import { MAX_WORKERS_PER_NODE } from "../../cluster/workload/requestPolicy.js";
-import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
+import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { getServiceNodeCount } from "../../importers/scenario/toScenario.js";
 import { parseDuration } from "../../input/units/duration.js";

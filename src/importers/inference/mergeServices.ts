@@ -3,6 +3,7 @@ import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { runsContainers, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import type { ConfigFinding, ImportedService } from "../model/importedService.js";
+import { createFinding } from "../rules/findings.js";
 import { importedValueToScenarioNotation, listImportedServiceFields } from "../scenario/toScenario.js";
 
 /**
@@ -81,13 +82,7 @@ function findConflicts(
     if (used.value === value.value || !(used.at ?? value.at)) return [];
     const text = `${value.origin} is ${importedValueToScenarioNotation(value)} here, but ${importedValueToScenarioNotation(used)} in ${formatSourceLocation(used.at ?? first.at)}. The estimates use ${importedValueToScenarioNotation(used)}.`;
     return [
-      {
-        code: "files-disagree",
-        severity: "warning",
-        at: value.at ?? other.at,
-        text,
-        change: "Use the same value in both files.",
-      },
+      createFinding("files-disagree", { at: value.at ?? other.at, text, change: "Use the same value in both files." }),
     ];
   });
   return [...new Map(conflicts.map((finding) => [finding.text, finding])).values()];

@@ -1,7 +1,7 @@
 // Describes an inventory as a stack: a pool for each cluster, and a service for each size of VM.
+
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy, maxBy, minBy, range, sumBy } from "../../kernel/collections.js";
-import { buildZoneFailureDomains } from "../formats/shared/replicaZonesAndFindings.js";
 import {
   buildPlatformScenarioFields,
   createAssumedValue,
@@ -9,6 +9,7 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
 } from "../model/importedService.js";
+import { buildZoneFailureDomains } from "../model/zones.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { formatMebibytes, MEBIBYTE } from "../scenario/pooledServices.js";
 import { sumResources } from "./inventoryTotals.js";

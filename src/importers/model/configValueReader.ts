@@ -6,15 +6,31 @@ import {
 import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { maskSecrets } from "../../input/diagnostics/maskSecrets.js";
 import type { ImportedService, ImportedValueWithOrigin } from "./importedService.js";
+import { formatDistinctNames, joinDistinctNames } from "./listHelpers.js";
 
 /** Something in a config file that affects availability but is not modeled. */
 export interface UnmodeledConfigItem {
   readonly at: SourceLocation;
   /** Is only displayed. */
   readonly text: string;
-  readonly kind?: "scaledToZero" | undefined;
+  /** The same with its long lists of names abridged, if it has any. */
+  readonly shortText?: string;
+  /** `regionLoss` holds only while the scenario has no cloud environment. */
+  readonly kind?: "scaledToZero" | "missingModule" | "regionLoss" | undefined;
   /** The name of the service that is left out, if it is known. */
   readonly service?: string | undefined;
+}
+
+/** Writes the text of an unmodeled item, with the given function for each list of names in it. */
+export type OmissionWriter = (listNames: (names: readonly string[]) => string) => string;
+
+/** A longer list of names is abridged, unless details are asked for. */
+const MAX_LISTED_NAMES = 12;
+
+/** A problem in a file that is imported. */
+export interface ImportProblem extends Problem {
+  /** `placeholder`: the value is left to a template. `buildFailure`: the project's own tool would fail. */
+  readonly kind?: "placeholder" | "buildFailure" | undefined;
 }
 
 /** A worker or function that answers no requests, with the names of the services that it uses. */
@@ -32,7 +48,7 @@ const SECONDS = { ms: 0.001, s: 1 } as const;
 
 /** Parses config values, and collects their problems and unmodeled items so that all can be reported at once. */
 export class ImportDiagnostics {
-  readonly problems: Problem[] = [];
+  readonly problems: ImportProblem[] = [];
   readonly omissions: UnmodeledConfigItem[] = [];
   /** The background work that does not become a service, such as a function that runs on a schedule. */
   readonly backgroundWork: BackgroundWork[] = [];
@@ -42,8 +58,13 @@ export class ImportDiagnostics {
   /** @param isStarted whether to read the service that is defined there even if it is scaled to 0. */
   constructor(readonly isStarted: (at: SourceLocation) => boolean = () => false) {}
 
-  omit(at: SourceLocation, text: string, kind?: UnmodeledConfigItem["kind"]): void {
-    this.omissions.push({ at, text, ...(kind && { kind }) });
+  omit(at: SourceLocation, write: string | OmissionWriter, kind?: UnmodeledConfigItem["kind"]): void {
+    const format = (max: number): string =>
+      typeof write === "string"
+        ? write
+        : write((names) => (new Set(names).size > max ? formatDistinctNames : joinDistinctNames)(names));
+    const [text, shortText] = [format(Number.POSITIVE_INFINITY), format(MAX_LISTED_NAMES)];
+    this.omissions.push({ at, text, ...(shortText !== text && { shortText }), ...(kind && { kind }) });
   }
 
   /** Returns the count with which to read the service that is defined at `at`. See `repository/idleServices.ts`. */
@@ -61,10 +82,11 @@ export class ImportDiagnostics {
   /** Records an invalid value. It may be a misplaced secret, so only its first word is quoted, and only if harmless. */
   reject({ key, text = "", at }: LocatedConfigEntry, expected: string): undefined {
     const [word = "", more] = maskSecrets(text.trim()).split(/\s+/);
-    const message = isTemplatePlaceholder(word)
-      ? `${IS_PLACEHOLDER}; replace it with ${expected}, or pass the rendered file`
+    const isPlaceholder = isTemplatePlaceholder(word);
+    const message = isPlaceholder
+      ? `is a template placeholder; replace it with ${expected}, or pass the rendered file`
       : `${HARMLESS_WORD.test(word) ? quoteValueForMessage(more === undefined ? word : `${word} …`) : "the value"} is not ${expected}`;
-    this.problems.push({ ...at, path: key, message });
+    this.problems.push({ ...at, path: key, message, ...(isPlaceholder && { kind: "placeholder" }) });
   }
 
   /** Parses an integer ≥ `min`. Returns undefined if it is absent or invalid, and records a problem if invalid. */
@@ -113,9 +135,6 @@ export const createImportedDuration = (
 });
 
 const roundOff = (value: number): number => Number(value.toPrecision(12));
-
-/** The part of a problem's message by which the check of a repository recognizes an unfilled placeholder. */
-export const IS_PLACEHOLDER = "is a template placeholder";
 
 /** The reason why a service without instances is omitted. */
 export const SCALED_TO_ZERO = "scaled to 0";

@@ -3,6 +3,7 @@ import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { FaultKind } from "../../platforms/platformFailoverModel.js";
+import type { RuleCode, Severity } from "../rules/registry.js";
 
 /** The value of a scenario field, and where it comes from. */
 export interface ImportedValueWithOrigin<T = unknown> {
@@ -233,17 +234,41 @@ interface ServiceStub {
   readonly isSecondary?: boolean;
 }
 
-/** A weakness in a configuration that an expert would spot at once. */
-export interface ConfigFinding {
-  /** A stable identifier for programs, such as `even-voters`. */
-  readonly code: string;
-  /** error: it loses data, does not start or cannot fail over; warning: it costs downtime; note: for information. */
-  readonly severity: "error" | "warning" | "note";
-  readonly at: SourceLocation;
-  /** What happens and why it matters, in full sentences. The title comes from the rule that `code` names. */
-  readonly text: string;
-  /** The fix. Backticks enclose what users can copy. */
+/** A setting that a fix changes, as the user's file spells it. */
+export interface FixSetting {
+  readonly name: string;
+  readonly value: string;
+}
+
+/** A condition or a further step of a fix. `rules/findings.ts` has its wording. */
+export interface FixCaveat {
+  readonly kind:
+    | "localState"
+    | "moveData"
+    | "maybeSingleton"
+    | "autoscalerMaximum"
+    | "valuesSection"
+    | "ignoredChange"
+    | "decidingVariable";
+  /** What it is about, such as a variable, or the data to move. */
+  readonly subject?: string;
+}
+
+/** How to fix a finding: by changing settings or, without any, by following advice. */
+export interface Fix {
+  /** The whole fix, with its caveats. Is only displayed. Backticks enclose what users can copy. */
   readonly change: string;
+  readonly settings?: readonly FixSetting[] | undefined;
+  readonly caveats?: readonly FixCaveat[] | undefined;
+}
+
+/** A weakness in a configuration that an expert would spot at once. `createFinding` builds one. */
+export interface ConfigFinding extends Fix {
+  readonly code: RuleCode;
+  readonly severity: Severity;
+  readonly at: SourceLocation;
+  /** What happens and why it matters, in full sentences. Is only displayed. The title is that of its rule. */
+  readonly text: string;
   /** Set if the service cannot work at all until this is fixed. It is then down all year in every command. */
   readonly isFatal?: boolean | undefined;
   /** Absent if no model can quantify it, as for a line that does nothing. */
@@ -296,29 +321,6 @@ export const buildPlatformScenarioFields = (
 ): ImportedScenarioFields => ({
   "platform.name": { value: name, origin: "" },
   ...Object.fromEntries(Object.entries(settings).map(([path, value]) => [`platform.settings.${path}`, value])),
-});
-
-/** Creates the finding that the daemon rejects the file as it is. */
-export const daemonRejectsConfigFinding = (at: SourceLocation, text: string, change: string): ConfigFinding => ({
-  code: "does-not-start",
-  severity: "error",
-  isFatal: true,
-  at,
-  text,
-  change,
-});
-
-/**
- * Creates the finding that there is no automatic failover, for a service whose `coverage` is 0% so that every failover
- * is manual.
- */
-export const noFailoverFinding = (at: SourceLocation, text: string, change: string): ConfigFinding => ({
-  code: "no-automatic-failover",
-  severity: "error",
-  at,
-  text,
-  change,
-  effect: { metric: "downtime", fixed: { fields: { coverage: undefined } } },
 });
 
 /**

@@ -1,3 +1,4 @@
+import { unique } from "../../kernel/collections.js";
 import type { ConfigFinding } from "./importedService.js";
 
 /** Groups items, adding each to the first group whose first item it matches. */
@@ -9,6 +10,15 @@ export function groupByMatch<T>(items: readonly T[], matches: (item: T, first: T
     else groups.push([item]);
   }
   return groups;
+}
+
+/** Joins all distinct names. */
+export const joinDistinctNames = (items: readonly string[]): string => unique(items).join(", ");
+
+/** Formats up to five distinct names, or four and a count: "a, b, c, d and 3 more". */
+export function formatDistinctNames(items: readonly string[]): string {
+  const names = unique(items);
+  return names.length > 5 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} more` : names.join(", ");
 }
 
 /** Formats up to four names, or three and a count: "a, b, c and 4 more". */

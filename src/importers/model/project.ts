@@ -47,15 +47,30 @@ export interface Project {
   render(files: RepositoryFiles, notes: ImportDiagnostics): ImportedTextFile[];
 }
 
+/** A file or folder that was not read. */
+export interface SkippedFile {
+  readonly file: string;
+  /** Is only displayed. */
+  readonly reason: string;
+  /** Set for the reasons that a result depends on. `unreachable`: it lies beyond a limit, or in a cycle of includes. */
+  readonly kind?:
+    | "sideFolder"
+    | "secondaryCompose"
+    | "ignoredValues"
+    | "unlistedIngress"
+    | "unrenderedChart"
+    | "unreachable";
+}
+
 /** What a format found in a repository. */
 export interface FoundProjects {
   readonly projects: readonly Project[];
   /** The files that belong to any of its projects, in any environment. They are never imported on their own. */
   readonly claimed: readonly string[];
   /** Projects that cannot be evaluated, each with one sentence on what to do. */
-  readonly skipped?: readonly { readonly file: string; readonly reason: string }[];
+  readonly skipped?: readonly SkippedFile[];
   /** Claimed files that no project deploys, each with a phrase that says why. */
-  readonly unused?: readonly { readonly file: string; readonly reason: string }[];
+  readonly unused?: readonly SkippedFile[];
 }
 
 /** A format whose files mean something only together. */

@@ -4,7 +4,7 @@ import { decodeLeniently } from "../../input/configFiles/decodeText.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { memoize } from "../../kernel/memoize.js";
 import { getFileName, getFolder, joinPath } from "./paths.js";
-import type { RepositoryFiles } from "./project.js";
+import type { RepositoryFiles, SkippedFile } from "./project.js";
 
 /** A folder on disk, in a git revision or in memory. Paths are relative to it, and it is itself ".". */
 export interface FileTree {
@@ -27,12 +27,6 @@ export interface TreeEntry {
   readonly kind: "file" | "folder" | "link" | "submodule" | "other";
   /** Returns the size of a file in bytes. */
   getSize(): number;
-}
-
-/** A file or folder that was not read. */
-export interface SkippedFile {
-  readonly file: string;
-  readonly reason: string;
 }
 
 /** The readable files of one or more folders. */
@@ -136,7 +130,7 @@ export function openRepository(trees: readonly FileTree[], patterns: readonly st
 
 const toMebibytes = (bytes: number): string => `${Math.ceil(bytes / 1024 / 1024)} MiB`;
 
-export const IGNORED_VALUES_REASON =
+const IGNORED_VALUES_REASON =
   "ignored by .gitignore and not tracked by git, so its chart has no default values; check a git checkout that tracks it, or remove it from .gitignore";
 
 function walkTree(tree: FileTree, extraRules: Ignore) {
@@ -165,17 +159,18 @@ function walkTree(tree: FileTree, extraRules: Ignore) {
       if (TOOL_FOLDER.test(entry.name)) continue;
       const file = folder === "." ? entry.name : `${folder}/${entry.name}`;
       const pattern = entry.kind === "folder" ? `${file}/` : file;
-      const skip = (reason: string): void => {
-        if (entry.kind !== "file" || isConfigFileName(file)) skipped.push({ file, reason });
+      const skip = (reason: string, kind?: SkippedFile["kind"]): void => {
+        if (entry.kind !== "file" || isConfigFileName(file)) skipped.push({ file, reason, ...(kind && { kind }) });
       };
-      if (isIgnored(scopes, pattern) && !tree.isTracked?.(file))
-        skip(isChart && entry.name === "values.yaml" ? IGNORED_VALUES_REASON : "ignored by .gitignore");
+      const isGitIgnored = isIgnored(scopes, pattern) && !tree.isTracked?.(file);
+      if (isGitIgnored && isChart && entry.name === "values.yaml") skip(IGNORED_VALUES_REASON, "ignoredValues");
+      else if (isGitIgnored) skip("ignored by .gitignore");
       else if (extraRules.ignores(pattern)) skip("ignored by hasim.yaml");
       else if (entry.kind === "file") files.set(file, { target: file, entry });
       else if (entry.kind === "link") links.push(file);
       else if (entry.kind === "submodule") skip("another git repository; check it separately");
       else if (entry.kind === "other") skip("not a regular file");
-      else if (depth >= MAX_FOLDER_DEPTH) skip(`more than ${MAX_FOLDER_DEPTH} folders deep`);
+      else if (depth >= MAX_FOLDER_DEPTH) skip(`more than ${MAX_FOLDER_DEPTH} folders deep`, "unreachable");
       else
         try {
           visit(file, scopes, depth + 1);

@@ -2,7 +2,6 @@ import { type ImportedTextFile, UnparsableFileError } from "../../input/configFi
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { kubernetesImporter } from "../formats/kubernetes/importer.js";
-import { BUILD_FAILURE } from "../formats/kustomize/buildContext.js";
 import { addEdgesFromCode } from "../inference/applicationCode/addEdges.js";
 import { listCodeFolders } from "../inference/applicationCode/codeFolders.js";
 import { borrowComposeEdges } from "../inference/borrowEdges.js";
@@ -109,7 +108,7 @@ export function createDeployableReader(
   );
   return {
     measure,
-    isBroken: (item) => render(item).notes.problems.some(({ message }) => message.endsWith(BUILD_FAILURE)),
+    isBroken: (item) => render(item).notes.problems.some(({ kind }) => kind === "buildFailure"),
     read: (deployables, composeProject) =>
       readWithIdleServices(
         (isStarted) => importAll(deployables, otherFiles, settings, composeProject, new ImportDiagnostics(isStarted)),

@@ -23,6 +23,7 @@ import { holdsOnlyComments, recognizeUnsupportedFile } from "../formats/recogniz
 import { terraformImporter } from "../formats/terraform/importer.js";
 import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
 import { getFileName, getFolder, isInFolder, joinPath } from "../model/paths.js";
+import type { SkippedFile } from "../model/project.js";
 import {
   GIT_CRYPT_HEADER,
   GIT_CRYPT_REASON,
@@ -30,7 +31,7 @@ import {
   type ProjectFormat,
   type RepositoryFiles,
 } from "../model/project.js";
-import { isConfigFileName, type Repository, type SkippedFile } from "../model/walkTree.js";
+import { isConfigFileName, type Repository } from "../model/walkTree.js";
 import { outageHistoryFileDetector } from "../outages/detectHistoryFile.js";
 import { mentionsSloFormat } from "../slo/detectSloFormat.js";
 import { detectImporter } from "./importSystem.js";

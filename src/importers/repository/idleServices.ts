@@ -4,7 +4,6 @@ import { hasWorkerName, listTargets } from "../catalog/serviceTraits.js";
 import { SECONDARY_TRACK } from "../formats/kubernetes/connections/serviceDirectory.js";
 import { listNeededServices } from "../inference/entryPoints.js";
 import { createUnmodeledService, type ImportedService, isAssumedEvidence } from "../model/importedService.js";
-import { SCALED_TO_ZERO_CODE } from "../scenario/fatalFindings.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportedSystem, PartialImport } from "./importSystem.js";
 
@@ -38,7 +37,7 @@ export function readWithIdleServices(
   const isAt = (at: SourceLocation) => (one: ImportedService) => one.at.file === at.file && one.at.line === at.line;
   const { system, ...rest } = kept.length > 0 ? read((at) => kept.some(isAt(at))) : without;
   const doubtful = system.services.flatMap((service) => {
-    const finding = !needed.has(service.name) && service.findings?.find(({ code }) => code === SCALED_TO_ZERO_CODE);
+    const finding = !needed.has(service.name) && service.findings?.find(({ code }) => code === "scaled-to-zero");
     if (!finding) return [];
     const { name, at, summary, dependsOn, auxiliaryRole } = service;
     const text = `${name} is scaled to 0, and the files do not show whether users need it.`;

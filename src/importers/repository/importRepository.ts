@@ -1,5 +1,4 @@
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
-import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { classifyAuxiliaryRole } from "../catalog/auxiliaryRoles.js";
@@ -15,11 +14,12 @@ import {
 import { runsOnContainerService } from "../catalog/serviceTraits.js";
 import { composeImporter } from "../formats/compose/importer.js";
 import { findSoleMachine } from "../inference/foldHost.js";
+import type { ImportProblem } from "../model/configValueReader.js";
 import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
 import type { ImportedService } from "../model/importedService.js";
 import { getFileName, getFolder } from "../model/paths.js";
-import type { ProjectFormat } from "../model/project.js";
-import type { Repository, SkippedFile } from "../model/walkTree.js";
+import type { ProjectFormat, SkippedFile } from "../model/project.js";
+import type { Repository } from "../model/walkTree.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { createDeployableReader, isCloudProject, rendersManifests } from "./deployableReader.js";
 import { borrowsCloudEnvironment, type DevelopmentCompose, findDevelopmentCompose } from "./developmentCompose.js";
@@ -48,7 +48,7 @@ interface RepositorySummary {
   readonly skipped: readonly SkippedFile[];
   /** Files that belong to it but are in a form that is not read, each with what to do. */
   readonly unsupported: readonly SkippedFile[];
-  readonly unreadable: readonly Problem[];
+  readonly unreadable: readonly ImportProblem[];
   /** hasim's own scenario files. */
   readonly scenarios: readonly string[];
   readonly settings: RepositorySettings | undefined;
@@ -165,11 +165,7 @@ export function importRepository(
     const overlays = new Set([...read].filter((file) => /kustomization\.ya?ml$/.test(file)).map(getFolder));
     const isRead = ({ file }: RepositoryDeployable): boolean => read.has(file) || overlays.has(file);
     const considered = new Set(deployables);
-    const explain = (item: RepositoryDeployable): string => {
-      if (!isDeployed(item)) return `${SIDE_FOLDER_REASON} ${item.sideFolder}; pass that folder to check it`;
-      if (item.isAddOn && item.environment)
-        return `adds optional services; to include them, pass --env ${item.environment}`;
-      if (!considered.has(item)) return SECONDARY_COMPOSE_REASON;
+    const explainChoice = (item: RepositoryDeployable): string => {
       if (undeployed.has(item)) return undeployed.get(item)!;
       const choice = choices.find(({ skipped }) => skipped.includes(item));
       if (choice) return `another installation of the same services; select it with --env ${choice.selector}`;
@@ -179,6 +175,15 @@ export function importRepository(
         ? `belongs to the environment ${findOwner(item)}`
         : `replaced by its variant for the environment ${environment?.name}`;
     };
+    const explain = (item: RepositoryDeployable): Omit<SkippedFile, "file"> => {
+      if (!isDeployed(item))
+        return { reason: `in a folder named ${item.sideFolder}; pass that folder to check it`, kind: "sideFolder" };
+      if (item.isAddOn && item.environment)
+        return { reason: `adds optional services; to include them, pass --env ${item.environment}` };
+      return considered.has(item)
+        ? { reason: explainChoice(item) }
+        : { reason: SECONDARY_COMPOSE_REASON, kind: "secondaryCompose" };
+    };
     // A root module, a chart or a Helmfile is not skipped if it was read with other values.
     const evaluated = new Set(
       [...selected].flatMap(({ format, origin }) => (/Terraform|Helm/.test(format) ? `${format} ${origin}` : [])),
@@ -186,7 +191,7 @@ export function importRepository(
     const skipped = contents.deployables
       .filter((item) => !selected.has(item) && !isRead(item))
       .filter(({ format, file }) => !evaluated.has(`${format} ${file}`))
-      .map((item) => ({ file: item.file, reason: explain(item) }));
+      .map((item) => ({ file: item.file, ...explain(item) }));
     // Skaffold only deploys the manifests and charts that are read anyway.
     const unread = filterByEnvironment(
       contents.unsupported
@@ -273,13 +278,12 @@ function generalizeReasons(files: readonly SkippedFile[]): SkippedFile[] {
   const groups = groupBy(files, generalize);
   return files.map((item) => ({
     file: item.file,
+    ...(item.kind && { kind: item.kind }),
     reason: groups.get(generalize(item))!.length > 1 ? generalize(item) : item.reason,
   }));
 }
 
-export const SIDE_FOLDER_REASON = "in a folder named";
-
-export const SECONDARY_COMPOSE_REASON =
+const SECONDARY_COMPOSE_REASON =
   "another way to run the system (Compose), and not in the estimates; pass the file to check it";
 
 /** Whether users reach a service that the files only refer to. */

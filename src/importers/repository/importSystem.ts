@@ -28,13 +28,15 @@ import { foldNodePools } from "../inference/foldNodePools.js";
 import { type EdgeEvidence, linkServices } from "../inference/linkServices.js";
 import { mergeImportedServices } from "../inference/mergeServices.js";
 import { setAsideSecondaryServices } from "../inference/secondaryServices.js";
+import type { ImportProblem } from "../model/configValueReader.js";
 import { type BackgroundWork, ImportDiagnostics, type UnmodeledConfigItem } from "../model/configValueReader.js";
 import { createUnmodeledService, type ImportedService } from "../model/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "../model/importerInterface.js";
 import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
+import { reportIfScaledToZero } from "../rules/redundancy.js";
 import { cautionAboutLocalState, heedReplicaComments } from "../rules/replicaAdvice.js";
 import { checkWriteCopies } from "../rules/writeCopyFindings.js";
-import { isScaledToZero, reportIfScaledToZero } from "../scenario/fatalFindings.js";
+import { isScaledToZero } from "../scenario/fatalFindings.js";
 import { toStandaloneService } from "../scenario/pooledServices.js";
 import { fillInPresetValues } from "../scenario/presetValues.js";
 import { runsInCloud } from "../scenario/stackSites.js";
@@ -92,9 +94,6 @@ export function importSystemFromFiles(
   return keepOnlyServiceAsCluster(setAsideSecondaryServices(system), isPlan);
 }
 
-/** The unmodeled item of a single cluster in a cloud, unless its scenario has a cloud environment. */
-export const REGION_LOSS_UNMODELED_NOTE = "The loss of a whole region.";
-
 /**
  * Makes a system of one service a cluster, which has zones but no region.
  * @param isPlan whether it comes from a Terraform plan or state. Even a managed service is then a cluster, because
@@ -104,14 +103,14 @@ function keepOnlyServiceAsCluster(system: ImportedSystem, isPlan: boolean): Impo
   const [only, other] = system.services;
   if (!only || other || !runsInCloud(only)) return system;
   const cluster = isPlan && only.standalone && !only.design ? toStandaloneService(only) : only;
-  const note = { at: only.at, text: REGION_LOSS_UNMODELED_NOTE };
+  const note: UnmodeledConfigItem = { at: only.at, text: "The loss of a whole region.", kind: "regionLoss" };
   return cluster.design ? { ...system, services: [cluster], omissions: [...system.omissions, note] } : system;
 }
 
 /** A system, and the problems of the files and services that are left out of it. */
 export interface PartialImport {
   readonly system: ImportedSystem;
-  readonly problems: readonly Problem[];
+  readonly problems: readonly ImportProblem[];
   /** The services that were read although they are scaled to 0, before hasim.yaml corrects them. */
   readonly idle: readonly ImportedService[];
 }

@@ -10,7 +10,6 @@ import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocumen
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { resizeSwarm } from "../formats/compose/swarmPool.js";
 import { checkSentinelCount } from "../formats/sentinel/importer.js";
-import { checkVoterCount } from "../formats/shared/quorumService.js";
 import type {
   ConfigFinding,
   ImportedPool,
@@ -18,6 +17,7 @@ import type {
   ImportedValueWithOrigin,
 } from "../model/importedService.js";
 import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
+import { checkVoterCount } from "../rules/redundancy.js";
 import { checkWriteCopies } from "../rules/writeCopyFindings.js";
 import { getServiceNodeCount, patchImportedService, serviceToScenarioValues } from "../scenario/toScenario.js";
 

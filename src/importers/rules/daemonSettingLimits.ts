@@ -6,6 +6,7 @@ import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schema
 import { checkStatedStartTime } from "../formats/kubernetes/probes.js";
 import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../model/importedService.js";
 import { importedValueToScenarioNotation, listImportedServiceFields } from "../scenario/toScenario.js";
+import { createFinding } from "./findings.js";
 
 const SETTINGS_PREFIX = "platform.settings.";
 
@@ -47,7 +48,7 @@ export function applyDaemonSettingLimits<S extends ImportedService>(service: S, 
     const because = `Reason: ${setting.why}. Source: ${setting.source}.`;
     if ("used" in setting) {
       const text = `${stated}, but the daemon uses ${format(effective)} instead. ${because}`;
-      return { code: "setting-rewritten", severity: "warning", text, ...fix };
+      return createFinding("setting-rewritten", { text, ...fix });
     }
     fields[SETTINGS_PREFIX + setting.name] = {
       ...inSeconds,
@@ -56,9 +57,7 @@ export function applyDaemonSettingLimits<S extends ImportedService>(service: S, 
       origin: `${key} ${format(effective)}, because the daemon rejects ${format(setting.given)}`,
       isAssumed: true,
     };
-    return {
-      code: "setting-refused",
-      severity: "error",
+    return createFinding("setting-refused", {
       isFatal: true,
       text: `${stated}, which the daemon rejects. ${because}`,
       ...fix,
@@ -70,7 +69,7 @@ export function applyDaemonSettingLimits<S extends ImportedService>(service: S, 
           },
         },
       },
-    };
+    });
   });
   return checkStatedStartTime({ ...service, fields, findings: [...(service.findings ?? []), ...findings] }, resolved);
 }

@@ -8,6 +8,7 @@ import {
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
 import type { ConfigFinding, ImportedService } from "../model/importedService.js";
+import { addCaveat, replaceFix } from "./findings.js";
 
 const FORBIDS_REPLICAS =
   /\b(?:not? (?:be )?(?:horizontally )?scal(?:e|able|ed)|(?:can|do|does)(?:n't|not| not) (?:be )?(?:scale|increase|raise|support (?:more|multiple|ha))|must (?:always )?(?:be|stay|remain)(?: at)? (?:1|one)|(?:only (?:run|supports?)|(?:can|may|must) only (?:be|have)|exactly) (?:1|one|once|a single)|singleton|multiple (?:replicas|instances|pods) (?:would |will )?(?:cause|break|corrupt))\b/i;
@@ -29,12 +30,13 @@ export function heedReplicaComments<Service extends ImportedService>(
   };
   return services.map((service) =>
     service.findings?.some(isForbidden)
-      ? { ...service, findings: service.findings.map((one) => (isForbidden(one) ? { ...one, change: CHANGE } : one)) }
+      ? {
+          ...service,
+          findings: service.findings.map((one) => (isForbidden(one) ? replaceFix(one, { change: CHANGE }) : one)),
+        }
       : service,
   );
 }
-
-const SHARE_STATE = "If the service keeps state in memory or in local files, move that to a shared store first.";
 
 /** Warns, in the fix for a single container, that replicas do not share local state. No deployment file shows such state. */
 export function cautionAboutLocalState(service: ServiceWithConfigFormat): ServiceWithConfigFormat {
@@ -42,10 +44,11 @@ export function cautionAboutLocalState(service: ServiceWithConfigFormat): Servic
   // An operator's proxy has no image in the files, and is made to be replicated.
   if (!isContainer || getStoreKind(service) || service.program?.image === "") return service;
   // Any other advice already begins with a condition or a first step.
+  const isPlain = ({ change, settings, caveats = [] }: ConfigFinding): boolean =>
+    (settings !== undefined || change.startsWith("Set ")) &&
+    !caveats.some(({ kind }) => kind === "moveData" || kind === "maybeSingleton");
   const findings = service.findings?.map((finding) =>
-    finding.code === "single-replica" && finding.change.startsWith("Set ")
-      ? { ...finding, change: `${finding.change} ${SHARE_STATE}` }
-      : finding,
+    finding.code === "single-replica" && isPlain(finding) ? addCaveat(finding, { kind: "localState" }) : finding,
   );
   return { ...service, findings };
 }

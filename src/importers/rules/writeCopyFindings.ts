@@ -8,6 +8,7 @@ import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schema
 import type { ConfigFinding, ImportedService } from "../model/importedService.js";
 import { getServiceNodeCount } from "../scenario/toScenario.js";
 import { getImportedPlatformSettings } from "./daemonSettingLimits.js";
+import { createFinding } from "./findings.js";
 
 /** The settings that make writes wait for copies, the one that a finding should point at first. */
 const DECIDING_SETTINGS = [
@@ -70,8 +71,6 @@ export function survivesNoLoss(service: ImportedService, catalog: PresetCatalog)
   return needed >= cluster.nodes && (kind === "writeCopies" || service.design === "majorityDecides");
 }
 
-const [NO_SPARE, TOO_FEW] = ["strict-without-spare", "too-few-copies"];
-
 /**
  * Returns the service with a finding if its writes need every node, or more nodes than it has. The estimates use the
  * same rule, so the two agree. An earlier finding of this kind is replaced.
@@ -81,7 +80,9 @@ export function checkWriteCopies<S extends ImportedService>(service: S, catalog:
   const cluster = setting && toPlatformCluster(service, catalog);
   if (!cluster) return service;
   const { name: platform, settings, nodes } = cluster;
-  const others = (service.findings ?? []).filter(({ code }) => code !== NO_SPARE && code !== TOO_FEW);
+  const others = (service.findings ?? []).filter(
+    ({ code }) => code !== "strict-without-spare" && code !== "too-few-copies",
+  );
   const { needed = 0, reason = "" } = getWriteCopies(platform, settings, nodes) ?? {};
   const isReported = others.some(({ code }) => ["unreplicated-topics", "single-voter", "even-voters"].includes(code));
   if (needed < nodes || (needed === nodes && isReported)) return { ...service, findings: others };
@@ -95,19 +96,15 @@ export function checkWriteCopies<S extends ImportedService>(service: S, catalog:
   const size = formatCountWithNoun(nodes, "node");
   const finding: ConfigFinding =
     needed > nodes
-      ? {
-          code: TOO_FEW,
-          severity: "error",
+      ? createFinding("too-few-copies", {
           isFatal: true,
           text: `Writes never succeed with ${size}: ${reason}.`,
           ...common,
-        }
-      : {
-          code: NO_SPARE,
-          severity: "warning",
+        })
+      : createFinding("strict-without-spare", {
           text: `Writes block while ${nodes === 2 ? "either node" : `any of the ${size}`} is down, even for a restart: ${reason}.`,
           ...common,
-        };
+        });
   return { ...service, findings: [finding, ...others] };
 }
 

@@ -1,4 +1,3 @@
-import { SCALED_TO_ZERO } from "../model/configValueReader.js";
 import type { ImportedService } from "../model/importedService.js";
 
 /** Returns why a service never works as its files describe it, without a final period. Undefined if it can work. */
@@ -17,19 +16,5 @@ export const withoutFatalFindings = (service: ImportedService): ImportedService 
     ? service
     : { ...service, findings: service.findings!.filter(({ isFatal }) => !isFatal) };
 
-export const SCALED_TO_ZERO_CODE = "scaled-to-zero";
-
-/** Makes a service down if its count only stands in for 0. Its other findings would be about that stand-in. */
-export function reportIfScaledToZero<Service extends ImportedService>(service: Service): Service {
-  const count = Object.values(service.fields).find((field) => field?.isZero && field.value === 1);
-  if (!count) return service;
-  const [text, change] = [
-    `${service.name} is scaled to 0, so it is down.`,
-    "Keep it running, or remove what needs it.",
-  ];
-  const finding = { code: SCALED_TO_ZERO_CODE, severity: "error", isFatal: true, at: count.at ?? service.at };
-  return { ...service, summary: SCALED_TO_ZERO, findings: [{ ...finding, text, change }] };
-}
-
 export const isScaledToZero = ({ findings = [] }: ImportedService): boolean =>
-  findings.some(({ code }) => code === SCALED_TO_ZERO_CODE);
+  findings.some(({ code }) => code === "scaled-to-zero");

@@ -2,8 +2,8 @@ import { findArchitecture, listArchitectureNames } from "../../architectures/reg
 import { runsSingleJob } from "../../cluster/architectureTraits.js";
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
-import { singleReplicaFinding } from "../formats/shared/replicaZonesAndFindings.js";
 import type { ConfigFinding } from "../model/importedService.js";
+import { reportSingleInstance } from "../rules/redundancy.js";
 import type { RepositorySettings } from "./parseSettings.js";
 
 /** Reports a service that hasim.yaml describes as one server or one managed instance. */
@@ -18,9 +18,10 @@ function checkArchitecture(name: string, architectureName: string, at: SourceLoc
   const architecture = findArchitecture(architectureName);
   if (!architecture || runsSingleJob(architecture) || !["none", "dr"].includes(architecture.strategy)) return [];
   const [withStandby] = listArchitectureNames(({ standbysFollow }) => standbysFollow);
-  const text = `${name} runs on a single server, so it is down whenever that fails.`;
   const change = `Add a standby with automatic failover, and then set \`architecture: ${withStandby}\`.`;
-  return [singleReplicaFinding(at, text, change, { fields: { architecture: withStandby, nodes: 2 } })];
+  return [
+    reportSingleInstance({ name, at, unit: "server" }, { change }, { fields: { architecture: withStandby, nodes: 2 } }),
+  ];
 }
 
 function checkManagedProduct(name: string, product: string, at: SourceLocation): ConfigFinding[] {
@@ -28,7 +29,12 @@ function checkManagedProduct(name: string, product: string, at: SourceLocation):
   const [multiZone] =
     [...MANAGED_PRODUCTS].find(([id, { scope }]) => id.startsWith(`${product}-`) && scope === "multi-zone") ?? [];
   if (!multiZone) return [];
-  const text = `${name} has no standby, so it is down whenever its one instance or that zone fails.`;
   const change = `Add a standby in another zone, and then set \`managed: ${multiZone}\`.`;
-  return [{ ...singleReplicaFinding(at, text, change, { fields: { managed: multiZone } }), code: "no-standby" }];
+  return [
+    reportSingleInstance(
+      { name, at, unit: "instance", place: "zone", needsStandby: true },
+      { change },
+      { fields: { managed: multiZone } },
+    ),
+  ];
 }

@@ -2,6 +2,7 @@ import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { evenSplitPartSize, isObject, listEntries } from "../../kernel/collections.js";
 import { SERVICE_ROLE_KEYS } from "../../scenario/stack/stackSchema.js";
 import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../model/importedService.js";
+import { RULES } from "../rules/registry.js";
 import { isImportedWorkload } from "../scenario/pooledServices.js";
 import { checkRedundancy } from "./checkRedundancy.js";
 import type { RepositorySettings } from "./parseSettings.js";
@@ -82,8 +83,7 @@ export function describeService<Service extends ImportedService>(
     .map(([path, value]) => [path, value === service.fields.nodes ? (changes.get("nodes") ?? value) : value]);
   const isResized = ["replicas", "nodes"].some((key) => keys.includes(key));
   const isOutdated = ({ code, effect }: ConfigFinding): boolean =>
-    (isResized && ["single-replica", "unknown-count", "scaled-to-zero"].includes(code)) ||
-    Object.keys(effect?.fixed?.fields ?? {}).some(isChanged);
+    (isResized && RULES[code].isAboutCount) || Object.keys(effect?.fixed?.fields ?? {}).some(isChanged);
   // An availability for a service without a figure does not change what its files show, such as a missing standby.
   const isFigureOnly = given.stub?.isUnmodeled && !keys.includes("managed") && !keys.includes("architecture");
   const stillTrue = (given.findings ?? []).filter(

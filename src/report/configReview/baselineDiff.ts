@@ -4,8 +4,7 @@ import type { ConfigReview, ConfigReviewFinding } from "../../results/configImpo
 import type { Estimate } from "../../results/runResult.js";
 import { list, paragraph, type Section, titledSection } from "../format/document.js";
 import { explainOtherRelease } from "../format/otherRelease.js";
-import { formatDowntime, formatFailoverTime } from "./findingText.js";
-import { describeConfigReviewRule } from "./ruleDescriptions.js";
+import { formatDowntime, formatFailoverTime, getRuleTitle } from "./findingText.js";
 
 type Service = ConfigReview["services"][number];
 
@@ -69,7 +68,7 @@ function diffFindings(before: readonly ConfigReviewFinding[], now: readonly Conf
     `${status} ${finding.severity} at ${formatSourceLocation(finding)}: ${finding.text} [${finding.code}]`;
   // The location and the text of a resolved finding are out of date.
   const describeResolved = ({ severity, service, code }: ConfigReviewFinding): string =>
-    `Resolved ${severity} for ${service}: ${describeConfigReviewRule(code).title} [${code}]`;
+    `Resolved ${severity} for ${service}: ${getRuleTitle(code)} [${code}]`;
   return [
     ...[...added].map((finding) => describe("New", finding)),
     ...changed.map(({ current }) => describe("Changed", current)),

@@ -1,4 +1,4 @@
-import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -33,10 +33,9 @@ import {
   markTarget,
   nameEntryPoints,
 } from "./endToEndText.js";
-import { countFindings, formatSeconds, markCodeSpans } from "./findingText.js";
+import { countFindings, formatSeconds, getRuleTitle, markCodeSpans } from "./findingText.js";
 import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
 import { describeDevelopmentCompose } from "./reviewText.js";
-import { describeConfigReviewRule } from "./ruleDescriptions.js";
 
 /** Smaller changes are not reported: half a second and half a unit of currency per month. */
 const MIN_DOWNTIME_PER_YEAR = 0.5;
@@ -300,7 +299,7 @@ function describeNewFindings(group: FindingGroup, style: TerminalStyle): Inline 
  * @param base the revision that the line is in, unless it is the current one.
  */
 const summarizeFindings = (group: FindingGroup, base?: string) => [
-  `${describeConfigReviewRule(group[0].code).title}: ${group.length > 5 ? formatDistinctNames(group.map(({ service }) => service)) : joinWithAnd(group.map(({ service, file }) => service || file))} (`,
+  `${getRuleTitle(group[0].code)}: ${group.length > 5 ? formatDistinctNames(group.map(({ service }) => service)) : joinWithAnd(group.map(({ service, file }) => service || file))} (`,
   code(formatSourceLocation(group[0])),
   base ? ` in ${base})` : ")",
 ];

@@ -1,5 +1,5 @@
-import { formatDistinctNames, joinDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
 import { isAssumedEvidence, SET_IN_SETTINGS } from "../../importers/model/importedService.js";
+import { formatDistinctNames, joinDistinctNames } from "../../importers/model/listHelpers.js";
 import { getFolder } from "../../importers/model/paths.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";

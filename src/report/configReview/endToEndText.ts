@@ -1,8 +1,6 @@
 import { DEFAULT_ENVIRONMENT } from "../../importers/catalog/environments.js";
-import { BUILD_FAILURE } from "../../importers/formats/kustomize/buildContext.js";
 import { STORE_WITHOUT_APPLICATION } from "../../importers/inference/entryPoints.js";
 import { isSettingsFile } from "../../importers/repository/findDeployables.js";
-import { SECONDARY_COMPOSE_REASON } from "../../importers/repository/importRepository.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -14,7 +12,7 @@ import {
 } from "../../input/units/fraction.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
-import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
+import type { EndToEndReview, RepositoryReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
 import { type Inline, type Section, table, verdictMark, warning } from "../format/document.js";
@@ -111,8 +109,10 @@ export const markTarget = ({ isMet, verdict }: ReviewedTarget) =>
 export const listUnreadSettings = ({ repository }: ConfigReview) =>
   repository?.skipped.filter(({ file }) => isSettingsFile(file)) ?? [];
 
+type UnreadFile = RepositoryReview["unsupported" | "unreadable"][number];
+
 /** Lists the files that belong to the deployment but were not read. */
-const listUnreadFiles = ({ repository }: ConfigReview): readonly { file: string; reason: string }[] => [
+const listUnreadFiles = ({ repository }: ConfigReview): readonly UnreadFile[] => [
   ...(repository?.unsupported ?? []),
   ...(repository?.unreadable ?? []),
 ];
@@ -192,11 +192,11 @@ export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): S
   const isQualified = entryPoints.length > 1 || unmodeled.length + gaps.length > 0;
   const { environment } = review.repository ?? {};
   const row = (label: string, value: Inline | false | null | undefined): Inline[][] => (value ? [[label, value]] : []);
-  const isBroken = ({ reason }: { reason: string }): boolean => reason.endsWith(BUILD_FAILURE);
+  const isBroken = ({ kind }: UnreadFile): boolean => kind === "buildFailure";
   const broken = listUnreadFiles(review).filter(isBroken);
   const unread = listUnreadFiles(review).filter((item) => !isBroken(item));
   const settings = listUnreadSettings(review);
-  const composeFiles = review.repository?.skipped.filter(({ reason }) => reason === SECONDARY_COMPOSE_REASON) ?? [];
+  const composeFiles = review.repository?.skipped.filter(({ kind }) => kind === "secondaryCompose") ?? [];
 
   return [
     table([
@@ -242,7 +242,7 @@ export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): S
             `${formatNames(
               unread.map(({ file }) => file),
               isDetailed,
-            )} (${unread.some(({ reason }) => reason.includes("--render")) ? "add --render to read Helm charts" : isDetailed ? "see below" : "--details says why"})`,
+            )} (${unread.some(({ kind }) => kind === "unrenderedChart") ? "add --render to read Helm charts" : isDetailed ? "see below" : "--details says why"})`,
           ),
       ),
       ...row(

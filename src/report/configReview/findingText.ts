@@ -1,4 +1,5 @@
-import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../importers/model/listHelpers.js";
+import { findRule } from "../../importers/rules/registry.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatYearlyRate } from "../../input/format/numbers.js";
@@ -26,7 +27,6 @@ import {
   warning,
 } from "../format/document.js";
 import type { TerminalStyle } from "../format/renderDocument.js";
-import { describeConfigReviewRule } from "./ruleDescriptions.js";
 
 type Severity = ConfigReviewFinding["severity"];
 type System = Pick<ConfigReview, "services" | "endToEnd">;
@@ -35,6 +35,9 @@ type Effect = NonNullable<ConfigReviewFinding["effect"]>;
 /** Turns the parts of a message that are in backticks into code. A terminal keeps the backticks, as it may lack color. */
 export const markCodeSpans = (text: string, { markdown }: TerminalStyle): Span[] =>
   text.split(/`([^`]+)`/).map((part, i) => (i % 2 === 0 ? { text: part } : code(markdown ? part : `\`${part}\``)));
+
+/** Returns the title of a rule, or the code itself if this version has no such rule. */
+export const getRuleTitle = (rule: string): string => findRule(rule)?.title ?? rule;
 
 /** Counts findings by severity: "1 error and 2 warnings". */
 export const countFindings = (findings: readonly { readonly severity: Severity }[]): string =>
@@ -106,7 +109,7 @@ function describeEffectOnService({ service, code: rule }: ConfigReviewFinding, e
  * @param isRepeated whether another finding of the same rule is shown.
  */
 function formatTitle(finding: ConfigReviewFinding, names: readonly string[], isRepeated: boolean): string {
-  const { title, missing } = describeConfigReviewRule(finding.code);
+  const [title, missing] = [getRuleTitle(finding.code), findRule(finding.code)?.missing];
   const subject = names.length > 2 ? `${names[0]} and ${names.length - 1} others` : joinWithAnd(names);
   if (subject && missing) return `${subject} ${names.length > 1 ? "have" : "has"} no ${missing}`;
   const label = finding.service ? names[0] : formatSourceLocation(finding).split("/").slice(-2).join("/");

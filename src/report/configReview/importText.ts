@@ -1,12 +1,12 @@
-import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
 import type { ConfigFinding } from "../../importers/model/importedService.js";
+import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { ConfigImportSummary } from "../../results/configImportAndReviewSchemas.js";
 import { quoteShellWord } from "../format/assumptionsAndProvenance.js";
 import { code, headline, list, paragraph, table } from "../format/document.js";
 import { renderDocument, type TerminalStyle } from "../format/renderDocument.js";
-import { countFindings, markCodeSpans } from "./findingText.js";
+import { countFindings, getRuleTitle, markCodeSpans } from "./findingText.js";
 import { buildRepositoryFileSections } from "./repositoryFilesText.js";
 import {
   buildImportLimitSections,
@@ -15,12 +15,11 @@ import {
   listAssumptions,
   nameConfigFiles,
 } from "./reviewText.js";
-import { describeConfigReviewRule } from "./ruleDescriptions.js";
 
 /** Names the first error among the findings, so that nobody trusts the results for a broken config. */
 function describeFirstError(findings: readonly ConfigFinding[]): string | undefined {
   const error = findings.find(({ severity }) => severity === "error");
-  return error && `Config error at ${formatSourceLocation(error.at)}: ${describeConfigReviewRule(error.code).title}.`;
+  return error && `Config error at ${formatSourceLocation(error.at)}: ${getRuleTitle(error.code)}.`;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { getFolder } from "../../importers/model/paths.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";

@@ -1,4 +1,4 @@
-import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { isSettingsFile } from "../../importers/repository/findDeployables.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
@@ -78,7 +78,7 @@ export function buildImportLimitSections(
   const omitted = imported.leftOut.map((item) => [
     code(formatSourceLocation(item)),
     ": ",
-    ...markCodeSpans(isDetailed ? item.text : abridgeNameLists(item.text), style),
+    ...markCodeSpans(isDetailed ? item.text : (item.shortText ?? abridgeNameLists(item.text)), style),
   ]);
   return [
     titledSection("Assumed", list(assumed.map((text) => markCodeSpans(text, style)))),

@@ -1,9 +1,9 @@
+import { findRule } from "../../importers/rules/registry.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import { formatJson } from "../../results/json.js";
 import { describeFindingEffect } from "./findingText.js";
-import { describeConfigReviewRule } from "./ruleDescriptions.js";
 
 /** What a SARIF log needs from the program that writes it. */
 export interface SarifToolInputs {
@@ -55,12 +55,14 @@ export function formatSarif(
 }
 
 function formatRule(id: string): object {
-  const { title, description, fix } = describeConfigReviewRule(id);
+  const rule = findRule(id);
+  if (!rule) return { id };
+  const { title, description, remedy } = rule;
   return {
     id,
     shortDescription: { text: title },
     fullDescription: { text: description },
-    help: { text: `${description} ${fix}` },
+    help: { text: `${description} ${remedy}` },
   };
 }
 

@@ -1,6 +1,7 @@
-import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
 import { listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
+import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
+import { findRule } from "../../importers/rules/registry.js";
 import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
 import { getStackFields } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
@@ -102,7 +103,7 @@ function compareWithBase(
   const lostServices = unique([...gone, ...after.down!.filter((name) => !before.down!.includes(name))]);
   // Advice on how to spread replicas is not resolved by removing all of them, or all but one.
   const reduced = new Set(
-    [...lost, ...newFindings.filter(({ code }) => REDUCING_CODES.includes(code))].map(({ service }) => service),
+    [...lost, ...newFindings.filter(({ code }) => findRule(code)?.isAboutCount)].map(({ service }) => service),
   );
   const isSameTarget = (a: ReviewedTarget, b: ReviewedTarget): boolean =>
     a.objective === b.objective && a.service === b.service;
@@ -140,8 +141,6 @@ function compareWithBase(
   const isComparable = unreadable.after.length === 0 && gone.length === 0;
   return { review, comparison: isComparable ? comparison : withoutDifferences(comparison) };
 }
-
-const REDUCING_CODES = ["single-replica", "scaled-to-zero", "unknown-count"];
 
 /** Gives both revisions the price list that either has. */
 function withSamePrices(before: EstimatedSystem, after: EstimatedSystem): [EstimatedSystem, EstimatedSystem] {

@@ -1,8 +1,8 @@
 // A target is missed while a needed service is down, and is not met while one is unknown.
 
-import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
 import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
+import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { explainNeverWorks } from "../../importers/scenario/fatalFindings.js";

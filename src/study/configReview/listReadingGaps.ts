@@ -1,7 +1,5 @@
 import { getManagedName, getStoreKind, listCalledServices } from "../../importers/catalog/serviceTraits.js";
-import { UNLISTED_INGRESS } from "../../importers/formats/kustomize/findRoots.js";
 import { UNIDENTIFIED_BACKEND } from "../../importers/formats/terraform/links/otherUses.js";
-import { MISSING_MODULES } from "../../importers/formats/terraform/source/missingModules.js";
 import { listNeededUnmodeledServices } from "../../importers/inference/modeledSystem.js";
 import { type ImportedService, SET_IN_SETTINGS } from "../../importers/model/importedService.js";
 import { getFolder } from "../../importers/model/paths.js";
@@ -77,12 +75,12 @@ export function listReadingGaps(
     ),
     describe(
       "hasim could not read modules that are called in",
-      omissions.flatMap(({ at, text }) => (text.startsWith(MISSING_MODULES) ? at.file : [])),
+      omissions.flatMap(({ at, kind }) => (kind === "missingModule" ? at.file : [])),
     ),
     describe(
       "no kustomization lists the Ingress in",
-      skipped.flatMap(({ file, reason }) =>
-        !hasIngress && reason === UNLISTED_INGRESS && folders.has(getFolder(file)) ? file : [],
+      skipped.flatMap(({ file, kind }) =>
+        !hasIngress && kind === "unlistedIngress" && folders.has(getFolder(file)) ? file : [],
       ),
     ),
     describe(

@@ -1,7 +1,14 @@
-import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../importers/model/listHelpers.js";
+import { findRule } from "../../importers/rules/registry.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import { type ConfigReviewFinding, FINDING_SEVERITIES } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+
+/** Returns what equal fixes have in common. A chart has a replica count for each component, such as `api.replicas`. */
+function identifyFix({ change, settings = [], caveats }: ConfigReviewFinding): unknown {
+  const [key] = /(?<=^|\.)replica\w*$/i.exec(settings[0]?.name ?? "") ?? [];
+  return key && settings.length === 1 ? [key, settings[0]!.value, caveats] : change;
+}
 
 /** Groups the findings that have the same rule and the same fix, in order of first appearance. */
 export const groupAlikeFindings = (
@@ -10,9 +17,9 @@ export const groupAlikeFindings = (
   const seen = new Map<string, number>();
   // Two findings about one service differ in more than their place, so each gets its own group.
   return [
-    ...groupBy(findings, ({ code, severity, change, service, file }) => {
-      // A chart has a replica count for each component, such as `api.replicas`.
-      const key = JSON.stringify([code, severity, change.replace(/`[\w.]+\.(?=replica\w*:)/i, "`")]);
+    ...groupBy(findings, (finding) => {
+      const { code, severity, service, file } = finding;
+      const key = JSON.stringify([code, severity, identifyFix(finding)]);
       const occurrence = seen.get(key + (service || file)) ?? 0;
       seen.set(key + (service || file), occurrence + 1);
       return service ? key + occurrence : key + file + occurrence;
@@ -133,16 +140,10 @@ export function rankFindings(
  */
 const MAX_LEADING_GROUPS_PER_RULE = 2;
 
-/** The rules whose findings often apply to every service alike. */
-const MERGED_CODES: ReadonlySet<string> = new Set([
-  ...["no-room", "not-spread", "one-host", "one-zone", "stays-on-lost-node", "no-probe", "no-budget"],
-  ...["no-restart", "restart-only-on-failure", "volume-stays-behind", "restarts-end"],
-]);
-
-/** Reports such findings once, on the first service, and names the others in the text. */
+/** Reports a finding that applies to several services alike once, on the first service, and names the others in the text. */
 export const mergeAlikeFindings = (findings: readonly ConfigReviewFinding[]): ConfigReviewFinding[] =>
   groupAlikeFindings(findings).flatMap(([first, ...others]) =>
-    others.length > 0 && MERGED_CODES.has(first.code)
+    others.length > 0 && findRule(first.code)?.mergesAcrossServices
       ? {
           ...first,
           text: `${first.text} The same applies to ${formatDistinctNames(others.map(({ service }) => service))}.`,

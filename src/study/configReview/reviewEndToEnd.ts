@@ -1,7 +1,6 @@
 import { getStoreKind, listCalledServices, runsManagedCode } from "../../importers/catalog/serviceTraits.js";
 import { findStoreKind } from "../../importers/catalog/storeKinds.js";
 import { UNKNOWN_SETTINGS } from "../../importers/formats/kubernetes/connections/connectServices.js";
-import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
 import { RUNS_ON_CLUSTER } from "../../importers/inference/clusterEdges.js";
 import {
   createModeledServiceResolver,
@@ -9,9 +8,11 @@ import {
   listServicesThatUsersNeed,
 } from "../../importers/inference/modeledSystem.js";
 import { type ImportedService, isAssumedEvidence } from "../../importers/model/importedService.js";
+import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { isStore, listUnknownApplications } from "../../importers/repository/unknownApplications.js";
+import { RULES } from "../../importers/rules/registry.js";
 import { listImportedPools } from "../../importers/scenario/pooledServices.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
@@ -133,19 +134,6 @@ function lacksDatabase({ services, unmodeled }: ImportedSystem, needed: Readonly
   );
 }
 
-/** The findings which say that one failure takes a service down. */
-const SINGLE_POINT_CODES: ReadonlySet<string> = new Set([
-  "single-replica",
-  "single-server",
-  "single-balancer",
-  "single-voter",
-  "no-standby",
-  "no-automatic-failover",
-  "one-host",
-  "strict-without-spare",
-  "unreplicated-topics",
-]);
-
 const hasNoRedundancy = ({ design, standalone, fields, findings = [] }: ImportedService): boolean =>
   ((standalone?.design ?? design) !== undefined &&
     !fields.nodes?.whyUnknown &&
@@ -153,7 +141,7 @@ const hasNoRedundancy = ({ design, standalone, fields, findings = [] }: Imported
   // Several pods or nodes give no redundancy if all of them are needed, as shards are.
   Number(fields["service.need"]?.value) >= Number(fields.nodes?.value) ||
   Number(fields["pods.need"]?.value) >= Number(fields["pods.count"]?.value) ||
-  findings.some(({ code, severity }) => SINGLE_POINT_CODES.has(code) && severity !== "note");
+  findings.some(({ code, severity }) => RULES[code].isSinglePoint && severity !== "note");
 
 const restartsOnHost = ({ isGuest, findings = [] }: ImportedService): boolean =>
   isGuest === true && !findings.some(({ code }) => code === "no-restart");

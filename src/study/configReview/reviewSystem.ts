@@ -1,8 +1,6 @@
 import { getStoreKind } from "../../importers/catalog/serviceTraits.js";
-import { BUILD_FAILURE } from "../../importers/formats/kustomize/buildContext.js";
 import { listNeededUnmodeledServices } from "../../importers/inference/modeledSystem.js";
 import { restoreSecondaryServices } from "../../importers/inference/secondaryServices.js";
-import { IS_PLACEHOLDER } from "../../importers/model/configValueReader.js";
 import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/model/importedService.js";
 import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { applyDaemonSettingLimits } from "../../importers/rules/daemonSettingLimits.js";
@@ -67,14 +65,15 @@ export function createSystemReviewer(
     return [...(service.findings ?? []), ...late];
   };
   const quantifyFindings = (service: ImportedService): ConfigReviewFinding[] =>
-    listFindings(service).map(({ code, severity, at, text, change, effect, isFatal }) => {
+    listFindings(service).map(({ code, severity, at, text, change, settings, caveats, effect, isFatal }) => {
       const working = withoutFatalFindings(service);
       const computed = service.whyDown
         ? null
         : isFatal
           ? computeEffectOfFatalFinding(working, effect, evaluator)
           : ((effect && computeEffect(working, effect, evaluator)) ?? null);
-      return { code, severity, service: service.name, ...at, text, change, effect: computed };
+      const fix = { change, ...(settings && { settings }), ...(caveats && { caveats }) };
+      return { code, severity, service: service.name, ...at, text, ...fix, effect: computed };
     });
   /** Assesses a system end to end or, if it is a single cluster, by the evaluation that the review shows for it. */
   function assess(system: ImportedSystem, endToEnd: EndToEndReview | undefined): Assessment | undefined {
@@ -138,13 +137,18 @@ const withSloAsTarget = ({ slo, ...system }: ImportedSystem): ImportedSystem =>
 
 const CANNOT_BE_BUILT = "cannot-be-built";
 
-const reportUnreadableFile = ({ file, line, reason }: RepositoryReview["unreadable"][number]): ConfigReviewFinding => ({
+const reportUnreadableFile = ({
+  file,
+  line,
+  reason,
+  kind,
+}: RepositoryReview["unreadable"][number]): ConfigReviewFinding => ({
   severity: "warning",
   service: "",
   file,
   line,
   effect: null,
-  ...(reason.endsWith(BUILD_FAILURE)
+  ...(kind === "buildFailure"
     ? {
         code: CANNOT_BE_BUILT,
         text: `${reason}. The estimates cover the rest of it.`,
@@ -153,7 +157,7 @@ const reportUnreadableFile = ({ file, line, reason }: RepositoryReview["unreadab
     : {
         code: "cannot-be-read",
         text: `${reason}. The estimates do not include what it describes.`,
-        change: `${reason.includes(IS_PLACEHOLDER) ? "Give the placeholders their values under `variables` in hasim.yaml" : "Correct it"} or, if it is not deployed, list the file under \`ignore\` in hasim.yaml.`,
+        change: `${kind === "placeholder" ? "Give the placeholders their values under `variables` in hasim.yaml" : "Correct it"} or, if it is not deployed, list the file under \`ignore\` in hasim.yaml.`,
       }),
 });
 

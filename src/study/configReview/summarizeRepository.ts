@@ -15,9 +15,10 @@ export function summarizeRepository(
       environment,
       skipped,
       unsupported,
-      unreadable: unreadable.map(({ file, line = 1, path, message, suggestion }) => ({
+      unreadable: unreadable.map(({ file, line = 1, path, message, suggestion, kind }) => ({
         file,
         line,
+        ...(kind && { kind }),
         reason: `${path ? `${path}:` : "This file"} ${message}${suggestion ? `; try \`${suggestion}\`` : ""}`,
       })),
     },

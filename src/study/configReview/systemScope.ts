@@ -1,5 +1,4 @@
 import type { ImportedSystem } from "../../importers/repository/importSystem.js";
-import { REGION_LOSS_UNMODELED_NOTE } from "../../importers/repository/importSystem.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
@@ -57,7 +56,7 @@ export function withEnvironmentAndScope<System extends ImportedSystem>(
   const others = system.scenarioFields.filter(({ path }) => path[0] !== "environment" && path[0] !== "scope");
   return {
     ...system,
-    omissions: system.omissions.filter(({ text }) => name !== "cloud" || text !== REGION_LOSS_UNMODELED_NOTE),
+    omissions: system.omissions.filter(({ kind }) => name !== "cloud" || kind !== "regionLoss"),
     scenarioFields: [
       { path: ["environment"], value: name, comment: why },
       { path: ["scope"], value: scope, comment: SCOPE_COMMENT },

@@ -1,5 +1,5 @@
-import { formatDistinctNames } from "../../importers/formats/shared/replicaZonesAndFindings.js";
 import { bypassUnmodeledServices, listNeededUnmodeledServices } from "../../importers/inference/modeledSystem.js";
+import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { toStandaloneService } from "../../importers/scenario/pooledServices.js";
 import { runsInCloud } from "../../importers/scenario/stackSites.js";
@@ -28,7 +28,7 @@ export const summarizeImportedSystem = (system: ImportedSystem): ConfigImportSum
     values: serviceToScenarioValues(service),
     assumed: listImportedAssumptions(service),
   })),
-  leftOut: system.omissions.map(({ at, text }) => ({ ...at, text })),
+  leftOut: system.omissions.map(({ at, text, shortText }) => ({ ...at, text, ...(shortText && { shortText }) })),
   ...summarizeRepository(system),
 });
 

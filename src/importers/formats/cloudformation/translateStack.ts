@@ -3,8 +3,8 @@ import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.j
 import { createYamlList, createYamlMapping, createYamlScalar } from "../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { joinDistinctNames } from "../../model/listHelpers.js";
 import { getFileName } from "../../model/paths.js";
-import { joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { explainUnknownAttribute, getAttribute, getResourceName } from "../terraform/attributes.js";
 import type { TerraformResource } from "../terraform/parseResources.js";
 import { buildConfigNode, createTranslatedResource } from "../terraform/translatedResource.js";

@@ -9,8 +9,9 @@ import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/con
 import { type ContainerImageTraits, classifyContainerImage } from "../../catalog/classifyContainerImage.js";
 import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../model/configValueReader.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../../model/importedService.js";
+import { joinDistinctNames } from "../../model/listHelpers.js";
 import { getFolder } from "../../model/paths.js";
-import { extractLeadingIdentifier, groupByKey, joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
+import { extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeApplication } from "./loadApplication.js";
 
 /** A Compose project of a repository, with all the files that it refers to. */

@@ -1,7 +1,8 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { type ConfigFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../../model/importedService.js";
-import { checkVoterCount } from "../shared/quorumService.js";
+import type { ConfigFinding } from "../../model/importedService.js";
+import { createFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../../rules/findings.js";
+import { checkVoterCount } from "../../rules/redundancy.js";
 import type { ComposeContainer } from "./containers.js";
 import { type ComposeReplicaGroup, hasUnsharedData } from "./replicaGroups.js";
 
@@ -28,13 +29,13 @@ export function listComposeFindings(group: ComposeReplicaGroup, isSwarm: boolean
   );
   return flattenAndDropFalsy<ConfigFinding>(
     hostFindings.map((finding) => (isSwarm ? finding : { ...finding, effect: undefined })),
-    hasUnsharedData(group) && {
-      code: "no-automatic-failover",
-      severity: software.isCache ? "warning" : "error",
-      at: replicas.at ?? at,
-      text: `${name} runs ${replicas.value} containers, but nothing in these files replicates data between them. Each has its own data, and clients reach any of them.`,
-      change: "Run one replica, or set up replication with automatic failover.",
-    },
+    hasUnsharedData(group) &&
+      createFinding("no-automatic-failover", {
+        severity: software.isCache ? "warning" : "error",
+        at: replicas.at ?? at,
+        text: `${name} runs ${replicas.value} containers, but nothing in these files replicates data between them. Each has its own data, and clients reach any of them.`,
+        change: "Run one replica, or set up replication with automatic failover.",
+      }),
     checkRestartPolicy(group, isSwarm),
     !isSwarm && checkRestartOnFailure(group),
     ...members.flatMap((container) => [
@@ -65,25 +66,23 @@ const findRestartSetting = ({ get }: ComposeContainer): YamlConfigNode =>
 function checkRestartOnFailure({ name, members: [first] }: ComposeReplicaGroup): MaybeFinding {
   const { key, text = "", at } = findRestartSetting(first);
   return (
-    text.startsWith("on-failure") && {
-      code: "restart-only-on-failure",
-      severity: "warning",
+    text.startsWith("on-failure") &&
+    createFinding("restart-only-on-failure", {
       at,
       text: `With on-failure, ${name} is restarted only if it exits with an error. After a reboot or a restart of Docker, it can stay down until an operator starts it.`,
       change: key === "restart" ? "Set `restart: unless-stopped`." : "Set `condition: any`.",
-    }
+    })
   );
 }
 
 const checkRestartPolicy = ({ name, members: [first] }: ComposeReplicaGroup, isSwarm: boolean): MaybeFinding =>
-  !hasContainerRestartPolicy(first, isSwarm) && {
-    code: "no-restart",
-    severity: "warning",
+  !hasContainerRestartPolicy(first, isSwarm) &&
+  createFinding("no-restart", {
     at: findRestartSetting(first).at,
     text: `After a crash or a host reboot, ${name} stays down until an operator starts it.`,
     change: first.get("deploy", "restart_policy").exists ? "Set `condition: any`." : "Set `restart: unless-stopped`.",
     effect: { metric: "downtime", fixed: { fields: { "node.failures.application": {} } } },
-  };
+  });
 
 function checkRestartCondition({ name, get }: ComposeContainer, isSwarm: boolean): MaybeFinding {
   const { text = "any", at } = get("deploy", "restart_policy", "condition");
@@ -107,13 +106,11 @@ function checkReplicaConflicts({ name, get, replicas }: ComposeContainer): Maybe
     );
   const port = get("ports").entries.find((tree) => /(^|:)[1-9]\d*:\d+(\/\w+)?$/.test(tree.text ?? ""));
   return (
-    port && {
-      code: "port-taken",
-      severity: "warning",
+    port &&
+    createFinding("port-taken", {
       at: port.at,
       text: `${subject} publish the same host port. Outside a swarm, only one of them can start.`,
-      change: "Put a proxy in front of the replicas, and publish only its port.",
-    }
+    })
   );
 }
 
@@ -125,35 +122,29 @@ const checkLocalVolume = (container: ComposeContainer): MaybeFinding =>
   container.software.hasData &&
   container.get("deploy", "mode").text !== "global" &&
   !findSwarmPlacementConstraint(container, /node\.((hostname|id|labels\S*)\s*==|role\s*==\s*manager)/) &&
-  container.localVolume && {
-    code: "volume-stays-behind",
-    severity: "warning",
+  container.localVolume &&
+  createFinding("volume-stays-behind", {
     at: container.localVolume.at,
     text: `${container.name} uses a local volume. If it is rescheduled to another node, it starts with an empty volume.`,
-    change:
-      "Pin it to its node with `constraints: [node.hostname == NAME]`, or use a volume driver for shared storage.",
-  };
+  });
 
 const checkPersistence = ({ name, at, get, software }: ComposeContainer): MaybeFinding =>
   software.hasData &&
   !software.isCache &&
-  !firstExistingConfigNode(get("volumes"), get("volumes_from"), get("extends"), get("entrypoint")).exists && {
-    code: "data-not-kept",
-    severity: "warning",
+  !firstExistingConfigNode(get("volumes"), get("volumes_from"), get("extends"), get("entrypoint")).exists &&
+  createFinding("data-not-kept", {
     at,
     text: `${name} mounts no volume, so it starts without its data when the container is recreated.`,
     change: "Mount a named volume.",
-  };
+  });
 
 function checkMaxAttempts({ name, get }: ComposeContainer): MaybeFinding {
   const attempts = get("deploy", "restart_policy", "max_attempts");
   return (
-    Number(attempts.text) > 0 && {
-      code: "restarts-end",
-      severity: "note",
+    Number(attempts.text) > 0 &&
+    createFinding("restarts-end", {
       at: attempts.at,
       text: `After max_attempts restarts, ${name} stays down, even if it failed only because a dependency was unavailable.`,
-      change: "Remove `max_attempts`.",
-    }
+    })
   );
 }

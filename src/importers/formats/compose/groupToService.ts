@@ -8,7 +8,8 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
-import { assumeMinHealthyReplicas, singleReplicaFinding } from "../shared/replicaZonesAndFindings.js";
+import { reportSingleInstance } from "../../rules/redundancy.js";
+import { assumeMinHealthyReplicas } from "../shared/replicaZonesAndFindings.js";
 import { ASSUMED_SWARM_NODE_COUNT, type ComposeContainer } from "./containers.js";
 import { findSwarmPlacementConstraint, hasContainerRestartPolicy, listComposeFindings } from "./findings.js";
 import { type ComposeReplicaGroup, hasUnsharedData } from "./replicaGroups.js";
@@ -116,24 +117,27 @@ function adaptToSwarm(
       ? findSwarmPlacementConstraint(first, /node\.labels\S*\s*==/)
       : undefined;
   const pinnedBy = pin ?? (replicas.value === 1 ? (first.localVolume ?? label) : undefined);
-  const singleFinding = singleReplicaFinding(
-    pin?.at ?? replicas.at ?? first.at,
-    `${name} ${pin ? "can run on only one node" : pinnedBy ? "has its data on one node" : "has only one container"}, so every crash and every failure of its node is an outage.`,
+  const single = reportSingleInstance(
+    { name, at: pin?.at ?? replicas.at ?? first.at, unit: "container", place: "node" },
     hasState
-      ? "Add a standby with data replication and automatic failover."
+      ? { change: "Add a standby with data replication and automatic failover." }
       : replicas.value > 1
-        ? "Remove this constraint, so that the replicas run on different nodes."
-        : "Set `replicas: 2`, and run them on different nodes.",
+        ? { change: "Remove this constraint, so that the replicas run on different nodes." }
+        : {
+            change: "Set `replicas: 2`, and run them on different nodes.",
+            settings: [{ name: "replicas", value: "2" }],
+          },
     hasState
       ? { design: "standbysFollow", fields: { nodes: 2, pods: undefined } }
       : { design: "placesPods", fields: { nodes: 3, pods: { count: 2, need: 1, perNode: 1 } } },
   );
+  const text = `${name} ${pin ? "can run on only one node" : "has its data on one node"}, so every crash and every failure of its node is an outage.`;
   const independent =
     pin && replicas.value > 1 ? { value: 1, origin: "all replicas share one node", at: pin.at } : replicas;
   const asWorkload = { "pool.replicas": restartsPromptly(first) ? independent : undefined };
   const findings = flattenAndDropFalsy<ConfigFinding>(
     service.findings,
-    (pinnedBy || replicas.value === 1) && singleFinding,
+    pinnedBy ? { ...single, text } : replicas.value === 1 && single,
   );
   if (pinnedBy)
     return {

@@ -8,6 +8,8 @@ import { type ConfigFinding, createAssumedValue, type ImportedService } from "..
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { withoutBeforeAfterSpec } from "../../model/listHelpers.js";
 import { findTopFolder, getFileName, getFolder, getRelativePath, joinPath } from "../../model/paths.js";
+import { createFinding } from "../../rules/findings.js";
+import { RULES } from "../../rules/registry.js";
 import { assumeProxyRoutes } from "./assumeRoutes.js";
 import { connectComposeGroups } from "./connections.js";
 import {
@@ -153,11 +155,9 @@ function buildServices(
   );
 }
 
-/** The Compose file decides how many containers there are, and where they run. */
-const TOPOLOGY_CODE = /^(single-|even-voters|one-host|no-spare-sentinel|quorum-out-of-reach|node-twice)/;
-
 const listConfigFindings = (daemons: readonly ImportedService[]): ConfigFinding[] => {
-  const all = daemons.flatMap(({ findings = [] }) => findings).filter(({ code }) => !TOPOLOGY_CODE.test(code));
+  // The Compose file decides how many containers there are, and where they run.
+  const all = daemons.flatMap(({ findings = [] }) => findings).filter(({ code }) => !RULES[code].isAboutTopology);
   return [...groupBy(all, ({ text }) => text).values()].map(([first]) => withoutBeforeAfterSpec(first));
 };
 
@@ -194,13 +194,11 @@ const buildHostService = (at: SourceLocation, count: number): ImportedService =>
   design: "standbysFollow",
   fields: { nodes: createAssumedValue(1, "a single host, because the file has no swarm settings"), ...HOST_FAILURES },
   findings: [
-    {
-      code: "one-host",
-      severity: "warning",
+    createFinding("one-host", {
       at,
       text: "All containers, including replicas, run on one host. If that host fails, they all go down.",
       change: "Add a standby host to fail over to.",
       effect: { metric: "downtime", fixed: { fields: { nodes: 2 } } },
-    },
+    }),
   ],
 });

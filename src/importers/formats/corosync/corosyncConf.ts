@@ -9,6 +9,7 @@ import { formatDuration } from "../../../input/units/duration.js";
 import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding, ImportedScenarioFields, ImportedValueWithOrigin } from "../../model/importedService.js";
 import { findDuplicate } from "../../model/listHelpers.js";
+import { createFinding } from "../../rules/findings.js";
 
 /** A parsed corosync.conf. */
 export interface CorosyncConf {
@@ -136,21 +137,19 @@ export function listCorosyncFindings(conf: CorosyncConf, nodes: number): ConfigF
       text: "This line is neither a `key: value` pair nor a section. Corosync 3 refuses to start with it, and older versions ignore it.",
       change: "Add the missing colon, or comment the line out.",
     },
-    duplicate && {
-      code: "node-twice",
-      severity: "error",
-      at: duplicate.at,
-      text: `Two nodes have the same ${duplicate.key}, so only one of them can join the cluster.`,
-      change: `Give each node its own ${duplicate.key}.`,
-    },
+    duplicate &&
+      createFinding("node-twice", {
+        at: duplicate.at,
+        text: `Two nodes have the same ${duplicate.key}, so only one of them can join the cluster.`,
+        change: `Give each node its own ${duplicate.key}.`,
+      }),
     totem &&
       nodes > 1 &&
-      !hasLinks && {
-        code: "single-link",
-        severity: "note",
+      !hasLinks &&
+      createFinding("single-link", {
         at: totem.at,
         text: "Corosync has only one link. Unless it is bonded across two switches, one switch failure isolates all nodes from each other.",
         change: `Add ${version === 3 ? "a `ring1_addr` to each node" : "a second ring with `rrp_mode: passive`"}, on a separate network.`,
-      },
+      }),
   );
 }

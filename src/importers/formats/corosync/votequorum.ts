@@ -7,11 +7,11 @@ import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,
-  daemonRejectsConfigFinding,
   type ImportedScenarioFields,
   type ImportedServicePatch,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
+import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 
 /** The votequorum options in effect. Source: Corosync 3.1, exec/votequorum.c (votequorum_readconfig). */
 export interface VotequorumOptions {
@@ -41,7 +41,7 @@ export function parseVotequorum(file: ConfigFileDirective, nodes: number, notes:
     findings.push(
       device
         ? daemonRejectsConfigFinding(at, `${key} cannot be combined with a quorum device.`, change)
-        : { code: "setting-ignored", severity: "warning", at, text: `${key} has no effect ${ignored}.`, change },
+        : createFinding("setting-ignored", { at, text: `${key} has no effect ${ignored}.`, change }),
     );
     return undefined;
   };
@@ -77,13 +77,11 @@ export function parseVotequorum(file: ConfigFileDirective, nodes: number, notes:
 /**
  * Reports `two_node` with more than two nodes. calculate_quorum counts the members present, not those in the nodelist.
  */
-const reportTwoNodeMisuse = (at: SourceLocation, nodes: number): ConfigFinding => ({
-  code: "two-node-of-many",
-  severity: "error",
-  at,
-  text: `two_node is set in a cluster of ${nodes} nodes. One or two isolated nodes keep quorum alongside the others, which risks split brain. The estimates ignore this setting.`,
-  change: "Remove `two_node`.",
-});
+const reportTwoNodeMisuse = (at: SourceLocation, nodes: number): ConfigFinding =>
+  createFinding("two-node-of-many", {
+    at,
+    text: `two_node is set in a cluster of ${nodes} nodes. One or two isolated nodes keep quorum alongside the others, which risks split brain. The estimates ignore this setting.`,
+  });
 
 function parseQuorumDevice(
   device: ConfigFileDirective | undefined,
@@ -122,14 +120,12 @@ function checkExpectedVotes(
   if (!expected?.value || majoritySize(expected.value) === majoritySize(votes)) return [];
   if (majoritySize(expected.value) > votes && !notes.parseFlag(file.get("quorum", "two_node"))?.value)
     return [
-      {
-        code: "quorum-out-of-reach",
-        severity: "error",
+      createFinding("quorum-out-of-reach", {
         isFatal: true,
         at: expected.at!,
         text: `expected_votes is ${expected.value}, so quorum needs ${majoritySize(expected.value)} votes, but the configured votes add up to only ${votes}.`,
         change: "Remove `expected_votes`.",
-      },
+      }),
     ];
   notes.omit(expected.at!, "expected_votes. The model counts the votes in the nodelist.");
   const consequence =
@@ -137,7 +133,7 @@ function checkExpectedVotes(
       ? `Quorum therefore needs ${majoritySize(expected.value)} votes.`
       : "A minority that starts in isolation can therefore reach quorum.";
   const text = `expected_votes is ${expected.value}, but the configured votes add up to ${votes}. ${consequence}`;
-  return [{ code: "expected-votes", severity: "warning", at: expected.at!, text, change: "Remove `expected_votes`." }];
+  return [createFinding("expected-votes", { at: expected.at!, text })];
 }
 
 /** Summarizes the quorum rule in a few words. */
@@ -166,7 +162,7 @@ export function checkVoteDistribution(
   if (Math.max(...perNode) > 1 ? 2 * Math.max(...perNode) >= total : tieBreaker && total === 2) {
     const text = "One node holds the deciding vote. If it fails, the rest of the cluster loses quorum.";
     const change = `${tieBreaker ? "Remove `auto_tie_breaker`" : "Give each node one vote"}, and add ${witness}.`;
-    return [{ code: "deciding-voter", severity: "warning", at, text, change, effect }];
+    return [createFinding("deciding-voter", { at, text, change, effect })];
   }
   if (total % 2 === 1 || tieBreaker) return [];
   const text =
@@ -174,7 +170,7 @@ export function checkVoteDistribution(
       ? "Quorum needs both of the 2 votes. If either node fails, the other loses quorum."
       : `Quorum needs ${majoritySize(total)} of ${total} votes, so an even split stops both halves. The cluster tolerates no more failures than with ${total - 1} votes.`;
   const change = total === 2 ? `Add ${witness}, or set \`two_node: 1\` and enable fencing.` : `Add ${witness}.`;
-  return [{ code: "even-voters", severity: total === 2 ? "error" : "warning", at, text, change, effect }];
+  return [createFinding("even-voters", { severity: total === 2 ? "error" : "warning", at, text, change, effect })];
 }
 
 /** Finds the line that puts the quorum device on one of the cluster's own nodes. */

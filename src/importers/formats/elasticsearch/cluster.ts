@@ -5,6 +5,7 @@ import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
+import { createFinding } from "../../rules/findings.js";
 import {
   buildIgnoredQuorumBeforeAfterSpec,
   buildImportedQuorumService,
@@ -98,13 +99,12 @@ function checkMinimumMasterNodes(
   notes.omit(hosts.at, "The discovery of Elasticsearch 6 and earlier. The failover times are those of version 7.");
   const minimum = notes.parseCount(entries.get("discovery.zen.minimum_master_nodes"), 1);
   return flattenAndDropFalsy<ConfigFinding>(
-    (minimum?.value ?? 1) < majoritySize(masters) && {
-      code: "quorum-ignored",
-      severity: "error",
-      at: minimum?.at ?? hosts.at,
-      text: `minimum_master_nodes is less than a majority of the ${masters} nodes, so both sides of a network partition can elect a master (split brain).`,
-      change: `Set \`discovery.zen.minimum_master_nodes\` to ${majoritySize(masters)}.`,
-      effect: buildIgnoredQuorumBeforeAfterSpec(masters),
-    },
+    (minimum?.value ?? 1) < majoritySize(masters) &&
+      createFinding("quorum-ignored", {
+        at: minimum?.at ?? hosts.at,
+        text: `minimum_master_nodes is less than a majority of the ${masters} nodes, so both sides of a network partition can elect a master (split brain).`,
+        change: `Set \`discovery.zen.minimum_master_nodes\` to ${majoritySize(masters)}.`,
+        effect: buildIgnoredQuorumBeforeAfterSpec(masters),
+      }),
   );
 }

@@ -10,7 +10,7 @@ import { unique } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import { assumeNodeCount, type ImportedService, type ImportedValueWithOrigin } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
-import { detectNodesOnSameHost } from "../shared/colocatedNodes.js";
+import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { buildElasticsearchCluster, type ElasticsearchSettings, flattenElasticsearchSettings } from "./cluster.js";
 

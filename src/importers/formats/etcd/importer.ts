@@ -12,11 +12,11 @@ import { createImportedDuration, type ImportDiagnostics } from "../../model/conf
 import {
   assumeNodeCount,
   type ConfigFinding,
-  daemonRejectsConfigFinding,
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { buildImportedQuorumService } from "../shared/quorumService.js";
 
 const ETCD_OPTION = "(initial.cluster|(listen|advertise).(peer|client).urls|election.timeout)";
@@ -118,13 +118,12 @@ function buildService(
           `The value of ${name.key} matches no member in ${listed!.key}.`,
           `Use the name that this member has in ${listed!.key}.`,
         ),
-      forced?.value && {
-        code: "forces-new-cluster",
-        severity: "error",
-        at: forced.at!,
-        text: "Every time this member starts, it removes all other members and forms a one-node cluster.",
-        change: `Remove \`${forced.origin}\`.`,
-      },
+      forced?.value &&
+        createFinding("forces-new-cluster", {
+          at: forced.at!,
+          text: "Every time this member starts, it removes all other members and forms a one-node cluster.",
+          change: `Remove \`${forced.origin}\`.`,
+        }),
     ),
   });
 }

@@ -12,11 +12,11 @@ import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   assumeNodeCount,
   type ConfigFinding,
-  daemonRejectsConfigFinding,
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { buildIgnoredQuorumBeforeAfterSpec, buildImportedQuorumService } from "../shared/quorumService.js";
 
 export const galeraImporter: ConfigFileImporter = {
@@ -112,21 +112,19 @@ function buildService(options: ReadonlyMap<string, LocatedConfigEntry>, notes: I
           "evs.inactive_timeout must not be shorter than evs.suspect_timeout.",
           `Set \`evs.inactive_timeout=PT${2 * suspect.value}S\`.`,
         ),
-      listed.length === 0 && {
-        code: "forces-new-cluster",
-        severity: "error",
-        at,
-        text: "With an empty gcomm:// address, the node bootstraps a new cluster every time it starts.",
-        change: "List all nodes after `gcomm://`.",
-      },
-      ignoring && {
-        code: "quorum-ignored",
-        severity: "error",
-        at: ignoring.at!,
-        text: `With ${ignoring.origin}, both sides of a network partition keep accepting writes (split brain).`,
-        change: `Remove \`${ignoring.origin}\`. Run an odd number of nodes, or add an arbitrator (garbd).`,
-        effect: buildIgnoredQuorumBeforeAfterSpec(voters.value),
-      },
+      listed.length === 0 &&
+        createFinding("forces-new-cluster", {
+          at,
+          text: "With an empty gcomm:// address, the node bootstraps a new cluster every time it starts.",
+          change: "List all nodes after `gcomm://`.",
+        }),
+      ignoring &&
+        createFinding("quorum-ignored", {
+          at: ignoring.at!,
+          text: `With ${ignoring.origin}, both sides of a network partition keep accepting writes (split brain).`,
+          change: `Remove \`${ignoring.origin}\`. Run an odd number of nodes, or add an arbitrator (garbd).`,
+          effect: buildIgnoredQuorumBeforeAfterSpec(voters.value),
+        }),
     ),
   });
 }

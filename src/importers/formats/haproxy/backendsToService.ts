@@ -10,7 +10,7 @@ import {
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
 import { formatFirstFewNames, groupByMatch, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
-import { detectNodesOnSameHost } from "../shared/colocatedNodes.js";
+import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { buildRequestFields } from "../shared/loadBalancer.js";
 import { listHaproxyBackendFindings } from "./findings.js";
 import { CLIENT_SETTINGS_FIELD_PATH } from "./healthCheck.js";

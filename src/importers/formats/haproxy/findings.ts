@@ -2,6 +2,7 @@ import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration, serializeDuration } from "../../../input/units/duration.js";
 import type { ConfigFinding } from "../../model/importedService.js";
 import { formatFirstFewNames } from "../../model/listHelpers.js";
+import { createFinding } from "../../rules/findings.js";
 import { CLIENT_SETTINGS_FIELD_PATH } from "./healthCheck.js";
 import { type HaproxyServerPool, redispatchesOnFailure } from "./serverPool.js";
 
@@ -20,12 +21,10 @@ export function listHaproxyBackendFindings(pool: HaproxyServerPool): ConfigFindi
     checkMissingHealthChecks(pool),
     check &&
       findsPrimary &&
-      !check.cutsSessions && {
-        code: "sessions-not-cut",
-        severity: "warning",
+      !check.cutsSessions &&
+      createFinding("sessions-not-cut", {
         at,
         text: `When the primary of ${name} fails, open sessions stay connected to it until they time out.`,
-        change: "Add `default-server on-marked-down shutdown-sessions`.",
         effect: {
           metric: "failover",
           fixed: {
@@ -35,35 +34,30 @@ export function listHaproxyBackendFindings(pool: HaproxyServerPool): ConfigFindi
             },
           },
         },
-      },
+      }),
     hasOnePrimary &&
       isBalanced &&
       !asksRole &&
-      !isForReading && {
-        code: "no-role-check",
-        severity: "warning",
+      !isForReading &&
+      createFinding("no-role-check", {
         at,
         text: `No health check tests which server of ${name} is the primary. If the others are replicas, HAProxy sends writes to them too.`,
         change:
           software === "Patroni"
             ? "With Patroni, add `option httpchk GET /primary`, and `check port 8008` on each server line."
             : "Send `info replication` with tcp-check, and add `tcp-check expect string role:master`.",
-      },
+      }),
     check?.settings.asks.value === "connection" &&
-      proxy.get("mode")?.text === "http" && {
-        code: "check-only-connects",
-        severity: "note",
+      proxy.get("mode")?.text === "http" &&
+      createFinding("check-only-connects", {
         at,
         text: `The health check of ${name} only opens a TCP connection. A server that hangs or returns errors stays in rotation.`,
-        change: "Add `option httpchk` with the path of a health endpoint.",
-      },
-    isTooFrequent && {
-      code: "check-too-hasty",
-      severity: "warning",
-      at: check.settings.inter.at ?? at,
-      text: `inter is only ${formatDuration(check.settings.inter.value)}, and it also limits how long a check may take to connect. Healthy servers will be marked down.`,
-      change: "Add a unit, as in `inter 2s`. HAProxy reads a bare number as milliseconds.",
-    },
+      }),
+    isTooFrequent &&
+      createFinding("check-too-hasty", {
+        at: check.settings.inter.at ?? at,
+        text: `inter is only ${formatDuration(check.settings.inter.value)}, and it also limits how long a check may take to connect. Healthy servers will be marked down.`,
+      }),
   );
 }
 
@@ -77,13 +71,13 @@ function checkMissingHealthChecks(pool: HaproxyServerPool): ConfigFinding | unde
     : "A failed server keeps getting requests.";
   const fixed = { fields: { coverage: undefined, service: undefined, "platform.name": "haproxy" } };
   return (
-    unchecked[0] && {
-      code: "no-health-check",
+    unchecked[0] &&
+    createFinding("no-health-check", {
       severity: isRetried ? "warning" : "error",
       at: unchecked[0].options.at,
       text: `These servers of ${pool.proxy.text} have no health check: ${formatFirstFewNames([...new Set(unchecked.map(({ name }) => name))])}. ${consequence}`,
       change: "Add `check` to each server line.",
       effect: pool.check || isRetried ? undefined : { metric: "downtime", fixed },
-    }
+    })
   );
 }

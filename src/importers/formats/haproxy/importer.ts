@@ -7,14 +7,10 @@ import type { ConfigFileDirective } from "../../../input/configFiles/directive.j
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
-import {
-  type ConfigFinding,
-  daemonRejectsConfigFinding,
-  type ImportedDependency,
-  type ImportedService,
-} from "../../model/importedService.js";
+import type { ConfigFinding, ImportedDependency, ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { findDuplicate, formatFirstFewNames, groupByMatch } from "../../model/listHelpers.js";
+import { daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { addSingleServerFinding, buildBalancerService, MAX_BACKENDS } from "../shared/loadBalancer.js";
 import { haproxyBackendsToService } from "./backendsToService.js";
 import { type HaproxyRoute, listHaproxyRoutes } from "./fallbacks.js";

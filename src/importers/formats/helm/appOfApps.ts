@@ -5,8 +5,7 @@ import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.j
 import { createYamlMapping, haveEqualYamlContent, relocateYamlTree } from "../../../input/configFiles/yamlTreeEdits.js";
 import { ImportDiagnostics } from "../../model/configValueReader.js";
 import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
-import type { RepositoryFiles } from "../../model/project.js";
-import type { SkippedFile } from "../../model/walkTree.js";
+import type { RepositoryFiles, SkippedFile } from "../../model/project.js";
 import { type Chart, getPathInChart, readFirstDocument } from "./charts.js";
 import { type InstalledRelease, readApplications } from "./installedReleases.js";
 import { type ChartRelease, renderChart } from "./renderChart.js";

@@ -1,6 +1,6 @@
 import { findSideFolder, inferEnvironment } from "../../catalog/environments.js";
 import { countSharedParts, getFolder } from "../../model/paths.js";
-import type { FoundProjects, Project, ProjectFormat, RepositoryFiles } from "../../model/project.js";
+import type { FoundProjects, Project, ProjectFormat, RepositoryFiles, SkippedFile } from "../../model/project.js";
 import { findChildReleases } from "./appOfApps.js";
 import { type Chart, findCharts, getPathInChart } from "./charts.js";
 import { readHelmfiles } from "./helmfiles.js";
@@ -84,7 +84,7 @@ function findHelmProjects(files: RepositoryFiles, renderer: HelmRenderer | undef
     );
   if (!renderer) {
     const reason = "It is a Helm chart. Add --render to read it through your own `helm template`.";
-    const skipped = charts.map((chart) => ({ file: chart.file, reason }));
+    const skipped = charts.map(({ file }): SkippedFile => ({ file, reason, kind: "unrenderedChart" }));
     return { projects: remote, claimed, skipped };
   }
   const toProject = (release: ChartRelease, values?: ValuesFile): Project => ({

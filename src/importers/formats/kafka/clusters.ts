@@ -10,6 +10,7 @@ import {
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
+import { createFinding } from "../../rules/findings.js";
 import { needsSeveralNodes } from "../../rules/writeCopyFindings.js";
 import { buildImportedQuorumService, type ImportedCluster } from "../shared/quorumService.js";
 
@@ -102,14 +103,12 @@ const describeSingleBroker = (name: string, nodes: ImportedValueWithOrigin, at: 
   design: "majorityDecides",
   fields: { nodes },
   findings: [
-    {
-      code: "single-replica",
-      severity: "warning",
+    createFinding("single-replica", {
       at: nodes.at ?? at,
       text: "Kafka has only one broker, so every crash and every failure of its host is an outage.",
       change: "Run 3 brokers, with `default.replication.factor` 3 and `min.insync.replicas` 2.",
       effect: { metric: "downtime", fixed: { fields: { nodes: 3, "platform.name": "kafka" } } },
-    },
+    }),
   ],
 });
 
@@ -147,26 +146,22 @@ function reportUnreplicatedTopics(
     "platform.settings.offsetsReplicationFactor": 3,
     "platform.settings.controllers": undefined,
   };
-  return {
-    code: "unreplicated-topics",
-    severity: "error",
+  return createFinding("unreplicated-topics", {
     at: factor.at ?? at,
     text: `${factor.origin} is 1, so the loss of one broker stops ${KAFKA_REPLICATION_SETTINGS.get(factor.origin)}.`,
     change: `${brokers < 3 ? "Add a third broker. " : ""}Set \`${tooLow.join("` and `")}\` to 3, and reassign the partitions of existing topics.`,
     effect: { metric: "downtime", fixed: { design: "majorityDecides", fields } },
-  };
+  });
 }
 
 function checkUncleanElection(entries: KafkaSettings, notes: ImportDiagnostics): ConfigFinding[] {
   const unclean = notes.parseFlag(entries.get("unclean.leader.election.enable"));
   return flattenAndDropFalsy<ConfigFinding>(
-    unclean?.value && {
-      code: "unclean-election",
-      severity: "warning",
-      at: unclean.at!,
-      text: "A replica that is out of sync can become the leader of a partition, which loses acknowledged messages.",
-      change: "Set `unclean.leader.election.enable` to false, unless availability matters more than these messages.",
-    },
+    unclean?.value &&
+      createFinding("unclean-election", {
+        at: unclean.at!,
+        text: "A replica that is out of sync can become the leader of a partition, which loses acknowledged messages.",
+      }),
   );
 }
 

@@ -20,8 +20,8 @@ import {
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { findDuplicate } from "../../model/listHelpers.js";
-import { detectNodesOnSameHost } from "../shared/colocatedNodes.js";
-import { checkVoterCount } from "../shared/quorumService.js";
+import { createFinding } from "../../rules/findings.js";
+import { checkVoterCount, detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import {
   buildKafkaBrokerCluster,
@@ -161,12 +161,11 @@ function checkNodeIds(nodes: readonly KafkaNode[]): ConfigFinding | undefined {
   const numbered = nodes.filter(({ id }) => /^\d{1,9}$/.test(id?.text ?? ""));
   const { id } = findDuplicate(numbered, (node) => node.id!.text) ?? {};
   return (
-    id && {
-      code: "node-twice",
-      severity: "error",
+    id &&
+    createFinding("node-twice", {
       at: id.at,
       text: `Two nodes have the ${id.key} ${id.text}, so only one of them can join the cluster.`,
       change: `Give each node its own \`${id.key}\`.`,
-    }
+    })
   );
 }

@@ -5,7 +5,8 @@ import { unique } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../../model/importedService.js";
 import { formatFirstFewNames, groupByMatch, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
-import { detectNodesOnSameHost } from "../shared/colocatedNodes.js";
+import { createFinding } from "../../rules/findings.js";
+import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 
 const listRealServers = (virtual: ConfigFileDirective): ConfigFileDirective[] =>
   virtual.findAll("real_server").filter((block) => block.get("weight")?.text !== "0");
@@ -50,14 +51,13 @@ function buildService(virtual: ConfigFileDirective, notes: ImportDiagnostics): I
   const withoutCheck = servers.filter((server) => servers.length > 1 && !findChecker(server));
   const text = `These real servers have no health check: ${formatFirstFewNames(unique(withoutCheck.map((block) => block.text)))}. A failed server keeps getting requests.`;
   const unchecked = flattenAndDropFalsy<ConfigFinding>(
-    withoutCheck[0] && {
-      code: "no-health-check",
-      severity: "error",
-      at: withoutCheck[0].at,
-      text,
-      change: "Add a `TCP_CHECK` or `HTTP_GET` block to each real_server.",
-      effect: { metric: "downtime", fixed: { fields: { service: undefined } } },
-    },
+    withoutCheck[0] &&
+      createFinding("no-health-check", {
+        at: withoutCheck[0].at,
+        text,
+        change: "Add a `TCP_CHECK` or `HTTP_GET` block to each real_server.",
+        effect: { metric: "downtime", fixed: { fields: { service: undefined } } },
+      }),
   );
   const nodes = { value: servers.length, origin: "real_server", at: servers[0]!.at };
   const shared = detectNodesOnSameHost(hosts, at, !down);

@@ -2,11 +2,8 @@ import { isTemplatePlaceholder } from "../../../input/configFiles/configFileText
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
-import {
-  type ConfigFinding,
-  daemonRejectsConfigFinding,
-  type ImportedValueWithOrigin,
-} from "../../model/importedService.js";
+import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
+import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 
 import { MISSING_SPACE_BEFORE_BRACE_KEY } from "./parseBlocks.js";
 
@@ -65,13 +62,7 @@ export function listVrrpInstanceFindings({ file, block, startsAsMaster }: VrrpIn
     text: string,
     change: string,
     severity: ConfigFinding["severity"] = "warning",
-  ): ConfigFinding => ({
-    code: "setting-ignored",
-    severity,
-    at,
-    text,
-    change,
-  });
+  ): ConfigFinding => createFinding("setting-ignored", { severity, at, text, change });
   const findLiteral = (key: string) => block.findAll(key).findLast(({ text }) => !isTemplatePlaceholder(text));
   const [state, priority, preemptOption] = [
     findLiteral("state"),
@@ -146,13 +137,12 @@ export function checkVrrpPeersAgree([first, ...others]: readonly [VrrpInstance, 
     Object.entries(sent(other))
       .filter(([key, value]) => expected.has(key) && expected.get(key) !== value)
       .map(
-        ([key]): ConfigFinding => ({
-          code: "two-masters",
-          severity: "error",
-          at: (other.block.get(key) ?? other.block).at,
-          text: `${key} differs from ${first.block.at.file}. The nodes drop each other's VRRP advertisements, so both hold the virtual IP (split brain).`,
-          change: `Use the same ${key} on all nodes.`,
-        }),
+        ([key]): ConfigFinding =>
+          createFinding("two-masters", {
+            at: (other.block.get(key) ?? other.block).at,
+            text: `${key} differs from ${first.block.at.file}. The nodes drop each other's VRRP advertisements, so both hold the virtual IP (split brain).`,
+            change: `Use the same ${key} on all nodes.`,
+          }),
       ),
   );
 }

@@ -4,6 +4,7 @@ import { formatDuration } from "../../../input/units/duration.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding } from "../../model/importedService.js";
 import { formatFirstFewNames } from "../../model/listHelpers.js";
+import { createFinding } from "../../rules/findings.js";
 import { listKeepalivedBlockEntries, type VrrpInstance } from "./vrrpInstance.js";
 
 /** One line of track_script, track_process or track_file. */
@@ -95,26 +96,23 @@ function checkDefined({ line, kind, definition }: Tracker, { file }: VrrpInstanc
     names.length > 0
       ? `Track a script that is defined: ${formatFirstFewNames(names)}.`
       : "Define it above the vrrp_instance.";
-  return {
-    code: "unknown-script",
-    severity: "error",
+  return createFinding("unknown-script", {
     at: line.at,
     text: `The tracked ${kind} ${line.key} is not defined above this line, so keepalived ignores it. The virtual IP stays on a node whose service has failed.`,
     change: names.includes(line.key) ? "Move its vrrp_script block above this block." : rename,
-  };
+  });
 }
 
 function reportNothingTracked({ file, block }: VrrpInstance): ConfigFinding {
   const script = file.get("vrrp_script");
-  return {
-    code: "nothing-tracked",
+  return createFinding("nothing-tracked", {
     severity: script ? "warning" : "note",
     at: block.at,
     text: "keepalived tracks no script or process, so the virtual IP stays on a node whose service has failed.",
     change: script?.text
       ? `Add a \`track_script\` block that lists ${script.text}.`
       : "Add a `vrrp_script` that checks the service, and list it in a `track_script` block.",
-  };
+  });
 }
 
 function checkWeight(
@@ -129,7 +127,7 @@ function checkWeight(
   const change = "Remove `weight`, so that a failed check releases the virtual IP.";
   const never = (reason: string): ConfigFinding => {
     const text = `When ${line.key} fails, the virtual IP does not move, unless the script itself stops keepalived. ${reason}`;
-    return { code: "weight-never-moves", severity: "error", at, text, change };
+    return createFinding("weight-never-moves", { at, text, change });
   };
   const group = findSyncGroup(master);
   if (
@@ -150,13 +148,11 @@ function checkWeight(
       };
     if (!master.startsAsMaster || !master.priority) return undefined;
     const text = `When ${line.key} fails, the virtual IP moves only if the other node's priority, including its weights, is above ${failing}.`;
-    return {
-      code: "weight-unchecked",
-      severity: "note",
+    return createFinding("weight-unchecked", {
       at,
       text,
       change: "Pass the other node's keepalived.conf too, so that the priorities can be compared.",
-    };
+    });
   }
   const next = backups.find(({ preempts }) => preempts);
   if (!next) return never("With nopreempt, no backup takes over from a running master.");

@@ -1,6 +1,7 @@
 import { DEFAULT_REGION } from "../../../scenario/managed/defaultZones.js";
 import type { ImportedService } from "../../model/importedService.js";
-import { CLOUD_VM_SCENARIO_FIELDS, singleReplicaFinding } from "../shared/replicaZonesAndFindings.js";
+import { reportSingleInstance } from "../../rules/redundancy.js";
+import { CLOUD_VM_SCENARIO_FIELDS } from "../shared/replicaZonesAndFindings.js";
 import { countAutoscaledInstances } from "../terraform/machineGroup.js";
 import { findCommonestRegion, placeInRegion } from "../terraform/regions.js";
 import type { KubernetesManifest } from "./manifests.js";
@@ -35,7 +36,6 @@ export function cloudRunToService(
 ): ImportedService {
   const isSingle = maxReplicas === 1;
   const nodes = countAutoscaledInstances(replicas, isSingle ? { value: 1, origin: "maxScale", at } : undefined);
-  const text = `${name} runs a single container. Whenever that fails, the service is down until a replacement has started.`;
   const change = "Raise its `maxScale` annotation to 2 or more.";
   return {
     name,
@@ -47,6 +47,8 @@ export function cloudRunToService(
       prices: CLOUD_VM_SCENARIO_FIELDS.prices,
     },
     domains: placeInRegion({ name: findRegion(manifest, others), defaultZones: [] }),
-    findings: isSingle ? [singleReplicaFinding(at, text, change, { fields: { nodes: 2 } })] : [],
+    findings: isSingle
+      ? [reportSingleInstance({ name, at, unit: "container", isReplaced: true }, { change }, { fields: { nodes: 2 } })]
+      : [],
   };
 }

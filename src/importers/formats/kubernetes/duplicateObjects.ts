@@ -4,8 +4,8 @@ import { groupBy, maxBy } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { inferEnvironment } from "../../catalog/environments.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { joinDistinctNames } from "../../model/listHelpers.js";
 import { countSharedParts, getFileName, getFolder } from "../../model/paths.js";
-import { joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
 import { applyStrategicMergePatch } from "./strategicMerge.js";
 
 /** One of the places that define a Kubernetes object. */

@@ -2,17 +2,15 @@ import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/
 import type {
   ConfigFinding,
   FindingBeforeAfterSpec,
+  Fix,
   ImportedService,
   ImportedServicePatch,
 } from "../../model/importedService.js";
-import { MOVE_SQLITE, moveStateFirst } from "../shared/localData.js";
-import {
-  assignZonesRoundRobin,
-  buildZoneFailureDomains,
-  checkAllNodesInOneZone,
-  extractLeadingIdentifier,
-  singleReplicaFinding,
-} from "../shared/replicaZonesAndFindings.js";
+import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../model/zones.js";
+import { addCaveat, createFinding, createSettingsFix } from "../../rules/findings.js";
+import { checkAllNodesInOneZone, reportSingleInstance } from "../../rules/redundancy.js";
+import { MOVE_SQLITE } from "../shared/localData.js";
+import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import { HOSTNAME_LABEL_KEY, ZONE_LABEL_KEYS } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
 import { findIneffectiveMaxSkew, findSelectorNotMatchingOwnPods } from "./schedulingRules.js";
@@ -71,14 +69,12 @@ function buildSharedNodeEffect(workload: PlacedWorkload): FindingBeforeAfterSpec
 }
 
 const checkSchedulable = ({ name, at, replicas, podCapacity }: PlacedWorkload): MaybeFinding =>
-  podCapacity < replicas.value && {
-    code: "unschedulable",
-    severity: "error",
+  podCapacity < replicas.value &&
+  createFinding("unschedulable", {
     isFatal: podCapacity === 0,
     at: replicas.at ?? at,
     text: `${name} needs ${formatCountWithNoun(replicas.value, "pod")}, but taints, selectors, affinity and resource requests leave room for ${podCapacity === 0 ? "none" : `only ${podCapacity}`}.`,
-    change: "Add nodes that can run these pods, or relax their requests and placement rules.",
-  };
+  });
 
 function checkHeadroom(workload: PlacedWorkload): MaybeFinding {
   const { name, container, replicas, eligible, nodes, perNode, scarceResource, service } = workload;
@@ -89,8 +85,7 @@ function checkHeadroom(workload: PlacedWorkload): MaybeFinding {
   const reason = scarceResource
     ? `the other nodes have too little free ${scarceResource === "cpu" ? "CPU" : scarceResource}`
     : "the other nodes cannot run any more of them";
-  return {
-    code: "no-room",
+  return createFinding("no-room", {
     severity: scarceResource ? "warning" : "note",
     at: perNode.at ?? container.get("resources").at,
     text: `If a node fails, pods of ${name} may stay Pending, because ${reason}.`,
@@ -103,7 +98,7 @@ function checkHeadroom(workload: PlacedWorkload): MaybeFinding {
         pool: { hosts: countPoolHosts(workload) + 1 },
       },
     },
-  };
+  });
 }
 
 function checkBudgetBlocksDrain({ name, replicas, budgets: [budget, second] }: PlacedWorkload): MaybeFinding {
@@ -185,7 +180,7 @@ function adviseOnLocalState({ localState, software, service }: PlacedWorkload, f
   const files = "its files to object storage or a `ReadWriteMany` volume";
   if (localState.kind === "emptyDir" && !isStateless) return finding;
   const move = localState.kind === "SQLite" ? `${MOVE_SQLITE}${isStateless ? `, and ${files}` : ""}` : files;
-  return { ...finding, change: moveStateFirst("pods", move, finding.change) };
+  return addCaveat(finding, { kind: "moveData", subject: move });
 }
 
 const SPREAD = `Add \`topologySpreadConstraints\` with \`maxSkew: 1\`, \`topologyKey: ${HOSTNAME_LABEL_KEY}\`, \`whenUnsatisfiable: DoNotSchedule\` and a \`labelSelector\` for these pods.`;
@@ -255,33 +250,25 @@ function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
 function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
   const { name, at, replicas, maxReplicas, service, software, manifest } = workload;
   if (replicas.value > 1) return false;
-  const report = (change: string, fixed: ImportedServicePatch) =>
-    singleReplicaFinding(
-      replicas.at ?? at,
-      `${name} has only one pod, so every crash, node failure and node drain is an outage.`,
-      change,
-      fixed,
-    );
-  if (software.needsQuorum) return report("Run 3 replicas.", withPods(workload, 3, 2));
+  const report = (fix: Fix, fixed: ImportedServicePatch) =>
+    reportSingleInstance({ name, at: replicas.at ?? at, unit: "pod" }, fix, fixed);
+  if (software.needsQuorum) return report({ change: "Run 3 replicas." }, withPods(workload, 3, 2));
+  const addPod = createSettingsFix([{ name: replicas.origin, value: "2" }]);
   const isUdp = workload.container.get("ports").items.some((port) => port.get("protocol").text === "UDP");
   const singletonSign = isUdp
     ? "It serves UDP"
     : manifest.spec.get("strategy", "type").text === "Recreate" && "Its strategy is Recreate";
   if (singletonSign && !workload.localState && service.fields.state?.value === "stateless")
-    return report(
-      `${singletonSign}, so check first that it can run as several pods. Then set \`${replicas.origin}: 2\`.`,
-      withPods(workload, 2),
-    );
+    return report(addCaveat(addPod, { kind: "maybeSingleton", subject: singletonSign }), withPods(workload, 2));
   if (service.fields.state?.value === "stateless")
-    return report(
-      `Set \`${replicas.origin}: 2\`${maxReplicas === 1 ? ", and raise the autoscaler's maximum" : ""}.`,
-      withPods(workload, 2),
-    );
+    return report(maxReplicas === 1 ? addCaveat(addPod, { kind: "autoscalerMaximum" }) : addPod, withPods(workload, 2));
   const isApplication = !software.product && manifest.kind !== "StatefulSet";
   return report(
-    isApplication
-      ? "If it can run as several pods, move its files to object storage or a `ReadWriteMany` volume and run 2 replicas. Otherwise, add a standby with a copy of its data."
-      : `Add a standby with ${REPLICATION}`,
+    {
+      change: isApplication
+        ? "If it can run as several pods, move its files to object storage or a `ReadWriteMany` volume and run 2 replicas. Otherwise, add a standby with a copy of its data."
+        : `Add a standby with ${REPLICATION}`,
+    },
     withStandby(workload),
   );
 }
@@ -289,14 +276,12 @@ function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
 function checkSpreadSelector(workload: PlacedWorkload): MaybeFinding {
   const at = workload.rules.length === 0 && findSelectorNotMatchingOwnPods(workload)?.at;
   return (
-    at && {
-      code: "rule-selects-nothing",
-      severity: "warning",
+    at &&
+    createFinding("rule-selects-nothing", {
       at,
       text: `This labelSelector matches no pod of ${workload.name}, so all its pods may land on one node. The effect below assumes that they do.`,
-      change: "Make the selector match the labels in `spec.template.metadata`.",
       effect: buildSharedNodeEffect(workload),
-    }
+    })
   );
 }
 
@@ -309,14 +294,13 @@ function checkSpread(workload: PlacedWorkload): MaybeFinding {
   const consequence = isCertain
     ? "With so few nodes, too many end up together as soon as one node is drained, and they do not move back."
     : "The effect below assumes that they share one.";
-  return {
-    code: "not-spread",
+  return createFinding("not-spread", {
     severity: isCertain ? "warning" : "note",
     at: skew?.at ?? pod.at,
     text: `${cause} all pods of ${name} on one node. ${consequence}`,
     change: skew ? "Set `maxSkew: 1`." : SPREAD,
     effect: buildSharedNodeEffect(workload),
-  };
+  });
 }
 
 function checkZones({ name, at, replicas, service, volume, eligible, runsOn }: PlacedWorkload): MaybeFinding {
@@ -350,17 +334,14 @@ function checkZones({ name, at, replicas, service, volume, eligible, runsOn }: P
 function checkStuckOnLostNode({ name, at, service: { fields, othersServe } }: PlacedWorkload): MaybeFinding {
   const bound = fields["platform.settings.workload"];
   if (!bound || fields["platform.settings.freedBy"]) return false;
-  return {
-    code: "stays-on-lost-node",
+  return createFinding("stays-on-lost-node", {
     severity: othersServe ? "note" : "warning",
     at: bound.at ?? at,
     text: `If a node fails, its pods of ${name} are not rescheduled until the node returns or is deleted, because ${name} ${bound.origin}.`,
-    change:
-      "Power off failed nodes and taint them with `node.kubernetes.io/out-of-service`, unless your cloud provider deletes them.",
     effect: othersServe
       ? undefined
       : { metric: "failover", fixed: { fields: { "platform.settings.freedBy": "outOfServiceTaint" } } },
-  };
+  });
 }
 
 function checkProbes({ name, pod, container, software }: PlacedWorkload): MaybeFinding {
@@ -379,10 +360,8 @@ function checkProbes({ name, pod, container, software }: PlacedWorkload): MaybeF
 
 const checkBudgetExists = ({ name, at, replicas, budgets }: PlacedWorkload): MaybeFinding =>
   replicas.value > 1 &&
-  budgets.length === 0 && {
-    code: "no-budget",
-    severity: "note",
+  budgets.length === 0 &&
+  createFinding("no-budget", {
     at,
     text: `These files have no PodDisruptionBudget for ${name}, so node drains can evict all its pods at once.`,
-    change: "Add a PodDisruptionBudget with `maxUnavailable: 1`.",
-  };
+  });

@@ -8,6 +8,7 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
+import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../model/zones.js";
 import {
   countHostsForServices,
   formatMebibytes,
@@ -15,11 +16,7 @@ import {
   withHosts,
   withRoomFor,
 } from "../../scenario/pooledServices.js";
-import {
-  assignZonesRoundRobin,
-  buildZoneFailureDomains,
-  CLOUD_VM_SCENARIO_FIELDS,
-} from "../shared/replicaZonesAndFindings.js";
+import { CLOUD_VM_SCENARIO_FIELDS } from "../shared/replicaZonesAndFindings.js";
 import { type ClusterNodes, TYPICAL_NODE } from "./clusterNodes.js";
 import { type CpuMemoryAmounts, createCpuMemoryAmounts } from "./manifests.js";
 import { getNodeMonitorGracePeriod, listNodeZones, ZONE_LABEL_KEYS } from "./nodes.js";

@@ -10,16 +10,11 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
-import { checkVoterCount } from "../shared/quorumService.js";
-import {
-  buildZoneFailureDomains,
-  CLOUD_VM_SCENARIO_FIELDS,
-  checkAllNodesInOneZone,
-  extractLeadingIdentifier,
-  formatDistinctNames,
-  groupByKey,
-  singleReplicaFinding,
-} from "../shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
+import { buildZoneFailureDomains } from "../../model/zones.js";
+import { createFinding } from "../../rules/findings.js";
+import { checkAllNodesInOneZone, checkVoterCount, reportSingleInstance } from "../../rules/redundancy.js";
+import { CLOUD_VM_SCENARIO_FIELDS, extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import {
   type CpuMemoryAmounts,
   createCpuMemoryAmounts,
@@ -154,10 +149,9 @@ export function buildWorkerNodesService(all: readonly KubernetesNode[]): Importe
     findings: flattenAndDropFalsy<ConfigFinding>(
       checkAllNodesInOneZone(at, "the cluster", domains, "Add nodes in other zones."),
       workers.length === 1 &&
-        singleReplicaFinding(
-          at,
-          "The cluster has only one worker node. If it fails, all pods go down.",
-          "Add a worker node.",
+        reportSingleInstance(
+          { name: "The cluster", at, unit: "worker node" },
+          { change: "Add a worker node." },
           { domains: [], fields: { nodes: 2 } },
         ),
     ),
@@ -167,13 +161,12 @@ export function buildWorkerNodesService(all: readonly KubernetesNode[]): Importe
 export function checkKubernetesNodesReady(nodes: readonly KubernetesNode[]): ConfigFinding | undefined {
   const unready = nodes.filter(({ ready }) => ready && ready.text !== "True");
   return (
-    unready[0] && {
-      code: "node-not-ready",
-      severity: "warning",
+    unready[0] &&
+    createFinding("node-not-ready", {
       at: unready[0].ready!.at,
       text: `These nodes are not Ready: ${formatDistinctNames(unready.map(({ name }) => name))}. The estimates assume that they are back in service.`,
       change: `Find the cause with \`kubectl describe node ${unready[0].name}\`.`,
-    }
+    })
   );
 }
 

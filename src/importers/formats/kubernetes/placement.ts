@@ -1,7 +1,8 @@
 import { firstExistingConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { minBy, sumBy } from "../../../kernel/collections.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../../model/importedService.js";
-import { assignZonesRoundRobin, groupByKey, PLACEHOLDER_ZONES } from "../shared/replicaZonesAndFindings.js";
+import { assignZonesRoundRobin, PLACEHOLDER_ZONES } from "../../model/zones.js";
+import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { type CpuMemoryAmounts, createCpuMemoryAmounts, POD_RESOURCE_NAMES } from "./manifests.js";
 import { HOSTNAME_LABEL_KEY, type KubernetesNode, listNodeZones, ZONE_LABEL_KEYS } from "./nodes.js";
 import {

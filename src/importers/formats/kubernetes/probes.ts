@@ -13,11 +13,10 @@ import type {
   ImportedService,
   ImportedValueWithOrigin,
 } from "../../model/importedService.js";
+import { createFinding } from "../../rules/findings.js";
 import type { KubernetesWorkload } from "./workloads.js";
 
 type Seconds = ImportedValueWithOrigin<number>;
-
-const KILLED_WHILE_STARTING = "killed-while-starting";
 
 /** Finds the longest initial delay of a pod's readiness and startup probes. No pod is ready before its first probe. */
 const findReadinessDelay = (containers: readonly YamlConfigNode[], notes: ImportDiagnostics): Seconds | undefined =>
@@ -97,8 +96,7 @@ export function addStartupProbeFinding(
   if (!risk) return service;
   const { budget, expected, isCertain } = risk;
   const kills = `The ${budget.origin} of ${name} kills a container that does not answer within ${formatDuration(budget.value)}`;
-  const finding: ConfigFinding = {
-    code: KILLED_WHILE_STARTING,
+  const finding: ConfigFinding = createFinding("killed-while-starting", {
     severity: isCertain ? "error" : "warning",
     isFatal: isCertain,
     at: budget.at!,
@@ -106,7 +104,7 @@ export function addStartupProbeFinding(
       ? `${kills}, but its command sleeps for ${formatDuration(expected)} first. It never starts.`
       : `${kills}, but its readinessProbe waits ${formatDuration(expected)} for it to start. If it takes that long, it never starts. The estimate assumes that it answers in time.`,
     change: adviseStartupProbe(expected),
-  };
+  });
   return {
     ...service,
     findings: [finding, ...(service.findings ?? [])],
@@ -125,17 +123,16 @@ export function checkStatedStartTime<Service extends ImportedService>(service: S
   if (!budget || success === 1) return service;
   const outcome =
     success === 0 ? "It never starts." : `It is killed and restarted in ${formatPercent(1 - success)} of its starts.`;
-  const finding: ConfigFinding = {
-    code: KILLED_WHILE_STARTING,
+  const finding: ConfigFinding = createFinding("killed-while-starting", {
     severity: success === 0 ? "error" : "warning",
     isFatal: success === 0,
     at: budget.at ?? service.at,
     text: `${name} takes ${formatDuration(start.startFrom)} to ${formatDuration(start.startTo)} to start, but a probe kills it after ${formatDuration(start.startupBudget!)}. ${outcome}`,
     change: adviseStartupProbe(start.startTo),
     effect: { metric: "downtime", fixed: { fields: { [path]: undefined } } },
-  };
+  });
   return {
     ...service,
-    findings: [finding, ...findings.filter(({ code }) => code !== KILLED_WHILE_STARTING)],
+    findings: [finding, ...findings.filter(({ code }) => code !== "killed-while-starting")],
   };
 }

@@ -4,6 +4,7 @@ import { formatDuration, serializeDuration } from "../../../input/units/duration
 import { MINUTE } from "../../../input/units/timeConstants.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../../model/importedService.js";
+import { createFinding } from "../../rules/findings.js";
 import { estimateStartTime } from "./probes.js";
 import type { KubernetesWorkload } from "./workloads.js";
 
@@ -84,14 +85,12 @@ export function addDeployDowntime(
   const wait = needsOperator ? ASSUMED.manualRecovery : gap.waitsForExit ? estimateExitTime(workload, notes) : 0;
   const range = [wait + startFrom, wait + startTo];
   const mean = formatDuration(wait + (startFrom + startTo) / 2);
-  const finding: ConfigFinding = {
-    code: "deploy-downtime",
-    severity: "warning",
+  const finding: ConfigFinding = createFinding("deploy-downtime", {
     at: gap.at,
     text: `${name} ${gap.cause}, so each deploy stops every old pod before a new one is ready. The estimate assumes ${ASSUMED.deploys}, with about ${mean} of downtime each.`,
     change: gap.change,
     effect: { metric: "downtime", fixed: { fields: { disruptions: undefined } } },
-  };
+  });
   const disruptions = {
     value: [{ kind: "deploy", mended: { uniform: range.map((seconds) => serializeDuration(seconds)) } }],
     origin: `${name} ${gap.cause}; add every: 7d for a weekly deploy`,

@@ -1,5 +1,6 @@
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import type { ConfigFinding, ImportedService } from "../../model/importedService.js";
+import { createFinding } from "../../rules/findings.js";
 import {
   hasAllLabels,
   type KubernetesManifest,
@@ -71,13 +72,12 @@ export function reportSelfBlockingWebhook(
     replicas.value > 1
       ? `If all ${replicas.value} are down at once, which the estimate counts only if they share a node`
       : "Once its only pod is evicted or deleted";
-  return {
-    code: "webhook-blocks-itself",
+  return createFinding("webhook-blocks-itself", {
     severity: isDoubtful ? "warning" : "error",
     at: webhook.at,
     text: `${name} serves an admission webhook with failurePolicy Fail that must admit its own pods${isDoubtful ? ", unless its matchConditions exempt them, as the estimate assumes" : ""}. ${loss}, no pod that the webhook covers can be created until an operator removes the webhook.`,
     change: `Exempt its namespace with a \`namespaceSelector\` on \`${NAMESPACE_LABEL}\`, or set \`failurePolicy: Ignore\`.`,
-  };
+  });
 }
 
 /** Adds the finding about a webhook that blocks its own pods. If one node holds them all, only an operator replaces them. */

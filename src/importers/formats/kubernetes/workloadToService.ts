@@ -8,11 +8,8 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
-import {
-  assumeMinHealthyReplicas,
-  buildZoneFailureDomains,
-  CLOUD_VM_SCENARIO_FIELDS,
-} from "../shared/replicaZonesAndFindings.js";
+import { buildZoneFailureDomains } from "../../model/zones.js";
+import { assumeMinHealthyReplicas, CLOUD_VM_SCENARIO_FIELDS } from "../shared/replicaZonesAndFindings.js";
 import { buildDefaultZoneSpreadFields, getNodeMonitorGracePeriod } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
 import { buildStartupFields } from "./probes.js";

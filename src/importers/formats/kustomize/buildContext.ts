@@ -24,9 +24,6 @@ const STEPS_PER_CHARACTER = 20;
 /** How many nodes aliases may add to a document, beyond one for each character of its file. */
 const MAX_ALIASED_NODES = 10_000;
 
-/** Ends the problem of a kustomization that `kustomize build` rejects. */
-export const BUILD_FAILURE = "which does not exist, so Kustomize cannot build this folder";
-
 /** Matches the path of a YAML file or a folder. */
 const MANIFEST_PATH = /^(?:[\w.-]{1,60}\/){0,12}(?:[\w.-]{1,60}\.ya?ml|[\w-]{1,60}\/?)$/;
 const REMOTE = /^(git::|git@|\w{2,10}:\/\/|(github|gitlab)\.com[/:]|bitbucket\.org\/)/;
@@ -118,7 +115,12 @@ export class BuildContext {
     // Secrets and the inputs of generators are often created by hand or by a pipeline, and users do not need tools.
     const isNeeded = !/secret/i.test(text) && !classifyAuxiliaryRole({ name: getFileName(folder) });
     if (isNeeded && MANIFEST_PATH.test(text) && !REMOTE.test(text) && this.files.isMissing?.(path))
-      this.notes.problems.push({ ...reference.at, path: "", message: `lists ${text}, ${BUILD_FAILURE}` });
+      this.notes.problems.push({
+        ...reference.at,
+        path: "",
+        message: `lists ${text}, which does not exist, so Kustomize cannot build this folder`,
+        kind: "buildFailure",
+      });
     // Keys and certificates are rightly kept out of git, and change no result.
     if (!/\.(?:pem|crt|key)$/.test(path)) this.notes.omit(reference.at, describeMissingReference(text));
     return undefined;

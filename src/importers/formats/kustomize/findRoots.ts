@@ -4,7 +4,7 @@ import { groupBy } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment, isEnvironmentPath } from "../../catalog/environments.js";
 import { countSharedParts, getFileName, getFolder, isInFolder, joinPath } from "../../model/paths.js";
-import type { SkippedFile } from "../../model/walkTree.js";
+import type { SkippedFile } from "../../model/project.js";
 import { buildKustomization, type EnvironmentBranch } from "./build.js";
 import type { BuildContext } from "./buildContext.js";
 import { type FolderIndex, looksLikeManifest } from "./folderIndex.js";
@@ -105,10 +105,12 @@ export function findBuildRoots(context: BuildContext, index: FolderIndex): Kusto
       .map(({ file, isComponent }) => ({ file, reason: isComponent ? REASONS.component : REASONS.unreached })),
     ...[...unlisted]
       .filter((file) => !reached.has(file))
-      .map((file) => ({
-        file,
-        reason: /^kind: *["']?Ingress\b/m.test(context.readText(file) ?? "") ? UNLISTED_INGRESS : REASONS.unlisted,
-      })),
+      .map(
+        (file): SkippedFile =>
+          /^kind: *["']?Ingress\b/m.test(context.readText(file) ?? "")
+            ? { file, reason: UNLISTED_INGRESS, kind: "unlistedIngress" }
+            : { file, reason: REASONS.unlisted },
+      ),
   ];
   return {
     roots: tops.filter((root) => !unused.has(root)).sort((a, b) => (a.path < b.path ? -1 : 1)),
@@ -117,7 +119,7 @@ export function findBuildRoots(context: BuildContext, index: FolderIndex): Kusto
   };
 }
 
-export const UNLISTED_INGRESS =
+const UNLISTED_INGRESS =
   "an Ingress that the kustomization beside it does not list; if it is deployed, add it to `resources`";
 
 const REASONS = {

@@ -15,14 +15,10 @@ import {
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
-import {
-  type ConfigFinding,
-  daemonRejectsConfigFinding,
-  type ImportedService,
-  noFailoverFinding,
-} from "../../model/importedService.js";
+import type { ConfigFinding, ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { findDuplicate } from "../../model/listHelpers.js";
+import { createFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../../rules/findings.js";
 import { buildImportedQuorumService } from "../shared/quorumService.js";
 
 const MEMBERS = /\bmembers["']?\s*:\s*\[/;
@@ -188,12 +184,10 @@ function buildService(
       arbiters.length > 0 &&
         !writeConcern &&
         withData > 1 &&
-        withData <= majoritySize(voting.length) && {
-          code: "arbiter-in-majority",
-          severity: "warning",
+        withData <= majoritySize(voting.length) &&
+        createFinding("arbiter-in-majority", {
           at: arbiters[0]!.at,
           text: `Writes with \`w: majority\` need ${withData === 2 ? "both" : `all ${withData}`} data-bearing members, so they block while any one of them is down.`,
-          change: "Replace the arbiter with a data-bearing member.",
           effect: {
             metric: "downtime",
             conditions: {
@@ -203,7 +197,7 @@ function buildService(
             },
             fixed: { fields: { nodes: withData + 1 } },
           },
-        },
+        }),
     ),
   });
   const coverage = { value: "0%", origin: "only one member can become primary", at };

@@ -11,7 +11,8 @@ import {
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
 import { formatFirstFewNames, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
-import { detectNodesOnSameHost } from "../shared/colocatedNodes.js";
+import { createFinding } from "../../rules/findings.js";
+import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { buildRequestFields } from "../shared/loadBalancer.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import type { NginxRoute } from "./parseConfig.js";
@@ -66,13 +67,12 @@ export function nginxUpstreamToService(
   const findings = flattenAndDropFalsy<ConfigFinding>(
     !hosts.every(isLoopbackOrWildcardHost) && checkConnectTimeout(connectTimeout, name, routes[0]?.line ?? upstream),
     unmarked && reportNeverMarkedDown(unmarked, name, needsAll),
-    noRetry && {
-      code: "requests-not-retried",
-      severity: "note",
-      at: noRetry.at,
-      text: `A request to a failed server of ${name} returns an error, although another server could answer it.`,
-      change: `Remove \`${noRetry.key}\`. By default, nginx retries only requests that are safe to repeat.`,
-    },
+    noRetry &&
+      createFinding("requests-not-retried", {
+        at: noRetry.at,
+        text: `A request to a failed server of ${name} returns an error, although another server could answer it.`,
+        change: `Remove \`${noRetry.key}\`. By default, nginx retries only requests that are safe to repeat.`,
+      }),
   );
   const active = upstream.findAny("check", "health_check");
   if (active) notes.omit(active.at, "Active health checks. The model has only nginx's passive checks.");
@@ -113,9 +113,8 @@ const checkConnectTimeout = (
   name: string,
   fallback: ConfigFileDirective,
 ): ConfigFinding | false =>
-  value >= LONG_CONNECT_TIMEOUT && {
-    code: "slow-connect-timeout",
-    severity: "warning",
+  value >= LONG_CONNECT_TIMEOUT &&
+  createFinding("slow-connect-timeout", {
     at: at ?? fallback.at,
     text: `When a host of ${name} is lost, requests to it wait up to ${formatDuration(value)}${at ? "" : " (the default)"} before nginx tries another server. This repeats after every fail_timeout until the host is back.`,
     change: `Set \`${origin} ${ADVISED_CONNECT_TIMEOUT}s;\`.`,
@@ -123,17 +122,13 @@ const checkConnectTimeout = (
       metric: "failover",
       fixed: { fields: { "platform.settings.connectTimeout": `${ADVISED_CONNECT_TIMEOUT}s` } },
     },
-  };
+  });
 
-const reportNeverMarkedDown = (
-  { origin, at }: ImportedValueWithOrigin,
-  name: string,
-  fails: boolean,
-): ConfigFinding => ({
-  code: "no-health-check",
-  severity: fails ? "error" : "warning",
-  at: at!,
-  text: `With ${origin}=0, a failed server of ${name} stays in rotation. ${fails ? "Its share of the requests fails." : "Its share of the requests tries it first."}`,
-  change: `Remove \`${origin}=0\`.`,
-  effect: fails ? { metric: "downtime", fixed: { fields: { service: undefined } } } : undefined,
-});
+const reportNeverMarkedDown = ({ origin, at }: ImportedValueWithOrigin, name: string, fails: boolean): ConfigFinding =>
+  createFinding("no-health-check", {
+    severity: fails ? "error" : "warning",
+    at: at!,
+    text: `With ${origin}=0, a failed server of ${name} stays in rotation. ${fails ? "Its share of the requests fails." : "Its share of the requests tries it first."}`,
+    change: `Remove \`${origin}=0\`.`,
+    effect: fails ? { metric: "downtime", fixed: { fields: { service: undefined } } } : undefined,
+  });

@@ -7,8 +7,8 @@ import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedValueWithOrigin,
-  noFailoverFinding,
 } from "../../model/importedService.js";
+import { createFinding, noFailoverFinding } from "../../rules/findings.js";
 import { getCibProperty, isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 
 /** How a Pacemaker cluster makes sure that a lost node is off. */
@@ -58,7 +58,7 @@ export function analyzePacemakerFencing(
   const text = unreliable
     ? `${getAgent(unreliable)} cannot fence a host that is dead or unreachable. Failover waits until an operator confirms that the host is down.`
     : "STONITH is enabled, but no fence device is configured. Pacemaker does not start or fail over any resource.";
-  const manualFinding = {
+  const manualFinding: ConfigFinding = {
     ...noFailoverFinding(
       unreliable?.at ?? enabled?.at ?? cib.at,
       text,
@@ -89,21 +89,18 @@ function analyzeDevices(
     summary: `fencing by ${[...new Set(devices.map(getAgent))].join(" and ")}`,
     duration: delay > 0 ? createAssumedValue(`${FENCE_SECONDS + delay}s`, origin) : undefined,
     findings: flattenAndDropFalsy<ConfigFinding>(
-      racing && {
-        code: "fence-race",
-        severity: "warning",
-        at: racing.at,
-        text: "In a network partition, both nodes fence each other at the same time, and both may be powered off.",
-        change:
-          "Set `priority-fencing-delay=15s` and give the resources a priority, or set `pcmk_delay_base=15s` for one node.",
-        effect: {
-          metric: "downtime",
-          conditions: {
-            fields: { ...buildTwoRackPartitionPatch(2).fields, fencing: {}, "platform.settings.fencing": "0s" },
+      racing &&
+        createFinding("fence-race", {
+          at: racing.at,
+          text: "In a network partition, both nodes fence each other at the same time, and both may be powered off.",
+          effect: {
+            metric: "downtime",
+            conditions: {
+              fields: { ...buildTwoRackPartitionPatch(2).fields, fencing: {}, "platform.settings.fencing": "0s" },
+            },
+            fixed: { fields: { fencing: { delayIfServing: "15s" } } },
           },
-          fixed: { fields: { fencing: { delayIfServing: "15s" } } },
-        },
-      },
+        }),
     ),
   };
 }

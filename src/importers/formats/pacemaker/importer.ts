@@ -13,10 +13,11 @@ import {
   createAssumedValue,
   type ImportedService,
   type ImportedValueWithOrigin,
-  noFailoverFinding,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { groupByMatch } from "../../model/listHelpers.js";
+import { createFinding, noFailoverFinding } from "../../rules/findings.js";
+import { checkVoterCount } from "../../rules/redundancy.js";
 import {
   type CorosyncConf,
   countCorosyncNodes,
@@ -26,7 +27,6 @@ import {
   parseCorosyncConf,
   readTotemTimeouts,
 } from "../corosync/corosyncConf.js";
-import { checkVoterCount } from "../shared/quorumService.js";
 import { getCibProperty, type PacemakerCib } from "./cib.js";
 import { isCibXml, parseCibXml } from "./cibXml.js";
 import { isCrmConfig, parseCrmConfig } from "./crmConfig.js";
@@ -131,13 +131,12 @@ function buildService(conf: CorosyncConf, cib: PacemakerCib | undefined, notes: 
       cib && listCibResourceFindings(cib, notes),
       listCorosyncFindings(conf, nodes.value),
       inCib &&
-        inCib.value !== nodes.value && {
-          code: "files-disagree",
-          severity: "warning",
+        inCib.value !== nodes.value &&
+        createFinding("files-disagree", {
           at: inCib.at,
           text: `The CIB lists ${formatCountWithNoun(inCib.value, "node")}, but ${formatSourceLocation(nodes.at!)} lists ${nodes.value}. The estimates use ${nodes.value}.`,
           change: "List the same nodes in both files.",
-        },
+        }),
     ),
   };
 }

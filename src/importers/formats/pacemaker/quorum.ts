@@ -9,6 +9,7 @@ import {
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
+import { createFinding } from "../../rules/findings.js";
 import { type CorosyncConf, listCorosyncHosts } from "../corosync/corosyncConf.js";
 import {
   checkVoteDistribution,
@@ -82,14 +83,13 @@ export function analyzePacemakerQuorum(
     findings: flattenAndDropFalsy<ConfigFinding>(
       votes.findings,
       !ignored && checkVoteDistribution(votes, withDevice),
-      colocated && {
-        code: "witness-shares-fate",
-        severity: nodes === 2 ? "error" : "warning",
-        at: colocated.at,
-        text: "The quorum device runs on one of the cluster nodes. If that node fails, the cluster loses both votes.",
-        change: "Run corosync-qnetd on a host outside the cluster.",
-        effect: { metric: "downtime", fixed: { fields: withDevice } },
-      },
+      colocated &&
+        createFinding("witness-shares-fate", {
+          severity: nodes === 2 ? "error" : "warning",
+          at: colocated.at,
+          text: "The quorum device runs on one of the cluster nodes. If that node fails, the cluster loses both votes.",
+          effect: { metric: "downtime", fixed: { fields: withDevice } },
+        }),
     ),
   };
 }
@@ -147,27 +147,26 @@ export function listSplitBrainFindings(
     const text =
       "In this 2-node cluster, a node keeps running if it loses contact with the other. Without fencing (STONITH), both become active in a network partition (split brain).";
     const base = { text, effect: fixedBy({ fencing: { delayIfServing: "15s" } }) };
-    if (turnOn) return [{ code: "two-node-without-fencing", severity: "error", ...base, ...turnOn }];
+    if (turnOn) return [createFinding("two-node-without-fencing", { ...base, ...turnOn })];
     if (fencing) return [];
     const change = "Make sure that fencing is enabled. To have it checked, also pass Pacemaker's CIB.";
-    if (!ignored) return [{ code: "two-node-needs-fencing", severity: "note", at, ...base, change }];
+    if (!ignored) return [createFinding("two-node-needs-fencing", { at, ...base, change })];
   }
   const isFenced = fencing && !off;
   return flattenAndDropFalsy<ConfigFinding>(
-    ignored && {
-      ...ignored,
-      code: "quorum-ignored",
-      severity: isFenced ? "warning" : "error",
-      text: `${ignored.text}, so ${isFenced ? "an isolated node may fence all the others" : "every side of a network partition keeps running (split brain)"}.`,
-      effect: isFenced ? undefined : fixedBy({ quorum: "votequorum" }),
-    },
-    turnOn && {
-      ...turnOn,
-      code: "no-fencing",
-      severity: "error",
-      text: "STONITH is disabled. A hung or isolated node may keep writing after another node has taken over (split brain).",
-      // In the model, a node without quorum always stops.
-      effect: ignored && fixedBy({ fencing: {} }),
-    },
+    ignored &&
+      createFinding("quorum-ignored", {
+        ...ignored,
+        severity: isFenced ? "warning" : "error",
+        text: `${ignored.text}, so ${isFenced ? "an isolated node may fence all the others" : "every side of a network partition keeps running (split brain)"}.`,
+        effect: isFenced ? undefined : fixedBy({ quorum: "votequorum" }),
+      }),
+    turnOn &&
+      createFinding("no-fencing", {
+        ...turnOn,
+        text: "STONITH is disabled. A hung or isolated node may keep writing after another node has taken over (split brain).",
+        // In the model, a node without quorum always stops.
+        effect: ignored && fixedBy({ fencing: {} }),
+      }),
   );
 }

@@ -3,6 +3,8 @@ import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
 import { formatFirstFewNames } from "../../model/listHelpers.js";
+import { createFinding } from "../../rules/findings.js";
+import type { RuleCode } from "../../rules/registry.js";
 import { isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 
 export const listCibResources = (cib: PacemakerCib): ConfigFileDirective[] =>
@@ -95,19 +97,12 @@ export function findObstacleToFailover(cib: PacemakerCib, nodes: number): Config
 
 /** Lists the findings for resources, nodes and constraints, one for all that have the same weakness. */
 export function listCibResourceFindings(cib: PacemakerCib, notes: ImportDiagnostics): ConfigFinding[] {
-  const report = (
-    blocks: readonly ConfigFileDirective[],
-    code: string,
-    text: string,
-    change: string,
-  ): ConfigFinding | undefined =>
-    blocks[0] && {
-      code,
-      severity: "warning",
+  const report = (blocks: readonly ConfigFileDirective[], code: RuleCode, text: string): ConfigFinding | undefined =>
+    blocks[0] &&
+    createFinding(code, {
       at: blocks[0].at,
       text: `${text} Applies to: ${formatFirstFewNames(blocks.map((block) => block.text))}.`,
-      change,
-    };
+    });
   const resources = listCibResources(cib);
   const ignoresStop = (op: ConfigFileDirective) => op.text === "stop" && op.get("on-fail")?.text === "ignore";
   const { unplaced, unordered } = findUnrelatedResources(cib, resources);
@@ -116,43 +111,32 @@ export function listCibResourceFindings(cib: PacemakerCib, notes: ImportDiagnost
       unplaced,
       "resources-not-grouped",
       "No group or colocation keeps an address or file system on the node of its service. Pacemaker spreads unrelated resources over the nodes, and moves them one by one.",
-      "Put the resources of a service in one group, in the order in which they start: `pcs resource group add GROUP FIRST SECOND`.",
     ),
     report(
       unordered,
       "resources-not-ordered",
       "No group or order constraint mounts a file system before its service starts, so the start can fail after a failover.",
-      "Add `pcs constraint order FILESYSTEM then SERVICE`, or put both in one group.",
     ),
     report(
       resources.filter((block) => !findMonitorInterval(block, notes)),
       "no-monitor",
       "Without a recurring monitor operation, Pacemaker does not notice when a resource fails on a healthy node.",
-      "Add `op monitor interval=10s`.",
     ),
-    report(
-      resources.filter(isUnmanaged),
-      "unmanaged",
-      "Pacemaker does not restart or move an unmanaged resource.",
-      "Remove `is-managed=false` or `maintenance=true` when the maintenance is done.",
-    ),
+    report(resources.filter(isUnmanaged), "unmanaged", "Pacemaker does not restart or move an unmanaged resource."),
     report(
       resources.filter((block) => block.findAll("op").some(ignoresStop)),
       "stop-ignored",
       "A failed stop is treated as a success, so the resource may run on two nodes at once.",
-      "Remove `on-fail=ignore` from the stop operation.",
     ),
     report(
       resources.filter((block) => isOff(block.get("AUTOMATED_REGISTER"))),
       "rejoins-by-hand",
       "After a failover, there is no standby until an operator registers the old primary.",
-      "Set `AUTOMATED_REGISTER=true`, unless you want to inspect the old primary's data first.",
     ),
     report(
       listStandbyNodes(cib),
       "node-in-standby",
       "A node in standby or maintenance mode cannot take over resources.",
-      "Run `pcs node unstandby` or `pcs node unmaintenance`. With crmsh, run `crm node online` or `crm node ready`.",
     ),
     report(
       cib
@@ -160,7 +144,6 @@ export function listCibResourceFindings(cib: PacemakerCib, notes: ImportDiagnost
         .filter(({ text }) => /^cli-(ban|prefer|standby)-/.test(text) && !/-(rule|expr)/.test(text)),
       "leftover-constraint",
       "A manual move or ban left a location constraint behind. It keeps a resource off a node, or moves it back and causes a second outage.",
-      "Run `pcs resource clear` or `crm resource clear`.",
     ),
   );
 }

@@ -14,7 +14,7 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
-import { checkVoterCount } from "../shared/quorumService.js";
+import { checkVoterCount } from "../../rules/redundancy.js";
 
 /** The distributed configuration store (DCS) that holds Patroni's leader key, as the file names it. */
 export interface PatroniDcs {

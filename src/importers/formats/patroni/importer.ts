@@ -18,9 +18,9 @@ import {
   createAssumedValue,
   type ImportedService,
   type ImportedValueWithOrigin,
-  noFailoverFinding,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { createFinding, noFailoverFinding } from "../../rules/findings.js";
 import { resemblesHelmValues } from "../recognized/unsupportedFiles.js";
 import { countSyncStandbys } from "../shared/synchronousStandbys.js";
 import { buildPatroniDcsService, checkPatroniDcsMembers, type PatroniDcs, parsePatroniDcs } from "./dcsConfig.js";
@@ -234,20 +234,18 @@ function checkMisplacedSettings(file: YamlConfigNode): ConfigFinding[] {
     ? [file, file.get("bootstrap"), file.get("dcs"), file.get("bootstrap", "dcs", "postgresql")]
     : [];
   const stray = blocks.flatMap(({ entries }) => entries).filter(({ key }) => DYNAMIC_KEYS.includes(key));
-  return stray.map(({ key, at }) => ({
-    code: "setting-ignored",
-    severity: "warning",
-    at,
-    text: `${key} has no effect here, because Patroni reads it from the DCS.`,
-    change: "Move it under `bootstrap.dcs`. On a running cluster, use `patronictl edit-config`.",
-  }));
+  return stray.map(({ key, at }) =>
+    createFinding("setting-ignored", {
+      at,
+      text: `${key} has no effect here, because Patroni reads it from the DCS.`,
+      change: "Move it under `bootstrap.dcs`. On a running cluster, use `patronictl edit-config`.",
+    }),
+  );
 }
 
 const checkWatchdog = ({ text = "", at }: YamlConfigNode): ConfigFinding | false =>
-  /^(off|false|no|disabled?)$/i.test(text) && {
-    code: "no-watchdog",
-    severity: "note",
+  /^(off|false|no|disabled?)$/i.test(text) &&
+  createFinding("no-watchdog", {
     at,
     text: "Without a watchdog, if Patroni is killed or hangs, the old primary keeps accepting writes after a failover (split brain).",
-    change: "Set the watchdog to `mode: required`.",
-  };
+  });

@@ -16,6 +16,7 @@ import {
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { createFinding } from "../../rules/findings.js";
 import { buildIgnoredQuorumBeforeAfterSpec, buildImportedQuorumService } from "../shared/quorumService.js";
 
 const ERLANG_CONFIG = /\{\s*rabbit\s*,\s*\[/;
@@ -97,14 +98,14 @@ function buildService(
     timeout: "pollInterval",
     findings: flattenAndDropFalsy<ConfigFinding>(
       voters.value > 1 &&
-        !strategy.startsWith("pause") && {
-          code: "quorum-ignored",
+        !strategy.startsWith("pause") &&
+        createFinding("quorum-ignored", {
           severity: "warning",
           at: handling?.at ?? at,
           text: `With Mnesia and partition handling set to ${strategy}, both sides of a network partition keep running. When they rejoin, one side loses its changes, except those in quorum queues.`,
           change: "Set `cluster_partition_handling = pause_minority`, and run at least three nodes.",
           effect: buildIgnoredQuorumBeforeAfterSpec(voters.value),
-        },
+        }),
     ),
   });
 }

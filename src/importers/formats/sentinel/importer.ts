@@ -14,12 +14,12 @@ import {
   buildPlatformScenarioFields,
   type ConfigFinding,
   createAssumedValue,
-  daemonRejectsConfigFinding,
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
-import { detectNodesOnSameHost } from "../shared/colocatedNodes.js";
+import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
+import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 
 export const sentinelImporter: ConfigFileImporter = {
   name: "Redis Sentinel",
@@ -191,27 +191,23 @@ export function checkSentinelCount(
     },
   } as const;
   if (needed > sentinels)
-    return {
-      code: "quorum-out-of-reach",
-      severity: "error",
+    return createFinding("quorum-out-of-reach", {
       text: `The quorum is ${quorum}, but there ${sentinels === 1 ? "is" : "are"} only ${formatCountWithNoun(sentinels, "sentinel")}, including this one. A failed master is never replaced.`,
       ...fix,
-    };
+    });
   const subject =
     sentinels === 1 ? "the only sentinel" : sentinels === 2 ? "both sentinels" : `all ${sentinels} sentinels`;
-  return {
-    code: "no-spare-sentinel",
-    severity: "warning",
+  return createFinding("no-spare-sentinel", {
     text: `A failover needs ${subject}. If a sentinel fails together with the master, no failover happens.${isAssumed ? ` This assumes that there are only ${sentinels}.` : ""}`,
     ...fix,
-  };
+  });
 }
 
-const reportNoReplica = (at: SourceLocation): ConfigFinding => ({
-  code: "single-replica",
-  severity: "error",
-  at,
-  text: "Sentinel knows no replica of this master, so there is nothing to fail over to.",
-  change: "Start a replica on another host.",
-  effect: { metric: "downtime", fixed: { fields: { nodes: 2 } } },
-});
+const reportNoReplica = (at: SourceLocation): ConfigFinding =>
+  createFinding("single-replica", {
+    severity: "error",
+    at,
+    text: "Sentinel knows no replica of this master, so there is nothing to fail over to.",
+    change: "Start a replica on another host.",
+    effect: { metric: "downtime", fixed: { fields: { nodes: 2 } } },
+  });

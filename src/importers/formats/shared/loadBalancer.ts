@@ -10,6 +10,7 @@ import {
   type ProxyRequestHandling,
 } from "../../model/importedService.js";
 import { formatFirstFewNames } from "../../model/listHelpers.js";
+import { createFinding } from "../../rules/findings.js";
 
 /** Together with the balancer, this many backends fill a stack. */
 export const MAX_BACKENDS = 99;
@@ -27,14 +28,12 @@ export const buildBalancerService = (
   findings: [...(service.findings ?? []), singleBalancerFinding(product, service.at)],
 });
 
-const singleBalancerFinding = (product: string, at: SourceLocation): ConfigFinding => ({
-  code: "single-balancer",
-  severity: "note",
-  at,
-  text: `If this is the only ${product} instance, its failure makes every backend unreachable.`,
-  change: "Run two instances with keepalived, and pass keepalived.conf along with this file.",
-  effect: { metric: "downtime", fixed: { fields: { nodes: 2, "platform.name": "keepalived" } } },
-});
+const singleBalancerFinding = (product: string, at: SourceLocation): ConfigFinding =>
+  createFinding("single-balancer", {
+    at,
+    text: `If this is the only ${product} instance, its failure makes every backend unreachable.`,
+    effect: { metric: "downtime", fixed: { fields: { nodes: 2, "platform.name": "keepalived" } } },
+  });
 
 /**
  * Adds one finding for all single-server backends, on the first of them.
@@ -50,9 +49,7 @@ export function addSingleServerFinding(
   const names = unique(single.map(({ name }) => name));
   return backends.map((backend) => {
     if (backend !== single[0]) return backend;
-    const finding: ConfigFinding = {
-      code: "single-server",
-      severity: "warning",
+    const finding: ConfigFinding = createFinding("single-server", {
       at: backend.at,
       text: `${formatFirstFewNames(names)} ${names.length === 1 ? "has" : "each have"} only one server, so there is nothing to fail over to.`,
       change: fix.change,
@@ -60,7 +57,7 @@ export function addSingleServerFinding(
         metric: "downtime",
         fixed: { design: "sharesLoad", fields: { nodes: 2, "platform.name": fix.platform } },
       },
-    };
+    });
     return { ...backend, findings: flattenAndDropFalsy(backend.findings, finding) };
   });
 }

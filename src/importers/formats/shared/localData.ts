@@ -15,12 +15,3 @@ export function findSqliteSetting(variables: readonly LocatedConfigEntry[]): Loc
 }
 
 export const MOVE_SQLITE = "its SQLite database to a database server";
-
-/**
- * Prefixes the advice to add replicas with the step that must come first: moving local data to shared storage.
- * @param move what to move, and where to.
- */
-export function moveStateFirst(replicas: "pods" | "containers", move: string, advice: string): string {
-  const next = advice.replace(/^(?:(If)|.)/, (start, condition) => (condition ? ", " : " ") + start.toLowerCase());
-  return `More ${replicas} would each have their own data. First move ${move}. Then${next}`;
-}

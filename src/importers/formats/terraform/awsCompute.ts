@@ -3,6 +3,7 @@ import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { memoize } from "../../../kernel/memoize.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import { type ConfigFinding, createAssumedValue } from "../../model/importedService.js";
+import { createFinding } from "../../rules/findings.js";
 import {
   assumeUnknown,
   createProviderDefault,
@@ -128,13 +129,12 @@ function readAutoScalingGroup(
       balancer &&
         !cluster &&
         !usesElbCheck &&
-        checkType.at && {
-          code: "health-check-unheeded",
-          severity: "warning",
+        checkType.at &&
+        createFinding("health-check-unheeded", {
           at: checkType.at,
           text: `${getResourceName(resource)} uses only EC2 status checks, so it never replaces an instance whose application has failed.`,
           change: `Set ${formatSettings(resource, { health_check_type: "ELB" })}.`,
-        },
+        }),
     ),
   };
 }

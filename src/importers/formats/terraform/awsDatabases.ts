@@ -1,11 +1,7 @@
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
-import {
-  buildPlatformScenarioFields,
-  type ConfigFinding,
-  createAssumedValue,
-  noFailoverFinding,
-} from "../../model/importedService.js";
+import { buildPlatformScenarioFields, type ConfigFinding, createAssumedValue } from "../../model/importedService.js";
+import { noFailoverFinding } from "../../rules/findings.js";
 import {
   createProviderDefault,
   createSize,

@@ -1,6 +1,7 @@
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding } from "../../model/importedService.js";
+import { createFinding } from "../../rules/findings.js";
 import { formatLocalName, getAttribute, getResourceName } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";
@@ -24,20 +25,16 @@ export function checkFailoverGroup(
   const usesListener = references.some(({ address, path }) => address === group.address && path[0] !== "depends_on");
   return flattenAndDropFalsy<ConfigFinding>(
     direct &&
-      !usesListener && {
-        code: "listener-bypassed",
-        severity: "warning",
+      !usesListener &&
+      createFinding("listener-bypassed", {
         at: direct.at,
         text: `${name} is in a failover group, but this address names its primary server. After a failover, clients still connect to that server, which is then down or read-only.`,
         change: `Connect to the group's listener, \`\${${groupName}.name}.database.windows.net\`.`,
-      },
-    mode.text === "Manual" && {
-      code: "manual-region-failover",
-      severity: "note",
-      at: mode.at,
-      text: `${name} moves to its partner server only when someone starts the failover, so an outage of its region lasts until then.`,
-      change:
-        'Alert on the outage and rehearse the failover. With `mode = "Automatic"`, Microsoft starts it, but after an hour at the earliest.',
-    },
+      }),
+    mode.text === "Manual" &&
+      createFinding("manual-region-failover", {
+        at: mode.at,
+        text: `${name} moves to its partner server only when someone starts the failover, so an outage of its region lasts until then.`,
+      }),
   );
 }

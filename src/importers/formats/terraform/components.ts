@@ -7,6 +7,7 @@ import { anyWord, toWords } from "../../catalog/words.js";
 import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../model/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../../model/importedService.js";
 import { findTopFolder, getFileName, getFolder, getRelativePath } from "../../model/paths.js";
+import { createFinding } from "../../rules/findings.js";
 import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";
 import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
@@ -197,14 +198,11 @@ function checkDatabaseReplaced(
   return (
     actions !== undefined &&
     listStringValues(actions).includes("delete") &&
-    !type.endsWith("cluster_instance") && {
-      code: "database-replaced",
-      severity: "error",
+    !type.endsWith("cluster_instance") &&
+    createFinding("database-replaced", {
       at: actions.at,
       text: `Applying this plan destroys and recreates ${address}, which deletes its data.`,
-      change:
-        "Revert the change that forces the replacement. Add `lifecycle { prevent_destroy = true }` to block such plans.",
-    }
+    })
   );
 }
 

@@ -11,13 +11,11 @@ import {
   type ImportedServicePatch,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
+import { assignZonesRoundRobin } from "../../model/zones.js";
+import { createFinding } from "../../rules/findings.js";
+import { checkAllNodesInOneZone, reportSingleInstance } from "../../rules/redundancy.js";
 import { buildOnePodPerNodeFields } from "../kubernetes/nodes.js";
-import {
-  assignZonesRoundRobin,
-  CLOUD_VM_SCENARIO_FIELDS,
-  checkAllNodesInOneZone,
-  singleReplicaFinding,
-} from "../shared/replicaZonesAndFindings.js";
+import { CLOUD_VM_SCENARIO_FIELDS } from "../shared/replicaZonesAndFindings.js";
 import { listAssumptions } from "./attributes.js";
 import type { TerraformMachineGroup } from "./machineGroup.js";
 import { buildManagedForm } from "./managedForm.js";
@@ -109,14 +107,10 @@ function reportUnknownCount(
   at: ConfigFinding["at"],
 ): ConfigFinding | undefined {
   if (!cause) return undefined;
-  return {
-    code: "unknown-count",
-    severity: "note",
+  return createFinding("unknown-count", {
     at,
     text: `hasim cannot tell whether ${name} is redundant, because ${cause}. The figures assume ${formatCountWithNoun(value, "instance")}.`,
-    change:
-      "Commit the value that production uses, check a Terraform plan, or set `nodes` for this service in hasim.yaml.",
-  };
+  });
 }
 
 function reportSingleNode(
@@ -127,14 +121,13 @@ function reportSingleNode(
 ): ConfigFinding {
   const { nodes, resource, fix, managed, role } = group;
   const at = nodes.at ?? resource.at;
-  if (holdsData(group)) {
-    const text = `${name} has no standby, so it is down whenever its one instance or that zone fails.`;
-    return { ...singleReplicaFinding(at, text, fix, fixed), code: "no-standby" };
-  }
-  const text = canMove
-    ? `${name} runs a single ${managed?.unit ?? (role === "kubernetes" ? "node" : "instance")}. Whenever that fails, the service is down until a replacement has started.`
-    : `${name} runs on a single node, so it is down whenever that instance or its zone fails.`;
-  return singleReplicaFinding(at, text, fix, fixed);
+  const needsStandby = holdsData(group);
+  const unit = needsStandby || !canMove ? "instance" : (managed?.unit ?? (role === "kubernetes" ? "node" : "instance"));
+  return reportSingleInstance(
+    { name, at, unit, place: "zone", isReplaced: canMove, needsStandby },
+    { change: fix },
+    fixed,
+  );
 }
 
 /** Builds the change to this many nodes in different zones. */

@@ -3,7 +3,7 @@ import { groupBy, unique } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
-import { formatDistinctNames, joinDistinctNames } from "../shared/replicaZonesAndFindings.js";
+import { formatDistinctNames, joinDistinctNames } from "../../model/listHelpers.js";
 import { formatLocalName, getResourceName, isAttributeTrue, translateName } from "./attributes.js";
 import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
 import { type CloudComponent, readComponents, type TerraformRoot } from "./components.js";

@@ -6,6 +6,7 @@ import {
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
+import { createFinding } from "../../rules/findings.js";
 import { explainUnknownAttribute, getResourceName, type ImportedSize } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { getOriginalKey } from "./translatedResource.js";
@@ -141,10 +142,9 @@ export const noBackupsFinding = (
   resource: TerraformResource,
   { at, key, exists }: YamlConfigNode,
   change: string,
-): ConfigFinding => ({
-  code: "no-backups",
-  severity: "error",
-  at,
-  text: `${getResourceName(resource)} has no automatic backups${exists ? "" : ` (${key} is not set, and they are off by default)`}, so deleted or corrupted data cannot be restored.`,
-  change,
-});
+): ConfigFinding =>
+  createFinding("no-backups", {
+    at,
+    text: `${getResourceName(resource)} has no automatic backups${exists ? "" : ` (${key} is not set, and they are off by default)`}, so deleted or corrupted data cannot be restored.`,
+    change,
+  });

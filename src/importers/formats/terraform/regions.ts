@@ -1,7 +1,7 @@
 import { groupBy, maxBy, unique } from "../../../kernel/collections.js";
 import { DEFAULT_REGION } from "../../../scenario/managed/defaultZones.js";
 import type { ImportedFailureDomain } from "../../model/importedService.js";
-import { buildZoneFailureDomains, PLACEHOLDER_ZONES } from "../shared/replicaZonesAndFindings.js";
+import { buildZoneFailureDomains, PLACEHOLDER_ZONES } from "../../model/zones.js";
 import { listKnownNames } from "./attributes.js";
 import type { TerraformResource } from "./parseResources.js";
 

@@ -1,4 +1,6 @@
 import type { ConfigFinding } from "../../model/importedService.js";
+import { createFinding } from "../../rules/findings.js";
+import type { RuleCode } from "../../rules/registry.js";
 import { dropUnknown, formatSettings, getAttribute, readChoice } from "./attributes.js";
 import type { TerraformResource } from "./parseResources.js";
 
@@ -7,7 +9,7 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
   const { type, values, isData } = resource;
   if (isData) return [];
   const report = (
-    code: string,
+    code: RuleCode,
     at: ConfigFinding["at"],
     problem: string,
     fix: Record<string, unknown>,
@@ -40,7 +42,7 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
     case "google_bigtable_instance": {
       const [cluster, other] = values.get("cluster").items;
       const [text, change] = [`${name} has one cluster, ${oneZone}`, "Add a `cluster` in another zone."];
-      return cluster && !other ? [{ code: "zonal-storage", severity: "warning", at: cluster.at, text, change }] : [];
+      return cluster && !other ? [createFinding("zonal-storage", { at: cluster.at, text, change })] : [];
     }
     case "google_filestore_instance": {
       const { text = "", at } = values.get("tier");
@@ -53,7 +55,7 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
       if (!text) return [];
       const problem = `${name} uses One Zone storage, so it is down whenever that zone fails. That comes on top of its estimate, which is for a regional file system.`;
       const change = "Move the data to a Regional file system.";
-      return [{ code: "zonal-storage", severity: "warning", at, text: problem, change }];
+      return [createFinding("zonal-storage", { at, text: problem, change })];
     }
     case "aws_mq_broker": {
       const { value, at } = readChoice(values.get("deployment_mode"), "SINGLE_INSTANCE");

@@ -7,8 +7,9 @@ import {
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
-import { createAssumedValue, daemonRejectsConfigFinding, type ImportedService } from "../../model/importedService.js";
+import { createAssumedValue, type ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { buildImportedQuorumService } from "../shared/quorumService.js";
 
 export const zookeeperImporter: ConfigFileImporter = {

@@ -1,5 +1,6 @@
 import { getOrCompute } from "../../../../kernel/memoize.js";
 import type { ConfigFinding } from "../../../model/importedService.js";
+import { createFinding } from "../../../rules/findings.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { isService, type ServiceDirectory } from "./serviceDirectory.js";
 
@@ -13,14 +14,13 @@ export function checkServiceSelectors(
     const wrong = directory.findWrongSelector(service);
     if (!wrong) continue;
     const isFatal = !directory.isSelected(wrong.name);
-    getOrCompute(findings, wrong.name, () => []).push({
-      code: "service-selects-nothing",
-      severity: "error",
-      isFatal,
-      at: wrong.label.at,
-      text: `The Service ${service.name} matches no pod, because its selector and the pods of ${wrong.name} differ in the label \`${wrong.label.key}\`. Requests to it fail.${isFatal ? "" : " The estimates assume that clients use another Service of these pods."}`,
-      change: "Make the selector match the labels in `spec.template.metadata`.",
-    });
+    getOrCompute(findings, wrong.name, () => []).push(
+      createFinding("service-selects-nothing", {
+        isFatal,
+        at: wrong.label.at,
+        text: `The Service ${service.name} matches no pod, because its selector and the pods of ${wrong.name} differ in the label \`${wrong.label.key}\`. Requests to it fail.${isFatal ? "" : " The estimates assume that clients use another Service of these pods."}`,
+      }),
+    );
   }
   return findings;
 }

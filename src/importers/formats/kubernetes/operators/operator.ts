@@ -2,6 +2,7 @@ import type { LocatedConfigEntry, SourceLocation } from "../../../../input/confi
 import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import type { DataProduct } from "../../../catalog/classifyContainerImage.js";
 import type { ConfigFinding } from "../../../model/importedService.js";
+import { createFinding } from "../../../rules/findings.js";
 import type { KubernetesManifest } from "../manifests.js";
 import type { ClusterTypeName } from "../stateful/clusterTypes.js";
 import type { DataStore } from "../stateful/dataStore.js";
@@ -157,10 +158,10 @@ export function readNestedSettings(...roots: readonly YamlConfigNode[]): StoreCo
 }
 
 /** Reports a database for which the object configures no backups. */
-export const reportNoBackups = ({ name, spec }: KubernetesManifest, change: string): ConfigFinding => ({
-  code: "no-backups",
-  severity: "warning",
-  at: spec.at,
-  text: `These files configure no backups of ${name}. Replicas do not protect against a deletion or corruption, which they copy.`,
-  change,
-});
+export const reportNoBackups = ({ name, spec }: KubernetesManifest, change: string): ConfigFinding =>
+  createFinding("no-backups", {
+    severity: "warning",
+    at: spec.at,
+    text: `These files configure no backups of ${name}. Replicas do not protect against a deletion or corruption, which they copy.`,
+    change,
+  });

@@ -3,6 +3,7 @@ import { groupBy } from "../../../../kernel/collections.js";
 import { classifyContainerImage } from "../../../catalog/classifyContainerImage.js";
 import type { ImportDiagnostics } from "../../../model/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../../../model/importedService.js";
+import type { RuleCode } from "../../../rules/registry.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { buildStoreWorkloads } from "../stateful/buildStores.js";
@@ -70,7 +71,7 @@ interface ObjectContext {
 }
 
 /** Findings about what the operator takes care of, or what its object gives no means to change. */
-const OPERATED_CODES = ["no-probe", "stays-on-lost-node"];
+const OPERATED_CODES: readonly RuleCode[] = ["no-probe", "stays-on-lost-node"];
 
 function buildWorkloads(store: OperatedStore, context: ObjectContext): ResolvedWorkload[] {
   const { object, operator, getName, index, notes } = context;
@@ -100,7 +101,7 @@ function buildWorkloads(store: OperatedStore, context: ObjectContext): ResolvedW
       ...workload.store!,
       members: [],
       fixes,
-      waivedCodes: flattenAndDropFalsy(waivedCodes, OPERATED_CODES, !store.nameLabel && "no-budget"),
+      waivedCodes: flattenAndDropFalsy<RuleCode>(waivedCodes, OPERATED_CODES, !store.nameLabel && "no-budget"),
     };
     if (i > 0) return { ...workload, store: common };
     return {

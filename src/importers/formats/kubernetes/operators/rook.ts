@@ -1,6 +1,8 @@
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { minBy } from "../../../../kernel/collections.js";
 import type { ConfigFinding, ImportedDependency } from "../../../model/importedService.js";
+import { createFinding } from "../../../rules/findings.js";
+import type { RuleCode } from "../../../rules/registry.js";
 import type { KubernetesManifest } from "../manifests.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";
 import type { ManifestIndex } from "../stateful/manifestIndex.js";
@@ -82,13 +84,12 @@ export const rookOperator: Operator = {
               "keeps two copies of its data. While one is down, Ceph accepts writes on the other alone, so a second failure loses them.",
             ),
           !single &&
-            byDisk && {
-              code: "one-host",
-              severity: "warning",
+            byDisk &&
+            createFinding("one-host", {
               at: byDisk.spec.get("failureDomain").at,
               text: `The pool ${byDisk.object.name} of ${name} spreads its copies over disks, so all copies of some data can be on one node.`,
               change: "Set `failureDomain: host`.",
-            },
+            }),
         ],
       },
     ];
@@ -114,7 +115,7 @@ export const rookGatewayOperator: Operator = {
   },
 };
 
-const reportPool = ({ object, spec }: CephPool, code: string, text: string): ConfigFinding => ({
+const reportPool = ({ object, spec }: CephPool, code: RuleCode, text: string): ConfigFinding => ({
   code,
   severity: "warning",
   at: spec.get("replicated", "size").at,

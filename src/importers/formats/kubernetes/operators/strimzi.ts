@@ -1,7 +1,8 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../../input/format/wordingHelpers.js";
 import type { ConfigFinding } from "../../../model/importedService.js";
-import { formatDistinctNames } from "../../shared/replicaZonesAndFindings.js";
+import { formatDistinctNames } from "../../../model/listHelpers.js";
+import { createFinding } from "../../../rules/findings.js";
 import type { KubernetesManifest } from "../manifests.js";
 import {
   appendSuffixes,
@@ -99,12 +100,12 @@ const listUnreplicatedTopics = (topics: readonly KubernetesManifest[]): Kubernet
 function checkTopics(topics: readonly KubernetesManifest[]): ConfigFinding | undefined {
   const single = listUnreplicatedTopics(topics);
   return (
-    single[0] && {
-      code: "unreplicated-topics",
+    single[0] &&
+    createFinding("unreplicated-topics", {
       severity: "warning",
       at: single[0].spec.get("replicas").at,
       text: `The partitions of ${formatDistinctNames(single.map(({ name }) => name))} have one replica, so they are unavailable whenever their broker is down.`,
       change: "Set `replicas: 3`, on a cluster of at least three brokers.",
-    }
+    })
   );
 }

@@ -1,6 +1,7 @@
 import { classifyAuxiliaryRole } from "../../../catalog/auxiliaryRoles.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../../../model/importedService.js";
+import { createFinding } from "../../../rules/findings.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
 
@@ -37,7 +38,7 @@ function checkSingleInstance({ spec }: KubernetesManifest, name: string): Config
   if (!setting) return [];
   const text = `${name} has no standby, so it is down whenever its one pod or that node fails.`;
   const change = `Change \`${setting.key}\` so that its operator runs replicas with automatic failover.`;
-  return [{ code: "no-standby", severity: "warning", at: setting.at, text, change }];
+  return [createFinding("no-standby", { at: setting.at, text, change })];
 }
 
 export function createCustomResourceService(object: KubernetesManifest, serviceName: string): ImportedService {

@@ -1,5 +1,6 @@
 import type { ConfigFinding, ImportedService } from "../../../model/importedService.js";
-import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../shared/replicaZonesAndFindings.js";
+import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../../model/zones.js";
+import { replaceFix } from "../../../rules/findings.js";
 import type { ResolvedWorkload } from "./dataStore.js";
 
 /**
@@ -44,8 +45,8 @@ export function addDataStoreFindings(findings: readonly ConfigFinding[], { store
   if (!store) return [...findings];
   const superseded = new Set([...(store.waivedCodes ?? []), ...store.findings.map(({ code }) => code)]);
   const kept = findings.filter(({ code }) => !superseded.has(code));
-  return [...store.findings, ...kept].map((finding) => ({
-    ...finding,
-    change: store.fixes?.[finding.code] ?? finding.change,
-  }));
+  return [...store.findings, ...kept].map((finding) => {
+    const change = store.fixes?.[finding.code];
+    return change ? replaceFix(finding, { change }) : finding;
+  });
 }

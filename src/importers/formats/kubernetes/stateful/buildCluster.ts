@@ -11,10 +11,11 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../../model/importedService.js";
+import { checkVoterCount } from "../../../rules/redundancy.js";
 import { buildElasticsearchCluster } from "../../elasticsearch/cluster.js";
 import { buildKafkaBrokerCluster, buildKafkaControllerCluster } from "../../kafka/clusters.js";
 import { checkSentinelCount } from "../../sentinel/importer.js";
-import { buildIgnoredQuorumBeforeAfterSpec, checkVoterCount } from "../../shared/quorumService.js";
+import { buildIgnoredQuorumBeforeAfterSpec } from "../../shared/quorumService.js";
 import { countSyncStandbys } from "../../shared/synchronousStandbys.js";
 import { collectSettings, findEnabledSetting, parseLeniently, readClusterSettings } from "./clusterSettings.js";
 import { CLUSTER_TYPES, type ClusterType, type ClusterTypeName } from "./clusterTypes.js";

@@ -9,9 +9,10 @@ import {
   createAssumedValue,
   type ImportedValueWithOrigin,
 } from "../../../model/importedService.js";
+import { createFinding } from "../../../rules/findings.js";
+import { checkVoterCount, reportSingleInstance } from "../../../rules/redundancy.js";
+import type { RuleCode } from "../../../rules/registry.js";
 import { needsSeveralNodes } from "../../../rules/writeCopyFindings.js";
-import { checkVoterCount } from "../../shared/quorumService.js";
-import { singleReplicaFinding } from "../../shared/replicaZonesAndFindings.js";
 import { buildCluster, type ClusterFacts } from "./buildCluster.js";
 import { CLUSTER_TYPES, type ClusterTypeName } from "./clusterTypes.js";
 import type { DataStore, ResolvedWorkload } from "./dataStore.js";
@@ -121,7 +122,13 @@ interface StoreModel extends Pick<DataStore, "cluster" | "need" | "findings" | "
   readonly replicas?: Count;
 }
 
-const ONE_POD_CODES = ["single-replica", "not-spread", "rule-selects-nothing", "no-budget", "one-zone"];
+const ONE_POD_CODES: readonly RuleCode[] = [
+  "single-replica",
+  "not-spread",
+  "rule-selects-nothing",
+  "no-budget",
+  "one-zone",
+];
 
 function modelStore(group: NamedStoreGroup, label: string, pods: Count, notes: ImportDiagnostics): StoreModel {
   const { name, type, members } = group;
@@ -162,24 +169,29 @@ function reportSinglePod(
   pods: Count,
   at: SourceLocation,
 ): ConfigFinding {
-  const text = `${name} has only one pod, so every crash, node failure and node drain is an outage.`;
   const more = type === "kafka" ? "replicate its topics three times" : !operator && "have the pods form one cluster";
   const change = `Set \`${pods.origin}: 3\`${more ? `, and ${more}` : ""}.`;
-  return adaptFindingToPods(singleReplicaFinding(pods.at ?? at, text, change, {}), type);
+  return adaptFindingToPods(
+    reportSingleInstance(
+      { name, at: pods.at ?? at, unit: "pod" },
+      { change, settings: [{ name: pods.origin, value: "3" }] },
+      {},
+    ),
+    type,
+  );
 }
 
 /** Three masters, which Redis Cluster needs, with one replica each. */
 const MIN_REPLICATED_REDIS_CLUSTER = 6;
 
 function modelBareShards(name: string, pods: Count, at: SourceLocation): StoreModel {
-  const finding: ConfigFinding = {
-    code: "no-automatic-failover",
+  const finding: ConfigFinding = createFinding("no-automatic-failover", {
     severity: "warning",
     at: pods.at ?? at,
     text: `Redis Cluster needs three masters, so with ${pods.value} pods some masters of ${name} have no replica. The cluster stops while one of these is down.`,
     change: `Run ${MIN_REPLICATED_REDIS_CLUSTER} pods, with one replica per master.`,
     effect: { metric: "downtime", fixed: { fields: { nodes: 2 } } },
-  };
+  });
   return {
     need: { ...pods, origin: "every master is needed" },
     findings: [adaptFindingToPods(finding, "redisCluster")],

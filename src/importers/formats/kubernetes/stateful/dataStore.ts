@@ -1,4 +1,5 @@
 import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../../../model/importedService.js";
+import type { RuleCode } from "../../../rules/registry.js";
 import type { KubernetesWorkload } from "../workloads.js";
 
 /** Pods that replicate data and fail over by themselves, long before Kubernetes replaces one. Each pod is a node. */
@@ -15,7 +16,7 @@ export interface DataStore {
   readonly need?: ImportedValueWithOrigin<number> | undefined;
   readonly findings: readonly ConfigFinding[];
   /** The codes of the findings about workloads that do not apply, as when an operator creates the probes. */
-  readonly waivedCodes?: readonly string[] | undefined;
+  readonly waivedCodes?: readonly RuleCode[] | undefined;
   /** The fixes for findings about workloads, by code, where an operator's object has other keys than a pod. */
   readonly fixes?: Readonly<Record<string, string>> | undefined;
   /** The workloads that it consists of, such as a primary, its replicas and sentinels. Empty for an operator's object. */

@@ -2,6 +2,7 @@ import type { SourceLocation } from "../../../../input/configFiles/configFileTex
 import { formatCountWithNoun } from "../../../../input/format/wordingHelpers.js";
 import type { DataProduct } from "../../../catalog/classifyContainerImage.js";
 import type { ConfigFinding, ImportedServicePatch } from "../../../model/importedService.js";
+import { createFinding } from "../../../rules/findings.js";
 import { CLUSTER_TYPES, type ClusterTypeName } from "./clusterTypes.js";
 
 /** Builds the change to a cluster of three pods with default settings. */
@@ -59,5 +60,5 @@ export function reportNoFailover(
     : `${name} runs ${pods} pods of ${label}, but nothing in these files replicates data between them or promotes one. Each pod has its own data, which is unavailable while that pod is down.`;
   const effect = { metric: "downtime", fixed: {} } as const;
   const severity = replicates || product === "redis" ? "warning" : "error";
-  return adaptFindingToPods({ code: "no-automatic-failover", severity, at, text, change, effect }, type);
+  return adaptFindingToPods(createFinding("no-automatic-failover", { severity, at, text, change, effect }), type);
 }

@@ -1,6 +1,7 @@
 import { classifyContainerImage } from "../../../catalog/classifyContainerImage.js";
 import type { ConfigFinding } from "../../../model/importedService.js";
-import { findSqliteSetting, MOVE_SQLITE, moveStateFirst } from "../../shared/localData.js";
+import { addCaveat, createFinding, replaceFix } from "../../../rules/findings.js";
+import { findSqliteSetting, MOVE_SQLITE } from "../../shared/localData.js";
 import type { CloudComponent } from "../components.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
 import { listensOnHost } from "./roles.js";
@@ -32,25 +33,26 @@ export function listContainerFindings(
   const image = images[1] ? images.find((one) => classify(one).hasData && !classify(one).isCache) : images[0];
   const software = classify(image);
   const sqlite = findSqliteSetting(settings.filter(({ isVariable }) => isVariable));
-  const advise = ({ change }: ConfigFinding): string => {
+  const advise = (finding: ConfigFinding): ConfigFinding => {
     if (software.hasData)
-      return `A second container would not share the data of ${software.name}. Use a managed service, or add a standby with data replication and automatic failover.`;
+      return replaceFix(finding, {
+        change: `A second container would not share the data of ${software.name}. Use a managed service, or add a standby with data replication and automatic failover.`,
+      });
     const hasFixedPort = isOnMachines && listensOnHost(component, graph);
-    const advice = hasFixedPort ? `${change} Its host port is fixed, so each task needs its own machine.` : change;
-    return sqlite ? moveStateFirst("containers", MOVE_SQLITE, advice) : advice;
+    const change = `${finding.change} Its host port is fixed, so each task needs its own machine.`;
+    const advised = hasFixedPort ? { ...finding, change } : finding;
+    return sqlite ? addCaveat(advised, { kind: "moveData", subject: MOVE_SQLITE }) : advised;
   };
-  const advised = findings.map((one) => (one.code === "single-replica" ? { ...one, change: advise(one) } : one));
+  const advised = findings.map((one) => (one.code === "single-replica" ? advise(one) : one));
   const hasVolume = settings.some(({ key, path }) => /volume|mount/i.test(`${key} ${path}`));
   const store = sqlite ?? (software.hasData && !software.isCache ? image : undefined);
   if (!store || hasVolume) return advised;
   return [
-    {
-      code: "data-not-kept",
-      severity: "warning",
+    createFinding("data-not-kept", {
       at: store.at,
       text: `${name} uses ${sqlite ? "SQLite" : software.name} and has no volume, so its database is lost when the container is replaced.`,
       change: "Use a managed database, or mount a persistent volume.",
-    },
+    }),
     ...advised,
   ];
 }

@@ -1,7 +1,7 @@
 import { unique } from "../../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../../catalog/addresses.js";
 import type { ImportDiagnostics } from "../../../model/configValueReader.js";
-import { joinDistinctNames } from "../../shared/replicaZonesAndFindings.js";
+import { joinDistinctNames } from "../../../model/listHelpers.js";
 import { getResourceName } from "../attributes.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";

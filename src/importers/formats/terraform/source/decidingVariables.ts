@@ -1,7 +1,7 @@
 import { formatSourceLocation, type SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { groupBy, isObject, unique } from "../../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../../model/configValueReader.js";
-import { formatDistinctNames, joinDistinctNames } from "../../shared/replicaZonesAndFindings.js";
+import { formatDistinctNames, joinDistinctNames } from "../../../model/listHelpers.js";
 import type { VariableDefault } from "../parseResources.js";
 import type { Scope } from "./scope.js";
 import { type Block, type Expression, getStaticText } from "./syntax/ast.js";

@@ -3,8 +3,7 @@ import { findTopFolder, getRelativePath } from "../../../model/paths.js";
 import type { SourceLoader } from "./sourceLoader.js";
 import type { Block } from "./syntax/ast.js";
 
-/** Begins the unmodeled item that `noteMissingModules` adds. */
-export const MISSING_MODULES = "The resources of modules whose source is not among the files that were read";
+const MISSING_MODULES = "The resources of modules whose source is not among the files that were read";
 
 /** Names the calls of local modules whose folders were not read, once for each remedy. */
 export function noteMissingModules({ files, notes }: SourceLoader, folders: ReadonlyMap<Block, string>): void {
@@ -16,6 +15,10 @@ export function noteMissingModules({ files, notes }: SourceLoader, folders: Read
     const remedy = inside
       ? "fetch the modules first, and make sure that .gitignore does not exclude their folder"
       : "run hasim on a parent folder that includes that source";
-    notes?.omit(calls[0][0].at, `${MISSING_MODULES}: ${names.join(", ")}. To include them, ${remedy}.`);
+    notes?.omit(
+      calls[0][0].at,
+      `${MISSING_MODULES}: ${names.join(", ")}. To include them, ${remedy}.`,
+      "missingModule",
+    );
   }
 }

@@ -1,0 +1,62 @@
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import type { ConfigFinding, Fix, FixCaveat, FixSetting } from "../model/importedService.js";
+import { RULES, type RuleCode } from "./registry.js";
+
+/** Creates a finding. Its severity and its fix default to those of its rule. */
+export const createFinding = (
+  code: RuleCode,
+  details: Pick<ConfigFinding, "at" | "text"> & Partial<Omit<ConfigFinding, "code">>,
+): ConfigFinding => ({ code, severity: RULES[code].severity, change: RULES[code].remedy, ...details });
+
+/** Creates the fix of changing settings: "Set `replicas: 2`." */
+export const createSettingsFix = (settings: readonly FixSetting[], separator: ": " | " = " = ": "): Fix => ({
+  change: `Set ${joinWithAnd(settings.map(({ name, value }) => `\`${name}${separator}${value}\``))}.`,
+  settings,
+});
+
+/** Returns a finding with another fix, and without the settings and caveats of its own. */
+export const replaceFix = (finding: ConfigFinding, fix: Fix): ConfigFinding => ({
+  ...finding,
+  settings: undefined,
+  caveats: undefined,
+  ...fix,
+});
+
+const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
+
+/** How each caveat extends the wording of a fix. */
+const CAVEATS: Readonly<Record<FixCaveat["kind"], (fix: string, subject?: string) => string>> = {
+  localState: (fix) =>
+    `${fix} If the service keeps state in memory or in local files, move that to a shared store first.`,
+  moveData: (fix, what) => `More replicas would each have their own data. First move ${what}. Then ${lowerFirst(fix)}`,
+  maybeSingleton: (fix, sign) => `${sign}, so check first that it can run as several pods. Then ${lowerFirst(fix)}`,
+  autoscalerMaximum: (fix) => `${fix} Raise the autoscaler's maximum too.`,
+  valuesSection: (fix, section) => `Under \`${section}\` in the chart's values, ${lowerFirst(fix)}`,
+  ignoredChange: (fix, name) =>
+    `${fix} Terraform will not apply that while \`ignore_changes\` covers \`${name}\`, so change the running resource too.`,
+  decidingVariable: (fix, name) => `${fix} The variable to change is \`${name}\`.`,
+};
+
+/** Adds a caveat to a fix, or to that of a finding. */
+export const addCaveat = <T extends Fix>(fix: T, caveat: FixCaveat): T => ({
+  ...fix,
+  change: CAVEATS[caveat.kind](fix.change, caveat.subject),
+  caveats: [...(fix.caveats ?? []), caveat],
+});
+
+/** Creates the finding that the daemon rejects the file as it is. */
+export const daemonRejectsConfigFinding = (at: SourceLocation, text: string, change: string): ConfigFinding =>
+  createFinding("does-not-start", { isFatal: true, at, text, change });
+
+/**
+ * Creates the finding that there is no automatic failover, for a service whose `coverage` is 0% so that every failover
+ * is manual.
+ */
+export const noFailoverFinding = (at: SourceLocation, text: string, change: string): ConfigFinding =>
+  createFinding("no-automatic-failover", {
+    at,
+    text,
+    change,
+    effect: { metric: "downtime", fixed: { fields: { coverage: undefined } } },
+  });
