@@ -70,7 +70,9 @@ export async function readSystemFromConfigFiles(paths: readonly string[], flags:
 export function restrictToService(system: ImportedSystem, name: unknown): ImportedSystem {
   if (name === undefined) return system;
   const service = selectService(system, String(name));
-  const entryPoints = [{ name: service.name, at: service.at, origin: "--service" }];
+  const entryPoints = [
+    { name: service.name, at: service.at, basis: { kind: "settings" }, origin: "--service" } as const,
+  ];
   return { ...system, services: [{ ...service, dependsOn: [] }], unmodeled: [], entryPoints };
 }
 

@@ -123,9 +123,9 @@ describe("auxiliary roles", () => {
   it.each([
     ["dashboards", "grafana/grafana:11", "monitoring"],
     ["redis-exporter", "oliver006/redis_exporter", "monitoring"],
-    ["admin", "dpage/pgadmin4", "an admin tool"],
-    ["loadgenerator", "acme/tools", "a load generator"],
-    ["postgres-operator", "acme/postgres-operator", "an operator or controller"],
+    ["admin", "dpage/pgadmin4", "adminTool"],
+    ["loadgenerator", "acme/tools", "loadGenerator"],
+    ["postgres-operator", "acme/postgres-operator", "controller"],
     ["kafka", "acme/cerebro_w_kafka", undefined],
     ["web", "acme/nginx-with-exporter", undefined],
     ["dashboard", "acme/dashboard", undefined],

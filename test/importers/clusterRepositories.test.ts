@@ -4,6 +4,7 @@ import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { parseEndpoints } from "../../src/importers/catalog/parseEndpoints.js";
 import { linkServices } from "../../src/importers/inference/linkServices.js";
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import { createVariableEvidence } from "../../src/importers/model/evidence.js";
 import { createUnmodeledService } from "../../src/importers/model/importedService.js";
 import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
 import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
@@ -192,7 +193,7 @@ describe("dependencies", () => {
           ...createUnmodeledService(name, at, name),
           stub: undefined,
           format: "Terraform",
-          dependsOn: i === 0 ? seen.map((target) => ({ name: target, at, origin: "URL" })) : [],
+          dependsOn: i === 0 ? seen.map((target) => ({ name: target, ...createVariableEvidence("URL", at) })) : [],
         })),
         new ImportDiagnostics(),
       ).services[0]!.dependsOn!.map(({ name }) => name);

@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
@@ -9,6 +10,7 @@ import { listNeededServices } from "../../src/importers/inference/entryPoints.js
 import { linkServices } from "../../src/importers/inference/linkServices.js";
 import { mergeImportedServices } from "../../src/importers/inference/mergeServices.js";
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import { createVariableEvidence } from "../../src/importers/model/evidence.js";
 import { createUnmodeledService, type ImportedService } from "../../src/importers/model/importedService.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
@@ -209,7 +211,7 @@ const create = (format: string, name: string, rest: Partial<ImportedService> = {
   ...{ format, name, at, summary: name, fields: {} },
   ...rest,
 });
-const edgeTo = (name: string, isSoft = false) => ({ name, isSoft, at, origin: "" });
+const edgeTo = (name: string, isSoft = false) => ({ name, isSoft, ...createVariableEvidence("", at) });
 
 describe("edges across formats", () => {
   const rds = (name: string, engine: string) =>
@@ -220,7 +222,7 @@ describe("edges across formats", () => {
     });
   const link = (call: { host?: string; store?: string }, ...others: ServiceWithConfigFormat[]) =>
     linkServices(
-      [create("Kubernetes", "web", { calls: [{ ...call, at, origin: "URL" }] }), ...others],
+      [create("Kubernetes", "web", { calls: [{ ...call, ...createVariableEvidence("URL", at) }] }), ...others],
       new ImportDiagnostics(),
     )
       .services[0]!.dependsOn!.filter(({ origin }) => origin.startsWith("URL"))

@@ -67,7 +67,7 @@ Resources:
 
 describe("resources that are named after another environment", () => {
   const listCopies = (text: Parameters<typeof read>[0]) =>
-    read(text).services.flatMap(({ name, auxiliaryRole }) => (auxiliaryRole === "not production" ? name : []));
+    read(text).services.flatMap(({ name, auxiliaryRole }) => (auxiliaryRole === "notProduction" ? name : []));
 
   it("do not count beside others of their kind", () => {
     const text =

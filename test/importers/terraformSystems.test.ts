@@ -166,7 +166,7 @@ describe("dependencies between cloud resources", () => {
       aws_security_group.db { ${admit(5432, "security_groups = [aws_security_group.one.id, aws_security_group.two.id]")} }`);
     expect(edges).toEqual(["one -> db: aws_security_group.db lets it connect"]);
     expect(exposed).toEqual(["one"]);
-    expect(services.at(-1)).toMatchObject({ auxiliaryRole: "a bastion or VPN host", findings: [] });
+    expect(services.at(-1)).toMatchObject({ auxiliaryRole: "accessHost", findings: [] });
   });
 
   it("follow a gateway's integration and a function's IAM policy", () => {

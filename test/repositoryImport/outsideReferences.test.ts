@@ -1,6 +1,7 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
-import { isAssumedEvidence } from "../../src/importers/model/importedService.js";
+import { createVariableEvidence, isAssumedEvidence } from "../../src/importers/model/evidence.js";
 import { importTexts, writeEcsService } from "./systemHelpers.js";
 
 it("does not need the module that holds a service's image", () => {
@@ -349,8 +350,7 @@ it("takes a cache cluster for the primary of the replication group that names it
 });
 
 it("does not take a variable that begins with `assumed` for an assumption", () => {
-  expect(isAssumedEvidence({ origin: "assumed_role_url" })).toBe(false);
-  expect(isAssumedEvidence({ origin: "assumed: it is the only database" })).toBe(true);
+  expect(isAssumedEvidence(createVariableEvidence("assumed_role_url", { file: "a", line: 1 }))).toBe(false);
 });
 
 it.each([

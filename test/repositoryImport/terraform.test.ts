@@ -1,6 +1,7 @@
 import { join, relative } from "node:path";
 import { describe, expect, it } from "vitest";
 import { readRepository } from "../../src/cli/repository/readRepository.js";
+import { describeRole } from "../../src/importers/model/roles.js";
 import { workload, writeRepository } from "./repositoryHelpers.js";
 
 /** Imports a repository without simulating it, and describes its entry points, edges, findings and files in one line. */
@@ -13,7 +14,7 @@ async function check(files: Record<string, string>, paths = "."): Promise<string
   return [
     ...entryPoints.map(({ name, origin }) => `entry ${name} (${origin})`),
     ...services.flatMap(({ name, dependsOn = [], findings = [], auxiliaryRole }) => [
-      ...(auxiliaryRole ? [`${name} (${auxiliaryRole})`] : []),
+      ...(auxiliaryRole ? [`${name} (${describeRole(auxiliaryRole)})`] : []),
       ...dependsOn.map((edge) => `${name} ${edge.isSoft ? "~" : "─"} ${edge.name} (${edge.origin})`),
       ...findings.map(({ at, text, change }) => `${relative(folder, at.file)}:${at.line} ${text} ${change}`),
     ]),

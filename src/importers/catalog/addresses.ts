@@ -1,8 +1,11 @@
+import { isLoopbackOrWildcardHost, type LocatedConfigEntry } from "../../input/configFiles/configFileText.js";
 import {
-  isLoopbackOrWildcardHost,
-  type LocatedConfigEntry,
-  type SourceLocation,
-} from "../../input/configFiles/configFileText.js";
+  createRouteEvidence,
+  createVariableEvidence,
+  type EvidenceBasis,
+  getVariableName,
+  type ImportEvidence,
+} from "../model/evidence.js";
 import type { CalledAddress } from "../model/importedService.js";
 import { listFeatureSwitches } from "./disabledFeatures.js";
 import { type Endpoint, parseEndpoints } from "./parseEndpoints.js";
@@ -62,10 +65,11 @@ export function findAddressesInVariable({ key, text, at }: LocatedConfigEntry): 
   if (value === "" || Number(value?.length) > MAX_ADDRESS_VALUE_LENGTH) return [];
   if (value !== undefined && /^-[-D\w]/.test(value)) return findAddressesInCommand([{ text: value, at }]);
   if (NOT_CALLED_KEY.test(words.replace(BROWSER_KEY, "")) || /\._comment$|\.description$/.test(key)) return [];
+  const evidence = createVariableEvidence(key.slice(0, 100), at);
   if (BUCKET_URL.test(value ?? "") && /stor(?:e|age)/.test(words) && !SIDE_DATA.test(words))
-    return [{ store: "object storage", at, origin: key.slice(0, 100) }];
+    return [{ store: "object storage", ...evidence }];
   const endpoints = value === undefined ? [{ host: undefined }] : parseEndpoints(value);
-  return endpoints.flatMap((endpoint) => classifyEndpoint(endpoint, words, at, key.slice(0, 100)));
+  return endpoints.flatMap((endpoint) => classifyEndpoint(endpoint, words, evidence));
 }
 
 /**
@@ -78,7 +82,8 @@ export function findAddressesInEnvironment(
   found: readonly CalledAddress[] = findAddressesInVariable(entry),
 ): CalledAddress[] {
   const { key, text, at } = entry;
-  const [words, origin] = [toKeyWords(key), key.slice(0, 100)];
+  const [words, setting] = [toKeyWords(key), key.slice(0, 100)];
+  const evidence = createVariableEvidence(setting, at);
   const isAddress =
     ADDRESS_KEY.test(words) &&
     ![NOT_CALLED_KEY, PUBLIC_KEY, BROWSER_KEY, NOT_AN_ADDRESS_KEY].some((other) => other.test(words));
@@ -91,14 +96,12 @@ export function findAddressesInEnvironment(
     return found
       .map(softenSearch)
       .map((call) =>
-        isAddress || call.store || (!call.isUncertain && !NOT_AN_ADDRESS_KEY.test(words))
-          ? { ...call, setting: origin }
-          : call,
+        isAddress || call.store || (!call.isUncertain && !NOT_AN_ADDRESS_KEY.test(words)) ? { ...call, setting } : call,
       );
   if (!isAddress) return [];
   if (text?.trim() !== "") {
     const isHidden = text === undefined || parseEndpoints(text).some(({ host }) => host === undefined);
-    return isHidden ? [{ at, origin, setting: origin, isUncertain: true }] : [];
+    return isHidden ? [{ ...evidence, setting, isUncertain: true }] : [];
   }
   // An empty DB_HOST is filled in at deployment if DB_DRIVER or DB_PORT shows the product.
   const prefix = key.replace(/(?:_(?:ur[il]|host|addr|dsn))+$/i, "");
@@ -106,15 +109,10 @@ export function findAddressesInEnvironment(
     .filter(([name]) => name.startsWith(prefix) && /^$|driver|type|vendor|engine|port/i.test(name.slice(prefix.length)))
     .map(([, other]) => findStoreKindByPort(Number(other.text)) ?? findStoreKind(other.text))
     .find((kind) => kind?.family === "database" && isProduct(kind));
-  return [{ at, origin, setting: `empty ${origin}`, store: product?.name, isUncertain: !product || undefined }];
+  return [{ ...evidence, setting: `empty ${setting}`, store: product?.name, isUncertain: !product || undefined }];
 }
 
-function classifyEndpoint(
-  { host, port, scheme }: Endpoint,
-  key: string,
-  at: SourceLocation,
-  origin: string,
-): CalledAddress[] {
+function classifyEndpoint({ host, port, scheme }: Endpoint, key: string, evidence: ImportEvidence): CalledAddress[] {
   if (host !== undefined && (isLoopbackOrWildcardHost(host) || PLATFORM_HOST.test(host))) return [];
   if (scheme === undefined && IDENTIFIER.test(host ?? "")) return [];
   const [byScheme, byKey] = [findStoreKind(scheme), findStoreKind(key)];
@@ -151,8 +149,7 @@ function classifyEndpoint(
       host,
       port,
       store,
-      at,
-      origin,
+      ...evidence,
       isSoft: isSoft || undefined,
       // TILE_CACHE_URL may as well be a website.
       isUncertain: !isCertain || (store === "cache" && !host) || isForBrowsers || isWebhook || undefined,
@@ -179,10 +176,15 @@ export function findAddressesInCommand(words: readonly Pick<LocatedConfigEntry, 
   let program = "";
   return tokens.flatMap(({ text, at }, i): CalledAddress[] => {
     const previous = tokens[i - 1]?.text ?? "";
-    const scan = (key: string, value: string, origin: string) =>
+    const scan = (
+      key: string,
+      value: string,
+      origin: string,
+      basis: EvidenceBasis = { kind: "variable", name: origin },
+    ) =>
       value.startsWith("-")
         ? []
-        : findAddressesInVariable({ key, text: value, at }).map((call) => ({ ...call, origin }));
+        : findAddressesInVariable({ key, text: value, at }).map((call) => ({ ...call, basis, origin }));
     const name = text.slice(text.lastIndexOf("/") + 1);
     const startsProgram = program === "" && !text.includes(":") && (HOST_COMMAND.test(name) || STORE_CLIENT.test(name));
     if (/^[|&;]$/.test(text) || (startsProgram && !/^--?\w\w/.test(previous))) {
@@ -196,13 +198,17 @@ export function findAddressesInCommand(words: readonly Pick<LocatedConfigEntry, 
       program = "";
       // Without a port, the word may be prose in a message.
       const isUncertain = (port === "" && !/[:.]\w/.test(text)) || undefined;
-      return scan("awaited-host", text + port, "waits for it at startup").map((call) => ({ ...call, isUncertain }));
+      return scan("awaited-host", text + port, "waits for it at startup", { kind: "startOrder" }).map((call) => ({
+        ...call,
+        isUncertain,
+      }));
     }
-    if (STORE_CLIENT.test(program) && /^(?:-h|--host)$/.test(previous)) return scan(`${program}-host`, text, program);
+    if (STORE_CLIENT.test(program) && /^(?:-h|--host)$/.test(previous))
+      return scan(`${program}-host`, text, program, { kind: "reference" });
     // The word before a value may be a password, so only a well-formed option is quoted.
     const isOption = /^--?[a-z][a-z.-]{2,60}$/.test(previous);
     if (!isOption && !/[:.]/.test(text)) return [];
-    return scan(isOption ? previous : "", text, isOption ? previous : "its command");
+    return isOption ? scan(previous, text, previous) : scan("", text, "its command", { kind: "reference" });
   });
 }
 
@@ -236,6 +242,7 @@ export function findAddressesInFile({ key: file, text = "", at: start }: Located
       return (line.startsWith("--") ? [] : (line.match(SERVICE_HOST) ?? [])).map((host) => ({
         host,
         at,
+        basis: { kind: "reference", source: file },
         origin: file,
       }));
     if (file.endsWith(".sh")) return findAddressesInCommand([{ text: line, at }]);
@@ -250,7 +257,7 @@ export function findAddressesInFile({ key: file, text = "", at: start }: Located
         .filter(({ host = "", port }) => port !== undefined || !upstreams.has(host))
         .map((call) => ({
           ...call,
-          origin: `${directive.split(" ")[0]} in ${file}`,
+          ...createRouteEvidence("proxy", at, `${directive.split(" ")[0]} in ${file}`),
           ...(backend && directive.startsWith("server") && { backend: `${file} ${backend}` }),
           // A bare name may be an upstream of another file.
           isUncertain: call.isUncertain || (call.port === undefined && !call.host?.includes(".")) || undefined,
@@ -266,6 +273,7 @@ export function findAddressesInFile({ key: file, text = "", at: start }: Located
     // A file lists more than the running program uses, so only a store's or a cluster's address is trusted by itself.
     return findAddressesInVariable({ key: path, text: bare, at }).map((call) => ({
       ...call,
+      basis: { kind: "variable", name: getVariableName(call), source: file },
       origin: path ? `${call.origin} in ${file}` : file,
       isUncertain: call.isUncertain || !(call.store || call.host?.includes(".svc")) || undefined,
     }));

@@ -1,3 +1,4 @@
+import type { AuxiliaryRole } from "../model/roles.js";
 import { anyWord, toWords } from "./words.js";
 
 /** What is known about a workload or container when its role is decided. */
@@ -9,9 +10,9 @@ interface RoleClues {
 }
 
 /** Products, recognized in the name of a workload or its image. The first match wins. */
-const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
+const ROLE_BY_WORD: readonly (readonly [role: AuxiliaryRole, pattern: RegExp])[] = [
   [
-    "a load generator",
+    "loadGenerator",
     anyWord(`^load$ load-?gen(?:erator)? load-?test(?:er|ing|s)? (?:traffic|load)-?(?:generator|simulator) locust k6 jmeter
       gatling fortio vegeta artillery virtual-(?:customer|worker|user)`),
   ],
@@ -30,7 +31,7 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
     ),
   ],
   [
-    "an admin tool",
+    "adminTool",
     anyWord(`pgadmin4? phpmyadmin adminer pgweb cloudbeaver mongo-express redis-?commander redis-?insight kafdrop akhq
       kafka-(?:ui|manager) cruise-control kowl redpanda(?:data)?-console control-center opensearch-dashboards cerebro flower$ portainer
       kubernetes-dashboard dashboard-metrics-scraper headlamp swagger-ui (?:docker|swarm)-visualizer dockersamples-visualizer
@@ -39,28 +40,28 @@ const ROLE_BY_WORD: readonly (readonly [role: string, pattern: RegExp])[] = [
   ],
   // Spring Cloud's clients keep what they have fetched, and need these only to start.
   [
-    "configuration or service discovery",
+    "discovery",
     anyWord(
       "^config$ config-?server eureka(?:server)? discovery-?server service-?(?:registry|discovery) naming-?server",
     ),
   ],
-  ["a certificate tool", anyWord("certbot acme-companion letsencrypt")],
-  ["a mock", anyWord("mocks?$ mock-?server wiremock ^dummy$")],
-  ["a test pod", anyWord("^(?:test|debug|example)-pod$")],
-  ["a test mail server", anyWord("mailhog mailpit maildev mailcatcher smtp4dev inbucket")],
+  ["certificateTool", anyWord("certbot acme-companion letsencrypt")],
+  ["mock", anyWord("mocks?$ mock-?server wiremock ^dummy$")],
+  ["testPod", anyWord("^(?:test|debug|example)-pod$")],
+  ["testMail", anyWord("mailhog mailpit maildev mailcatcher smtp4dev inbucket")],
   [
-    "a deployment tool",
+    "deploymentTool",
     anyWord(
       `argo-?cd argo-(?:rollouts|server) fluxcd flagger jenkins sonarqube gitlab-runner actions-runner watchtower renovate atlantis deployer$
       ^(?:terraform|terragrunt|(?:open)?tofu)$ tekton-(?:pipelines?|triggers|dashboard|chains|results|events) ^(?:docker|container)-registry$`,
     ),
   ],
-  ["a backup tool", anyWord("velero backups?$ restic pgbackrest (?:pg|mysql|mongo|db)-?dump rsyncd?$ btsync")],
-  ["an error page", anyWord("404 (?:error|maintenance)-?pages? (?:front-?end|web|ui|site)-maintenance$")],
-  ["a bastion host", anyWord("bastion jump-?(?:host|box)")],
-  ["a file transfer server", anyWord("^sftp$")],
+  ["backupTool", anyWord("velero backups?$ restic pgbackrest (?:pg|mysql|mongo|db)-?dump rsyncd?$ btsync")],
+  ["errorPage", anyWord("404 (?:error|maintenance)-?pages? (?:front-?end|web|ui|site)-maintenance$")],
+  ["bastion", anyWord("bastion jump-?(?:host|box)")],
+  ["fileTransfer", anyWord("^sftp$")],
   [
-    "an operator or controller",
+    "controller",
     anyWord(`operator$ operator-controller controller-manager cert-manager external-dns external-secrets sealed-secrets
       cluster-autoscaler karpenter keda reloader descheduler kyverno opa-gatekeeper chaos-mesh cloudnative-pg cnpg-controller
       load-balancer-controller csi provisioner$ metallb istiod admission default-?(?:http-)?backend`),
@@ -73,12 +74,12 @@ export const isSideFeature = (name: string): boolean =>
     toWords(name),
   );
 
-const ROLE_BY_NAMESPACE: readonly (readonly [role: string, pattern: RegExp])[] = [
+const ROLE_BY_NAMESPACE: readonly (readonly [role: AuxiliaryRole, pattern: RegExp])[] = [
   ["monitoring", /^(?:monitoring|observability|prometheus|grafana|tracing|telemetry|datadog)$/],
   ["logging", /^(?:(?:kube-)?logging|loki)$/],
-  ["a deployment tool", /^(?:argocd|argo-rollouts|flux-system|tekton-pipelines|jenkins)$/],
+  ["deploymentTool", /^(?:argocd|argo-rollouts|flux-system|tekton-pipelines|jenkins)$/],
   [
-    "an operator or controller",
+    "controller",
     /^(?:cert-manager|external-(?:dns|secrets)|keda|kyverno|velero|(?:kube|cnpg|metallb|elastic|longhorn|crossplane)-system)$/,
   ],
 ];
@@ -96,10 +97,10 @@ const VENDORS =
   /^(?:grafana|prometheus|jaegertracing|otel|fluxcd|redpandadata|temporalio|dockersamples|portainer|structurizr|metallb)$/;
 
 /**
- * Says what a workload or container is if it does not serve the application's users: "monitoring", "an admin tool".
+ * Says what a workload or container is if it does not serve the application's users.
  * Returns undefined for all others, and for ingress controllers.
  */
-export function classifyAuxiliaryRole({ name, image = "", namespace = "" }: RoleClues): string | undefined {
+export function classifyAuxiliaryRole({ name, image = "", namespace = "" }: RoleClues): AuxiliaryRole | undefined {
   if (findIngressControllerKind({ name, image })) return undefined;
   // An image such as `nginx-with-exporter` bundles a tool with something else.
   const imageWords = imageToWords(image).replace(/.*-(?:with|w)-.*/, "");
@@ -109,7 +110,7 @@ export function classifyAuxiliaryRole({ name, image = "", namespace = "" }: Role
 }
 
 /** Says what the servers of a Terraform folder are if it is named after a tool and nothing else: `Jenkins-Server-TF`. */
-export function classifyFolderRole(folder: string): string | undefined {
+export function classifyFolderRole(folder: string): AuxiliaryRole | undefined {
   const [tool, other] = toWords(folder)
     .split("-")
     .filter((word) => !/^(?:tf|terraform|server|host|ec2|vm|infra|setup|config|\d+)$/.test(word));

@@ -43,12 +43,6 @@ export const offersProtocol = (service: ImportedService, kind: StoreKind | undef
 
 const SEARCH_ENGINE = /typesense|qdrant|weaviate|milvus/i;
 
-/** Begins the origin of an edge to file storage. */
-export const MOUNTS = "mounts";
-
-/** Whether an edge comes from a volume. It then says nothing about whether the files hold the caller's addresses. */
-export const isMount = ({ origin }: ImportedDependency): boolean => origin.startsWith(`${MOUNTS} `);
-
 const ENDS_AS_STORE =
   /^(|.*-)(?:postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|documentdb|redis|valkey|rabbitmq|kafka|nats|(?:elastic|open)search|db)(?:-(?:ha|cluster|cache|store|queue))?$/;
 

@@ -8,7 +8,6 @@ import {
   getStoreKind,
   isApplication,
   isGateway,
-  isMount,
   isWorker,
   listCalledServices,
   runsContainers,
@@ -16,8 +15,10 @@ import {
 } from "../catalog/serviceTraits.js";
 import { mayMeanSameStore } from "../catalog/storeKinds.js";
 import { anyWord, listDistinctiveWords, toWords } from "../catalog/words.js";
-import { type ImportedDependency, isAssumedEvidence } from "../model/importedService.js";
+import { createAssumedEvidence, isAssumedEvidence, isMount } from "../model/evidence.js";
+import type { ImportedDependency } from "../model/importedService.js";
 import { countSharedParts } from "../model/paths.js";
+import type { AuxiliaryRole } from "../model/roles.js";
 import { findEntryPoints, listNeededServices } from "./entryPoints.js";
 import { findShardFronts } from "./shards.js";
 
@@ -26,24 +27,25 @@ type AssumedEdge = readonly [caller: Service, target: Service, reason: string];
 
 /**
  * Adds the edges that the layout implies where addresses are built into the images. Without them, the end-to-end
- * figures would cover only the front end. The origin of each begins with "assumed".
+ * figures would cover only the front end.
  */
 export function assumeHiddenEdges(services: readonly Service[]): Service[] {
-  return [
-    assumeBackends,
-    assumeGatewayRoutes,
-    assumeShardMembers,
-    assumeOwnStores,
-    assumeSoleStores,
-    assumeStoresOfHiddenAddresses,
-    assumeNeighbors,
-    assumeEdgesOfTwins,
-  ].reduce(
-    (current, assume) => {
+  const heuristics = [
+    ["front-end-calls", assumeBackends],
+    ["gateway-routes", assumeGatewayRoutes],
+    ["shard-members", assumeShardMembers],
+    ["own-store", assumeOwnStores],
+    ["sole-store", assumeSoleStores],
+    ["hidden-address", assumeStoresOfHiddenAddresses],
+    ["neighbors", assumeNeighbors],
+    ["twins", assumeEdgesOfTwins],
+  ] as const;
+  return heuristics.reduce(
+    (current, [id, assume]) => {
       const added = new Map<Service, ImportedDependency[]>();
       for (const [caller, { name, at }, reason] of assume(current)) {
         const edges = getOrCompute(added, caller, () => []);
-        if (!edges.some((edge) => edge.name === name)) edges.push({ name, at, origin: `assumed: ${reason}` });
+        if (!edges.some((edge) => edge.name === name)) edges.push({ name, ...createAssumedEvidence(id, at, reason) });
       }
       return current.map((service) =>
         added.has(service)
@@ -225,7 +227,7 @@ function assumeEdgesOfTwins(services: readonly Service[]): AssumedEdge[] {
   return [...groups.values()].flatMap((twins) => {
     const guesses = twins.flatMap((model) =>
       (model.dependsOn ?? [])
-        .filter(({ name, origin }) => isAssumedEvidence({ origin }) && !twins.includes(byName.get(name)!))
+        .filter((edge) => isAssumedEvidence(edge) && !twins.includes(byName.get(edge.name)!))
         .map(({ name }) => ({ model, name })),
     );
     const targets = [...groupBy(guesses, ({ name }) => name)];
@@ -263,10 +265,12 @@ function assumeStoresOfHiddenAddresses(services: readonly Service[]): AssumedEdg
   );
 }
 
+const UPKEEP_ROLES: readonly AuxiliaryRole[] = ["adminTool", "backupTool", "backups", "bastion", "accessHost"];
+
 /** Lists what is called by something other than admin tools, exporters and backups. */
 function listUsedServices(services: readonly Service[]): Set<string> {
-  const isUser = ({ name, auxiliaryRole = "" }: Service): boolean =>
-    !/admin|backup|bastion/.test(auxiliaryRole) && !/exporter/.test(name);
+  const isUser = ({ name, auxiliaryRole }: Service): boolean =>
+    !UPKEEP_ROLES.includes(auxiliaryRole!) && !/exporter/.test(name);
   return new Set(services.filter(isUser).flatMap(listCalledServices));
 }
 

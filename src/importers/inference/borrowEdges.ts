@@ -3,19 +3,14 @@ import { getOrCompute } from "../../kernel/memoize.js";
 import {
   getStoreKind,
   isApplication,
-  isMount,
   isWorker,
   listCalledServices,
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
 import { listDistinctiveWords } from "../catalog/words.js";
 import { narrowSharedEdges } from "../formats/shared/narrowSharedEdges.js";
-import {
-  createUnmodeledService,
-  type ImportedDependency,
-  type ImportedService,
-  isAssumedEvidence,
-} from "../model/importedService.js";
+import { isAssumedEvidence, isMount } from "../model/evidence.js";
+import { createUnmodeledService, type ImportedDependency, type ImportedService } from "../model/importedService.js";
 
 type Service = ServiceWithConfigFormat;
 
@@ -77,14 +72,16 @@ export function borrowComposeEdges(services: readonly Service[], imported: reado
   const connected = services.map((service) => {
     const own = service.dependsOn ?? [];
     const shown = isApplication(service) ? (originals.get(service.name)?.dependsOn ?? []) : [];
-    const borrowed = shown.flatMap(({ name, at, origin, isSoft }): ImportedDependency[] => {
+    const borrowed = shown.flatMap(({ name, at, basis, origin, isSoft }): ImportedDependency[] => {
       const target = twins.get(name);
       const isNews =
         target &&
         !target.auxiliaryRole &&
-        !isAssumedEvidence({ origin }) &&
+        !isAssumedEvidence({ basis }) &&
         (own.every((edge) => isMount(edge) || edge.importedFrom) || !called.has(target.name));
-      return isNews ? [{ name: target.name, at, isSoft, origin: `${origin} of the same service in Compose` }] : [];
+      return isNews
+        ? [{ name: target.name, at, basis, isSoft, origin: `${origin} of the same service in Compose` }]
+        : [];
     });
     return borrowed.length > 0 ? { ...service, dependsOn: [...own, ...borrowed] } : service;
   });

@@ -1,9 +1,8 @@
 import { getOrCompute } from "../../kernel/memoize.js";
 import { compareNames, listTargets } from "../catalog/serviceTraits.js";
 import type { ImportDiagnostics } from "../model/configValueReader.js";
+import { isRouteVia } from "../model/evidence.js";
 import type { ImportedService } from "../model/importedService.js";
-
-const PROXY_ROUTE = /^(?:\w+_pass|reverse_proxy|server)\b/;
 
 /** Lists what a depth-first search reaches, each node after those it leads to. It skips and extends `seen`. */
 function listPostorder(
@@ -50,7 +49,7 @@ export function breakCycles<Service extends ImportedService>(
     (edges.get(name) ?? []).flatMap((edge) => (edge.isSoft ? [] : listTargets(edge))).sort();
   // In a cycle that no root leads to, requests begin at the proxy.
   const sorted = services.toSorted(compareNames);
-  const proxies = sorted.filter(({ dependsOn = [] }) => dependsOn.some(({ origin }) => PROXY_ROUTE.test(origin)));
+  const proxies = sorted.filter(({ dependsOn = [] }) => dependsOn.some((edge) => isRouteVia(edge, "proxy")));
   const starts = [...roots, ...[...proxies, ...sorted].map(({ name }) => name)];
   const dropHardEdges = (leadsBack: (name: string, target: string) => boolean): void => {
     for (const [name, own] of edges) {

@@ -1,18 +1,12 @@
 import { listCalledServices, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
-import { type ImportedDependency, isAssumedEvidence } from "../model/importedService.js";
+import type { ImportedDependency } from "../model/importedService.js";
 
 type Service = ServiceWithConfigFormat;
 
-/** The origin of an edge that was assumed for a cluster's nodes, and that its exposed workloads took over. */
-export const ASSUMED_FOR_CLUSTER = "assumed: some workload on the cluster uses it";
-
-/** The origin of an edge from pods that infrastructure code creates to the nodes of their cluster. */
-export const RUNS_ON_CLUSTER = "its pods run there";
-
 const MAX_FRONTS = 3;
 
-const isAssumedForCluster = ({ kubernetesNodes }: Service, { origin }: ImportedDependency): boolean =>
-  origin === ASSUMED_FOR_CLUSTER || (kubernetesNodes !== undefined && isAssumedEvidence({ origin }));
+const isAssumedForCluster = ({ kubernetesNodes }: Service, { basis }: ImportedDependency): boolean =>
+  basis.kind === "assumed" && (basis.heuristic === "cluster-access" || kubernetesNodes !== undefined);
 
 /** Infers edges without those that were assumed for a cluster, and then restores them where no other edge was found. */
 export function inferBeforeClusterEdges(

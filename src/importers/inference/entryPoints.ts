@@ -10,7 +10,8 @@ import {
   runsContainers,
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
-import type { ImportEvidence, ImportedService } from "../model/importedService.js";
+import type { ImportEvidence } from "../model/evidence.js";
+import type { ImportedService } from "../model/importedService.js";
 
 /** A service that users reach, and how the files show it. */
 export interface ImportedEntryPoint extends ImportEvidence {
@@ -70,14 +71,12 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
     .flatMap((group) => group.filter(({ name }) => !called.has(name)));
   return [
     ...exposed.map(({ name, exposedBy }) => ({ name, ...exposedBy! })),
-    ...uncalled.map((service) => ({
-      name: service.name,
-      at: service.at,
-      origin:
-        describesDeployment(service.format) && isBackingStore(service)
-          ? STORE_WITHOUT_APPLICATION
-          : "no other service calls it",
-    })),
+    ...uncalled.map((service): ImportedEntryPoint => {
+      const { name, at, format } = service;
+      const isStore = describesDeployment(format) && isBackingStore(service);
+      const origin = isStore ? STORE_WITHOUT_APPLICATION : "no other service calls it";
+      return { name, at, basis: { kind: "uncalled", isStore }, origin };
+    }),
   ].sort(compareNames);
 }
 

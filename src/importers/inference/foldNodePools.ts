@@ -1,7 +1,7 @@
 import type { ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
+import { createAssumedEvidence } from "../model/evidence.js";
 import type { ConfigFinding, ImportedPool } from "../model/importedService.js";
 import { listImportedPools } from "../scenario/pooledServices.js";
-import { ASSUMED_FOR_CLUSTER, RUNS_ON_CLUSTER } from "./clusterEdges.js";
 import { findEntryPoints } from "./entryPoints.js";
 
 /**
@@ -28,12 +28,15 @@ function fold(
   const heirs = backends.length > 0 ? backends : front;
   const others = services.filter((service) => service !== nodes);
   // A rule or a role that is given to the nodes does not show which of their pods makes use of it.
-  const edges = (nodes.dependsOn ?? []).map((edge) => ({ ...edge, origin: ASSUMED_FOR_CLUSTER }));
+  const edges = (nodes.dependsOn ?? []).map((edge) => ({
+    ...edge,
+    ...createAssumedEvidence("cluster-access", edge.at, "some workload on the cluster uses it"),
+  }));
   return others.map((service) => {
     const redirected = service.dependsOn?.flatMap((edge) =>
       edge.name !== nodes.name
         ? edge
-        : service.pool === pool || edge.origin === RUNS_ON_CLUSTER
+        : service.pool === pool || edge.basis.kind === "runsOn"
           ? []
           : front.map((name) => ({ ...edge, name })),
     );

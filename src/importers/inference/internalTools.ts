@@ -57,7 +57,5 @@ export function addRoleOfInternalTools(services: readonly Service[]): Service[] 
     const targets = listCalledServices(balancer);
     if (targets.length > 0 && targets.every((name) => tools.has(name))) tools.add(balancer.name);
   }
-  return services.map((service) =>
-    tools.has(service.name) ? { ...service, auxiliaryRole: "an internal tool" } : service,
-  );
+  return services.map((service) => (tools.has(service.name) ? { ...service, auxiliaryRole: "internalTool" } : service));
 }

@@ -4,14 +4,14 @@ import {
   getStoreKind,
   isApplication,
   isInfrastructure,
-  isMount,
   listCalledServices,
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
 import { mayMeanSameStore } from "../catalog/storeKinds.js";
 import { anyWord, toWords } from "../catalog/words.js";
 import type { ImportDiagnostics } from "../model/configValueReader.js";
-import { type ImportedDependency, isAssumedEvidence } from "../model/importedService.js";
+import { createAssumedEvidence, getVariableName, isAssumedEvidence, isMount } from "../model/evidence.js";
+import type { ImportedDependency } from "../model/importedService.js";
 import { getFileName, getFolder } from "../model/paths.js";
 import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
@@ -89,8 +89,8 @@ const WEBSITE = /(?:^|-)(?:front-?end|ui|web-?app)(?:-(?:service|svc|deployment)
 
 /** A back end has the URL of a user interface in order to write links to it, as in mail. */
 function dropLinks(service: Service): Service {
-  const isLink = ({ name, origin }: ImportedDependency): boolean =>
-    WEBSITE.test(toWords(name)) && /^\S*ur[il]\b/i.test(origin);
+  const isLink = (edge: ImportedDependency): boolean =>
+    WEBSITE.test(toWords(edge.name)) && /(?:^|-)ur[il]$/.test(toWords(getVariableName(edge)));
   return isApplication(service) && BACK_END.test(toWords(service.name))
     ? { ...service, dependsOn: service.dependsOn?.filter((edge) => !isLink(edge)) }
     : service;
@@ -116,7 +116,7 @@ function dropStoresOfProxies(services: readonly Service[]): Service[] {
       stores.has(edge.name) &&
       theirs.has(edge.name) &&
       !isMount(edge) &&
-      edge.origin !== "depends_on" &&
+      edge.basis.kind !== "startOrder" &&
       (proxy === "nginx" || edge.importedFrom !== undefined);
     return { ...service, dependsOn: service.dependsOn?.filter((edge) => !isCopied(edge)) };
   });
@@ -138,7 +138,9 @@ function mergeUnknownStores(services: readonly Service[]): Service[] {
       .filter((edge) => !(unknown.has(edge.name) && edges.some((known) => isSameStore(edge, known))))
       .map((edge) => {
         const clue = isAssumedEvidence(edge) && vague.find((one) => isSameStore(one, edge));
-        return clue ? { ...edge, at: clue.at, origin: `assumed: ${clue.origin} points to it` } : edge;
+        return clue
+          ? { ...edge, ...createAssumedEvidence("hidden-address", clue.at, `${clue.origin} points to it`) }
+          : edge;
       });
     return vague.length > 0 ? { ...service, dependsOn } : service;
   });
@@ -155,17 +157,19 @@ const addRoleOfFolder = (service: Service): Service =>
     ? { ...service, auxiliaryRole: classifyFolderRole(getFileName(getFolder(service.at.file))) }
     : service;
 
+const METRICS = anyWord("otel metrics? (?:dog)?statsd prom(?:etheus)?");
+
 /** An exporter that the application calls exports files, not metrics. Like a virus scanner, it serves one feature. */
 function addRoleOfSideFeatures(services: readonly Service[]): Service[] {
   const called = new Set(
     services
       .filter(isApplication)
-      .flatMap(({ dependsOn = [] }) => dependsOn.filter(({ origin }) => !/otel|metric|statsd|prom/i.test(origin)))
+      .flatMap(({ dependsOn = [] }) => dependsOn.filter((edge) => !METRICS.test(toWords(getVariableName(edge)))))
       .map(({ name }) => name),
   );
   return services.map((service) =>
     called.has(service.name) && !service.exposedBy && isSideFeature(service.name)
-      ? { ...service, auxiliaryRole: "an optional feature" }
+      ? { ...service, auxiliaryRole: "sideFeature" }
       : service,
   );
 }
@@ -174,7 +178,8 @@ function addRoleOfSideFeatures(services: readonly Service[]): Service[] {
 function keepRolesIfNotAlone(services: readonly Service[]): readonly Service[] {
   const modeled = services.filter((service) => !service.stub?.isUnmodeled && !isInfrastructure(service));
   const tools = modeled.filter(
-    ({ name, auxiliaryRole }) => /monitoring|logging/.test(auxiliaryRole ?? "") && !/exporter/.test(name),
+    ({ name, auxiliaryRole }) =>
+      (auxiliaryRole === "monitoring" || auxiliaryRole === "logging") && !/exporter/.test(name),
   );
   const usedByTools = new Set(tools.flatMap(listCalledServices));
   const isPartOfTools = (service: Service) =>

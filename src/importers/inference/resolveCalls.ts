@@ -24,12 +24,8 @@ import {
   type StoreKind,
 } from "../catalog/storeKinds.js";
 import { listDistinctiveWords } from "../catalog/words.js";
-import {
-  type CalledAddress,
-  createUnmodeledService,
-  type ImportEvidence,
-  type ImportedDependency,
-} from "../model/importedService.js";
+import { getVariableName, type OtherUse } from "../model/evidence.js";
+import { type CalledAddress, createUnmodeledService, type ImportedDependency } from "../model/importedService.js";
 
 type Service = ServiceWithConfigFormat;
 
@@ -123,7 +119,7 @@ class ServiceIndex {
     );
     if (renamed && !rival) return { store: renamed, reason: `${renamed.name} has a similar name` };
     // The full name of a Service is not that of a cloud's store.
-    if (/\.svc(?:\.|$)/.test(call.host ?? "") && !call.origin.includes("ExternalName")) return undefined;
+    if (/\.svc(?:\.|$)/.test(call.host ?? "") && !call.isExternalName) return undefined;
     // Unless its host shows otherwise, a managed store is in the cloud of its caller.
     const provider = findCloudHost(call.host)?.[1] ?? getManagedName(caller).split("-")[0];
     const isCandidate = (store: Service): boolean =>
@@ -149,7 +145,7 @@ class ServiceIndex {
       [network, caller.network].every((one) => one?.startsWith("namespace "));
     if (all.length === 1 && !isForeign(all[0]!))
       return { store: all[0]!, reason: `${all[0]!.name} is the only ${describeKind(kind)}` };
-    for (const clue of [call.host ?? "", call.origin, caller.name]) {
+    for (const clue of [call.host ?? "", `${getVariableName(call)} ${getSource(call)}`, caller.name]) {
       const named = unique(
         listDistinctiveWords(clue).flatMap((word) => (byWord.get(word)?.length === 1 ? byWord.get(word)! : [])),
       );
@@ -178,15 +174,15 @@ const THIRD_PARTY_HOST =
   /\.(?:mongodb\.net|upstash\.io|neon\.tech|supabase\.(?:co|com)|redislabs\.com|confluent\.cloud|cloudamqp\.com|aivencloud\.com)$/;
 
 /** Returns `orders` for an address in the Secret `orders-db-secret`, which is another database than `users-db-secret`'s. */
-const findDatabaseOwner = ({ host, origin }: CalledAddress): string | undefined =>
-  host
-    ? undefined
-    : (/Secret ([\w-]+?)-(?:db|database|postgres(?:ql)?|mysql|mongo(?:db)?)\b/.exec(origin) ??
-        /Secret (?:postgres(?:ql)?|mysql|mongo(?:db)?)-(?!admin|root|app|read|r[ow]-)(\w+)-(?:credentials|secret)/.exec(
-          origin,
-        ))?.[1];
+function findDatabaseOwner(call: CalledAddress): string | undefined {
+  const secret = call.host ? "" : getSource(call);
+  return (/^([\w-]+?)-(?:db|database|postgres(?:ql)?|mysql|mongo(?:db)?)\b/.exec(secret) ??
+    /^(?:postgres(?:ql)?|mysql|mongo(?:db)?)-(?!admin|root|app|read|r[ow]-)(\w+)-(?:credentials|secret)/.exec(
+      secret,
+    ))?.[1];
+}
 
-const getVariable = ({ origin }: CalledAddress): string => origin.split(" ")[0]!;
+const getSource = ({ basis }: CalledAddress): string => ("source" in basis && basis.source) || "";
 
 /**
  * Finds the product that a variable such as `DATABASE_URL` stands for: the only one that the services with that variable
@@ -196,7 +192,7 @@ function findProductsByVariable(services: readonly Service[]): Map<string, Store
   const pairs = services.flatMap(({ calls = [] }) => {
     const hidden = calls.flatMap((call) => {
       const kind = !call.host && getCalledKind(call);
-      return kind ? { variable: getVariable(call), kind } : [];
+      return kind ? { variable: getVariableName(call), kind } : [];
     });
     const products = unique(hidden.map(({ kind }) => kind).filter(isProduct));
     return hidden.flatMap(({ variable, kind }) =>
@@ -234,7 +230,7 @@ export function resolveCalls(services: readonly Service[]): Service[] {
   const products = findProductsByVariable(sorted);
   const addUnknown = (call: CalledAddress, called: StoreKind | undefined): string => {
     const { host, at, origin } = call;
-    const kind = (!host && called && !isProduct(called) && products.get(getVariable(call))) || called;
+    const kind = (!host && called && !isProduct(called) && products.get(getVariableName(call))) || called;
     const owner = owners.size > 1 && kind?.family === "database" && findDatabaseOwner(call);
     const unnamed = owner ? `${owner} ${kind.name}` : kind?.name;
     const wanted = host === undefined ? unnamed! : nameUnknownHost(host, kind);
@@ -265,12 +261,12 @@ function resolveCallsOfService(
   addUnknown: (call: CalledAddress, kind: StoreKind | undefined) => string,
 ): Pick<Service, "dependsOn" | "otherUses"> {
   const edges: ImportedDependency[] = [...(caller.dependsOn ?? [])];
-  const unlinked = new Map<string, ImportEvidence>();
+  const unlinked = new Map<string, OtherUse>();
   const reached = new Set(edges.flatMap(({ name }) => index.getKind(name) ?? []));
   const ownKind = index.getKind(caller.name);
   // The hosts of one list of brokers are alternatives. Calls without a host come last, as the weakest evidence.
   const lists = groupBy(caller.calls ?? [], (call) =>
-    call.store ? `${formatSourceLocation(call.at)} ${call.origin}` : call,
+    call.store ? `${formatSourceLocation(call.at)} ${getVariableName(call)}` : call,
   );
   const rank = ([{ host, isUncertain }]: readonly [CalledAddress, ...CalledAddress[]]): number =>
     host ? 0 : isUncertain ? 2 : 1;
@@ -282,6 +278,7 @@ function resolveCallsOfService(
       edges.push({
         name: name!,
         at,
+        basis: call.basis,
         origin: evidence,
         isSoft,
         importedFrom,
@@ -290,7 +287,7 @@ function resolveCallsOfService(
       });
       const found = index.getKind(name!) ?? kind;
       if (found) reached.add(found);
-      if (setting) unlinked.delete(setting);
+      if (setting) unlinked.delete(getVariableName(call));
     };
     const targets = list.flatMap((one) => (one.host && index.findByHost(one, one.host, caller)?.name) || []);
     if (targets.length > 0) {
@@ -304,7 +301,10 @@ function resolveCallsOfService(
     // A store's other addresses are its own or its peers'.
     const isOwnBusiness = ownKind && (kind?.family !== "coordinator" || ownKind.family === "coordinator");
     const isCovered = !host && kind && [...reached].some((other) => mayMeanSameStore(kind, other));
-    if (setting && !isOwnBusiness && !isCovered) unlinked.set(setting, { at, origin: setting });
+    const name = getVariableName(call);
+    const outsideHost = host && !isInternalHost(host) && !isUncertain ? host : undefined;
+    if (setting && !isOwnBusiness && !isCovered)
+      unlinked.set(name, { at, kind: "variable", name, outsideHost, isSoft, origin: setting });
     const isTool = !kind && host !== undefined && classifyAuxiliaryRole({ name: getServiceLabel(host) });
     if (isSoft || isTool || caller.auxiliaryRole || isOwnBusiness || isCovered || (host && isUncertain)) continue;
     const guess = kind && !THIRD_PARTY_HOST.test(host ?? "") ? index.findByKind(call, kind, caller) : undefined;
@@ -316,7 +316,7 @@ function resolveCallsOfService(
       (kind?.family === "cloud API" && !/SQS|storage|DynamoDB/.test(kind.name) && !isInternalHost(host ?? "."))
     )
       continue;
-    else if (kind || isInternalHost(host!) || origin.includes("ExternalName")) add([addUnknown(call, kind)]);
+    else if (kind || isInternalHost(host!) || call.isExternalName) add([addUnknown(call, kind)]);
   }
   return { dependsOn: edges, otherUses: [...(caller.otherUses ?? []), ...unlinked.values()] };
 }

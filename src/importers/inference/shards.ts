@@ -1,5 +1,5 @@
 import { listTargets, runsOnContainerService, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
-import { SET_IN_SETTINGS } from "../model/importedService.js";
+import { isSetInSettings } from "../model/evidence.js";
 import { listNeededServices } from "./entryPoints.js";
 
 type Service = ServiceWithConfigFormat;
@@ -25,7 +25,7 @@ export function findShardFronts(services: readonly Service[]): Map<string, strin
 /** Drops the findings that ask for redundancy within a shard or copy, because the other copies are that redundancy. */
 export function dropFindingsOfCopies(services: readonly Service[], entryPoints: readonly string[]): Service[] {
   const stated = services.flatMap(({ dependsOn = [] }) =>
-    dependsOn.filter(({ origin, fallbacks }) => origin === SET_IN_SETTINGS && fallbacks?.[0]).map(listTargets),
+    dependsOn.filter((edge) => isSetInSettings(edge) && edge.fallbacks?.[0]).map(listTargets),
   );
   const statedNames = new Set(stated.flat());
   const sets = new Map([...listAlternatives(services), ...stated].map((names) => [names.join(), names]));

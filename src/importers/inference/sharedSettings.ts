@@ -2,6 +2,7 @@ import { formatSourceLocation } from "../../input/configFiles/configFileText.js"
 import { groupBy } from "../../kernel/collections.js";
 import { getStoreKind, isWorker, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { anyWord, listDistinctiveWords, toWords } from "../catalog/words.js";
+import { getVariableName } from "../model/evidence.js";
 import type { ImportedDependency } from "../model/importedService.js";
 
 interface ImportedEdge {
@@ -28,7 +29,7 @@ export function dropUnlikelySharedEdges(services: readonly ServiceWithConfigForm
       ...listKeysOfOthers(edges, selected),
     ]),
   );
-  const identify = ({ importedFrom, origin }: ImportedDependency): string => `${importedFrom} ${origin}`;
+  const identify = (edge: ImportedDependency): string => `${edge.importedFrom} ${getVariableName(edge)} ${edge.name}`;
   const sharers = groupBy(imported, ({ edge }) => identify(edge));
   const markShared = (edge: ImportedDependency): ImportedDependency => {
     const count = new Set(sharers.get(identify(edge))?.map(({ caller }) => caller)).size;
@@ -84,8 +85,8 @@ function listUnlikelyEdges(
     applications.flatMap(({ name }) => listDistinctiveWords(name).map((word) => ({ word, name }))),
     ({ word }) => word,
   );
-  const findOwner = ({ origin }: ImportedDependency): string | undefined =>
-    listDistinctiveWords(origin.split(" ")[0]!)
+  const findOwner = (edge: ImportedDependency): string | undefined =>
+    listDistinctiveWords(getVariableName(edge))
       .map((word) => byWord.get(word))
       .find((owners) => owners?.length === 1)?.[0].name;
   const isLikely = ({ caller: { name }, edge }: ImportedEdge): boolean => {

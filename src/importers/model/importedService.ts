@@ -4,6 +4,8 @@ import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { FaultKind } from "../../platforms/platformFailoverModel.js";
 import type { RuleCode, Severity } from "../rules/registry.js";
+import type { ImportEvidence, OtherUse } from "./evidence.js";
+import type { AuxiliaryRole } from "./roles.js";
 
 /** The value of a scenario field, and where it comes from. */
 export interface ImportedValueWithOrigin<T = unknown> {
@@ -42,18 +44,6 @@ export interface ImportedFailureDomain {
   readonly repair?: `${number}min`;
 }
 
-/** Why hasim infers something: a line, and what it is, such as "DB_HOST" or "Ingress shop". Never a secret value. */
-export interface ImportEvidence {
-  readonly at: SourceLocation;
-  readonly origin: string;
-}
-
-/** Whether hasim only assumes something. The origin then begins with "assumed:", which no variable's name does. */
-export const isAssumedEvidence = ({ origin }: Pick<ImportEvidence, "origin">): boolean => origin.startsWith("assumed:");
-
-/** The origin of the edges and entry points that hasim.yaml states. */
-export const SET_IN_SETTINGS = "set in hasim.yaml";
-
 /** An edge of the dependency graph. */
 export interface ImportedDependency extends ImportEvidence {
   /** The name of the service that is needed. */
@@ -68,7 +58,7 @@ export interface ImportedDependency extends ImportEvidence {
   readonly importedFrom?: string | undefined;
 }
 
-/** An address in a service's configuration. `graph/addresses.ts` finds them. */
+/** An address in a service's configuration. `catalog/addresses.ts` finds them. */
 export interface CalledAddress extends Omit<ImportedDependency, "name" | "fallbacks"> {
   /** The host name in lower case. Absent if the files do not hold the value, as for a Secret that is created elsewhere. */
   readonly host?: string | undefined;
@@ -77,6 +67,8 @@ export interface CalledAddress extends Omit<ImportedDependency, "name" | "fallba
   readonly store?: string | undefined;
   /** What to list among the caller's `otherUses` if the address gives no edge: the name of its variable. */
   readonly setting?: string | undefined;
+  /** Set if an ExternalName Service leads to the host, which is then meant to be outside the cluster. */
+  readonly isExternalName?: boolean | undefined;
   /** The backend of a proxy that it is a server of. One server of a backend is enough. */
   readonly backend?: string | undefined;
   /** Set if the value may not be an address at all. It then counts only if it names a service in the files. */
@@ -143,7 +135,7 @@ export interface ImportedService {
   /** The addresses that it calls, beyond `dependsOn`. Each becomes an edge to a service of any format, or to an unknown one. */
   readonly calls?: readonly CalledAddress[] | undefined;
   /** What its settings and permissions name besides the services of the system: a variable, or a product such as KMS. */
-  readonly otherUses?: readonly ImportEvidence[] | undefined;
+  readonly otherUses?: readonly OtherUse[] | undefined;
   /** The host names, besides its own name, under which others call it: a container name, an RDS identifier. */
   readonly aliases?: readonly string[] | undefined;
   /** The product, if it stores data and is not a `managed` service that shows this: an image name or an engine. */
@@ -168,8 +160,8 @@ export interface ImportedService {
   readonly isLocalOnly?: boolean | undefined;
   /** Its Kubernetes namespace or Compose project, if the other services there can call it by its name alone. */
   readonly network?: string | undefined;
-  /** What it is, if it does not serve the application's users: "monitoring", "a load generator", "a bastion host". */
-  readonly auxiliaryRole?: string | undefined;
+  /** What it is, if it does not serve the application's users. */
+  readonly auxiliaryRole?: AuxiliaryRole | undefined;
   /** The names and addresses of its machines, by which other files refer to it. */
   readonly hosts?: readonly string[] | undefined;
   /**

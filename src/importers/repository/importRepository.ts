@@ -19,6 +19,7 @@ import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
 import type { ImportedService } from "../model/importedService.js";
 import { getFileName, getFolder } from "../model/paths.js";
 import type { ProjectFormat, SkippedFile } from "../model/project.js";
+import { describeRole } from "../model/roles.js";
 import type { Repository } from "../model/walkTree.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { createDeployableReader, isCloudProject, rendersManifests } from "./deployableReader.js";
@@ -203,7 +204,7 @@ export function importRepository(
     const hasApplication = countOwnServices(system) > 0;
     const toolFiles = unread.flatMap(({ file }) => {
       const role = hasApplication && classifyAuxiliaryRole({ name: getFileName(getFolder(file)) });
-      return role ? [{ file, reason: `part of ${role}, which users do not depend on` }] : [];
+      return role ? [{ file, reason: `part of ${describeRole(role)}, which users do not depend on` }] : [];
     });
     const isFixture = !options.environment && isForDevelopers(environment?.name ?? "");
     const isBesideChart =

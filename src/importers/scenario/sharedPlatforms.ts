@@ -38,7 +38,7 @@ export function addSharedPlatforms(services: readonly ImportedService[]): readon
   const linked = services.map((service) => {
     const platform = platforms.get(service);
     if (!platform) return service;
-    const edge = { name: platform.name, at: service.at, origin: platform.summary };
+    const edge = { name: platform.name, at: service.at, basis: { kind: "runsOn" }, origin: platform.summary } as const;
     const fields = platform.fields.price ? service.fields : { ...service.fields, price: FREE };
     return { ...service, fields, dependsOn: [...(service.dependsOn ?? []), edge] };
   });

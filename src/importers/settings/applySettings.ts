@@ -7,12 +7,8 @@ import { checkNameIsDefined } from "../../input/diagnostics/undefinedNameCheck.j
 import { listTargets, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { findEntryPoints, type ImportedEntryPoint, listNeededServices } from "../inference/entryPoints.js";
 import type { ImportDiagnostics } from "../model/configValueReader.js";
-import {
-  createUnmodeledService,
-  type ImportedDependency,
-  type ImportedService,
-  SET_IN_SETTINGS,
-} from "../model/importedService.js";
+import { createSettingsEvidence, isGuessOfCaller, isSetInSettings } from "../model/evidence.js";
+import { createUnmodeledService, type ImportedDependency, type ImportedService } from "../model/importedService.js";
 import { describeService, isFullyDescribed, listDescribedKeys } from "./describeService.js";
 import type { RepositorySettings } from "./parseSettings.js";
 
@@ -66,9 +62,7 @@ export function applyRepositorySettings(
       const path = ["services", name, "dependsOn", i];
       const { hard = true, anyOf, name: only } = typeof entry === "string" ? { name: entry } : entry;
       const [first, ...fallbacks] = new Set((anyOf ?? [only!]).filter((target) => exists(target, path)));
-      return first
-        ? [{ name: first, fallbacks, isSoft: !hard, at: settings.locate(path), origin: SET_IN_SETTINGS }]
-        : [];
+      return first ? [{ name: first, fallbacks, isSoft: !hard, ...createSettingsEvidence(settings.locate(path)) }] : [];
     });
     const replaced = new Set([
       ...doesNotDependOn.filter((target, i) => exists(target, ["services", name, "doesNotDependOn", i])),
@@ -80,14 +74,12 @@ export function applyRepositorySettings(
     ];
   };
   const backgroundWork = notes.backgroundWork.flatMap(({ name, at, uses }) => {
-    const dependsOn = uses.map((used) => ({ name: used, at, origin: "" }));
+    const dependsOn = uses.map((used) => ({ name: used, ...createSettingsEvidence(at) }));
     return isIgnored(name) ? [] : { name, at, uses: correctEdges({ name, dependsOn }).flatMap(listTargets) };
   });
   notes.backgroundWork.splice(0, notes.backgroundWork.length, ...backgroundWork);
   const entryPoints = (settings.values.entryPoints ?? []).flatMap((name, i) =>
-    exists(name, ["entryPoints", i])
-      ? [{ name, at: settings.locate(["entryPoints", i]), origin: SET_IN_SETTINGS }]
-      : [],
+    exists(name, ["entryPoints", i]) ? [{ name, ...createSettingsEvidence(settings.locate(["entryPoints", i])) }] : [],
   );
   const entryNames = new Map(entryPoints.map((entry) => [entry.name, entry]));
   const edges = new Map(all.map((service) => [service, correctEdges(service)]));
@@ -110,7 +102,7 @@ export function applyRepositorySettings(
   return { services: dropReplacedGuesses(services, stated), entryPoints: stated, unknownNames };
 }
 
-const isStatedNeed = ({ origin, isSoft }: ImportedDependency): boolean => origin === SET_IN_SETTINGS && !isSoft;
+const isStatedNeed = (edge: ImportedDependency): boolean => isSetInSettings(edge) && !edge.isSoft;
 
 /**
  * Drops the guesses about who uses a service, once hasim.yaml names a user. They stay if the service would otherwise
@@ -124,7 +116,7 @@ function dropReplacedGuesses(services: Service[], stated: readonly ImportedEntry
   const dropGuessesAbout = (isDropped: (name: string) => boolean): Service[] =>
     services.map((service) => ({
       ...service,
-      dependsOn: service.dependsOn?.filter(({ name, origin }) => !(isDropped(name) && UNKNOWN_USER.test(origin))),
+      dependsOn: service.dependsOn?.filter((edge) => !(isDropped(edge.name) && isGuessOfCaller(edge))),
     }));
   const stillNeeded = listNeededServices(
     dropGuessesAbout((name) => targets.has(name)),
@@ -132,9 +124,6 @@ function dropReplacedGuesses(services: Service[], stated: readonly ImportedEntry
   );
   return dropGuessesAbout((name) => targets.has(name) && stillNeeded.has(name));
 }
-
-/** The origins of edges that are assumed only because nothing was seen to use their target. */
-const UNKNOWN_USER = /^assumed: .*(?:no file shows|only tools such as|it is the only|can use it)/;
 
 const NEW_SERVICE_HINT = "; to add a service, give it an availability and list it in another's dependsOn";
 const NEW_TARGET_HINT = "; to add a service, give it an availability under services";

@@ -1,4 +1,3 @@
-import { isAssumedEvidence, SET_IN_SETTINGS } from "../../importers/model/importedService.js";
 import { formatDistinctNames, joinDistinctNames } from "../../importers/model/listHelpers.js";
 import { getFolder } from "../../importers/model/paths.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
@@ -162,7 +161,7 @@ function listTreeRows(roots: readonly TreeNode[], minFolded: number): TreeRow[] 
       figure,
       at: link,
       evidence: `(${link.evidence}${other ? `, and ${nodes.length - 1} more` : ""})${earlier ? `; same dependencies as ${earlier.name}` : ""}`,
-      isEssential: Boolean(other ?? earlier) || isAssumedEvidence({ origin: link.evidence }),
+      isEssential: Boolean(other ?? earlier) || ("isAssumed" in link && link.isAssumed),
     };
     const base = inner.slice(0, 3 * (MAX_INDENT_LEVELS - 1));
     return [
@@ -370,7 +369,7 @@ export function buildDependencySections(
     isDetailed && [
       ...(optional.size === 0
         ? []
-        : endToEnd.dependencies.every(({ hard, evidence }) => hard || evidence === SET_IN_SETTINGS)
+        : endToEnd.dependencies.every(({ hard, evidence }) => hard || evidence === "set in hasim.yaml")
           ? ["Optional means that requests succeed without it."]
           : [
               "Optional means that hasim assumes that requests succeed without it, judging by the kind of service and how it is used.",

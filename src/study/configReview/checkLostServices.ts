@@ -1,6 +1,7 @@
 import { listCalledServices } from "../../importers/catalog/serviceTraits.js";
 import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
-import { type ImportEvidence, type ImportedService, isAssumedEvidence } from "../../importers/model/importedService.js";
+import { type ImportEvidence, isAssumedEvidence } from "../../importers/model/evidence.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import { isCarrier } from "../../importers/repository/unknownApplications.js";
 import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
@@ -22,8 +23,8 @@ export function checkLostServices(base: ImportedRepository, system: ImportedRepo
   const unmodeled = listNeededUnmodeledServices(system).filter(({ name }) => !oldUnmodeled.has(name));
   const readLines = ({ repository }: ImportedRepository, file: string): string[] =>
     (repository.readFile(file) ?? "").split("\n").map((line) => line.trim());
-  const remains = ({ at, origin }: ImportEvidence): boolean =>
-    isAssumedEvidence({ origin }) || readLines(system, at.file).includes(readLines(base, at.file)[at.line - 1] || "\0");
+  const remains = ({ at, basis }: ImportEvidence): boolean =>
+    isAssumedEvidence({ basis }) || readLines(system, at.file).includes(readLines(base, at.file)[at.line - 1] || "\0");
 
   /** Whether a needed service still refers to it, or is a load balancer that has no other target. */
   const isCalled = (name: string): boolean =>

@@ -1,6 +1,7 @@
 // A target is missed while a needed service is down, and is not met while one is unknown.
 
 import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
+import { createSettingsEvidence } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
@@ -57,7 +58,7 @@ function listStatedTargets({ services, scenarioFields }: ImportedSystem, estimat
   ];
   const perfect = [undefined, ...services.filter(({ stackFields }) => stackFields?.objectives)].map((one) => {
     const fields = { availability, objectives: one?.stackFields?.objectives };
-    return { name: one?.name ?? "the system", at, origin: "", summary: "", fields };
+    return { name: one?.name ?? "the system", ...createSettingsEvidence(at), summary: "", fields };
   });
   const estimate = estimateSystem({ services: perfect, unmodeled: [], entryPoints: perfect, scenarioFields });
   return "failure" in estimate ? [] : estimate.listTargets();

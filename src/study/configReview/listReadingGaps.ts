@@ -1,7 +1,7 @@
 import { getManagedName, getStoreKind, listCalledServices } from "../../importers/catalog/serviceTraits.js";
-import { UNIDENTIFIED_BACKEND } from "../../importers/formats/terraform/links/otherUses.js";
 import { listNeededUnmodeledServices } from "../../importers/inference/modeledSystem.js";
-import { type ImportedService, SET_IN_SETTINGS } from "../../importers/model/importedService.js";
+import { isRouteVia, isSetInSettings } from "../../importers/model/evidence.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
 import { getFolder } from "../../importers/model/paths.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import type { ImportedSystem } from "../../importers/repository/importSystem.js";
@@ -22,7 +22,7 @@ const isDatabase = (service: ImportedService): boolean =>
 export function listUnreached(system: ImportedSystem | ImportedRepository): ImportedService[] {
   const { services, unmodeled, entryPoints, backgroundWork } = system;
   const settings = "repository" in system ? system.repository.settings?.values : undefined;
-  if (entryPoints[0]?.origin === SET_IN_SETTINGS) return [];
+  if (entryPoints.some(isSetInSettings)) return [];
   const byName = new Map([...services, ...unmodeled].map((service) => [service.name, service]));
   const reached = new Set([
     ...entryPoints.map(({ name }) => name),
@@ -55,7 +55,7 @@ export function listReadingGaps(
   const unreached = listUnreached(system);
   const isMostlyUnreached = 2 * unreached.length > services.filter(({ auxiliaryRole }) => !auxiliaryRole).length;
   const folders = new Set(files.map(({ file }) => getFolder(file)));
-  const hasIngress = entryPoints.some(({ origin }) => /\bIngress\b/.test(origin));
+  const hasIngress = entryPoints.some((entry) => isRouteVia(entry, "ingress"));
   return flattenAndDropFalsy<Gap>(
     drawn.length > 0 &&
       listNeededUnmodeledServices(system).length === 0 &&
@@ -68,8 +68,7 @@ export function listReadingGaps(
       getNames(
         drawn.filter(
           ({ otherUses = [], dependsOn = [] }) =>
-            otherUses.some(({ origin }) => origin === UNIDENTIFIED_BACKEND) &&
-            !dependsOn.some(({ origin }) => origin === SET_IN_SETTINGS),
+            otherUses.some(({ kind }) => kind === "unknownBackend") && !dependsOn.some(isSetInSettings),
         ),
       ),
     ),

@@ -1,14 +1,14 @@
 import { getStoreKind, listCalledServices, runsManagedCode } from "../../importers/catalog/serviceTraits.js";
 import { findStoreKind } from "../../importers/catalog/storeKinds.js";
-import { UNKNOWN_SETTINGS } from "../../importers/formats/kubernetes/connections/connectServices.js";
-import { RUNS_ON_CLUSTER } from "../../importers/inference/clusterEdges.js";
 import {
   createModeledServiceResolver,
   listNeededUnmodeledServices,
   listServicesThatUsersNeed,
 } from "../../importers/inference/modeledSystem.js";
-import { type ImportedService, isAssumedEvidence } from "../../importers/model/importedService.js";
+import { getVariableName, isAssumedEvidence } from "../../importers/model/evidence.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
+import { describeRole } from "../../importers/model/roles.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { isStore, listUnknownApplications } from "../../importers/repository/unknownApplications.js";
@@ -31,7 +31,7 @@ export function reviewEndToEnd(
   const resolve = createModeledServiceResolver(system);
   const withPods = new Set(
     system.services.flatMap(({ dependsOn = [] }) =>
-      dependsOn.flatMap(({ name, origin }) => (origin === RUNS_ON_CLUSTER ? name : [])),
+      dependsOn.flatMap(({ name, basis }) => (basis.kind === "runsOn" ? name : [])),
     ),
   );
   const unknown = "repository" in system ? listUnknownApplications(system) : [];
@@ -64,13 +64,13 @@ export function reviewEndToEnd(
       return { name, ...at, evidence: origin, downtimePerYear: own };
     }),
     dependencies: [...system.services, ...system.unmodeled].flatMap(({ name: from, dependsOn = [] }) =>
-      dependsOn.map(({ name: to, kind = "call" as const, fallbacks = [], isSoft, at, origin }) => ({
+      dependsOn.map(({ name: to, kind = "call" as const, fallbacks = [], isSoft, at, basis, origin }) => ({
         from,
         to,
         kind,
         fallbacks,
         hard: !isSoft,
-        isAssumed: isAssumedEvidence({ origin }),
+        isAssumed: isAssumedEvidence({ basis }),
         ...at,
         evidence: origin,
       })),
@@ -81,13 +81,13 @@ export function reviewEndToEnd(
       ...listNeededUnmodeledServices(system),
     ].flatMap(({ name: from, otherUses = [], dependsOn = [] }) =>
       otherUses
-        .filter(({ origin }) => !dependsOn.some((edge) => edge.origin.split(";")[0] === origin))
+        .filter(({ name }) => !dependsOn.some((edge) => getVariableName(edge) === name))
         .map(({ at, origin }) => ({ from, ...at, evidence: origin })),
     ),
     services: system.services.map(({ name, auxiliaryRole }) => ({
       name,
       isNeeded: needed.has(name),
-      role: auxiliaryRole ?? null,
+      role: auxiliaryRole ? describeRole(auxiliaryRole) : null,
       ...(downtime !== null && estimate!.measureService(name)),
     })),
     sharedCauses: downtime === null ? [] : estimate!.listSharedCauses(),
@@ -125,9 +125,7 @@ function lacksDatabase({ services, unmodeled }: ImportedSystem, needed: Readonly
           ?.family ?? [],
     )
     .filter((family) => family !== "search index" && family !== "file storage");
-  const isHidden = used.some(({ otherUses = [] }) =>
-    otherUses.some(({ origin }) => origin.startsWith(UNKNOWN_SETTINGS)),
-  );
+  const isHidden = used.some(({ otherUses = [] }) => otherUses.some(({ kind }) => kind === "unknownSettings"));
   return (
     used.some((one) => one.network || runsManagedCode(one)) &&
     (isHidden ? !families.includes("database") : families.length === 0)

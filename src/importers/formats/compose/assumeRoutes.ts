@@ -1,5 +1,6 @@
 import { isApplication, isWorker, listCalledServices } from "../../catalog/serviceTraits.js";
 import { anyWord, toWords } from "../../catalog/words.js";
+import { createAssumedEvidence } from "../../model/evidence.js";
 import type { ImportedService } from "../../model/importedService.js";
 
 const PROXY = anyWord("nginx haproxy caddy envoy traefik httpd router proxy gateway lb (?:load-?)?balancer");
@@ -47,8 +48,7 @@ export function assumeProxyRoutes(services: readonly ImportedService[]): Importe
   const isVague = uncalled.length > MAX_UNNAMED_ROUTES && named.length > 0 && !API_GATEWAY.test(toWords(proxy.name));
   const routes = (isVague ? named : servers).map(({ name, at }) => ({
     name,
-    at,
-    origin: `assumed: no file shows where ${proxy.name} sends requests`,
+    ...createAssumedEvidence("proxy-routes", at, `no file shows where ${proxy.name} sends requests`),
   }));
   return services.map((service) =>
     service === proxy ? { ...proxy, dependsOn: [...proxy.dependsOn!, ...routes] } : service,

@@ -6,12 +6,8 @@ import { isFeatureDisabled } from "../../catalog/disabledFeatures.js";
 import { hasWorkerName, listTargets } from "../../catalog/serviceTraits.js";
 import { findStoreKind, findStoreKindByPort } from "../../catalog/storeKinds.js";
 import { anyWord, toWords } from "../../catalog/words.js";
-import type {
-  CalledAddress,
-  ImportEvidence,
-  ImportedDependency,
-  ImportedService,
-} from "../../model/importedService.js";
+import { createRouteEvidence, type ImportEvidence, type OtherUse, pickEvidence } from "../../model/evidence.js";
+import type { CalledAddress, ImportedDependency, ImportedService } from "../../model/importedService.js";
 import { getFileName, joinPath } from "../../model/paths.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeContainer, ComposeDeployment } from "./containers.js";
@@ -46,13 +42,20 @@ const listDeclaredDependencies = ({ get }: ComposeContainer): ImportedDependency
     get("depends_on").entries.map((entry) => ({
       name: entry.key,
       at: entry.at,
+      basis: { kind: "startOrder" },
       origin: "depends_on",
       isSoft: entry.get("required").text === "false" || MAIL_RELAY.test(entry.key) || undefined,
     })),
-    get("links").items.map(({ text = "", at }) => ({ name: text.split(":")[0]!, at, origin: "links" })),
+    get("links").items.map(({ text = "", at }) => ({
+      name: text.split(":")[0]!,
+      at,
+      basis: { kind: "reference" },
+      origin: "links",
+    })),
     get("network_mode").text?.startsWith("service:") && {
       name: get("network_mode").text!.slice("service:".length),
       at: get("network_mode").at,
+      basis: { kind: "runsOn" },
       origin: "network_mode",
     },
   );
@@ -70,7 +73,7 @@ function findRoute({ get }: ComposeContainer): (ImportEvidence & { readonly prox
   if (settings.some(({ key, text }) => key === "traefik.enable" && text === "false")) return undefined;
   return ROUTING_PROXIES.flatMap(([proxy, pattern, origin]) => {
     const setting = settings.find(({ key, text }) => pattern.test(key) && (text || key !== "VIRTUAL_HOST"));
-    return setting ? [{ at: setting.at, origin, proxy }] : [];
+    return setting ? [{ ...createRouteEvidence("proxy", setting.at, origin), proxy }] : [];
   })[0];
 }
 
@@ -87,17 +90,21 @@ const SERVER_NAME = anyWord("api back-?end server service svc websockets? db dat
 const listWords = (node: YamlConfigNode): readonly YamlConfigNode[] => (node.isList ? node.items : [node]);
 
 /** Names the nginx configuration that a container mounts, but that is not among the files. */
-const listUnreadRoutes = ({ get, configFiles }: ComposeContainer): ImportEvidence[] =>
+const listUnreadRoutes = ({ get, configFiles }: ComposeContainer): OtherUse[] =>
   listNginxMounts(get("volumes"))
     .filter(({ path }) => !configFiles.some(({ file }) => `${file}/`.startsWith(`${path}/`)))
-    .map(({ path, at }) => ({ at, origin: `its routes in ${getFileName(path)}, which hasim did not read` }));
+    .map(({ path, at }) => ({
+      at,
+      kind: "unknownRoutes",
+      origin: `its routes in ${getFileName(path)}, which hasim did not read`,
+    }));
 
 /** Lists the stores outside the project to which a container's `extra_hosts` give a name, such as `db`. */
 const listOutsideStores = ({ get }: ComposeContainer): CalledAddress[] =>
   [...get("extra_hosts").items, ...get("extra_hosts").entries].flatMap(({ key, text = "", at }) => {
     const [host] = /^[a-z][\w-]{0,62}(?=[:=]|$)/.exec(get("extra_hosts").isList ? text : key) ?? [];
     const store = findStoreKind(host)?.name;
-    return store ? { host, store, at, origin: "extra_hosts" } : [];
+    return store ? { host, store, at, basis: { kind: "reference" }, origin: "extra_hosts" } : [];
   });
 
 /** Lists the volumes that a service mounts where a database keeps its Unix socket. */
@@ -169,13 +176,13 @@ export function connectComposeGroups(
   const listBalancedEdges = (group: ComposeReplicaGroup): ImportedDependency[] =>
     [...groupBy(listConfigCalls(group), ({ backend }) => backend)].flatMap(([backend, calls]) => {
       const [name, ...fallbacks] = unique(calls.flatMap((call) => findCallee(call) ?? []).map(getName));
-      return backend && name && fallbacks[0] ? [{ name, fallbacks, at: calls[0].at, origin: calls[0].origin }] : [];
+      return backend && name && fallbacks[0] ? [{ name, fallbacks, ...pickEvidence(calls[0]) }] : [];
     });
 
   /** Lists the services in `depends_on` that no file defines. A swarm ignores that key. */
   const listUndefinedServices = (container: ComposeContainer): CalledAddress[] =>
     listDeclaredDependencies(container).flatMap(({ name, ...edge }) => {
-      const isIgnored = edge.origin !== "depends_on" || isSwarm || /stack/.test(getFileName(edge.at.file));
+      const isIgnored = edge.basis.kind !== "startOrder" || isSwarm || /stack/.test(getFileName(edge.at.file));
       return isIgnored || byHost.has(name.toLowerCase()) ? [] : { ...edge, host: name.toLowerCase() };
     });
 
@@ -221,8 +228,8 @@ export function connectComposeGroups(
   };
 
   /** Starting after a worker or a scheduler is no sign that requests need it. */
-  const isOnlyStartOrder = ({ origin }: ImportedDependency, target: ComposeReplicaGroup): boolean =>
-    origin === "depends_on" && hasWorkerName(getName(target)) && !isCallable(target);
+  const isOnlyStartOrder = ({ basis }: ImportedDependency, target: ComposeReplicaGroup): boolean =>
+    basis.kind === "startOrder" && hasWorkerName(getName(target)) && !isCallable(target);
 
   /** A container that waits for a job, such as a migration, needs what that job needs. */
   const listEdges = (group: ComposeReplicaGroup): ImportedDependency[] => {
@@ -244,9 +251,11 @@ export function connectComposeGroups(
       }),
       listSockets(group).flatMap(({ text, at }) => {
         const store = socketOwners.get(text);
-        return store && store !== group ? { name: getName(store), at, origin: "a volume with its socket" } : [];
+        return store && store !== group
+          ? { name: getName(store), at, basis: { kind: "mount" }, origin: "a volume with its socket" }
+          : [];
       }),
-      route && proxy && { name: getName(proxy), kind: "proxy", at: route.at, origin: route.origin },
+      route && proxy && { name: getName(proxy), kind: "proxy", ...pickEvidence(route) },
     );
   };
 
@@ -254,7 +263,7 @@ export function connectComposeGroups(
     const route = routes.get(group);
     if (routingProxies.has(group) || group.role === "sentinels" || group.members[0].software.product) return {};
     const isUnroutedWorker = !getProxy(group) && WORKER_COMMAND.test(getCommandText(group.members[0]));
-    if (route && !isUnroutedWorker) return { exposedBy: { at: route.at, origin: route.origin } };
+    if (route && !isUnroutedWorker) return { exposedBy: pickEvidence(route) };
     const ports = group.members
       .flatMap(({ get }) => get("ports").entries)
       .filter(({ key }) => !findStoreKindByPort(Number(key.split(":").at(-1))));
@@ -263,7 +272,11 @@ export function connectComposeGroups(
     const port = wellKnown ?? open[0] ?? ports[0];
     // A queue consumer publishes a port only for debugging or metrics.
     if (!port || (isUnroutedWorker && hasWorkerName(group.name) && !wellKnown)) return {};
-    return { exposedBy: { at: port.at, origin: "published port" }, mayBeInternal: !wellKnown, isLocalOnly: !open[0] };
+    return {
+      exposedBy: createRouteEvidence("port", port.at, "published port"),
+      mayBeInternal: !wellKnown,
+      isLocalOnly: !open[0],
+    };
   };
 
   const connect = (group: ComposeReplicaGroup): Connections => {
@@ -275,9 +288,14 @@ export function connectComposeGroups(
       dependsOn: [...listEdges(group).filter(({ name }) => !covered.has(name.toLowerCase())), ...balanced],
       calls: listCalls(group).filter(({ host = "" }) => !covered.has(host)),
       ...findExposure(group),
-      otherUses: flattenAndDropFalsy(
+      otherUses: flattenAndDropFalsy<OtherUse>(
         listUnreadRoutes(group.members[0]),
-        route && !proxies.get(route.proxy) && { at: route.at, origin: "a proxy that is defined elsewhere" },
+        route &&
+          !proxies.get(route.proxy) && {
+            at: route.at,
+            kind: "unknownProxy",
+            origin: "a proxy that is defined elsewhere",
+          },
       ),
       program: describeProgram(group.members[0]),
       isBackground: WORKER_COMMAND.test(getCommandText(group.members[0])) || undefined,

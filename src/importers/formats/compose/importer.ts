@@ -133,10 +133,16 @@ function buildServices(
     const isPart = group.role === "sentinels" && groups.some(({ role }) => role !== "sentinels");
     return {
       ...service,
-      ...(isPart ? { stub: { formats: [], isUnmodeled: true }, auxiliaryRole: "a failover manager" } : others),
+      ...(isPart ? { stub: { formats: [], isUnmodeled: true }, auxiliaryRole: "failoverManager" } : others),
       dependsOn: flattenAndDropFalsy(
         dependsOn,
-        !isSwarm && { name: DOCKER_HOST, kind: "host", at: service.at, origin: "runs on the Docker host" },
+        !isSwarm && {
+          name: DOCKER_HOST,
+          kind: "host",
+          at: service.at,
+          basis: { kind: "runsOn" } as const,
+          origin: "runs on the Docker host",
+        },
       ),
       findings: [...service.findings!, ...listConfigFindings(daemons)],
     };

@@ -8,6 +8,7 @@ import { groupBy, unique } from "../../../kernel/collections.js";
 import { findAddressesInFile } from "../../catalog/addresses.js";
 import { inferEnvironment } from "../../catalog/environments.js";
 import { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { EvidenceBasis } from "../../model/evidence.js";
 import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
 import type { CalledAddress, ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
@@ -178,6 +179,7 @@ export function readMountedConfigs(sources: readonly ImportedTextFile[]): Mounte
       };
     if (!importer) return { calls: group.flatMap(listPossibleAddresses), daemons: [] };
     const daemons = ignoreUnparsable(() => importer.parse(group, new ImportDiagnostics())) ?? [];
+    const basis: EvidenceBasis = importer === haproxyImporter ? { kind: "route", via: "proxy" } : { kind: "member" };
     const origin = importer === haproxyImporter ? "backend" : importer.name;
     const calls = daemons.flatMap(({ name, stub, hosts = [], at }) =>
       stub
@@ -186,6 +188,7 @@ export function readMountedConfigs(sources: readonly ImportedTextFile[]): Mounte
             .map((host) => ({
               host,
               at,
+              basis,
               origin,
               isUncertain: true,
               backend: importer === haproxyImporter ? name : undefined,

@@ -7,6 +7,7 @@ import type { ConfigFileDirective } from "../../../input/configFiles/directive.j
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createRouteEvidence } from "../../model/evidence.js";
 import type { ConfigFinding, ImportedDependency, ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { findDuplicate, formatFirstFewNames, groupByMatch } from "../../model/listHelpers.js";
@@ -79,7 +80,11 @@ function listDependencies(
   );
   return (needed.length > 0 ? needed : groups.slice(0, 1)).map(([{ proxy }]) => {
     const fallbacks = listFallbacks(proxy.text);
-    return { name: proxy.text, at: proxy.at, origin: "backend", ...(fallbacks.length > 0 && { fallbacks }) };
+    return {
+      name: proxy.text,
+      ...createRouteEvidence("proxy", proxy.at, "backend"),
+      ...(fallbacks.length > 0 && { fallbacks }),
+    };
   });
 }
 

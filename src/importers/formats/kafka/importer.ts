@@ -103,7 +103,15 @@ function buildServices(nodes: readonly [KafkaNode, ...KafkaNode[]], notes: Impor
     // Brokers keep serving their partitions without a quorum, but cannot fail over.
     dependsOn: first.isController
       ? []
-      : [{ name: coordinator.name, at: coordinator.at, origin: first.quorum?.key ?? "process.roles", isSoft: true }],
+      : [
+          {
+            name: coordinator.name,
+            at: coordinator.at,
+            basis: { kind: "member" },
+            origin: first.quorum?.key ?? "process.roles",
+            isSoft: true,
+          },
+        ],
     findings: flattenAndDropFalsy<ConfigFinding>(
       cluster.findings,
       shared.findings,

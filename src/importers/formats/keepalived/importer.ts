@@ -2,6 +2,7 @@ import { type ImportedTextFile, NoServicesError } from "../../../input/configFil
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createRouteEvidence } from "../../model/evidence.js";
 import {
   assumeNodeCount,
   buildPlatformScenarioFields,
@@ -59,7 +60,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
     name: i === 0 ? "keepalived" : `keepalived ${i + 1}`,
     dependsOn: pools
       .filter(({ at }) => cluster.flat().some(({ file }) => file.at.file === at.file))
-      .map(({ name, at }) => ({ name, at, origin: "virtual_server" })),
+      .map(({ name, at }) => ({ name, ...createRouteEvidence("proxy", at, "virtual_server") })),
   }));
   return [...services, ...pools];
 }

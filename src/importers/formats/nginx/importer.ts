@@ -6,6 +6,7 @@ import {
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createRouteEvidence } from "../../model/evidence.js";
 import type { CalledAddress, ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { formatFirstFewNames } from "../../model/listHelpers.js";
@@ -55,7 +56,7 @@ function toAddress({ line, target }: Pick<NginxRoute, "line" | "target">): Calle
   const host = getNginxServerHost({ text: target });
   // __API_HOST__ is a placeholder that an entrypoint replaces.
   return /^(?!_)[\w.-]+$/.test(host) && !isLoopbackOrWildcardHost(host)
-    ? [{ host, at: line.at, origin: line.key }]
+    ? [{ host, ...createRouteEvidence("proxy", line.at, line.key) }]
     : [];
 }
 
@@ -88,7 +89,7 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   const balancer = buildBalancerService("nginx", {
     name: "nginx",
     at: (routes[0]?.line ?? serving[0]!).at,
-    dependsOn: backends.map(({ name, at }) => ({ name, at, origin: "upstream" })),
+    dependsOn: backends.map(({ name, at }) => ({ name, ...createRouteEvidence("proxy", at, "upstream") })),
     calls: routes.filter(({ target }) => !defined.has(target)).flatMap(toAddress),
   });
   return [balancer, ...addSingleServerFinding(backends, { change: "Add a second `server` line.", platform: "nginx" })];

@@ -132,7 +132,17 @@ function buildServices(
     },
     hosts: hosts.map(({ value }) => value),
     engine: "postgres",
-    dependsOn: store ? [{ name: store.name, at: store.at, origin: "Patroni's DCS", isSoft: failsafeMode?.value }] : [],
+    dependsOn: store
+      ? [
+          {
+            name: store.name,
+            at: store.at,
+            basis: { kind: "member" },
+            origin: "Patroni's DCS",
+            isSoft: failsafeMode?.value,
+          },
+        ]
+      : [],
     timeoutPath: "platform.settings.ttl",
     findings: flattenAndDropFalsy<ConfigFinding>(
       pause?.value &&

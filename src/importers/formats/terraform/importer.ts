@@ -4,6 +4,7 @@ import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { formatDistinctNames, joinDistinctNames } from "../../model/listHelpers.js";
+import { describeRole } from "../../model/roles.js";
 import { formatLocalName, getResourceName, isAttributeTrue, translateName } from "./attributes.js";
 import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
 import { type CloudComponent, readComponents, type TerraformRoot } from "./components.js";
@@ -165,7 +166,7 @@ function noteEnabledApis(
   notes: ImportDiagnostics,
 ): void {
   const named = new Set([
-    ...kept.flatMap(({ service }) => service.otherUses?.map(({ origin }) => origin) ?? []),
+    ...kept.flatMap(({ service }) => service.otherUses?.map(({ name }) => name) ?? []),
     ...kept.map(({ resources }) => findProductByType(resources[0]!.type)?.title),
   ]);
   const enabled = roots
@@ -209,7 +210,7 @@ function noteUnmodeledItems(
       `${listNames(unused)}, because hasim found no path from an entry point to ${unused[1] ? "them" : "it"}.`,
     );
   const byRole = [...groupBy(auxiliary, ({ auxiliaryRole }) => auxiliaryRole)].map(
-    ([role, same]) => `${joinDistinctNames(same.map(({ name }) => name))} (${role})`,
+    ([role, same]) => `${joinDistinctNames(same.map(({ name }) => name))} (${describeRole(role!)})`,
   );
   if (auxiliary[0] && kept[0])
     notes.omit(auxiliary[0].at, `Resources that are assumed not to serve users: ${byRole.join("; ")}.`);

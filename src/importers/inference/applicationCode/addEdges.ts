@@ -86,7 +86,7 @@ export function addEdgesFromCode(
       kind !== undefined &&
       (statedFamilies.includes(kind.family) || dependsOn.some(({ name }) => kinds.get(name) === kind));
     for (const call of calls) {
-      const { host, store, at, origin, isSoft } = call;
+      const { host, store, at, basis, origin, isSoft } = call;
       if (isCovered(findStoreKind(store))) continue;
       const name = (host ? findByHost(host, caller) : findByLibrary(call, caller, calls))?.name;
       if (!name || isCovered(kinds.get(name)) || dependsOn.some((edge) => listTargets(edge).includes(name))) continue;
@@ -94,7 +94,7 @@ export function addEdgesFromCode(
       const fallbacks = unique(servers.flatMap((one) => findByHost(one.host!, caller)?.name ?? [])).filter(
         (other) => other !== name,
       );
-      dependsOn.push({ name, at, origin, isSoft, ...(fallbacks[0] && { fallbacks }) });
+      dependsOn.push({ name, at, basis, origin, isSoft, ...(fallbacks[0] && { fallbacks }) });
       used.add(at.file);
     }
     return { ...caller, dependsOn };

@@ -72,7 +72,9 @@ export function listClientLibraries({ file, text }: ImportedTextFile): CalledAdd
       (isInline ? line.split(/,|[:=] ?[[{]/) : [line]).flatMap((entry) => {
         const name = library.exec(entry.trim().slice(0, MAX_ENTRY_LENGTH))?.[1];
         const store = name && LIBRARIES.find(({ pattern }) => pattern.test(name.toLowerCase()))?.store;
-        return store ? { store, at: { file, line: i + 1 }, origin: `the library ${name}` } : [];
+        return store
+          ? { store, at: { file, line: i + 1 }, basis: { kind: "reference" } as const, origin: `the library ${name}` }
+          : [];
       }),
     );
 }

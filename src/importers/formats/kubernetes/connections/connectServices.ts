@@ -4,6 +4,7 @@ import { formatIngressHost } from "../../../catalog/hostNames.js";
 import { isGateway } from "../../../catalog/serviceTraits.js";
 import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../../../catalog/storeKinds.js";
 import { listDistinctiveWords, toWords } from "../../../catalog/words.js";
+import { type ImportEvidence, isRouteVia, type OtherUse, pickEvidence } from "../../../model/evidence.js";
 import {
   type CalledAddress,
   createUnmodeledService,
@@ -22,14 +23,17 @@ import { listRouteConfigMaps } from "./gatewayRoutes.js";
 import { indexMigrations, isDatabaseAddress } from "./migrationJobs.js";
 import { NamespacedIndex } from "./namespacedIndex.js";
 import { applyNetworkPolicies } from "./networkPolicies.js";
-import { type ConfigReference, hasUnknownVariables, type PodAddress, PodAddressReader } from "./podAddresses.js";
+import {
+  type ConfigReference,
+  hasUnknownVariables,
+  isMounted,
+  type PodAddress,
+  PodAddressReader,
+} from "./podAddresses.js";
 import { createPublicAddressResolver } from "./publicAddresses.js";
 import { getTargetNamespace, searchReleaseValues } from "./releaseValues.js";
 import { listExternalRoutes, listIngressHosts } from "./routes.js";
 import { isService, SECONDARY_TRACK, ServiceDirectory } from "./serviceDirectory.js";
-
-/** Begins the entry in `otherUses` for a ConfigMap or Secret whose keys are not in the files. */
-export const UNKNOWN_SETTINGS = "unknown settings in";
 
 /** A mounted ConfigMap that holds neither certificates nor dashboards, or a Secret that is named like settings. */
 const MOUNTED_SETTINGS = /^ConfigMap (?!.*\b(?:ca|certs?|dashboards?)\b)|^Secret .*\b(?:conf|config|settings|env)\b/;
@@ -95,7 +99,7 @@ export function connectKubernetesServices(
     !store && (publishedHosts.has(host) || (!port && /^[\w-]+\.local$/.test(host)));
   const resolve = (
     addresses: readonly PodAddress[],
-    references: readonly Pick<ConfigReference, "label" | "at" | "origin">[],
+    references: readonly (ImportEvidence & Pick<ConfigReference, "label">)[],
     namespace: string | undefined,
     caller?: KubernetesManifest,
   ) => {
@@ -120,23 +124,23 @@ export function connectKubernetesServices(
       const [name, ...fallbacks] = (servers.get(call.backend) ?? target?.names ?? []).filter((other) =>
         names.has(other),
       );
-      const { isSoft, importedFrom } = call;
+      const { basis, isSoft, importedFrom } = call;
       const origin = isRenamed ? `${call.origin}; ${renamed!.doubt}` : call.origin;
       // A line of the callee's own ConfigMap does not show who calls it.
       const isCallees =
         name && (reference?.label.includes(` ${name}`) || call.at.file === workloads.get(name)?.at.file);
       const { at } = (isCallees && reference) || call;
       const published = caller && !name ? findByPublicAddress(call, caller.name) : undefined;
-      if (name) edges.push({ name, at, origin, isSoft, importedFrom, ...(fallbacks[0] && { fallbacks }) });
+      if (name) edges.push({ name, at, basis, origin, isSoft, importedFrom, ...(fallbacks[0] && { fallbacks }) });
       else if (published)
-        edges.push({ name: published, at, origin: `${origin}, by its public address`, isSoft, importedFrom });
+        edges.push({ name: published, at, basis, origin: `${origin}, by its public address`, isSoft, importedFrom });
       else if (isOwnHost(call)) calls.push({ ...call, isUncertain: true });
       else if (!target?.names[0])
         calls.push(target?.service ? throughService(call, target.host, target.service) : call);
     }
-    for (const { label, at, origin } of references)
+    for (const { label, at, basis, origin } of references)
       for (const name of secretOwners.get(namespace, label).filter((owner) => names.has(owner)))
-        edges.push({ name, at, origin });
+        edges.push({ name, at, basis, origin });
     return { edges, calls };
   };
   const leadsToApplication = ({ name, isSoft }: ImportedDependency): boolean =>
@@ -183,14 +187,20 @@ export function connectKubernetesServices(
     if (!isRouted() && !inferEngine(workload)) edges.push(...findRoutes(workload));
     const gaps = references
       .filter(
-        (one) => !one.isOptional && (hasUnknownVariables(one) || (!one.source && MOUNTED_SETTINGS.test(one.origin))),
+        (one) =>
+          !one.isOptional &&
+          (hasUnknownVariables(one) ||
+            (!one.source && one.basis.kind !== "variable" && MOUNTED_SETTINGS.test(one.label))),
       )
-      .map(({ at, label }) => ({
-        at,
-        origin: `${UNKNOWN_SETTINGS} ${label.replace(/^(\w+) $/, "a $1 without a name")}`,
-      }));
+      .map(
+        ({ at, label, name }): OtherUse => ({
+          at,
+          kind: "unknownSettings",
+          origin: `unknown settings in ${name ? label : `a ${label}without a name`}`,
+        }),
+      );
     if (!isRouted() && isGateway(service.name) && !inferEngine(workload))
-      gaps.push({ at: service.at, origin: "its routes, which hasim did not find" });
+      gaps.push({ at: service.at, kind: "unknownRoutes", origin: "its routes, which hasim did not find" });
     const exposure = exposures.get(service.name);
     if (exposure?.authorizer) {
       const authorized = resolve([exposure.authorizer], [], workload.manifest.namespace, workload.manifest);
@@ -202,7 +212,7 @@ export function connectKubernetesServices(
       ? undefined
       : (service.auxiliaryRole ?? classifyAuxiliaryRole(clues));
     for (const { call, name } of mounts.get(service.name)!)
-      if (name) edges.push({ name, at: call.at, origin: call.origin });
+      if (name) edges.push({ name, ...pickEvidence(call) });
       else calls.push(call);
     return {
       ...service,
@@ -216,10 +226,11 @@ export function connectKubernetesServices(
         ...(workload.software.hasData ? [] : callIngressController(exposure)),
       ],
       otherUses: [...(service.otherUses ?? []), ...gaps],
-      exposedBy: exposure ? { at: exposure.at, origin: exposure.origin } : hostPort,
+      exposedBy: exposure ? pickEvidence(exposure) : hostPort,
       // Beside a gateway or an Ingress, a back end has a NodePort for debugging, or because GKE asks for one.
       mayBeInternal:
-        ((hasGateway || hasRoutes) && !isGateway(service.name) && exposure?.origin.startsWith("NodePort")) || undefined,
+        ((hasGateway || hasRoutes) && !isGateway(service.name) && exposure && isRouteVia(exposure, "nodePort")) ||
+        undefined,
       auxiliaryRole,
       engine:
         service.engine ??
@@ -250,7 +261,7 @@ export function connectKubernetesServices(
       return {
         ...service,
         dependsOn: [...(service.dependsOn ?? []), ...edges],
-        exposedBy: service.exposedBy ?? (exposure && { at: exposure.at, origin: exposure.origin }) ?? values?.exposedBy,
+        exposedBy: service.exposedBy ?? (exposure && pickEvidence(exposure)) ?? values?.exposedBy,
         auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole({ name: service.name, namespace }),
         network: service.network ?? (service.engine && manifest && `namespace ${namespace ?? "default"}`),
       };
@@ -264,11 +275,10 @@ function describeProgram(
   references: readonly ConfigReference[],
 ): ImportedService["program"] {
   const sources = references.filter(({ isImported, label }) => isImported || label.startsWith("Secret"));
-  const isFile = ({ isImported, label, origin }: ConfigReference): boolean => !isImported && origin === label;
   return {
     image: container.get("image").text ?? "",
     sources: unique(sources.map(({ label }) => label)).sort(),
-    hasHiddenSettings: references.some((one) => hasUnknownVariables(one) || isFile(one)),
+    hasHiddenSettings: references.some((one) => hasUnknownVariables(one) || isMounted(one)),
   };
 }
 
@@ -294,12 +304,12 @@ function throughService(call: CalledAddress, host: string, { name, spec }: Kuber
   const port = Number(spec.get("ports").items[0]?.get("port").text);
   const store = pickStoreKind(findStoreKind(call.store), findStoreKindByPort(port))?.name;
   const origin = host === call.host ? call.origin : `${call.origin}, through ExternalName Service ${name}`;
-  return { ...call, host, store, origin, isUncertain: undefined };
+  return { ...call, host, store, origin, isExternalName: host !== call.host, isUncertain: undefined };
 }
 
 /** Takes a Secret that is named like a store as a sign of that store. If all its keys are imported, one is the address. */
 function inferStoreFromName(
-  { label, source, at, origin, isOptional, isImported }: ConfigReference,
+  { label, source, at, basis, origin, isOptional, isImported }: ConfigReference,
   stems: ReadonlySet<string>,
 ): CalledAddress[] {
   if (!label.startsWith("Secret") || isOptional) return [];
@@ -308,7 +318,7 @@ function inferStoreFromName(
     .split("-")
     .some((word) => word.endsWith("db") && stems.has(word.slice(0, -2)));
   const store = findStoreKind(label)?.name ?? (isOwned && "database");
-  return store ? [{ store, at, origin, isUncertain: !isImported || source?.isComplete }] : [];
+  return store ? [{ store, at, basis, origin, isUncertain: !isImported || source?.isComplete }] : [];
 }
 
 /** Recognizes a store by its image or, for a custom image, by the port that it listens on or a name such as `orders-db`. */

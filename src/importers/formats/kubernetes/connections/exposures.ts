@@ -1,5 +1,7 @@
 import { getServiceLabel } from "../../../catalog/hostNames.js";
-import type { CalledAddress, ImportEvidence, ImportedService } from "../../../model/importedService.js";
+import { compareNames } from "../../../catalog/serviceTraits.js";
+import { createRouteEvidence, type ImportEvidence, pickEvidence } from "../../../model/evidence.js";
+import type { CalledAddress, ImportedService } from "../../../model/importedService.js";
 import type { KubernetesManifest } from "../manifests.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";
 import type { ExternalRoute } from "./routes.js";
@@ -15,14 +17,14 @@ type Exposure = ImportEvidence &
 
 /** Creates the entry point for an exposed Service that selects copies of one workload, of which one is enough. */
 export function createBalancer(exposure: Exposure, name: string, fallbacks: readonly string[]): ImportedService {
-  const { at, origin, service } = exposure;
+  const { at, basis, service } = exposure;
   return {
     name: `Service ${service}`,
     at,
     summary: `Kubernetes Service for ${fallbacks.length + 1} workloads`,
     fields: { availability: { value: "100%", origin: "a Service has no process of its own" } },
-    exposedBy: { at, origin },
-    dependsOn: [{ name, fallbacks, at, origin: `selected by Service ${service}` }],
+    exposedBy: pickEvidence(exposure),
+    dependsOn: [{ name, fallbacks, at, basis, origin: `selected by Service ${service}` }],
     calls: callIngressController(exposure),
   };
 }
@@ -32,7 +34,7 @@ export function findHostPort({ container }: ResolvedWorkload): ImportEvidence | 
   const port = container
     .get("ports")
     .items.find((one) => one.get("hostPort").exists && one.get("protocol").text === "UDP");
-  return port && { at: port.get("hostPort").at, origin: "a UDP port of its node" };
+  return port && createRouteEvidence("port", port.get("hostPort").at, "a UDP port of its node");
 }
 
 /** A worker often has a Service only so that Prometheus finds it. */
@@ -41,6 +43,11 @@ export function isOnlyForMetrics({ spec }: KubernetesManifest): boolean {
   return items.length > 0 && items.every((port) => /metrics|prometheus/.test(port.get("name").text ?? ""));
 }
 
+const compareObjects = (
+  { object: a }: Pick<ExternalRoute, "object">,
+  { object: b }: Pick<ExternalRoute, "object">,
+): number => compareNames({ name: a.kind }, { name: b.kind }) || compareNames(a, b);
+
 /** Finds how users reach each service. A route's backend that is not in the files is listed under its own name. */
 export function findExposures(
   manifests: readonly KubernetesManifest[],
@@ -48,8 +55,6 @@ export function findExposures(
   directory: ServiceDirectory,
   services: ReadonlySet<string>,
 ): Map<string, Exposure> {
-  const byOrigin = (a: ImportEvidence, b: ImportEvidence): number =>
-    Number(a.origin > b.origin) - Number(a.origin < b.origin);
   const pick = (names: readonly string[]): string | undefined => names.find((name) => services.has(name));
   const routed = routes.map((route) => {
     const direct = directory.resolve(route.host, route.namespace);
@@ -72,11 +77,17 @@ export function findExposures(
     .map((service) => {
       const { text, at } = service.spec.get("type");
       const names = directory.select(service);
-      return { name: pick(names), names, service: service.name, at, origin: `${text} Service ${service.name}` };
+      const object = { kind: `${text} Service`, name: service.name };
+      const evidence = createRouteEvidence(
+        text === "NodePort" ? "nodePort" : "loadBalancer",
+        at,
+        `${object.kind} ${object.name}`,
+      );
+      return { name: pick(names), names, service: service.name, object, ...evidence };
     });
   const exposures = new Map<string, Exposure>();
-  for (const { name, ...exposure } of [...routed.sort(byOrigin), ...published.sort(byOrigin)])
-    if (name !== undefined && !exposures.has(name) && !/(?:^|[ -])metrics$/.test(exposure.origin))
+  for (const { name, ...exposure } of [...routed.sort(compareObjects), ...published.sort(compareObjects)])
+    if (name !== undefined && !exposures.has(name) && !/(?:^|-)metrics$/.test(exposure.object.name))
       exposures.set(name, exposure);
   return exposures;
 }
@@ -87,7 +98,7 @@ export const callIngressController = (exposure: Exposure | undefined): CalledAdd
         {
           host: exposure.controller,
           kind: "proxy",
-          at: exposure.at,
+          ...pickEvidence(exposure),
           origin: `serves ${exposure.origin}`,
           isUncertain: true,
         },

@@ -1,6 +1,7 @@
+import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { parseEndpoints } from "../../../catalog/parseEndpoints.js";
-import { MOUNTS } from "../../../catalog/serviceTraits.js";
+import type { ImportEvidence } from "../../../model/evidence.js";
 import type { CalledAddress } from "../../../model/importedService.js";
 import { type KubernetesManifest, listSameNamespaceManifests } from "../manifests.js";
 import { findBoundVolume, findFileStorage, LOCAL_STORAGE } from "../volumes.js";
@@ -21,6 +22,12 @@ const getVariable = ({ container }: KubernetesWorkload, name: string): string | 
     .get("env")
     .items.find((item) => item.get("name").text === name)
     ?.get("value").text;
+
+const describeMount = (at: SourceLocation, what: string): ImportEvidence => ({
+  at,
+  basis: { kind: "mount" },
+  origin: `mounts ${what}`,
+});
 
 /** Lists the workloads that may provision NFS volumes. */
 export const listNfsProvisioners = (workloads: readonly KubernetesWorkload[]): KubernetesWorkload[] =>
@@ -74,14 +81,13 @@ export function listFileMounts(
     const { text, at } = volume.get("persistentVolumeClaim", "claimName");
     const claim = list("PersistentVolumeClaim").find(({ name }) => name === text);
     return claim
-      ? describeClaim(claim).map((found) => ({ ...found, at, origin: `${MOUNTS} the claim ${claim.name}` }))
-      : describeSource(volume).map((found) => ({ ...found, at: volume.at, origin: `${MOUNTS} a volume` }));
+      ? describeClaim(claim).map((found) => ({ ...found, ...describeMount(at, `the claim ${claim.name}`) }))
+      : describeSource(volume).map((found) => ({ ...found, ...describeMount(volume.at, "a volume") }));
   });
   const templates = manifest.spec.get("volumeClaimTemplates").items.flatMap((tree) =>
     describeClaim({ name: "", spec: tree.get("spec") }).map((found) => ({
       ...found,
-      at: tree.at,
-      origin: `${MOUNTS} a claim for each pod`,
+      ...describeMount(tree.at, "a claim for each pod"),
     })),
   );
   return [...volumes, ...templates];

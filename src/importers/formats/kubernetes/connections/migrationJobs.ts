@@ -29,7 +29,13 @@ export function indexMigrations(
           if (!image || !MIGRATION.test(toWords(`${manifest.name} ${container.get("name").text}`))) return [];
           const { store = "database", host } =
             reader.read({ manifest, pod, container }).calls.find(isDatabaseAddress) ?? {};
-          const call = { store, host, at: manifest.metadata.at, origin: "a migration Job with the same image" };
+          const call: CalledAddress = {
+            store,
+            host,
+            at: manifest.metadata.at,
+            basis: { kind: "reference" },
+            origin: "a migration Job with the same image",
+          };
           return [[withoutTag(image), call] as const];
         });
       }),

@@ -12,7 +12,8 @@ import { classifyAuxiliaryRole } from "../../../catalog/auxiliaryRoles.js";
 import { classifyContainerImage } from "../../../catalog/classifyContainerImage.js";
 import { isFeatureDisabled } from "../../../catalog/disabledFeatures.js";
 import { areCompatibleKinds, findStoreKind } from "../../../catalog/storeKinds.js";
-import type { CalledAddress, ImportEvidence } from "../../../model/importedService.js";
+import type { ImportEvidence } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesWorkload } from "../workloads.js";
 import type { ConfigEntry, ConfigSource } from "./configSources.js";
@@ -22,6 +23,7 @@ import type { NamespacedIndex } from "./namespacedIndex.js";
 export interface ConfigReference extends ImportEvidence {
   /** "ConfigMap NAME" or "Secret NAME". */
   readonly label: string;
+  readonly name: string;
   /** Undefined if it is not in the files. */
   readonly source: ConfigSource | undefined;
   readonly isOptional: boolean;
@@ -75,6 +77,8 @@ function expand(text: string, variables: ReadonlyMap<string, Variable>): string 
   });
 }
 
+const describeSource = ({ from }: Variable): string => (from ? ` ${from.source ? "in" : "from"} ${from.label}` : "");
+
 /** Finds the addresses in pods' variables, commands and mounted files. */
 export class PodAddressReader {
   /** Many pods share one ConfigMap, so each value without variables is searched once. */
@@ -89,11 +93,14 @@ export class PodAddressReader {
     const references: ConfigReference[] = [];
     const refer = (kind: string, reference: YamlConfigNode, variable?: string): ConfigReference => {
       const name = reference.get(reference.get("secretName").exists ? "secretName" : "name");
-      const label = `${kind} ${extractLeadingIdentifier(name.text) ?? ""}`;
+      const source = extractLeadingIdentifier(name.text) ?? "";
+      const label = `${kind} ${source}`;
       references.push({
         label,
+        name: source,
         source: this.sources.get(manifest.namespace, label)[0],
         at: name.at,
+        basis: variable ? { kind: "variable", name: variable, source } : { kind: "reference", source },
         origin: variable ? `${variable} from ${label}` : label,
         isOptional: reference.get("optional").text === "true",
         isImported: /^(?:configMap|secret)Ref$/.test(reference.key),
@@ -157,14 +164,14 @@ export class PodAddressReader {
     if (text === variable.text || text!.includes("\n")) return [];
     return this.searchVariable({ ...variable, text }, variables)
       .filter(({ host, store, isUncertain }) => !host && store && !isUncertain)
-      .map((call) => ({ ...call, origin: call.origin.replace(/^\S+/, "$& with localhost as a placeholder") }));
+      .map((call) => ({
+        ...call,
+        origin: `${variable.name} with localhost as a placeholder${describeSource(variable)}`,
+      }));
   }
 
-  private searchVariable(
-    { entry, name, text, from }: Variable,
-    variables: ReadonlyMap<string, Variable>,
-  ): readonly PodAddress[] {
-    const origin = from?.source ? ` in ${from.label}` : from ? ` from ${from.label}` : "";
+  private searchVariable(variable: Variable, variables: ReadonlyMap<string, Variable>): readonly PodAddress[] {
+    const { entry, name, text, from } = variable;
     const importedFrom = from?.isImported ? from.source?.id : undefined;
     // A Secret's name may say what a key such as `url` does not.
     const key =
@@ -174,7 +181,11 @@ export class PodAddressReader {
     const found = this.search(entry, key, text);
     return findAddressesInEnvironment({ key: name, text, at: entry.at }, variables, found).map((call) => ({
       ...call,
-      origin: (key === name ? call.origin : name) + origin,
+      basis:
+        call.basis.kind === "variable"
+          ? { ...call.basis, ...(key !== name && { name }), source: from?.name }
+          : call.basis,
+      origin: (key === name ? call.origin : name) + describeSource(variable),
       importedFrom,
       reference: from,
     }));
@@ -242,6 +253,9 @@ function dropUnselectedVariants(
     return named.length > 0 ? named : variants;
   });
 }
+
+/** Whether a pod mounts a ConfigMap or Secret as files. */
+export const isMounted = ({ isImported, basis }: ConfigReference): boolean => !isImported && basis.kind !== "variable";
 
 /** Whether a pod imports variables whose names the files do not show. */
 export const hasUnknownVariables = ({ isImported, source }: ConfigReference): boolean =>

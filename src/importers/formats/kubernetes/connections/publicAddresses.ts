@@ -1,6 +1,7 @@
 import { groupBy, unique } from "../../../../kernel/collections.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { API_WORD, anyWord, toWords } from "../../../catalog/words.js";
+import { getVariableName } from "../../../model/evidence.js";
 import type { CalledAddress } from "../../../model/importedService.js";
 import type { ExternalRoute } from "./routes.js";
 import type { ServiceDirectory } from "./serviceDirectory.js";
@@ -21,11 +22,12 @@ export function createPublicAddressResolver(
     routes.flatMap((route) => route.domains.map((domain) => ({ domain, route }))),
     ({ domain }) => domain,
   );
-  return ({ host = "", origin, store }, caller) => {
+  return (call, caller) => {
+    const { host = "", store } = call;
     const kind = findStoreKind(store)?.pattern;
     const role =
       byDomain.has(host) &&
-      (kind ?? [API_WORD, LOGIN_WORD].find((words) => words.test(toWords(origin.split(" ")[0]!))));
+      (kind ?? [API_WORD, LOGIN_WORD].find((words) => words.test(toWords(getVariableName(call)))));
     if (!role) return undefined;
     const served = unique(
       byDomain

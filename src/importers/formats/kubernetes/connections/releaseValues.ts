@@ -1,6 +1,7 @@
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { findAddressesInVariable } from "../../../catalog/addresses.js";
-import type { CalledAddress, ImportEvidence } from "../../../model/importedService.js";
+import { createRouteEvidence, createVariableEvidence, type ImportEvidence } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
 
@@ -32,10 +33,10 @@ export function searchReleaseValues(values: YamlConfigNode): ReleaseClues {
     const { text, at } = node;
     const key = keys.join(".").slice(-100);
     if (node.get("enabled").text === "false") continue;
-    if (ROUTE_SWITCH.test(key) && text === "true") clues.exposedBy ??= { at, origin: key };
+    if (ROUTE_SWITCH.test(key) && text === "true") clues.exposedBy ??= createRouteEvidence("ingress", at, key);
     else if (text !== undefined) {
       clues.calls.push(...findAddressesInVariable({ key, text, at }));
-      if (/secret/i.test(key)) clues.secrets.push({ label: `Secret ${text}`, at, origin: key });
+      if (/secret/i.test(key)) clues.secrets.push({ label: `Secret ${text}`, ...createVariableEvidence(key, at) });
     }
     // A variable is written as `{name: DB_HOST, value: db}`.
     const variable = node.get("value").exists ? /^\w{1,100}$/.exec(node.get("name").text ?? "")?.[0] : undefined;

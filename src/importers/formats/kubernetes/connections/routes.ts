@@ -1,10 +1,13 @@
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { formatIngressHost } from "../../../catalog/hostNames.js";
-import type { CalledAddress, ImportEvidence } from "../../../model/importedService.js";
+import { createRouteEvidence, type ImportEvidence } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import type { KubernetesManifest } from "../manifests.js";
 
 /** A way from outside the cluster to a Service. */
 export interface ExternalRoute extends ImportEvidence {
+  /** The Ingress or other object that defines it. */
+  readonly object: Pick<KubernetesManifest, "kind" | "name">;
   readonly host: string;
   readonly namespace: string | undefined;
   /** The name under which the ingress controller that serves it is found. Absent if a cloud provider serves it. */
@@ -105,7 +108,9 @@ function listDomains(spec: YamlConfigNode, rule: YamlConfigNode): string[] {
 function findAuthorizer({ metadata, name }: KubernetesManifest): CalledAddress | undefined {
   const { text = "", at } = metadata.get("annotations", "nginx.ingress.kubernetes.io/auth-url");
   const host = /^https?:\/\/([a-z\d][a-z\d.-]{0,252})(?::\d+)?(?:\/[^@]*)?$/.exec(text)?.[1];
-  return host === undefined ? undefined : { host, at, origin: `auth-url of Ingress ${name}` };
+  return host === undefined
+    ? undefined
+    : { host, ...createRouteEvidence("ingress", at, `auth-url of Ingress ${name}`) };
 }
 
 /** Lists the backends of Ingresses, of Gateway API routes, and of the ingress controllers' own kinds. */
@@ -130,8 +135,8 @@ export function listExternalRoutes(manifests: readonly KubernetesManifest[]): Ex
           .map((backend) => ({
             host: BACKEND_NAME.exec(backend.get(key).text!)![1]!,
             namespace: backend.get("namespace").text ?? manifest.namespace,
-            at: backend.get(key).at,
-            origin: `${manifest.kind} ${manifest.name}`,
+            ...createRouteEvidence("ingress", backend.get(key).at, `${manifest.kind} ${manifest.name}`),
+            object: manifest,
             controller,
             domains,
             authorizer: findAuthorizer(manifest),

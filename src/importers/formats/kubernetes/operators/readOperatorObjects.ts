@@ -93,7 +93,12 @@ function buildWorkloads(store: OperatedStore, context: ObjectContext): ResolvedW
     : [{ ...first.workload, store: { summary, engine: undefined, findings: [], members: [] } }];
   const target = needs?.suffix ? object : needs?.object;
   const needed = needs &&
-    target && { name: getName(target) + (needs.suffix ?? ""), at: needs.by.at, origin: object.kind };
+    target && {
+      name: getName(target) + (needs.suffix ?? ""),
+      at: needs.by.at,
+      basis: { kind: "member" } as const,
+      origin: object.kind,
+    };
   const own = flattenAndDropFalsy<ConfigFinding>(...(store.findings ?? []));
   return workloads.map((workload, i) => {
     const { findings, waivedCodes = [] } = workload.store!;

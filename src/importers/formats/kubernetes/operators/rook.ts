@@ -138,7 +138,9 @@ export function addCephDependencies(workloads: readonly ResolvedWorkload[], inde
     const isCeph = tree ? CEPH_PROVISIONER.test(tree.get("provisioner").text ?? "") : /rook|ceph/.test(className ?? "");
     const namespace = tree?.get("parameters", "clusterID").text;
     const cluster = clusters.find(({ manifest }) => !namespace || (manifest.namespace ?? namespace) === namespace);
-    return isCeph && cluster ? [{ name: cluster.name, at, origin: "the storage class of its volume" }] : [];
+    return isCeph && cluster
+      ? [{ name: cluster.name, at, basis: { kind: "mount" } as const, origin: "the storage class of its volume" }]
+      : [];
   };
   return workloads.map((workload) => {
     if (workload.store?.engine === "ceph") return workload;

@@ -61,7 +61,7 @@ export function buildStoreWorkloads(group: NamedStoreGroup, notes: ImportDiagnos
   if (!first) return [electors];
   const data = buildStoreWorkload({ ...group, type: tiers[0], members: [first, ...others] }, notes);
   return [
-    { ...data, dependsOn: [{ name, at: voter.workload.at, origin: "elects its leaders" }] },
+    { ...data, dependsOn: [{ name, at: voter.workload.at, basis: { kind: "member" }, origin: "elects its leaders" }] },
     { ...electors, store: { ...electors.store!, members: [voter, ...voters].map(({ workload }) => workload) } },
   ];
 }

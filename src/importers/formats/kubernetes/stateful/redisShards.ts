@@ -18,6 +18,11 @@ export function addRedisShards(service: ImportedService): ImportedService[] {
     // It holds data, but an address of Redis must lead to the first shard.
     engine: "shard",
   }));
-  const edges = shards.map((shard) => ({ name: shard.name, at, origin: "Redis Cluster needs every shard" }));
+  const edges = shards.map((shard) => ({
+    name: shard.name,
+    at,
+    basis: { kind: "member" } as const,
+    origin: "Redis Cluster needs every shard",
+  }));
   return [{ ...service, dependsOn: [...dependsOn, ...edges] }, ...shards];
 }

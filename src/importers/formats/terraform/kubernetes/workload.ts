@@ -1,10 +1,11 @@
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
-import type { ConfigFinding, ImportEvidence } from "../../../model/importedService.js";
+import type { ImportEvidence } from "../../../model/evidence.js";
+import type { ConfigFinding } from "../../../model/importedService.js";
 import { getAttribute, listKnownNames, readNodeCount } from "../attributes.js";
 import type { TerraformMachineGroup } from "../machineGroup.js";
 import type { TerraformResource } from "../parseResources.js";
 
-export interface WorkloadRoute extends ImportEvidence {
+export interface WorkloadRoute extends Pick<ImportEvidence, "at" | "origin"> {
   /** Set if a controller creates an Application Load Balancer for it. */
   readonly isAlb?: boolean;
 }

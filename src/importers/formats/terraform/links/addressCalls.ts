@@ -2,6 +2,7 @@ import { groupBy } from "../../../../kernel/collections.js";
 import { findAddressesInCommand, findAddressesInVariable } from "../../../catalog/addresses.js";
 import { getServiceLabel, isInternalHost } from "../../../catalog/hostNames.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
+import { createVariableEvidence } from "../../../model/evidence.js";
 import type { CalledAddress } from "../../../model/importedService.js";
 import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
@@ -23,13 +24,13 @@ export function addNamedEdges(components: readonly CloudComponent[], graph: Serv
   );
   const getNamespace = ({ resources }: CloudComponent) => resources[0]!.values.get("labels", "namespace").text;
   for (const from of byName.size > 0 ? components : [])
-    for (const { host = "", at, origin, isSoft = false } of listCalls(from, graph, edges)) {
+    for (const { host = "", at, basis, origin, isSoft = false } of listCalls(from, graph, edges)) {
       const found = byName.get(host) ?? (isInternalHost(host) ? byName.get(getServiceLabel(host)) : undefined);
       const { to } =
         found?.find((other) => other.to.root === from.root && getNamespace(other.to) === getNamespace(from)) ??
         found?.[0] ??
         {};
-      if (to) edges.add(from, { to, at, origin, isSoft });
+      if (to) edges.add(from, { to, at, basis, origin, isSoft });
     }
 }
 
@@ -51,7 +52,7 @@ const listEnabledStores = (
   (module?.type === "module" ? module.values.keyedEntries : [])
     .flatMap(([key, { text, at }]) => {
       const store = text === "true" && findStoreKind(STORE_SWITCH.exec(key)?.[1])?.name;
-      return store ? { store, at, origin: key } : [];
+      return store ? { store, ...createVariableEvidence(key, at) } : [];
     })
     .filter((call) => !isLinkedStore(call, linked));
 
@@ -94,7 +95,9 @@ export function listCalls(component: CloudComponent, graph: ServiceGraph, edges:
       if (CHAT_KEY.test(key)) return [];
       const isKnown = !isSecretName && explainUnknownValue(text) === undefined && !/^arn:|^\/|\$/.test(text);
       // A secret that holds a database's credentials usually holds its address too.
-      const credentials = DATABASE_SECRET.test(key) ? [{ at, origin: key, store: findStoreKind(key)?.name }] : [];
+      const credentials = DATABASE_SECRET.test(key)
+        ? [{ ...createVariableEvidence(key, at), store: findStoreKind(key)?.name }]
+        : [];
       if (!isKnown)
         return [...findAddressesInVariable({ key, text: undefined, at }), ...credentials].filter(
           (call) => call.store && !isLinkedStore(call, targets),

@@ -34,7 +34,12 @@ export function addAdmittedEdges(
         return [];
       // A read replica shares the group of its primary.
       if (to.kind === "database" && to.isOptional && members.some(({ isOptional }) => !isOptional)) return [];
-      const edge = { to, at, origin: `${formatLocalName(group)} lets it connect` };
+      const edge = {
+        to,
+        at,
+        basis: { kind: "permission" } as const,
+        origin: `${formatLocalName(group)} lets it connect`,
+      };
       const twins = members.filter(
         ({ kind, service }) =>
           (kind === "database" || kind === "cache") && kind === to.kind && service.engine === to.service.engine,

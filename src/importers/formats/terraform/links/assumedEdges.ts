@@ -2,7 +2,7 @@ import { groupBy, unique } from "../../../../kernel/collections.js";
 import { isWorker } from "../../../catalog/serviceTraits.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
-import { isAssumedEvidence } from "../../../model/importedService.js";
+import { createAssumedEvidence, isAssumedEvidence } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import { callsOthers } from "../serviceTypes.js";
@@ -36,7 +36,10 @@ function addBackendTier(serving: readonly CloudComponent[], isExposed: ExposureT
     pair.find((one) => hasWord(one, words)),
   );
   if (pair.length === 2 && site && api && edges.listFrom(site).length === 0)
-    edges.add(site, { to: api, at: api.service.at, origin: "assumed: it is the only back end" });
+    edges.add(site, {
+      to: api,
+      ...createAssumedEvidence("front-end-calls", api.service.at, "it is the only back end"),
+    });
   const isProxy = from !== undefined && hasWord(from, /(?:^|-)(?:reverse-)?proxy(?:-|$)/);
   if (!from || another || !(isProxy || hasWord(from, FRONTEND))) return;
   const [to, other] = serving.filter(
@@ -48,7 +51,8 @@ function addBackendTier(serving: readonly CloudComponent[], isExposed: ExposureT
         (tier) => isApplication(tier) && (isProxy ? tier !== component : hasWord(tier, BACKEND)),
       ),
   );
-  if (to && !other) edges.add(from, { to, at: to.service.at, origin: "assumed: it is the only back end" });
+  if (to && !other)
+    edges.add(from, { to, ...createAssumedEvidence("front-end-calls", to.service.at, "it is the only back end") });
 }
 
 /** Links the only Kubernetes workload of a module to the databases and caches there that nothing uses. */
@@ -59,7 +63,7 @@ function addModuleStores(serving: readonly CloudComponent[], edges: Dependencies
     if (!from || other || !isWorkload(from.resources[0]!) || listModules(from.resources[0]!).length === 0) continue;
     for (const to of members)
       if (/database|cache/.test(to.kind) && edges.listCallers(to).length === 0)
-        edges.add(from, { to, at: to.service.at, origin: "assumed: they are in the same module" });
+        edges.add(from, { to, ...createAssumedEvidence("same-module", to.service.at, "they are in the same module") });
   }
 }
 
@@ -104,7 +108,10 @@ export function addAssumedEdges(
   const isCdn = balancer && balancer.resources[0]!.type === front!.resources[0]!.type;
   const target = (!isCdn && balancer) || pickApplication(unrouted, FRONTEND);
   if (front && target)
-    edges.add(front, { to: target, at: front.service.at, origin: "assumed: its only likely target" });
+    edges.add(front, {
+      to: target,
+      ...createAssumedEvidence("sole-target", front.service.at, "its only likely target"),
+    });
   addBackendTier(serving, isExposed, edges);
   addNeighborEdges(serving, isExposed, graph, edges);
   addModuleStores(serving, edges);
@@ -136,7 +143,7 @@ export function addAssumedEdges(
       ...(backends.length > 0 ? backends : lastTier.length === 1 ? lastTier : []),
     ]))
       if (to.kind === "database" || !lacksSettingFor(from, to, graph))
-        edges.add(from, { to, at: to.service.at, origin: `assumed: it is the only ${to.kind}` });
+        edges.add(from, { to, ...createAssumedEvidence("sole-store", to.service.at, `it is the only ${to.kind}`) });
   }
   // Stores exist for the only application, or for what runs on the only cluster. Those in other regions are for disaster
   // recovery.
@@ -151,12 +158,8 @@ export function addAssumedEdges(
   if (!only) return;
   const isCluster = only.service.kubernetesNodes !== undefined;
   // If the files name one of an application's databases, they would name the others too.
-  const known = new Set(
-    edges.listFrom(only).flatMap(({ to, origin }) => (isAssumedEvidence({ origin }) ? [] : to.kind)),
-  );
-  const origin = isCluster
-    ? "assumed: only the cluster's workloads can use it"
-    : "assumed: no other application can use it";
+  const known = new Set(edges.listFrom(only).flatMap((edge) => (isAssumedEvidence(edge) ? [] : edge.to.kind)));
+  const reason = isCluster ? "only the cluster's workloads can use it" : "no other application can use it";
   for (const to of serving)
     if (
       /database|cache/.test(to.kind) &&
@@ -166,5 +169,5 @@ export function addAssumedEdges(
       to.region === only.region &&
       (isCluster || to.root === only.root)
     )
-      edges.add(only, { to, at: to.service.at, origin });
+      edges.add(only, { to, ...createAssumedEvidence("sole-store", to.service.at, reason) });
 }

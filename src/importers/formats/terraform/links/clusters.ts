@@ -1,6 +1,7 @@
 import { groupBy } from "../../../../kernel/collections.js";
 import { isWorker } from "../../../catalog/serviceTraits.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
+import { createAssumedEvidence } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import { wakesOnlyForEvents } from "../serviceTypes.js";
@@ -53,8 +54,11 @@ export function addNeighborEdges(
       if (!reached.has(to) && edges.listCallers(to).length === 0 && acceptsRequests(to, graph))
         edges.add(from!, {
           to,
-          at: to.service.at,
-          origin: "assumed: it accepts requests in the same cluster, and no file shows its caller",
+          ...createAssumedEvidence(
+            "neighbors",
+            to.service.at,
+            "it accepts requests in the same cluster, and no file shows its caller",
+          ),
         });
   }
 }

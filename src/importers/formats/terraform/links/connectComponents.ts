@@ -1,9 +1,10 @@
 import { groupBy } from "../../../../kernel/collections.js";
 import { getManagedName, isWorker } from "../../../catalog/serviceTraits.js";
 import { toWords } from "../../../catalog/words.js";
-import { RUNS_ON_CLUSTER } from "../../../inference/clusterEdges.js";
 import type { BackgroundWork } from "../../../model/configValueReader.js";
-import type { ImportEvidence, ImportedDependency, ImportedService } from "../../../model/importedService.js";
+import { createRouteEvidence, type ImportEvidence } from "../../../model/evidence.js";
+import type { ImportedDependency, ImportedService } from "../../../model/importedService.js";
+import type { AuxiliaryRole } from "../../../model/roles.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
@@ -25,10 +26,7 @@ import { addProviderApiEdges } from "./providerApis.js";
 import { addReferencedEdges, isSecondaryStorage, isWebSocketApi } from "./referencedEdges.js";
 import { ResourceLinks } from "./resourceLinks.js";
 import {
-  ACCESS_HOST,
   admitsOnlyAdmins,
-  DEAD_LETTER_QUEUE,
-  ERROR_PAGE,
   endsItself,
   findAuxiliaryRole,
   findExposure,
@@ -36,7 +34,6 @@ import {
   findPrivateServices,
   findPublicBuckets,
   listensOnHost,
-  ONE_OFF,
   readsTableStream,
 } from "./roles.js";
 import { addSecretStoreEdges } from "./secretStores.js";
@@ -77,18 +74,19 @@ export function connectComponents(
   const copies = findNonProductionCopies(own, edges);
   for (const one of listNeededOnlyBy([...copies], components, edges)) if (one.kind === "storage") copies.add(one);
   const roles = assignRoles(own, (component) => {
-    if (copies.has(component)) return "not production";
-    if (deadLetterQueues.has(component)) return DEAD_LETTER_QUEUE;
-    if (imaged.has(component) && !isRouted(component)) return "the source of a machine image";
-    if (!isRouted(component) && endsItself(component, graph)) return ONE_OFF;
-    if (!isRouted(component) && readsTableStream(component, graph)) return "a stream consumer";
+    if (copies.has(component)) return "notProduction";
+    if (deadLetterQueues.has(component)) return "deadLetterQueue";
+    if (imaged.has(component) && !isRouted(component)) return "imageSource";
+    if (!isRouted(component) && endsItself(component, graph)) return "oneOffTask";
+    if (!isRouted(component) && readsTableStream(component, graph)) return "streamConsumer";
     const isServed = edges.listCallers(component).some((from) => from.kind === "front" && !findAuxiliaryRole(from));
-    if (component.kind === "storage" && isServed && findAuxiliaryRole(component) !== ERROR_PAGE) return undefined;
+    if (component.kind === "storage" && isServed && findAuxiliaryRole(component) !== "maintenancePage")
+      return undefined;
     const isAccessHost = edges.listCallers(component).length === 0 && admitsOnlyAdmins(component, rules.get(component));
     const hasWork = edges.listFrom(component).some(({ isSoft }) => !isSoft);
     return (
       findAuxiliaryRole(component) ??
-      (isAccessHost && !hasWork && component.kind === "application" ? ACCESS_HOST : undefined)
+      (isAccessHost && !hasWork && component.kind === "application" ? "accessHost" : undefined)
     );
   });
   // A store that a service is configured with is in its diagram, whatever it is named.
@@ -101,7 +99,7 @@ export function connectComponents(
       ),
   );
   for (const store of sideStores) roles.delete(store);
-  for (const component of listNeededOnlyBy(idle, components, edges)) roles.set(component, STANDBY);
+  for (const component of listNeededOnlyBy(idle, components, edges)) roles.set(component, "idleStandby");
   const isServing = (component: CloudComponent): boolean => !roles.has(component);
   addSecretStoreEdges(own.filter(isServing), graph, edges);
   const hosted = findContainerHosts(own, graph);
@@ -112,7 +110,10 @@ export function connectComponents(
   addGrantedDatabases(own.filter(isServing), graph, edges);
 
   const exposures = new Map<CloudComponent, ImportEvidence>(
-    dns.map((component) => [component, { at: component.service.at, origin: "a public DNS name" }]),
+    dns.map((component) => [
+      component,
+      createRouteEvidence("publicAddress", component.service.at, "a public DNS name"),
+    ]),
   );
   const hasApplications = own.some((one) => one.kind === "application" && isServing(one));
   const privateServices = findPrivateServices(graph);
@@ -122,7 +123,7 @@ export function connectComponents(
     );
     // A CDN's main origin may be a host name that leads nowhere in the files.
     const hasOtherOrigin = component.resources[0]!.values.get("origin").items.length > edges.listFrom(component).length;
-    if (ends[0] && !ends.some(isServing) && !(hasOtherOrigin && roles.get(ends[0]) === ERROR_PAGE))
+    if (ends[0] && !ends.some(isServing) && !(hasOtherOrigin && roles.get(ends[0]) === "maintenancePage"))
       roles.set(component, roles.get(ends[0])!);
   }
   for (const component of own) {
@@ -132,13 +133,17 @@ export function connectComponents(
     const exposure = mayBePublic && findExposure(component, graph, hasApplications, rules.get(component));
     if (exposure) exposures.set(component, exposure);
     else if (mayBePublic && isRestApi(component) && edges.listCallers(component).length === 0)
-      exposures.set(component, { at: component.service.at, origin: "a private API, whose callers are elsewhere" });
+      exposures.set(component, {
+        at: component.service.at,
+        basis: { kind: "uncalled" },
+        origin: "a private API, whose callers are elsewhere",
+      });
   }
   markBackgroundFunctions(components, [...exposures.keys()], graph, edges, roles);
   for (const { from: to, edge } of hosted)
     for (const front of isServing(to) && !isRouted(to) && listensOnHost(to, graph) ? edges.listCallers(edge.to) : [])
       if (front.kind === "front")
-        edges.add(front, { to, at: to.service.at, origin: "it has the HTTP port of its host" });
+        edges.add(front, { to, ...createRouteEvidence("port", to.service.at, "it has the HTTP port of its host") });
   addAssumedEdges(
     components.filter((component) => isServing(component) && !hosts.has(component)),
     (component) => exposures.has(component),
@@ -180,8 +185,10 @@ export function connectComponents(
     if (callers.some((from) => !exposures.has(component) || from.kind === "front" || reached.has(from)))
       return undefined;
     // A cluster's own load balancers are created by its workloads, and are not in the files.
-    if (kubernetesNodes) return { at, origin: "the cluster, because no manifest shows what runs on it" };
-    if (served.has(component) && !exposures.has(component)) return { at, origin: "no other service calls it" };
+    if (kubernetesNodes)
+      return { at, basis: { kind: "uncalled" }, origin: "the cluster, because no manifest shows what runs on it" };
+    if (served.has(component) && !exposures.has(component))
+      return { at, basis: { kind: "uncalled" }, origin: "no other service calls it" };
     // Otherwise the stores behind applications in remote modules would be the entry points.
     const targets = edges.listFrom(component);
     const hasPort = component.resources[0]!.values.get("container_port").exists;
@@ -202,7 +209,9 @@ export function connectComponents(
       !exposedRoots.has(component.root) &&
       exposedRoots.size > 0 &&
       SERVER_NAME.test(toWords(formatLocalName(component.resources[0]!)));
-    return isFirst || isOnlyServer ? { at, origin: "no other service calls it" } : exposures.get(component);
+    return isFirst || isOnlyServer
+      ? { at, basis: { kind: "uncalled" }, origin: "no other service calls it" }
+      : exposures.get(component);
   };
   const locate = createEvidenceLocator(own);
   const locateEntry = (component: CloudComponent, evidence = findEntry(component)) =>
@@ -263,7 +272,6 @@ const isRestApi = ({ resources }: CloudComponent): boolean => resources[0]!.type
 
 const SERVER_NAME = /-(?:api|web|www|(?:back|front)-?end)(?:-server)?$/;
 const OPTIONAL_STORAGE = "object storage is optional for a service that also has a database or cache";
-const STANDBY = "a standby that gets no traffic";
 
 /** Lists these components together with those that no others need. */
 function listNeededOnlyBy(
@@ -300,16 +308,16 @@ function addClusterEdges(
     if (exposures.has(pod)) edges.add(gateway!, { to: pod, ...exposures.get(pod)! });
   for (const from of to && !other ? pods : [])
     if (reached.has(from) || entries.has(from))
-      edges.add(from, { to: to!, at: to!.service.at, origin: RUNS_ON_CLUSTER });
+      edges.add(from, { to: to!, at: to!.service.at, basis: { kind: "runsOn" }, origin: "its pods run there" });
   return entries;
 }
 
 /** Assigns the auxiliary roles. A repository that runs nothing but tools, such as Jenkins, exists for those. */
 function assignRoles(
   components: readonly CloudComponent[],
-  findRole: (component: CloudComponent) => string | undefined,
-): Map<CloudComponent, string> {
-  const roles = new Map<CloudComponent, string>();
+  findRole: (component: CloudComponent) => AuxiliaryRole | undefined,
+): Map<CloudComponent, AuxiliaryRole> {
+  const roles = new Map<CloudComponent, AuxiliaryRole>();
   for (const component of components) {
     const role = findRole(component);
     if (role) roles.set(component, role);
@@ -318,18 +326,21 @@ function assignRoles(
   const hasOthers = components.some((other) => !roles.has(other) && !other.isOptional && other.kind !== "front");
   if (hasOthers && components.some((other) => !roles.has(other) && /application|function/.test(other.kind)))
     return roles;
-  const tools = applications.filter((other) => roles.get(other) !== ACCESS_HOST);
+  const tools = applications.filter((other) => roles.get(other) !== "accessHost");
   for (const component of tools.length > 0 || hasOthers ? tools : applications) roles.delete(component);
   return roles;
 }
 
 function listDependencies(edges: readonly ComponentEdge[], locate: EvidenceLocator): ImportedDependency[] {
   const kept = edges.map((edge) => locate(edge, edge.to));
-  return [...groupBy(kept, (edge) => edge.pool ?? edge).values()].map(([{ to, at, origin, isSoft }, ...others]) => ({
-    name: to.service.name,
-    at,
-    origin,
-    ...(isSoft && { isSoft }),
-    ...(others.length > 0 && { fallbacks: others.map((other) => other.to.service.name) }),
-  }));
+  return [...groupBy(kept, (edge) => edge.pool ?? edge).values()].map(
+    ([{ to, at, basis, origin, isSoft }, ...others]) => ({
+      name: to.service.name,
+      at,
+      basis,
+      origin,
+      ...(isSoft && { isSoft }),
+      ...(others.length > 0 && { fallbacks: others.map((other) => other.to.service.name) }),
+    }),
+  );
 }

@@ -1,3 +1,4 @@
+import { createAssumedEvidence, type ImportEvidence } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
 import type { ComponentEdge } from "./dependencies.js";
@@ -48,8 +49,11 @@ export function findContainerHosts(
       cluster !== undefined && listModules(to.resources[0]!).join() === listModules(cluster).join();
     const joined = all.filter(({ clusters }) => clusters.includes(cluster!));
     const own = [chosen, joined, all.filter(isBeside)].find(({ length }) => length > 0) ?? [];
-    const origin = guessed[0] ? "assumed: its tasks run on the only Auto Scaling group" : "its tasks run there";
+    const describe = ({ service: { at } }: CloudComponent): ImportEvidence =>
+      guessed[0]
+        ? createAssumedEvidence("sole-host", at, "its tasks run on the only Auto Scaling group")
+        : { at, basis: { kind: "runsOn" }, origin: "its tasks run there" };
     const hosts = [...(own.length > 0 ? own : all).map(({ to }) => to), ...guessed];
-    return hosts.map((to) => ({ from, edge: { to, at: to.service.at, origin, pool: from } }));
+    return hosts.map((to) => ({ from, edge: { to, ...describe(to), pool: from } }));
   });
 }

@@ -1,5 +1,5 @@
 import { getOrCompute } from "../../../../kernel/memoize.js";
-import type { ImportEvidence } from "../../../model/importedService.js";
+import type { ImportEvidence } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
 
 /** A dependency between two components. */

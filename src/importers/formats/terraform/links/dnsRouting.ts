@@ -1,4 +1,5 @@
 import { groupBy, unique } from "../../../../kernel/collections.js";
+import { createRouteEvidence } from "../../../model/evidence.js";
 import { getAttribute, getResourceName, isAttributeTrue } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
@@ -67,7 +68,8 @@ export function addDnsRouting(graph: ServiceGraph, edges: Dependencies): DnsRout
     };
     const standby = routes.find((route) => route.to !== to && isStandby(route.record))?.to.service.name;
     const origin = `DNS records of one name${standby ? `; ${standby} is the standby` : ""}`;
-    for (const route of routes) edges.add(pool, { to: route.to, at: route.at, origin, pool });
+    for (const route of routes)
+      edges.add(pool, { to: route.to, ...createRouteEvidence("publicAddress", route.at, origin), pool });
     return pool;
   });
   return { dns, idle };

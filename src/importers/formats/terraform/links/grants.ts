@@ -1,7 +1,8 @@
 import { groupBy } from "../../../../kernel/collections.js";
 import { isWorker } from "../../../catalog/serviceTraits.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
-import type { CalledAddress, ImportEvidence } from "../../../model/importedService.js";
+import { createAssumedEvidence, type OtherUse } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
@@ -49,7 +50,13 @@ export function addPermittedEdges(
       if (isShared && edges.listCallers(to).length > 0) continue;
       const isSoft = to.kind !== "database" && to.kind !== "cache";
       for (const { from, identity, at } of routes)
-        edges.add(from, { to, at, origin: `${formatLocalName(identity)} gives access to it`, isSoft });
+        edges.add(from, {
+          to,
+          at,
+          basis: { kind: "permission" },
+          origin: `${formatLocalName(identity)} gives access to it`,
+          isSoft,
+        });
     }
 }
 
@@ -68,7 +75,8 @@ export function addInvokerEdges(components: readonly CloudComponent[], graph: Se
       const [from, other] = ANY_UNKNOWN.test(account) ? [] : (byAccount.get(account) ?? []);
       // A worker or a function is usually invoked through a queue, with the account of the service that enqueues.
       const isSoft = to.kind === "function" || isWorker(to.service);
-      if (from && !other) edges.add(from, { to, at, origin: "its account may invoke it", isSoft });
+      if (from && !other)
+        edges.add(from, { to, at, basis: { kind: "permission" }, origin: "its account may invoke it", isSoft });
     }
 }
 
@@ -92,7 +100,7 @@ export const listGrants = (
   });
 
 /** Lists the DynamoDB tables that a service's policies name in full, but that the files do not define. */
-export function listForeignTables(component: CloudComponent, graph: ServiceGraph): ImportEvidence[] {
+export function listForeignTables(component: CloudComponent, graph: ServiceGraph): OtherUse[] {
   const named = listPermissionSettings(component, graph).flatMap(({ key, text, at, isVariable }) => {
     const [, name] =
       (key === "table_name" ? /^([\w.-]{3,100})$/ : /:dynamodb:.*:table\/([\w.-]{3,100})$/).exec(text) ?? [];
@@ -103,7 +111,7 @@ export function listForeignTables(component: CloudComponent, graph: ServiceGraph
   const names = tables.map(({ values }) => values.get("name").text ?? "");
   return named
     .filter(({ name }) => names.every((known) => known !== name && !known.includes("⟦")))
-    .map(({ name, at }) => ({ at, origin: `the DynamoDB table ${name}` }));
+    .map(({ name, at }) => ({ at, kind: "product", origin: `the DynamoDB table ${name}` }));
 }
 
 /** Permissions to read or write data, as opposed to those that manage a database. */
@@ -142,7 +150,7 @@ export function listGrantedStores(component: CloudComponent, graph: ServiceGraph
     // Beside a database, a bucket mostly holds uploads.
     const isMain = store !== "object storage" || !hasDatabaseSetting(component, graph);
     return store && isNamed && isMain && !(store === "DynamoDB" && grantsKnownDatabase)
-      ? { store, at, origin: "an IAM permission" }
+      ? { store, at, basis: { kind: "permission" }, origin: "an IAM permission" }
       : [];
   });
 }
@@ -165,7 +173,8 @@ export function addGrantedDatabases(
     const configured = holders.filter(
       ({ from }) => to.service.standalone && (edges.has(from, to) || hasDatabaseSetting(from, graph)),
     );
-    const origin = `assumed: it has permission to use ${product.title}, and this is the only such database`;
-    for (const { from } of configured[0] ? configured : holders) edges.add(from, { to, at, origin });
+    const reason = `it has permission to use ${product.title}, and this is the only such database`;
+    for (const { from } of configured[0] ? configured : holders)
+      edges.add(from, { to, ...createAssumedEvidence("granted-database", at, reason) });
   }
 }

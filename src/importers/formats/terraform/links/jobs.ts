@@ -1,7 +1,9 @@
 import { unique } from "../../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../../catalog/addresses.js";
 import type { ImportDiagnostics } from "../../../model/configValueReader.js";
+import { getVariableName } from "../../../model/evidence.js";
 import { joinDistinctNames } from "../../../model/listHelpers.js";
+import type { AuxiliaryRole } from "../../../model/roles.js";
 import { getResourceName } from "../attributes.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
@@ -92,7 +94,7 @@ export function noteJobs(roots: readonly TerraformRoot[], graph: ServiceGraph, n
   const variables = jobs
     .flatMap((job) => graph.links.listSettings(job))
     .flatMap(({ key, at, isVariable }) => (isVariable ? findAddressesInVariable({ key, text: undefined, at }) : []))
-    .flatMap((call) => (call.store && !isLinkedStore(call, used) ? call.origin : []));
+    .flatMap((call) => (call.store && !isLinkedStore(call, used) ? getVariableName(call) : []));
   const uses = joinDistinctNames([...used.map(({ service }) => service.name), ...variables]);
   notes.omit(
     jobs[0].at,
@@ -109,7 +111,7 @@ export function markBackgroundFunctions(
   exposed: readonly CloudComponent[],
   graph: ServiceGraph,
   edges: Dependencies,
-  roles: Map<CloudComponent, string>,
+  roles: Map<CloudComponent, AuxiliaryRole>,
 ): void {
   const applications = components.filter((other) => other.kind === "application" && !roles.has(other));
   const hasLinkedEntry = exposed.some((other) => other.kind === "function" || edges.listFrom(other).length > 0);
@@ -120,7 +122,7 @@ export function markBackgroundFunctions(
   addTopicEdges(handlers, graph, edges);
   const reached = edges.findReachable([...exposed, ...applications, ...handlers]);
   for (const component of components)
-    if (component.kind === "function" && !reached.has(component)) roles.set(component, "a background function");
+    if (component.kind === "function" && !reached.has(component)) roles.set(component, "backgroundFunction");
 }
 
 /** Links these functions to the topics that start them. */
@@ -129,6 +131,7 @@ function addTopicEdges(handlers: readonly CloudComponent[], graph: ServiceGraph,
     if (!/^aws_(?:lambda_permission|sns_topic_subscription)$/.test(trigger.type)) continue;
     const ends = graph.findRoutes([trigger], []).map(({ to }) => to);
     const [from, to] = [ends.find((one) => handlers.includes(one)), ends.find(({ kind }) => kind === "topic")];
-    if (from && to) edges.add(from, { to, at: trigger.at, origin: "delivers its messages" });
+    if (from && to)
+      edges.add(from, { to, at: trigger.at, basis: { kind: "reference" }, origin: "delivers its messages" });
   }
 }

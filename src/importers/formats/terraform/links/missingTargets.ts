@@ -1,3 +1,4 @@
+import { createRouteEvidence } from "../../../model/evidence.js";
 import { createUnmodeledService } from "../../../model/importedService.js";
 import type { CloudComponent } from "../components.js";
 import { callsOthers, isPublicResource } from "../serviceTypes.js";
@@ -28,7 +29,7 @@ export function addMissingTargets(
     const origin = group.type.endsWith("_origin_group")
       ? "its origins are defined elsewhere"
       : "a target group that nothing in the files joins";
-    edges.add(front, { to, at: group.at, origin });
+    edges.add(front, { to, ...createRouteEvidence("loadBalancer", group.at, origin) });
     return to;
   });
 }

@@ -1,6 +1,6 @@
 import { formatSourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { groupBy, unique } from "../../../../kernel/collections.js";
-import type { ImportEvidence } from "../../../model/importedService.js";
+import type { ImportEvidence } from "../../../model/evidence.js";
 import { getFolder } from "../../../model/paths.js";
 import type { CloudComponent } from "../components.js";
 

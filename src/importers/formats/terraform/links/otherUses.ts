@@ -2,7 +2,7 @@ import { groupBy } from "../../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../../catalog/addresses.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
-import { type ImportEvidence, isAssumedEvidence } from "../../../model/importedService.js";
+import { getVariableName, isAssumedEvidence, type OtherUse } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
 import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
 import { type CloudProduct, findProductByPrefix, findProductByType } from "./cloudProducts.js";
@@ -57,22 +57,19 @@ function pointsToService(
 const getStem = (key: string): string =>
   toWords(key).replace(/-(?:api-)?(?:key|token|url|endpoint|host|name|arn)$/, "");
 
-const dropRepeats = (uses: readonly ImportEvidence[]): ImportEvidence[] =>
-  [...groupBy(uses, ({ origin }) => origin).values()].map(([first]) => first);
-
-/** The entry in `otherUses` for an origin or integration that leads to nothing in the files. */
-export const UNIDENTIFIED_BACKEND = "a backend that hasim could not identify";
+const dropRepeats = (uses: readonly OtherUse[]): OtherUse[] =>
+  [...groupBy(uses, ({ name, origin }) => name ?? origin).values()].map(([first]) => first);
 
 const BUCKET_HOST = /\.s3[.-].{0,80}amazonaws\.com$|storage\.googleapis\.com$|\.(?:blob|web)\.core\.windows\.net$/;
 
 /** Lists the identity providers of a load balancer, CDN or gateway, and its backends that are not in the files. */
-function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: Dependencies): ImportEvidence[] {
+function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: Dependencies): OtherUse[] {
   const hasProvider = edges.listFrom(front).some(({ to }) => isUserPool(to));
   const isGuessed = edges.listFrom(front).some(isAssumedEvidence);
   return graph.listMembers(front).flatMap((member) =>
-    graph.links.listSettings(member).flatMap(({ key, path, text, at }) => {
+    graph.links.listSettings(member).flatMap(({ key, path, text, at }): OtherUse | [] => {
       if (/^(?:issuer|provider_arns|user_pool_(?:arn|id))$/.test(key))
-        return hasProvider ? [] : { at, origin: "an identity provider" };
+        return hasProvider ? [] : { at, kind: "product", origin: "an identity provider" };
       const isBackend = /^origins?$/.test(path[0]!)
         ? key === "domain_name"
         : /uri$/.test(key) && /^https?:(?!.*stageVariables)/.test(text);
@@ -86,10 +83,9 @@ function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: De
           )
           .some(({ to }) => graph.findOwner(to) ?? graph.findRoutes([to], [CONNECTORS])[0]);
       if (!isBackend || isGuessed || isLinked()) return [];
-      return {
-        at,
-        origin: BUCKET_HOST.test(text) ? "a bucket that is defined elsewhere" : UNIDENTIFIED_BACKEND,
-      };
+      return BUCKET_HOST.test(text)
+        ? { at, kind: "product", origin: "a bucket that is defined elsewhere" }
+        : { at, kind: "unknownBackend", origin: "a backend that hasim could not identify" };
     }),
   );
 }
@@ -103,21 +99,23 @@ export function listOtherUses(
   component: CloudComponent,
   graph: ServiceGraph,
   edges: Dependencies,
-  calls: readonly ImportEvidence[],
-): ImportEvidence[] {
+  calls: readonly Pick<OtherUse, "at">[],
+): OtherUse[] {
   if (component.kind === "front") return dropRepeats(listOtherBackends(component, graph, edges));
   if (component.kind !== "application" && component.kind !== "function") return [];
   const members = graph.listMembersWith(component, LAUNCH_SETTINGS);
   const linked = edges.listFrom(component).map(({ to }) => to.resources[0]!.type);
   const used = edges.listFrom(component).map(({ to }) => to);
-  const stems = new Set(edges.listFrom(component).map(({ origin }) => getStem(origin)));
+  const stems = new Set(edges.listFrom(component).map((edge) => getStem(getVariableName(edge))));
   // EXPORT_BUCKET means the bucket named export, if the service is linked to that in another way.
   const namesLinkedStore = (key: string): boolean => {
     const [, stem] = /^(.+)-(?:bucket|table|queue|topic)$/.exec(getStem(key)) ?? [];
     return stem !== undefined && edges.listFrom(component).some(({ to }) => toWords(to.service.name).endsWith(stem));
   };
-  const describe = (product: CloudProduct | undefined, { at }: ResourceSetting): ImportEvidence[] =>
-    product && !linked.some((type) => product.types?.test(type)) ? [{ at, origin: product.title }] : [];
+  const describe = (product: CloudProduct | undefined, { at }: ResourceSetting): OtherUse[] =>
+    product && !linked.some((type) => product.types?.test(type))
+      ? [{ at, kind: "product", name: product.title, origin: product.title }]
+      : [];
   const linksByKey = groupBy(
     members.flatMap((member) => graph.listOutgoing(member)),
     ({ key }) => key,
@@ -141,7 +139,9 @@ export function listOtherUses(
         (targets.length > 0 && graph.findRoutes(targets, [CONNECTORS]).length > 0);
       const isIndirect = setting.isSecretName || product !== undefined || explainUnknownValue(text) !== undefined;
       return [
-        ...(!isLinked && pointsToService(setting, isIndirect, used) ? [{ at, origin: key }] : []),
+        ...(!isLinked && pointsToService(setting, isIndirect, used)
+          ? [{ at, kind: "variable", name: key, origin: key } as const]
+          : []),
         ...describe(product, setting),
       ];
     }),
@@ -155,6 +155,8 @@ export function listOtherUses(
   );
   const [balancer] = ["load_balancer", "target_group_arns"].flatMap((key) => members[0]!.values.get(key).items);
   const isBehindOther = balancer && !edges.listCallers(component).some(({ kind }) => kind === "front");
-  const fronts = isBehindOther ? [{ at: balancer.at, origin: "a load balancer that is defined elsewhere" }] : [];
+  const fronts: OtherUse[] = isBehindOther
+    ? [{ at: balancer.at, kind: "unknownProxy", origin: "a load balancer that is defined elsewhere" }]
+    : [];
   return dropRepeats([...fronts, ...configured, ...granted, ...listForeignTables(component, graph)]);
 }

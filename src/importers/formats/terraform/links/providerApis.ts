@@ -1,4 +1,5 @@
 import { getManagedName } from "../../../catalog/serviceTraits.js";
+import { createVariableEvidence } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
 import { callsOthers } from "../serviceTypes.js";
 import type { Dependencies } from "./dependencies.js";
@@ -26,7 +27,7 @@ export function addProviderApiEdges(
       if (to.kind === "provider API" && link && !isRepeated)
         edges.add(from, {
           to,
-          at: link.at,
+          ...createVariableEvidence(link.key, link.at),
           origin: link.isVariable || !isUserPool(to) ? link.key : "authenticates users",
         });
     }

@@ -1,7 +1,8 @@
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
-import { getStoreKind, MOUNTS, offersProtocol } from "../../../catalog/serviceTraits.js";
+import { getStoreKind, offersProtocol } from "../../../catalog/serviceTraits.js";
 import { areCompatibleKinds, findStoreKind } from "../../../catalog/storeKinds.js";
 import { API_WORD, anyWord, listDistinctiveWords, toWords } from "../../../catalog/words.js";
+import { createRouteEvidence, createVariableEvidence, getVariableName } from "../../../model/evidence.js";
 import type { CalledAddress } from "../../../model/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
@@ -15,13 +16,13 @@ import { describeRoute } from "./routeLabels.js";
 import type { Route, ServiceGraph } from "./serviceGraph.js";
 
 /** Whether a store whose address is not in the files is most likely one that a service is already linked to. */
-export function isLinkedStore({ store, origin }: CalledAddress, linked: readonly CloudComponent[]): boolean {
-  const wanted = findStoreKind(store);
+export function isLinkedStore(call: CalledAddress, linked: readonly CloudComponent[]): boolean {
+  const [wanted, variable] = [findStoreKind(call.store), toWords(getVariableName(call))];
   return linked.some(({ kind, service }) => {
     if (kind !== "cache" && kind !== "database") return false;
     const found = getStoreKind({ ...service, format: "Terraform" });
     // `DB_ENDPOINT` may mean a DynamoDB table, but `DB_HOST` does not.
-    if (service.engine === "dynamodb" && /host/i.test(origin) && !/dynamo/i.test(origin)) return false;
+    if (service.engine === "dynamodb" && /host(?:name|s)?\b/.test(variable) && !/\bdynamo/.test(variable)) return false;
     if (offersProtocol(service, wanted)) return true;
     // A cache often serves as a broker.
     if (wanted?.name === "message broker") return kind === "cache";
@@ -72,7 +73,7 @@ const isFirewallInput = ({ from, path }: ResourceLink): boolean =>
 
 /** An API's address at the caller's own load balancer means the other target there that the address is named after. */
 function addSiblingEdge(from: CloudComponent, edge: ComponentEdge, edges: Dependencies): void {
-  if (!API_WORD.test(toWords(edge.origin))) return;
+  if (!API_WORD.test(toWords(getVariableName(edge)))) return;
   const own = listDistinctiveWords(from.service.name);
   const siblings = edges.listFrom(edge.to).filter(({ to }) => to !== from && to.kind === "application");
   const findNamed = (clue: string): ComponentEdge[] =>
@@ -83,8 +84,9 @@ function addSiblingEdge(from: CloudComponent, edge: ComponentEdge, edges: Depend
     );
   const isApi = own.some((word) => API_WORD.test(word));
   const [sibling, other] =
-    [edge.hostLabel ?? "", isApi ? "" : `${edge.origin} api backend`].map(findNamed).find(({ length }) => length > 0) ??
-    [];
+    [edge.hostLabel ?? "", isApi ? "" : `${getVariableName(edge)} api backend`]
+      .map(findNamed)
+      .find(({ length }) => length > 0) ?? [];
   if (sibling && !other)
     edges.add(from, { ...edge, to: sibling.to, origin: `${edge.origin}, through their load balancer` });
 }
@@ -112,14 +114,20 @@ function createRoutingEdge({ to, links }: Route): ComponentEdge | undefined {
   if (workflow) {
     // Only an express workflow can answer a request.
     const isExpress = ["type", "state_machine_type"].some((key) => workflow.values.get(key).text === "EXPRESS");
-    return { to, at: links.at(-1)!.at, origin: `a step of ${formatLocalName(workflow)}`, isSoft: !isExpress };
+    return {
+      to,
+      at: links.at(-1)!.at,
+      basis: { kind: "reference" },
+      origin: `a step of ${formatLocalName(workflow)}`,
+      isSoft: !isExpress,
+    };
   }
   const group = findOriginGroup(links[0]!);
-  if (group) return { to, at: links[0]!.at, origin: "origin group", pool: group };
+  if (group) return { to, ...createRouteEvidence("loadBalancer", links[0]!.at, "origin group"), pool: group };
   const pool = links.findLast(({ from }) => isBackendPool(from))?.from;
   const link = pool ? links.at(-1)! : links[0]!;
   const origin = pool && pool.type !== "aws_elb" ? `target of ${formatLocalName(pool)}` : describeRoute(link);
-  return { to, at: link.at, origin, pool, isSoft: hasNoWeight(links[0]!) };
+  return { to, ...createRouteEvidence("loadBalancer", link.at, origin), pool, isSoft: hasNoWeight(links[0]!) };
 }
 
 /** Finds the group of CloudFront origins, of which one is enough, that a link's origin is in. */
@@ -160,11 +168,12 @@ function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
   const [{ from, path, isVariable }] = links as [ResourceLink];
   // In a chart's values, `host` says little without its section.
   const keys = path.slice(1).filter((part) => /^[A-Za-z][\w-]{0,40}$/.test(part));
-  const origin = isWorkload(from) && !isVariable && keys[0] ? keys.slice(-2).join(".") : key;
+  const name = isWorkload(from) && !isVariable && keys[0] ? keys.slice(-2).join(".") : key;
   return {
     to,
-    at,
-    origin: path.includes("volume") && !isVariable ? `${MOUNTS} it as a volume` : origin,
+    ...(path.includes("volume") && !isVariable
+      ? { at, basis: { kind: "mount" }, origin: "mounts it as a volume" }
+      : createVariableEvidence(name, at)),
     isSoft:
       to.kind === "topic" ||
       isReadAtBoot ||

@@ -1,7 +1,8 @@
 import { classifyAuxiliaryRole } from "../../../catalog/auxiliaryRoles.js";
 import { isWorker } from "../../../catalog/serviceTraits.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
-import type { ImportEvidence } from "../../../model/importedService.js";
+import { createRouteEvidence, type ImportEvidence } from "../../../model/evidence.js";
+import type { AuxiliaryRole } from "../../../model/roles.js";
 import { formatLocalName, getAttribute, getResourceName, isAttributeTrue } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import { isWorkload } from "../kubernetes/workload.js";
@@ -15,26 +16,21 @@ import { listModules } from "./resourceLinks.js";
 import type { IngressRule } from "./securityGroups.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
-export const ACCESS_HOST = "a bastion or VPN host";
-export const ERROR_PAGE = "a maintenance page";
-export const ONE_OFF = "a one-off task";
-export const DEAD_LETTER_QUEUE = "a dead-letter queue";
-
 /** What a resource is for, by its kind and the words of its name. */
-const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], words: RegExp])[] = [
+const ROLES: readonly (readonly [role: AuxiliaryRole, kinds: readonly ServiceKind[], words: RegExp])[] = [
   [
-    ACCESS_HOST,
+    "accessHost",
     ["application"],
     anyWord(
       "bastion\\w* ssh jump(?:host|box|server)? (?:open)?vpn wireguard tailscale pritunl ssm db-(?:management|mgmt|admin|client|access(?:or)?)",
     ),
   ],
-  [ONE_OFF, ["application"], /(?:^|-)(?:installer|initiali[sz](?:er|ation)|migrat(?:e|or|ions?)|seeder)-?$/],
-  [ERROR_PAGE, ["front", "storage"], anyWord("maintenance error-?pages?")],
-  ["not production", ["application", "front"], anyWord("p?review-apps? pr-previews?")],
-  ["a NAT instance", ["application"], anyWord("nat")],
+  ["oneOffTask", ["application"], /(?:^|-)(?:installer|initiali[sz](?:er|ation)|migrat(?:e|or|ions?)|seeder)-?$/],
+  ["maintenancePage", ["front", "storage"], anyWord("maintenance error-?pages?")],
+  ["notProduction", ["application", "front"], anyWord("p?review-apps? pr-previews?")],
+  ["natInstance", ["application"], anyWord("nat")],
   [
-    "a build tool",
+    "buildTool",
     ["application"],
     anyWord(
       "ci cicd (?<=^|(?:module|github|gha?|actions?|hosted|e2e|test)-)runners? build(?:er|kite)? jenkins sonar(?:qube)? nexus ansible gitlab devops-agent",
@@ -42,32 +38,32 @@ const ROLES: readonly (readonly [role: string, kinds: readonly ServiceKind[], wo
   ],
   ["monitoring", ["application", "front"], anyWord("monitor(?:ing)? observability")],
   [
-    "Terraform's state",
+    "terraformState",
     ["storage", "database"],
     anyWord("tf-?(?:state|locks?) terraform remote-state state-?lock(?:ing)? locks?"),
   ],
-  ["state files", ["storage"], anyWord("state")],
+  ["stateFiles", ["storage"], anyWord("state")],
   ["logs", ["database"], /(?:^|-)(?:logs|logging)-?$/],
   ["logs", ["storage"], anyWord("logs? logging (?:cloud)?trail audit athena")],
   [
-    "build artifacts",
+    "buildArtifacts",
     ["storage"],
     anyWord("artifacts? (?:code)?pipeline codebuild codedeploy deploy(?:ments?)? releases"),
   ],
   ["backups", ["storage"], anyWord("backups? velero")],
-  [DEAD_LETTER_QUEUE, ["queue", "topic"], anyWord("\\w*dlq dead-?letter")],
+  ["deadLetterQueue", ["queue", "topic"], anyWord("\\w*dlq dead-?letter")],
   ["alerts", ["topic", "queue"], anyWord("alarms? alerts? alerting karpenter interruption")],
 ];
 
 /** Says what a component is for if its name or its settings show that it does not serve the application's users. */
-export function findAuxiliaryRole({ resources, kind, service }: CloudComponent): string | undefined {
+export function findAuxiliaryRole({ resources, kind, service }: CloudComponent): AuxiliaryRole | undefined {
   const [resource] = resources as [TerraformResource];
   const { values } = resource;
-  if (values.get("hash_key").text === "LockID") return "Terraform's state";
+  if (values.get("hash_key").text === "LockID") return "terraformState";
   if (service.kubernetesNodes) return undefined;
   const routes = values.get("request_routing_rule").items;
-  if (routes[0] && routes.every((rule) => rule.get("redirect_configuration_name").text)) return "a redirect";
-  if (values.get("default_url_redirect").items[0] && !values.get("path_matcher").items[0]) return "a redirect";
+  if (routes[0] && routes.every((rule) => rule.get("redirect_configuration_name").text)) return "redirect";
+  if (values.get("default_url_redirect").items[0] && !values.get("path_matcher").items[0]) return "redirect";
   // Names in the cloud often begin with the project's, so only their last word counts.
   const lastWord = toWords(
     (values.get("tags", "Name").text ?? values.get("bucket").text ?? "").replace(/⟦[^⟦⟧]*⟧/g, ""),
@@ -178,7 +174,9 @@ export function findPublicBuckets(graph: ServiceGraph): Map<CloudComponent, Impo
       const bucket = graph.findOwner(grant) ?? graph.findRoutes([grant], [])[0]?.to;
       const isWebsite = graph.links.listSettings(grant).some(({ key }) => key === "index_document");
       const origin = isWebsite ? "hosts a website" : "anyone may read it";
-      return bucket?.kind === "storage" ? [[bucket, { at: grant.at, origin }] as const] : [];
+      return bucket?.kind === "storage"
+        ? [[bucket, createRouteEvidence("publicAddress", grant.at, origin)] as const]
+        : [];
     }),
   );
 }
@@ -214,10 +212,14 @@ export function findExposure(
   const isRestricted =
     (rules.length > 0 && !rules.some(({ isOpenToInternet }) => isOpenToInternet)) || admitted.length > 0;
   if (isPublicResource(resources[0]!, kind))
-    return { at: service.at, origin: isRestricted ? "has a public address" : "reachable from the internet" };
+    return createRouteEvidence(
+      "publicAddress",
+      service.at,
+      isRestricted ? "has a public address" : "reachable from the internet",
+    );
   if (isWorkload(resources[0]!)) {
     const { text, at } = resources[0]!.values.get("labels", "route");
-    return text ? { at, origin: text } : undefined;
+    return text ? createRouteEvidence("ingress", at, text) : undefined;
   }
   const members = graph.listMembers(component);
   const grantsToAll = (part: TerraformResource): boolean =>
@@ -232,10 +234,11 @@ export function findExposure(
         !(hasApplications && member.values.get("authorization_type").text === "AWS_IAM")) ||
       grantsToAll(member),
   );
-  if (part) return { at: part.at, origin: part.values.get("event").text ?? formatLocalName(part) };
+  if (part)
+    return createRouteEvidence("publicAddress", part.at, part.values.get("event").text ?? formatLocalName(part));
   if (kind !== "application" || service.kubernetesNodes || isWorker(service)) return undefined;
   const input = findPublicInput(resources[0]!);
-  if (input) return { at: input.at, origin: `its input ${input.key}` };
+  if (input) return createRouteEvidence("publicAddress", input.at, `its input ${input.key}`);
   const isTask = service.design === undefined;
   const hasAddress = (resource: TerraformResource): boolean => {
     const { values } = resource;
@@ -249,6 +252,6 @@ export function findExposure(
   };
   const open = rules.find(({ isOpenToInternet, isForAdmins }) => isOpenToInternet && !isForAdmins);
   return open && resources.some(hasAddress)
-    ? { at: open.at, origin: `${formatLocalName(open.group)} is open to the internet` }
+    ? createRouteEvidence("port", open.at, `${formatLocalName(open.group)} is open to the internet`)
     : undefined;
 }

@@ -1,4 +1,5 @@
 import { groupBy } from "../../../../kernel/collections.js";
+import { createAssumedEvidence } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
 import { callsOthers } from "../serviceTypes.js";
@@ -49,8 +50,7 @@ export function addSecretStoreEdges(
     for (const { from, setting } of readers)
       edges.add(from, {
         to,
-        at: setting.at,
-        origin: `assumed: ${setting.key} leads to a secret with its address`,
+        ...createAssumedEvidence("secret-store", setting.at, `${setting.key} leads to a secret with its address`),
         isSoft,
       });
   }
