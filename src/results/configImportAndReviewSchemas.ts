@@ -7,7 +7,12 @@ import {
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
 import { assessmentSchema } from "./assessmentSchema.js";
-import { endToEndReviewSchema, repositorySummarySchema, targetCheckSchema } from "./systemReviewSchemas.js";
+import {
+  downtimeRangeSchema,
+  endToEndReviewSchema,
+  repositorySummarySchema,
+  targetCheckSchema,
+} from "./systemReviewSchemas.js";
 
 const location = { file: stringSchema, line: numberSchema };
 
@@ -59,6 +64,7 @@ const finding = z.object({
     .array(z.object({ kind: stringSchema, subject: stringSchema.exactOptional() }))
     .exactOptional()
     .describe("The conditions and further steps of the fix. `change` describes them."),
+  isConditional: z.literal(true).exactOptional().describe("Set if it is unconfirmed whether users need the service."),
   effect: z
     .object({
       of: z
@@ -100,6 +106,14 @@ export const revisionComparisonSchema = z.object({
     .object({ before: z.array(stringSchema), after: z.array(stringSchema) })
     .describe("The files that only the other revision can read. If `after` has one, no difference is reported."),
   downtimePerYear: beforeAndAfter.describe("End-to-end downtime in seconds per year. Null if it is unknown."),
+  downtimeRange: z
+    .object({ before: downtimeRangeSchema.nullable(), after: downtimeRangeSchema.nullable() })
+    .exactOptional(),
+  changedQuestions: stringListSchema
+    .exactOptional()
+    .describe(
+      "The services whose questions the change opens or closes, or for which it changes the downtime at stake.",
+    ),
   costPerYear: beforeAndAfter,
   downtimeCostPerYear: beforeAndAfter,
   changes: z

@@ -41,6 +41,34 @@ export const repositorySummarySchema = z
   })
   .describe("An account of the files, if a folder was given.");
 
+const basis = stringSchema
+  .exactOptional()
+  .describe("The kind of evidence, such as variable, settings, uncalled or, for a route, ingress or nodePort.");
+
+export const downtimeRangeSchema = z
+  .object({ low: downtime, high: downtime })
+  .describe("The end-to-end downtime if users need none of the unconfirmed services, and if they need all.");
+
+const serviceStatusSchema = z
+  .enum(["needed", "optional", "unconfirmed"])
+  .describe(
+    "Whether users need it. Unconfirmed if only an address, a recorded call or a guess suggests so, or nothing.",
+  );
+
+const questionSchema = z.object({
+  service: stringSchema.describe("The name under which `optional` in hasim.yaml answers whether users need it."),
+  caller: stringSchema.nullable().describe("The needed service that calls it, if no other does."),
+  downtimePerYear: downtime
+    .nullable()
+    .describe("What it, and what it may need, add to the low end of the range. Null if that cannot be estimated."),
+  assumedAvailability: numberSchema
+    .nullable()
+    .describe("Set if the service is not modeled. It is assumed only to rank the question, and is not in the range."),
+  isOutside: z.boolean().describe("Whether it is an outside provider, of which the files hold only the address."),
+  isCounted: z.boolean().describe("Whether the files show a path to it, so that the single figures take it as needed."),
+  ...evidence,
+});
+
 export const targetCheckSchema = z.object({
   objective: z.enum(STACK_OBJECTIVE_NAMES),
   service: stringSchema.nullable().describe("Null for a target of the whole system."),
@@ -50,6 +78,7 @@ export const targetCheckSchema = z.object({
   isMet: z.boolean().describe("False if it is missed or inconclusive."),
   verdict: z.enum(["met", "missed", "inconclusive"]).exactOptional(),
   reason: stringSchema.exactOptional().describe("Why it is not met, if `result` does not decide that."),
+  questions: stringListSchema.exactOptional().describe("The services whose open questions keep it inconclusive."),
 });
 
 export const endToEndReviewSchema = z
@@ -57,6 +86,8 @@ export const endToEndReviewSchema = z
     downtimePerYear: downtime
       .nullable()
       .describe("Seconds per year for which any entry point is down. Null if it cannot be estimated."),
+    downtimeRange: downtimeRangeSchema.exactOptional(),
+    questions: z.array(questionSchema).exactOptional().describe("All open questions, the most downtime first."),
     whyNotEstimated: stringSchema.nullable(),
     costPerYear: numberSchema.nullable().describe("The estimated infrastructure cost of all modeled services."),
     staffCostPerYear: numberSchema.nullable().describe("The part of costPerYear that is staff time."),
@@ -66,8 +97,15 @@ export const endToEndReviewSchema = z
     down: stringListSchema.exactOptional().describe("The needed services that cannot work as the files describe them."),
     unknown: stringListSchema
       .exactOptional()
-      .describe("The needed services and the files that could not be evaluated. They keep any target from being met."),
-    entryPoints: z.array(z.object({ name: stringSchema, ...evidence, downtimePerYear: downtime.nullable() })),
+      .describe(
+        "The files, and the needed and unconfirmed services, that could not be evaluated. No target is then met.",
+      ),
+    unreadSettings: z
+      .array(z.object({ service: stringSchema, key: stringSchema, ...location }))
+      .exactOptional()
+      .describe("The settings of needed and unconfirmed services that may reduce their redundancy, and are not read."),
+    hasOnlyStores: z.boolean().exactOptional().describe("Whether all entry points are stores without an application."),
+    entryPoints: z.array(z.object({ name: stringSchema, ...evidence, basis, downtimePerYear: downtime.nullable() })),
     dependencies: z.array(
       z.object({
         from: stringSchema,
@@ -79,6 +117,7 @@ export const endToEndReviewSchema = z
         hard: z.boolean().describe("False if the caller keeps serving without it."),
         isAssumed: z.boolean().describe("Whether no file shows it, and it is inferred from the layout."),
         ...evidence,
+        basis,
       }),
     ),
     backgroundWork: z
@@ -90,7 +129,10 @@ export const endToEndReviewSchema = z
     services: z.array(
       z.object({
         name: stringSchema,
-        isNeeded: z.boolean().describe("Whether an entry point needs it. Only then does it count toward the downtime."),
+        isNeeded: z
+          .boolean()
+          .describe("Whether a hard path leads to it. Only then does it count toward downtimePerYear."),
+        status: serviceStatusSchema.exactOptional(),
         role: stringSchema.nullable().describe("What it is if it does not serve users, such as monitoring."),
         impactPerYear: downtime
           .exactOptional()
@@ -123,6 +165,9 @@ export const endToEndReviewSchema = z
     singlePoints: stringListSchema.describe(
       "The needed services that one failure takes down. Incomplete if unmodeled or gaps is not empty, a file was not read, or a needed service has the finding unknown-count.",
     ),
+    unconfirmedSinglePoints: stringListSchema
+      .exactOptional()
+      .describe("The unconfirmed services that are single points of failure if users need them."),
     singlePointSites: stringListSchema
       .exactOptional()
       .describe("The regions, zones and other sites of which each takes the system down."),
@@ -134,4 +179,7 @@ export const endToEndReviewSchema = z
 
 export interface RepositoryReview extends InferReadonlySchemaType<typeof repositorySummarySchema> {}
 export interface EndToEndReview extends InferReadonlySchemaType<typeof endToEndReviewSchema> {}
+export interface DowntimeRange extends InferReadonlySchemaType<typeof downtimeRangeSchema> {}
+export interface OpenQuestion extends InferReadonlySchemaType<typeof questionSchema> {}
+export type ServiceStatus = z.output<typeof serviceStatusSchema>;
 export type ReviewedTarget = EndToEndReview["targets"][number];

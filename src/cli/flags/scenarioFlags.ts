@@ -164,11 +164,12 @@ export const withInputSelectionFlags = <T>(yargs: Argv<T>): Argv<T> =>
       stringFlag("Input:", "Use only this service of a stack, or of config files that describe several."),
     )
     .option("cluster", stringFlag("Input:", "Use only this cluster of an inventory."))
-    .option("env", stringFlag("Input:", "The environment to read from a folder, such as staging. Default: production."))
-    .option(
-      "render",
-      booleanFlag("Input:", "Render the Helm charts in a folder with your own helm template."),
-    ) as Argv<T>;
+    .options(FOLDER_FLAGS) as Argv<T>;
+
+export const FOLDER_FLAGS = {
+  env: stringFlag("Input:", "The environment to read from a folder, such as staging. Default: production."),
+  render: booleanFlag("Input:", "Render the Helm charts in a folder with your own helm template."),
+};
 
 /**
  * Rejects the flags that apply only to a folder.

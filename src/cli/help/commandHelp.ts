@@ -129,10 +129,10 @@ export const COMMAND_HELP: Readonly<Record<CommandName, CommandHelp>> = {
     note: "The page is a single file that works offline.",
   },
   init: {
-    summary: "Create a scenario by answering questions, then evaluate it",
+    summary: "Create a scenario, or a repository's hasim.yaml, by answering questions",
     examples: [
       ["Write hasim.yaml", "hasim init"],
-      ["Choose the file name", "hasim init shop.yaml"],
+      ["Say which services of this repository users need", "hasim init ."],
       ["Without a terminal, state your requirements as flags instead", "hasim plan --rto 15m --rpo 5m"],
     ],
     commonFlags: "",

@@ -19,7 +19,7 @@ export interface ImportedEntryPoint extends ImportEvidence {
 }
 
 /** The origin of an entry point that is one only because the files hold nothing that uses it. */
-export const STORE_WITHOUT_APPLICATION = "a data store whose application is not in these files";
+const STORE_WITHOUT_APPLICATION = "a data store whose application is not in these files";
 
 /**
  * Finds the services that users reach: those that are exposed, and of each format that these do not lead to, those that

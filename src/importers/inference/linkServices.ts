@@ -14,6 +14,7 @@ import { createAssumedEvidence, getVariableName, isAssumedEvidence, isMount } fr
 import type { ImportedDependency } from "../model/importedService.js";
 import { getFileName, getFolder } from "../model/paths.js";
 import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
+import { applyStatedNeeds } from "../settings/applyStatedNeeds.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { assumeHiddenEdges } from "./assumeEdges.js";
 import { softenCallsToWorkers } from "./backgroundWorkers.js";
@@ -59,8 +60,7 @@ export function linkServices(
   const kept = found.filter(({ name }) => !orphans.has(name));
   const entryPoints = [given, kept].find(({ length }) => length > 0) ?? found;
   return {
-    services: dropFindingsOfCopies(services, toNames(entryPoints)),
-    entryPoints,
+    ...applyStatedNeeds(dropFindingsOfCopies(services, toNames(entryPoints)), entryPoints),
     unknownNames: corrected?.unknownNames ?? [],
   };
 }
@@ -204,5 +204,7 @@ function tidyEdges(
 /** Removes the services that exist only because of an address, once no edge leads to them. */
 function dropUncalledUnknowns(services: readonly Service[], entryPoints: readonly ImportedEntryPoint[]): Service[] {
   const called = new Set([...toNames(entryPoints), ...services.flatMap(listCalledServices)]);
-  return services.filter(({ name, format }) => format !== "" || called.has(name));
+  return services.filter(
+    ({ name, format, statedNeed }) => format !== "" || called.has(name) || statedNeed?.kind === "needed",
+  );
 }

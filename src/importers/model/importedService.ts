@@ -162,6 +162,11 @@ export interface ImportedService {
   readonly network?: string | undefined;
   /** What it is, if it does not serve the application's users. */
   readonly auxiliaryRole?: AuxiliaryRole | undefined;
+  /**
+   * What hasim.yaml says: `optional`, or that it is left out of the `entryPoints` or of another's dependencies. It is
+   * applied by `applyStatedNeeds`.
+   */
+  readonly statedNeed?: { readonly kind: "needed" | "optional" | "leftOut"; readonly at: SourceLocation } | undefined;
   /** The names and addresses of its machines, by which other files refer to it. */
   readonly hosts?: readonly string[] | undefined;
   /**

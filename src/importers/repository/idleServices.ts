@@ -41,12 +41,18 @@ export function readWithIdleServices(
   const doubtful = system.services.flatMap((service) => {
     const finding = !needed.has(service.name) && service.findings?.find(({ code }) => code === "scaled-to-zero");
     if (!finding) return [];
-    const { name, at, summary, dependsOn, auxiliaryRole } = service;
+    const { name, at, summary, dependsOn, auxiliaryRole, statedNeed } = service;
     const text = `${name} is scaled to 0, and the files do not show whether users need it.`;
     const change = "Keep it running or, if nothing needs it, set `ignore: true` for it in hasim.yaml.";
     const warning = { ...finding, severity: "warning" as const, isFatal: false, text, change };
     const findings = auxiliaryRole ? [] : [warning];
-    return { ...createUnmodeledService(name, at, `${name} (${summary})`), dependsOn, auxiliaryRole, findings };
+    return {
+      ...createUnmodeledService(name, at, `${name} (${summary})`),
+      dependsOn,
+      auxiliaryRole,
+      statedNeed,
+      findings,
+    };
   });
   return {
     ...rest,

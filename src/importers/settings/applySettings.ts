@@ -10,6 +10,7 @@ import type { ImportDiagnostics } from "../model/configValueReader.js";
 import { createSettingsEvidence, isGuessOfCaller, isSetInSettings } from "../model/evidence.js";
 import { createUnmodeledService, type ImportedDependency, type ImportedService } from "../model/importedService.js";
 import { describeService, isFullyDescribed, listDescribedKeys } from "./describeService.js";
+import { addOutsideServices } from "./outsideServices.js";
 import type { RepositorySettings } from "./parseSettings.js";
 
 type Service = ServiceWithConfigFormat;
@@ -34,8 +35,15 @@ export function applyRepositorySettings(
   settings: RepositorySettings,
   notes: ImportDiagnostics,
 ): CorrectedServices {
-  const given = new Map(Object.entries(settings.values.services ?? {}));
-  const all = [...found, ...createNewServices(found, notes.unused, settings)];
+  // An entry that says nothing, as `hasim init` writes them, may outlive its service.
+  const given = new Map(
+    Object.entries(settings.values.services ?? {}).filter(
+      ([, { optional, ...rest }]) => typeof optional === "boolean" || Object.keys(rest).length > 0,
+    ),
+  );
+  const { callers, providers } = addOutsideServices(found, (host) => given.has(host));
+  const known = [...callers, ...providers.map((provider) => ({ ...provider, format: "" }))];
+  const all = [...known, ...createNewServices(known, notes.unused, settings)];
   const names = new Set(all.map(({ name }) => name));
   const sortedNames = [...names].sort();
   const unknownNames: UnknownServiceName[] = [];
@@ -84,6 +92,13 @@ export function applyRepositorySettings(
   const entryNames = new Map(entryPoints.map((entry) => [entry.name, entry]));
   const edges = new Map(all.map((service) => [service, correctEdges(service)]));
   const statedTargets = new Set([...edges.values()].flat().filter(isStatedNeed).flatMap(listTargets));
+  const removed = new Set([...given.values()].flatMap(({ doesNotDependOn = [] }) => doesNotDependOn));
+  function readNeed({ name, exposedBy }: Service): Service["statedNeed"] {
+    const { optional } = given.get(name) ?? {};
+    const isLeftOut = removed.has(name) || (exposedBy && entryPoints.length > 0 && !entryNames.has(name));
+    const kind = typeof optional === "boolean" ? (optional ? "optional" : "needed") : isLeftOut && "leftOut";
+    return kind ? { kind, at: settings.locate(["services", name, "optional"]) } : undefined;
+  }
   const services = all.flatMap((service): Service[] => {
     const { name } = service;
     if (isIgnored(name)) {
@@ -96,7 +111,8 @@ export function applyRepositorySettings(
       notes.problems.push(settings.toProblem({ path: ["services", name, key], message, at: "key" }));
     }
     const auxiliaryRole = entryNames.has(name) || statedTargets.has(name) ? undefined : service.auxiliaryRole;
-    return [{ ...describeService(service, settings), dependsOn: edges.get(service)!, auxiliaryRole }];
+    const statedNeed = readNeed(service);
+    return [{ ...describeService(service, settings), dependsOn: edges.get(service)!, auxiliaryRole, statedNeed }];
   });
   const stated = [...entryNames.values()];
   return { services: dropReplacedGuesses(services, stated), entryPoints: stated, unknownNames };
@@ -147,7 +163,8 @@ function createNewServices(
   const targets = Object.values(services)
     .flatMap(({ dependsOn = [] }) => dependsOn)
     .flatMap((entry) => (typeof entry === "string" ? entry : (entry.anyOf ?? entry.name!)));
-  const used = new Set([...entryPoints, ...targets]);
+  const needed = Object.keys(services).filter((name) => services[name]!.optional === false);
+  const used = new Set([...entryPoints, ...targets, ...needed]);
   return [...used].flatMap((name) => {
     if (known.has(name)) return [];
     const defined = unused.find((service) => service.name === name);

@@ -8,7 +8,7 @@ import { checkRedundancy } from "./checkRedundancy.js";
 import type { RepositorySettings } from "./parseSettings.js";
 
 /** The keys of a service in hasim.yaml that concern the graph, and not the service itself. */
-const GRAPH_KEYS = ["dependsOn", "doesNotDependOn", "ignore"];
+const GRAPH_KEYS = ["dependsOn", "doesNotDependOn", "ignore", "optional"];
 /** The keys that a cluster has only as part of a stack. */
 const STACK_KEYS: readonly string[] = [
   ...SERVICE_ROLE_KEYS,
@@ -115,6 +115,7 @@ const NO_MODEL = {
     assumptions: undefined,
     timeoutPath: undefined,
     isGuest: undefined,
+    unreadSettings: undefined,
   },
 };
 

@@ -54,7 +54,7 @@ const SYSTEM_OBJECTIVES = ["availability", "rto", "compliance"];
  * downtime cost are taken, and it has no problems.
  */
 export function parseRepositorySettings({ file, text }: ImportedTextFile): RepositorySettings | InvalidInputResult {
-  const yaml = parseYaml(text.replaceAll(":\u00a0", ": "), file);
+  const yaml = parseYaml(text.replace(/[\u00a0\u2007\u202f]/g, " "), file);
   if (yaml.data === undefined) return { problems: yaml.problems.map(withoutValue) };
   const isScenario = SCENARIO_KEYS.some((key) => isObject(yaml.data) && Object.hasOwn(yaml.data, key));
   const root =
@@ -171,8 +171,18 @@ function checkSettings({
       ? [reject(["variables"], `has more than ${MAX_VARIABLES} names; keep those that affect availability`)]
       : []),
     ...entryPoints.flatMap((name, i) =>
-      Object.hasOwn(services, name) && services[name]!.ignore
-        ? [{ path: ["entryPoints", i], message: "is ignored under services; remove it from one of the two" }]
+      Object.hasOwn(services, name) && (services[name]!.ignore || services[name]!.optional === true)
+        ? [
+            {
+              path: ["entryPoints", i],
+              message: `is ${services[name]!.ignore ? "ignored" : "optional"} under services; remove it from one of the two`,
+            },
+          ]
+        : [],
+    ),
+    ...Object.entries(services).flatMap(([name, { ignore, optional }]) =>
+      ignore && optional === false
+        ? [reject(["services", name, "ignore"], "contradicts optional: false; remove one of them")]
         : [],
     ),
     ...Object.entries(services).flatMap(([name, { dependsOn = [], doesNotDependOn = [] }]) => {

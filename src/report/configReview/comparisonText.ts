@@ -35,6 +35,7 @@ import {
 } from "./endToEndText.js";
 import { countFindings, formatSeconds, getRuleTitle, markCodeSpans } from "./findingText.js";
 import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
+import { buildQuestionSection, formatRange, isWide } from "./questionText.js";
 import { describeDevelopmentCompose } from "./reviewText.js";
 
 /** Smaller changes are not reported: half a second and half a unit of currency per month. */
@@ -115,7 +116,9 @@ export function buildComparisonSections(
       [targetList],
       newFindingsSection,
     ];
-  const downtime = formatDowntimeChange(subtract(downtimePerYear));
+  const downtime = describeDowntimeChange(comparison);
+  const questions = review.endToEnd!.questions!.filter(({ service }) => comparison.changedQuestions!.includes(service));
+  const outside = questions.filter(({ isOutside }) => isOutside).length;
   const cost = formatCostChange(subtract(comparison.costPerYear), currency);
   const isNewlyKnown = (downtimePerYear.before === null) !== (downtimePerYear.after === null);
   const unknown = new Set(unmodeled.map(({ name }) => name));
@@ -137,14 +140,22 @@ export function buildComparisonSections(
     !downtime &&
     !cost &&
     !isNewlyKnown &&
-    newFindings.length + resolvedFindings.length + targets.length + newlyUnknown.length + settingsChanges.length === 0
+    newFindings.length +
+      resolvedFindings.length +
+      targets.length +
+      newlyUnknown.length +
+      settingsChanges.length +
+      outside ===
+      0
   )
     return [[paragraph(flattenAndDropFalsy(unchanged, stillUnmet.map(describeStill), development, notRead).join(" "))]];
+  const omitted = flattenAndDropFalsy<string>(
+    formatDistinctNames(newlyUnknown),
+    outside > 0 && formatCountWithNoun(outside, "new outside service"),
+  ).join(" or ");
   const summary = flattenAndDropFalsy(
-    (downtime ? `${downtime} of downtime` : describeUnchangedDowntime(downtimePerYear)) +
-      (newlyUnknown.length > 0 && downtimePerYear.after !== null
-        ? ` (not counting ${formatDistinctNames(newlyUnknown)})`
-        : ""),
+    (downtime ?? describeUnchangedDowntime(comparison)) +
+      (omitted && downtimePerYear.after !== null ? ` (not counting ${omitted})` : ""),
     cost,
     verdicts,
     newFindings.length > 0 &&
@@ -187,6 +198,11 @@ export function buildComparisonSections(
     isNewlyKnown && Object.values(comparison.costPerYear).includes(0)
       ? []
       : buildChangesSection(changes, base, currency),
+    buildQuestionSection(
+      { ...review, endToEnd: { ...review.endToEnd!, questions } },
+      false,
+      "Open questions on this change",
+    ),
     newFindingsSection,
     titledSection("Resolved findings", list(listFindings(resolvedFindings, (group) => summarizeFindings(group, base)))),
     [paragraph(muted(footer.join(" ")))],
@@ -205,15 +221,41 @@ function buildSettingsSection({ base, settingsChanges = [], usesBaseSettings }: 
   );
 }
 
-function describeUnchangedDowntime({ before, after }: Pair): string {
-  if (after === null) return "downtime unknown";
-  return before === null ? `${formatComparableDowntime(after)}/year of downtime (new)` : "same downtime";
+/** Formats how each end of the range moves, or returns undefined for one that stays. */
+const formatRangeChanges = ({ downtimeRange: range }: RevisionComparison): (string | undefined)[] =>
+  (["low", "high"] as const).map((end) =>
+    formatDowntimeChange(subtract({ before: range?.before?.[end] ?? null, after: range?.after?.[end] ?? null })),
+  );
+
+/** States the change in downtime, if there is one, with the questions on which it depends. */
+function describeDowntimeChange(comparison: RevisionComparison): string | undefined {
+  const [low, high] = formatRangeChanges(comparison);
+  const { before, after } = comparison.downtimeRange!;
+  const single = formatDowntimeChange(subtract(comparison.downtimePerYear));
+  const names = formatDistinctNames(comparison.changedQuestions!);
+  const isWorseAtWorst =
+    before && after && after.high - before.high > Math.max(0, subtract(comparison.downtimePerYear)!);
+  const change = (isWorseAtWorst && high) || single || high;
+  if (change === low || !names) return change && `${change} of downtime`;
+  return change && `${change} of downtime ${change === high ? "if" : "depending on whether"} users need ${names}`;
 }
 
-function buildTotalsTable(
-  { base, downtimePerYear, costPerYear, downtimeCostPerYear }: RevisionComparison,
-  currency: string,
-) {
+function describeUnchangedDowntime({ downtimePerYear: { before, after }, downtimeRange }: RevisionComparison): string {
+  if (after === null) return "downtime unknown";
+  const range = downtimeRange!.after ?? { low: after, high: after };
+  return before === null ? `${formatRange(range, formatComparableDowntime)}/year of downtime (new)` : "same downtime";
+}
+
+function buildTotalsTable(comparison: RevisionComparison, currency: string) {
+  const { base, downtimePerYear, costPerYear, downtimeCostPerYear } = comparison;
+  const ranges = [comparison.downtimeRange!.before, comparison.downtimeRange!.after];
+  const [low = "0", high = "0"] = formatRangeChanges(comparison);
+  const rangeRow = [
+    "Range, until confirmed",
+    ...ranges.map((range) => (range ? `${formatRange(range, formatComparableDowntime)}/year` : "–")),
+    low !== high ? `${low} to ${high}` : low === "0" ? "" : low,
+  ];
+  const isOpen = ranges.some((range) => range && isWide(range));
   const row = (label: string, pair: Pair, format: (value: number) => string, change = ""): string[][] =>
     pair.before === null && pair.after === null
       ? []
@@ -228,6 +270,7 @@ function buildTotalsTable(
         (value) => `${formatComparableDowntime(value)}/year`,
         formatDowntimeChange(subtract(downtimePerYear)),
       ),
+      ...(isOpen ? [rangeRow] : []),
       ...row("Availability", downtimePerYear, formatDowntimeAsAvailability),
       ...costRow("Infrastructure cost", costPerYear),
       ...costRow("Cost of downtime", downtimeCostPerYear),
@@ -282,9 +325,9 @@ function describeNewFindings(group: FindingGroup, style: TerminalStyle): Inline 
     .flatMap((other, i) => [i === 0 ? " Also " : ", ", `${other.service} (`, code(formatSourceLocation(other)), ")"]);
   const more = others.length > MAX_LISTED ? ` and ${others.length - MAX_LISTED} more` : "";
   return [
-    strong(`${severity}:`),
+    strong(`${severity}${first.isConditional ? `, if users need ${first.service}` : ""}:`),
     " ",
-    ...markCodeSpans(first.text.replace(/\. The effect below .*|\.$/, ""), style),
+    ...markCodeSpans(first.text.replace(/\.$/, ""), style),
     " (",
     code(formatSourceLocation(first)),
     "). Fix: ",

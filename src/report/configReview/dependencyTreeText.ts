@@ -8,7 +8,6 @@ import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import { heading, list, muted, paragraph, preformatted, type Section, titledSection } from "../format/document.js";
 import { measureLine, wrapInline } from "../format/wrapInline.js";
-import { hasOnlyStores } from "./endToEndText.js";
 import { formatDowntime, formatSeconds } from "./findingText.js";
 import { formatNames } from "./nameLists.js";
 
@@ -29,8 +28,8 @@ interface TreeNode {
 }
 
 /** Whether an entry point is probably not for the public, and so is drawn after the others. */
-const isInternal = ({ evidence }: EndToEndReview["entryPoints"][number]): boolean =>
-  /\b(?:internal|private|admin)\b|^NodePort|^no other service/.test(evidence);
+const isInternal = ({ name, basis }: EndToEndReview["entryPoints"][number]): boolean =>
+  basis === "nodePort" || basis === "uncalled" || /\b(?:internal|private|admin)\b/.test(name);
 
 /**
  * Arranges the graph as requests travel: a proxy stands in front of the entry points that need it, and the host of all
@@ -244,27 +243,21 @@ function describeUncounted(
   isDetailed: boolean,
 ): string {
   const workers = new Set(backgroundWork.map(({ name }) => name));
-  const usedByWorkers = new Set(backgroundWork.flatMap(({ uses }) => uses));
   const callers = groupBy(dependencies, ({ to }) => to);
-  const explain = (name: string): string => {
-    if (optional.has(name)) return "optional";
-    if (usedByWorkers.has(name)) return "used by background work";
-    return callers.has(name)
-      ? `used only by ${formatNames(
-          callers.get(name)!.map(({ from }) => from),
-          isDetailed,
-        )}`
-      : "hasim found no path from an entry point to it";
+  const explain = ({ name, role, status }: EndToEndReview["services"][number]): string => {
+    if (status === "unconfirmed") return workers.has(name) ? "background work, unconfirmed" : "unconfirmed";
+    if (workers.has(name)) return "background work";
+    if (role || optional.has(name) || !callers.has(name)) return role ?? "optional";
+    return `used only by ${formatNames(
+      callers.get(name)!.map(({ from }) => from),
+      isDetailed,
+    )}`;
   };
-  const byReason = groupBy(
-    services.filter(({ name, isNeeded }) => !isNeeded && !(isDetailed && workers.has(name))),
-    ({ name, role }) => (workers.has(name) ? "background work" : (role ?? explain(name))),
-  );
-  return [...byReason]
+  const uncounted = services.filter(({ name, isNeeded }) => !isNeeded && !(isDetailed && workers.has(name)));
+  return [...groupBy(uncounted, explain)]
     .map(([reason, group]) => {
       const names = group.map(({ name }) => name);
-      const why = group.length > 1 ? reason.replace(/to it$/, "to them") : reason;
-      return `${formatNames(names, isDetailed)} (${why})`;
+      return `${formatNames(names, isDetailed)} (${reason})`;
     })
     .join("; ");
 }
@@ -332,6 +325,9 @@ export function buildDependencySections(
 ): Section[] {
   const impacts = new Map(endToEnd.services.map(({ name, impactPerYear }) => [name, impactPerYear]));
   const alone = new Map(services.map(({ name, downtimePerYear }) => [name, downtimePerYear]));
+  const guessed = new Set(
+    endToEnd.services.flatMap(({ name, role, status }) => (role || status !== "optional" ? name : [])),
+  );
   const hasImpacts = endToEnd.downtimePerYear !== null;
   const { roots, size } = buildTrees(endToEnd, (name) => {
     const [impact, downtime] = [impacts.get(name), alone.get(name)];
@@ -353,7 +349,11 @@ export function buildDependencySections(
         .map((row) => ({ ...row, branch: "", continuation: "" }))
     : rows;
   const optional = new Set(rows.flatMap(({ names, figure }) => (figure === "optional" ? names : [])));
-  const otherUses = isDetailed ? 0 : unique(endToEnd.otherUses.map(({ evidence }) => evidence)).length;
+  const isUnasked = ({ file, line }: SourceLocation): boolean =>
+    !endToEnd.questions?.some((one) => one.isOutside && one.file === file && one.line === line);
+  const otherUses = isDetailed
+    ? 0
+    : unique(endToEnd.otherUses.filter(isUnasked).map(({ evidence }) => evidence)).length;
   const uncounted = flattenAndDropFalsy<string>(
     describeUncounted(endToEnd, optional, isDetailed),
     otherUses > 0 &&
@@ -369,7 +369,7 @@ export function buildDependencySections(
     isDetailed && [
       ...(optional.size === 0
         ? []
-        : endToEnd.dependencies.every(({ hard, evidence }) => hard || evidence === "set in hasim.yaml")
+        : endToEnd.dependencies.every(({ hard, basis, to }) => hard || basis === "settings" || !guessed.has(to))
           ? ["Optional means that requests succeed without it."]
           : [
               "Optional means that hasim assumes that requests succeed without it, judging by the kind of service and how it is used.",
@@ -377,7 +377,7 @@ export function buildDependencySections(
       "To add or remove a dependency, write a hasim.yaml (see hasim help check).",
     ],
   );
-  const title = hasOnlyStores(endToEnd) ? "Data stores" : "What users depend on";
+  const title = endToEnd.hasOnlyStores ? "Data stores" : "What users depend on";
   return [
     flattenAndDropFalsy(
       rows.length > 0 && [

@@ -1,6 +1,6 @@
 import { DEFAULT_ENVIRONMENT } from "../../importers/catalog/environments.js";
-import { STORE_WITHOUT_APPLICATION } from "../../importers/inference/entryPoints.js";
 import { isSettingsFile } from "../../importers/repository/findDeployables.js";
+import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -20,13 +20,10 @@ import { formatTargetName } from "../format/labels.js";
 import { formatSeconds } from "./findingText.js";
 import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
 import { formatNames } from "./nameLists.js";
+import { formatRange, isWide } from "./questionText.js";
 
 export const formatMonthlyCost = (perYear: number, currency: string): string =>
   `${formatRoughMoney(perYear / 12, currency)}/month`;
-
-/** Whether the files hold data stores, but no application that users could reach. */
-export const hasOnlyStores = ({ entryPoints }: EndToEndReview): boolean =>
-  entryPoints.length > 0 && entryPoints.every(({ evidence }) => evidence === STORE_WITHOUT_APPLICATION);
 
 /** Names what the end-to-end downtime is about. */
 export function nameEntryPoints({ entryPoints }: EndToEndReview): string {
@@ -49,6 +46,8 @@ export const isDowntimeKnown = (endToEnd: EndToEndReview): boolean =>
 export function describeEndToEnd(endToEnd: EndToEndReview, scope: DowntimeScope, isDetailed: boolean): string {
   const { downtimePerYear, whyNotEstimated, unmodeled, entryPoints } = endToEnd;
   if (downtimePerYear === null) return `End-to-end downtime is unknown: ${whyNotEstimated}.`;
+  const { downtimeRange: range = { low: downtimePerYear, high: downtimePerYear }, questions = [] } = endToEnd;
+  const outside = questions.filter(({ isOutside }) => isOutside).length;
   const omitted = flattenAndDropFalsy<string>(
     unmodeled.length > 0 &&
       formatNames(
@@ -56,20 +55,21 @@ export function describeEndToEnd(endToEnd: EndToEndReview, scope: DowntimeScope,
         isDetailed,
       ),
     endToEnd.clustersWithoutWorkloads.length > 0 && "its Kubernetes workloads",
+    outside > 0 && formatCountWithNoun(outside, "outside service"),
   );
-  const modeled = isBelowModelLimit(downtimePerYear) ? " from the modeled failures alone" : "";
+  const modeled = isBelowModelLimit(range.high) ? " from the modeled failures alone" : "";
   const partial = endToEnd.gaps.length > 0 ? ", counting only what is in the diagram" : modeled;
   const missing = ` (${scope} scope)${omitted.length > 0 ? `, not counting ${omitted.join(" or ")}` : partial}`;
   const unknown = listUnknownEntryPoints(endToEnd);
   if (unknown.length > 0 && entryPoints.length === 1)
-    return `The downtime of ${unknown[0]} is unknown. Expected downtime of what it depends on: ${formatSeconds(downtimePerYear)}/year${missing}.`;
+    return `The downtime of ${unknown[0]} is unknown. Expected downtime of what it depends on: ${formatRange(range)}/year${missing}.`;
   if (isMostlyUnknown(endToEnd))
     return `End-to-end downtime is unknown, because hasim cannot model ${unknown.length < entryPoints.length ? `${unknown.length} of ` : ""}the ${entryPoints.length} entry points: ${formatNames(unknown, isDetailed)}.`;
   const each = entryPoints.flatMap((entry) => entry.downtimePerYear ?? []);
-  if (entryPoints.length === 1 || each.length === 0)
-    return `Expected downtime of ${nameEntryPoints(endToEnd)}: ${formatSeconds(downtimePerYear)}/year${missing}.`;
+  if (entryPoints.length === 1 || each.length === 0 || isWide(range))
+    return `Expected downtime of ${nameEntryPoints(endToEnd)}: ${formatRange(range)}/year${missing}.`;
   const [min, max] = [Math.min(...each), Math.max(...each)].map(formatSeconds);
-  return `Expected downtime of ${each.length < entryPoints.length ? `${each.length} of ` : ""}${entryPoints.length} ${hasOnlyStores(endToEnd) ? "data stores" : "entry points"}: ${min === max ? min : `${min} to ${max}`}/year${each.length > 1 ? " each" : ""}${missing}.`;
+  return `Expected downtime of ${each.length < entryPoints.length ? `${each.length} of ` : ""}${entryPoints.length} ${endToEnd.hasOnlyStores ? "data stores" : "entry points"}: ${min === max ? min : `${min} to ${max}`}/year${each.length > 1 ? " each" : ""}${missing}.`;
 }
 
 /** Says why the diagram may show only a part of the system, if anything suggests that. */
@@ -117,31 +117,48 @@ const listUnreadFiles = ({ repository }: ConfigReview): readonly UnreadFile[] =>
   ...(repository?.unreadable ?? []),
 ];
 
-/** Lists the single points of failure. It says that there is none only if everything that users need was modeled. */
-function describeSinglePoints(review: ConfigReview, isDetailed: boolean): string {
-  const { endToEnd, services } = review;
-  const { singlePoints, singlePointSites: sites = [], unmodeled, clustersWithoutWorkloads, gaps } = endToEnd!;
-  const { down = [], unknown = [] } = endToEnd!;
-  if (down.length > 0) return "unknown, because a needed service is down";
-  const needed = new Set(endToEnd!.services.flatMap(({ name, isNeeded }) => (isNeeded ? name : [])));
-  const uncounted = review.findings.find(({ code, service }) => code === "unknown-count" && needed.has(service));
-  const [gap] = flattenAndDropFalsy<string>(
-    unmodeled.length > 0 && "a needed service is not modeled",
+/** Names the first thing that could hide a single point of failure, if there is any. */
+function describeUnknownPart(review: ConfigReview, isDetailed: boolean): string | undefined {
+  const { clustersWithoutWorkloads, gaps, unknown = [], unreadSettings = [], services } = review.endToEnd!;
+  const [setting] = unreadSettings;
+  const files = listUnreadFiles(review).map(({ file }) => file);
+  const unmodeled = unknown.filter((part) => !files.includes(part) && !services.some(({ name }) => name === part));
+  const uncounted = review.findings.find(({ code, service }) => code === "unknown-count" && unknown.includes(service));
+  return flattenAndDropFalsy<string>(
+    setting && `hasim does not read ${setting.key} of ${setting.service} (${formatSourceLocation(setting)})`,
+    unmodeled.length > 0 && `${formatNames(unmodeled, isDetailed)} ${unmodeled[1] ? "are" : "is"} not modeled`,
     clustersWithoutWorkloads.length > 0 && "no Kubernetes workload was read",
-    listUnreadFiles(review).length > 0 && "some files were not read",
+    files.length > 0 && `hasim did not read ${formatNames(files, isDetailed)}`,
     gaps.length > 0 && "the diagram may be incomplete",
     uncounted && `the files do not show how many instances ${uncounted.service} has`,
-    endToEnd!.downtimePerYear === null && unknown.length > 0 && "a needed service cannot be evaluated",
+    unknown.length > 0 && `hasim cannot evaluate ${formatNames(unknown, isDetailed)}`,
+  )[0];
+}
+
+/** Lists the single points of failure. It says that there is none only if everything that users may need was modeled. */
+function describeSinglePoints(review: ConfigReview, isDetailed: boolean): string {
+  const { singlePoints, singlePointSites: sites = [], unconfirmedSinglePoints: possible = [], down } = review.endToEnd!;
+  if (down?.length) return "unknown, because a needed service is down";
+  const gap = describeUnknownPart(review, isDetailed);
+  const join = (names: readonly string[]): string =>
+    names.length > 10 ? formatNames(names, isDetailed) : names.join(", ");
+  const certain = singlePoints.filter((name) => !possible.includes(name));
+  const listed = flattenAndDropFalsy<string>(
+    certain.length > 0 && `${gap ? "at least " : ""}${certain.length}: ${join(certain)}`,
+    possible.length > 0 && `${join(possible)}, if users need ${possible[1] ? "them" : "it"}`,
   );
-  const isComplete = gap === undefined;
-  if (singlePoints.length > 0)
-    return `${isComplete ? "" : "at least "}${singlePoints.length}: ${singlePoints.length > 10 ? formatNames(singlePoints, isDetailed) : singlePoints.join(", ")}${sites.length > 0 ? `; also ${joinWithAnd(sites)}` : ""}`;
+  if (listed.length > 0)
+    return flattenAndDropFalsy<string>(
+      listed,
+      sites.length > 0 && `also ${joinWithAnd(sites)}`,
+      gap && certain.length === 0 && `others unknown, because ${gap}`,
+    ).join("; ");
+  if (gap) return `unknown, because ${gap}`;
   const provided = flattenAndDropFalsy<string>(
     sites,
-    services.some(({ values }) => values.managed) && "the provider's managed services",
+    review.services.some(({ values }) => values.managed) && "the provider's managed services",
   );
-  if (isComplete) return `none found${provided.length > 0 ? `, apart from ${joinWithAnd(provided)}` : ""}`;
-  return `unknown, because ${gap}`;
+  return `none found${provided.length > 0 ? `, apart from ${joinWithAnd(provided)}` : ""}`;
 }
 
 /** A shared cause is named if it accounts for at least this share of the downtime. */
@@ -216,7 +233,10 @@ export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): S
         (isDetailed || isQualified) && !isMostlyUnknown(endToEnd) && describeAvailability(endToEnd),
       ),
       ...row("Downtime includes", isDetailed && describeSharedCauses(endToEnd)),
-      ...row("Downtime excludes", isBelowModelLimit(downtimePerYear) && describeUnmodeledCauses(review)),
+      ...row(
+        "Downtime excludes",
+        isBelowModelLimit(endToEnd.downtimeRange?.high ?? downtimePerYear) && describeUnmodeledCauses(review),
+      ),
       ...targets
         .filter(({ isMet }) => isDetailed || !isMet)
         .flatMap((target) => row("Target", [markTarget(target), ` ${describeTarget(target)}`])),

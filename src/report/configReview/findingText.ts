@@ -135,7 +135,8 @@ export function buildFindingSection(
 ): Section {
   const { severity, text, code: rule, effect, change } = finding;
   const names = [finding, ...others].map(({ service }) => service);
-  const title = formatTitle(finding, system.services.length > 1 ? names : [], isRepeated);
+  const condition = finding.isConditional ? " (if needed)" : "";
+  const title = formatTitle(finding, system.services.length > 1 ? names : [], isRepeated) + condition;
   const location = formatSourceLocation(finding);
   const description = paragraph(markCodeSpans(text, style), { indent: 2 });
   const rows = flattenAndDropFalsy<{ label: string; value: Span[] }>(

@@ -30,6 +30,7 @@ import {
   markCodeSpans,
 } from "./findingText.js";
 import { abridgeNameLists } from "./nameLists.js";
+import { buildQuestionSection } from "./questionText.js";
 import { buildRepositoryFileSections } from "./repositoryFilesText.js";
 
 /** Names the config files, or counts them if there are many. */
@@ -42,8 +43,7 @@ export const nameConfigFiles = ({ files }: ConfigImportSummary): string =>
 export function describeFindingCount(review: ConfigReview): string {
   const { findings, repository, endToEnd } = review;
   const isIncomplete =
-    endToEnd?.gaps.length ||
-    (repository && (endToEnd?.unmodeled.length || endToEnd?.singlePoints.length || repository.unsupported.length));
+    endToEnd?.gaps.length || (repository && (endToEnd?.unknown?.length || endToEnd?.singlePoints.length));
   if (findings.length === 0 && isIncomplete)
     return `No findings in ${nameConfigFiles(review)}, but not everything could be evaluated.`;
   const isGrouped = repository && groupAlikeFindings(findings).length < findings.length;
@@ -123,7 +123,7 @@ const MAX_ALIKE_FINDINGS = 2;
 /** Builds the findings. The short form ends with a count of all that it leaves out. */
 function buildFindingSections(review: ConfigReview, style: TerminalStyle, isDetailed: boolean): Section[] {
   const { findings, endToEnd } = review;
-  const uncounted = new Set(endToEnd?.services.flatMap(({ name, isNeeded }) => (isNeeded ? [] : name)));
+  const uncounted = new Set(endToEnd?.services.flatMap(({ name, status }) => (status === "optional" ? name : [])));
   const groups = groupAlikeFindings(
     findings.filter(({ service, severity }) => isDetailed || severity !== "note" || !uncounted.has(service)),
   );
@@ -177,6 +177,25 @@ function buildScopeSection({ assessment, endToEnd }: ConfigReview): Section {
   return buildScopeTable(assessment, { own, ...(assessment.targets.length === 0 && { decides: "the headline" }) });
 }
 
+/** Builds the opening of `check`: the downtime with its caveats, the count of findings, and the open questions. */
+export function buildAnswerSections(review: ConfigReview, isDetailed: boolean): Section[] {
+  const [downtime, found] = [describeDowntime(review, isDetailed), describeFindingCount(review)];
+  const caveats = flattenAndDropFalsy(
+    describeDevelopmentCompose(review),
+    review.endToEnd && describeGaps(review.endToEnd, isDetailed),
+  );
+  return [
+    flattenAndDropFalsy(
+      headline(downtime ?? found),
+      caveats.map((text) => paragraph(warning(text))),
+      downtime !== undefined && paragraph(found),
+      (isDetailed || review.services.length === 1) &&
+        paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 }),
+    ),
+    buildQuestionSection(review, isDetailed),
+  ];
+}
+
 /**
  * Builds the output of `check` for config files or a repository.
  * @param changes the changes since the baseline, if there is one.
@@ -189,19 +208,8 @@ export function buildConfigReviewSections(
   isDetailed = false,
 ): Section[] {
   const { endToEnd } = review;
-  const [downtime, found] = [describeDowntime(review, isDetailed), describeFindingCount(review)];
-  const caveats = flattenAndDropFalsy(
-    describeDevelopmentCompose(review),
-    endToEnd && describeGaps(endToEnd, isDetailed),
-  );
   return [
-    flattenAndDropFalsy(
-      headline(downtime ?? found),
-      caveats.map((text) => paragraph(warning(text))),
-      downtime !== undefined && paragraph(found),
-      (isDetailed || review.services.length === 1) &&
-        paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 }),
-    ),
+    ...buildAnswerSections(review, isDetailed),
     buildScopeSection(review),
     ...(endToEnd
       ? [buildEndToEndFacts(review, isDetailed), ...buildDependencySections(endToEnd, review.services, isDetailed)]

@@ -6,6 +6,7 @@ import type { ImportedRepository } from "../../importers/repository/importReposi
 import { isCarrier } from "../../importers/repository/unknownApplications.js";
 import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
 import type { ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
+import { classifyServices } from "./classifyServices.js";
 
 export const SERVICE_LOST = "needed-service-lost";
 
@@ -61,13 +62,23 @@ export function checkLostServices(base: ImportedRepository, system: ImportedRepo
       ? { ...at, text: `Users needed ${name}, and hasim no longer finds it.`, change: `Restore it. ${TO_RETIRE}` }
       : undefined;
   }
+  const needs = classifyServices(base);
+  const isReplaced = system.services.some(({ name }) => !old.has(name));
+  /** No file showed who calls such a service, so none shows that its callers are gone. */
+  function describePossibleLoss({ name, at }: ImportedService): Loss | undefined {
+    const { isOpen, callers } = needs.get(name)!;
+    const remains = current.has(name) || system.unmodeled.some((one) => one.name === name);
+    if (!isOpen || needed.has(name) || callers.length > 0 || remains || isReplaced) return undefined;
+    const text = `This change removes ${name}, and the files do not show whether users need it.`;
+    return { ...at, text, change: "If they do not, first merge `optional: true` for it in hasim.yaml." };
+  }
   const isAlternative = (name: string): boolean =>
     base.services.some(({ dependsOn = [] }) =>
       dependsOn.some(({ name: first, fallbacks = [] }) => fallbacks[0] && [first, ...fallbacks].includes(name)),
     );
 
   return base.services.flatMap((service) => {
-    const loss = describeLoss(service);
+    const loss = describeLoss(service) ?? describePossibleLoss(service);
     return loss ? { code: SERVICE_LOST, severity: "warning", service: service.name, ...loss, effect: null } : [];
   });
 }

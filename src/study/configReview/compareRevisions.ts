@@ -11,12 +11,12 @@ import type {
   ConfigReviewFinding,
   RevisionComparison,
 } from "../../results/configImportAndReviewSchemas.js";
-import type { ReviewedTarget } from "../../results/systemReviewSchemas.js";
+import type { OpenQuestion, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { attributeChanges } from "./attributeChanges.js";
 import { checkLostServices, SERVICE_LOST } from "./checkLostServices.js";
 import { keepWorse, listSettingsChanges, withNewServices } from "./compareSettings.js";
-import { missTarget } from "./judgeTargets.js";
+import { isSameTarget, missTarget } from "./judgeTargets.js";
 import { matchRenames } from "./matchRenames.js";
 import { createSystemReviewer, type SystemReviewer } from "./reviewSystem.js";
 import type { EstimatedSystem } from "./systemEstimator.js";
@@ -105,8 +105,6 @@ function compareWithBase(
   const reduced = new Set(
     [...lost, ...newFindings.filter(({ code }) => findRule(code)?.isAboutCount)].map(({ service }) => service),
   );
-  const isSameTarget = (a: ReviewedTarget, b: ReviewedTarget): boolean =>
-    a.objective === b.objective && a.service === b.service;
   const getOldVerdict = (target: ReviewedTarget) =>
     before.targets.find((old) => isSameTarget(old, target))?.verdict ?? "met";
   // A service takes its own targets with it.
@@ -114,19 +112,30 @@ function compareWithBase(
     (old) => lostServices.includes(old.service!) && !after.targets.some((one) => isSameTarget(one, old)),
   );
   const reason = `this change takes away ${formatDistinctNames(gone)}`;
-  const targets = [...after.targets, ...orphaned].map((target) =>
-    gone.length > 0 ? missTarget(target, reason) : target,
-  );
+  // An unconfirmed service that is removed or stopped leaves the range, which is no improvement.
+  const doubtful = before.services
+    .filter(({ name, status }) => status === "unconfirmed" && !needed.has(name))
+    .map(({ name }) => name)
+    .filter(
+      (name) => lost.some(({ service }) => service === name) || system.unmodeled.some((one) => one.name === name),
+    );
+  const doubt = `users may need ${formatDistinctNames(doubtful)}, which this change takes away`;
+  const targets = [...after.targets, ...orphaned].map((target): ReviewedTarget => {
+    if (gone.length > 0) return missTarget(target, reason);
+    return doubtful[0] && target.isMet ? { ...target, isMet: false, verdict: "inconclusive", reason: doubt } : target;
+  });
   // A target that the base did not meet either excuses no outage, and nothing that can no longer be read.
   const isExcused = (target: ReviewedTarget): boolean =>
     [target.verdict, "missed"].includes(getOldVerdict(target)) &&
-    lostServices.length === 0 &&
+    lostServices.length + doubtful.length === 0 &&
     after.unknown!.every((name) => before.unknown!.includes(name));
   const comparison: RevisionComparison = {
     base: base.name,
     commit: base.commit,
     unreadable,
     downtimePerYear: { before: before.downtimePerYear, after: after.downtimePerYear },
+    downtimeRange: { before: before.downtimeRange ?? null, after: after.downtimeRange ?? null },
+    changedQuestions: listChangedQuestions(before.questions!, after.questions!),
     costPerYear: { before: estimateCost(old), after: estimateCost(now) },
     downtimeCostPerYear: { before: before.downtimeCostPerYear, after: after.downtimeCostPerYear },
     changes: attributeChanges(old, now, reviewer.estimateSystem, oldNames),
@@ -138,8 +147,20 @@ function compareWithBase(
     newlyMetTargets: targets.filter((target) => target.isMet && getOldVerdict(target) !== "met"),
     lostServices,
   };
-  const isComparable = unreadable.after.length === 0 && gone.length === 0;
+  const isComparable = unreadable.after.length === 0 && gone.length + doubtful.length === 0;
   return { review, comparison: isComparable ? comparison : withoutDifferences(comparison) };
+}
+
+function listChangedQuestions(before: readonly OpenQuestion[], after: readonly OpenQuestion[]): string[] {
+  const isIn = (others: readonly OpenQuestion[], { service, downtimePerYear, isCounted }: OpenQuestion): boolean =>
+    others.some(
+      (one) =>
+        one.service === service &&
+        one.isCounted === isCounted &&
+        Math.abs((one.downtimePerYear ?? 0) - (downtimePerYear ?? 0)) <= 1,
+    );
+  const changed = [...after.filter((one) => !isIn(before, one)), ...before.filter((one) => !isIn(after, one))];
+  return unique(changed.map(({ service }) => service));
 }
 
 /** Gives both revisions the price list that either has. */
@@ -165,6 +186,7 @@ function listBrokenFiles({ repository }: ConfigReview, other: ConfigReview): str
 const withoutDifferences = (comparison: RevisionComparison): RevisionComparison => ({
   ...comparison,
   downtimePerYear: { ...comparison.downtimePerYear, after: null },
+  downtimeRange: { ...comparison.downtimeRange!, after: null },
   costPerYear: { ...comparison.costPerYear, after: null },
   downtimeCostPerYear: { ...comparison.downtimeCostPerYear, after: null },
   changes: [],

@@ -9,9 +9,14 @@ const listValues = (value: unknown, path = ""): [key: string, text: string][] =>
     ? listEntries(value).flatMap(([key, inner]) => listValues(inner, path ? `${path}.${key}` : key))
     : [[path, Array.isArray(value) ? JSON.stringify(value).replaceAll('"', "") : String(value)]];
 
+const isStatement = ([key, text]: readonly [string, string]): boolean =>
+  !key.endsWith(".optional") || text !== "unknown";
+
 /** Lists the keys of hasim.yaml that differ. The values of variables are not given, because they may be passwords. */
 export function listSettingsChanges(...versions: [ImportedRepository, ImportedRepository]) {
-  const [old, now] = versions.map(({ repository }) => new Map(listValues(repository.settings?.getNotation([]) ?? {})));
+  const [old, now] = versions.map(
+    ({ repository }) => new Map(listValues(repository.settings?.getNotation([]) ?? {}).filter(isStatement)),
+  );
   return unique([...old!.keys(), ...now!.keys()]).flatMap((key) => {
     const [before, after] = [old!.get(key), now!.get(key)];
     const show = (text: string | undefined) => (text === undefined ? null : key.startsWith("variables.") ? "…" : text);
@@ -40,9 +45,11 @@ export function withNewServices(
   return {
     ...strict,
     services: [
-      ...strict.services.map((one) => (known.has(one.name) ? one : (described.get(one.name) ?? one))),
-      ...strict.unmodeled.flatMap(({ name, dependsOn }) =>
-        described.has(name) ? { ...described.get(name)!, dependsOn } : [],
+      ...strict.services.map((one) =>
+        known.has(one.name) ? one : { ...(described.get(one.name) ?? one), statedNeed: one.statedNeed },
+      ),
+      ...strict.unmodeled.flatMap(({ name, dependsOn, statedNeed }) =>
+        described.has(name) ? { ...described.get(name)!, dependsOn, statedNeed } : [],
       ),
     ],
     unmodeled: strict.unmodeled.filter(({ name }) => !described.has(name)),
@@ -51,8 +58,10 @@ export function withNewServices(
 
 /** Combines two comparisons of one change. What either finds worse counts, and only what both find better. */
 export function keepWorse(own: RevisionComparison, strict: RevisionComparison): RevisionComparison {
-  const getIncrease = ({ downtimePerYear: { before, after } }: RevisionComparison): number =>
-    after === null ? Number.POSITIVE_INFINITY : after - (before ?? 0);
+  const getIncrease = ({ downtimePerYear: { before, after }, downtimeRange: range }: RevisionComparison): number =>
+    after === null
+      ? Number.POSITIVE_INFINITY
+      : Math.max(after - (before ?? 0), (range?.after?.high ?? after) - (range?.before?.high ?? before ?? 0));
   const isIn = (others: readonly ConfigReviewFinding[], { code, service, severity, file }: ConfigReviewFinding) =>
     others.some(
       (one) => one.code === code && one.severity === severity && (one.service || one.file) === (service || file),

@@ -1,6 +1,5 @@
-// A target is missed while a needed service is down, and is not met while one is unknown.
+// A target is missed while a needed service is down, and is met only if no open question and nothing unknown can change that.
 
-import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
 import { createSettingsEvidence } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
@@ -9,20 +8,32 @@ import type { ImportedSystem } from "../../importers/repository/importSystem.js"
 import { explainNeverWorks } from "../../importers/scenario/fatalFindings.js";
 import { unique } from "../../kernel/collections.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
+import { classifyServices, type ServiceNeed } from "./classifyServices.js";
+import type { RangeEstimate } from "./estimateRange.js";
 import type { SystemEstimator } from "./systemEstimator.js";
 
-function listNeeded(system: ImportedSystem, matches: (service: ImportedService) => unknown): string[] {
-  const needed = listServicesThatUsersNeed(system);
-  return system.services.flatMap((one) => (needed.has(one.name) && matches(one) ? one.name : []));
+/**
+ * Lists the needed and unconfirmed services whose model is missing or a guess, and the files that may hold more but were
+ * not read.
+ */
+export function listUnknownParts(
+  system: ImportedSystem | ImportedRepository,
+  needs: ReadonlyMap<string, ServiceNeed> = classifyServices(system),
+): string[] {
+  const services = [...needs.values()].flatMap(({ service, status }) => (status === "optional" ? [] : service));
+  const isUnknown = ({ whyDown, unreadSettings, findings }: ImportedService) =>
+    whyDown || unreadSettings?.length || findings?.some(({ code }) => code === "unknown-count");
+  const { unreadable = [], unsupported = [] } = "repository" in system ? system.repository : {};
+  return unique([
+    ...services
+      .filter((one) => !system.services.some(({ name }) => name === one.name) || isUnknown(one))
+      .map(({ name }) => name),
+    ...[...unreadable, ...unsupported].map(({ file }) => file),
+  ]);
 }
 
-/** Lists the needed services whose model is missing or a guess, and the files that may hold more but are invalid. */
-export const listUnknownParts = (system: ImportedSystem | ImportedRepository): string[] =>
-  unique([
-    ...listNeededUnmodeledServices(system).map(({ name }) => name),
-    ...listNeeded(system, (one) => one.whyDown || one.findings?.some(({ code }) => code === "unknown-count")),
-    ...("repository" in system ? system.repository.unreadable.map(({ file }) => file) : []),
-  ]);
+export const isSameTarget = (a: ReviewedTarget, b: ReviewedTarget): boolean =>
+  a.objective === b.objective && a.service === b.service;
 
 export const missTarget = (target: ReviewedTarget, reason: string): ReviewedTarget => ({
   ...target,
@@ -36,16 +47,28 @@ export const missTarget = (target: ReviewedTarget, reason: string): ReviewedTarg
 export function judgeTargets(
   system: ImportedSystem,
   measured: readonly ReviewedTarget[] | undefined,
+  { needs, worst, questions }: RangeEstimate,
   estimateSystem: SystemEstimator,
 ): Required<Pick<EndToEndReview, "targets" | "down" | "unknown">> {
-  const [down, unknown] = [listNeeded(system, explainNeverWorks), listUnknownParts(system)];
+  const down = system.services.flatMap((one) =>
+    needs.get(one.name)!.isCounted && explainNeverWorks(one) ? one.name : [],
+  );
+  const unknown = listUnknownParts(system, needs);
   const isDown = `${formatDistinctNames(down)} ${down.length > 1 ? "are" : "is"} down`;
-  const reason = `hasim cannot evaluate ${formatDistinctNames(unknown) || "the system"}`;
+  const uncounted = questions.filter(({ isCounted }) => !isCounted).map(({ service }) => service);
+  const unevaluated = unknown.filter((name) => !uncounted.includes(name));
+  const worstTargets = measured?.length ? worst.estimate?.listTargets() : undefined;
   const targets = (measured ?? listStatedTargets(system, estimateSystem)).map((target): ReviewedTarget => {
     if (!measured && down.length > 0) return missTarget(target, isDown);
     if (measured && !target.isMet) return { ...target, verdict: "missed" };
-    if (measured && unknown.length === 0) return { ...target, verdict: "met" };
-    return { ...target, isMet: false, verdict: "inconclusive", reason };
+    const isMetAtWorst = worstTargets?.some((other) => isSameTarget(other, target) && other.isMet);
+    if (isMetAtWorst && unknown.length === 0) return { ...target, verdict: "met" };
+    const open = isMetAtWorst ? uncounted.filter((name) => unknown.includes(name)) : uncounted;
+    const reason =
+      measured && open.length > 0 && unevaluated.length === 0
+        ? `it depends on whether users need ${formatDistinctNames(open)}`
+        : `hasim cannot evaluate ${formatDistinctNames(unevaluated) || "the system"}`;
+    return { ...target, isMet: false, verdict: "inconclusive", reason, ...(open.length > 0 && { questions: open }) };
   });
   return { targets, down, unknown };
 }

@@ -1,4 +1,4 @@
-import { getManagedName, getStoreKind, listCalledServices } from "../../importers/catalog/serviceTraits.js";
+import { getManagedName } from "../../importers/catalog/serviceTraits.js";
 import { listNeededUnmodeledServices } from "../../importers/inference/modeledSystem.js";
 import { isRouteVia, isSetInSettings } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
@@ -12,48 +12,17 @@ import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 
 type Gap = EndToEndReview["gaps"][number];
 
-const isDatabase = (service: ImportedService): boolean =>
-  getStoreKind({ format: "Terraform", ...service })?.family === "database";
-
-/**
- * Lists the services that no entry point, background work or logging uses, even optionally. Tools do not count, nor does
- * what hasim.yaml leaves out by listing the entry points or removing an edge.
- */
-export function listUnreached(system: ImportedSystem | ImportedRepository): ImportedService[] {
-  const { services, unmodeled, entryPoints, backgroundWork } = system;
-  const settings = "repository" in system ? system.repository.settings?.values : undefined;
-  if (entryPoints.some(isSetInSettings)) return [];
-  const byName = new Map([...services, ...unmodeled].map((service) => [service.name, service]));
-  const reached = new Set([
-    ...entryPoints.map(({ name }) => name),
-    ...Object.values(settings?.services ?? {}).flatMap(({ doesNotDependOn = [] }) => doesNotDependOn),
-    ...backgroundWork.flatMap(({ name, uses }) => [name, ...uses]),
-    ...services.flatMap(({ name, auxiliaryRole }) => (auxiliaryRole === "logging" ? name : [])),
-  ]);
-  for (const service of reached)
-    for (const name of byName.has(service) ? listCalledServices(byName.get(service)!) : []) reached.add(name);
-  return [...services, ...unmodeled.filter(isDatabase)].filter(
-    ({ name, auxiliaryRole }) => !reached.has(name) && !auxiliaryRole,
-  );
-}
-
 /**
  * Lists the signs that the diagram shows only a part of the system.
  * @param needed the names of the services that users need.
  */
-export function listReadingGaps(
-  system: ImportedSystem | ImportedRepository,
-  needed: ReadonlySet<string>,
-  hasNoRedundancy: (service: ImportedService) => boolean,
-): Gap[] {
+export function listReadingGaps(system: ImportedSystem | ImportedRepository, needed: ReadonlySet<string>): Gap[] {
   const { services, entryPoints, omissions, files } = system;
   const skipped = "repository" in system ? system.repository.skipped : [];
   const drawn = services.filter(({ name }) => needed.has(name));
   const describe = (text: string, names: readonly string[]): Gap | false =>
     names.length > 0 && { text, names: unique(names) };
   const getNames = (group: readonly ImportedService[]): string[] => group.map(({ name }) => name);
-  const unreached = listUnreached(system);
-  const isMostlyUnreached = 2 * unreached.length > services.filter(({ auxiliaryRole }) => !auxiliaryRole).length;
   const folders = new Set(files.map(({ file }) => getFolder(file)));
   const hasIngress = entryPoints.some((entry) => isRouteVia(entry, "ingress"));
   return flattenAndDropFalsy<Gap>(
@@ -81,10 +50,6 @@ export function listReadingGaps(
       skipped.flatMap(({ file, kind }) =>
         !hasIngress && kind === "unlistedIngress" && folders.has(getFolder(file)) ? file : [],
       ),
-    ),
-    describe(
-      "hasim found no path from an entry point to",
-      getNames(unreached.filter((one) => isMostlyUnreached || one.stub?.isUnmodeled || hasNoRedundancy(one))),
     ),
   );
 }

@@ -63,7 +63,7 @@ function listKnownNeeds({ entryPoints, dependencies }: EndToEndReview): Set<stri
  * needed comes later.
  * Findings about a service that does not serve users, such as monitoring, become notes.
  * @param isRepository whether the warnings about any service that users do not need become notes too.
- * @param unreached the services that keep their warnings, because users may need them in a way that no file shows.
+ * @param unreached the background work, which keeps its warnings as unconfirmed services do.
  * @param databases the services that lead a group of findings if users need them. Entry points come next.
  */
 export function rankFindings(
@@ -79,7 +79,8 @@ export function rankFindings(
   const graded = findings.map((finding) => {
     const service = services.get(finding.service);
     const isMinor =
-      service?.role || (isRepository && finding.severity === "warning" && !unreached.has(finding.service));
+      service?.status !== "unconfirmed" &&
+      (service?.role || (isRepository && finding.severity === "warning" && !unreached.has(finding.service)));
     // A webhook serves no users, but blocks the pods of those who do.
     const isHarmless = service?.isNeeded === false && finding.code !== "webhook-blocks-itself";
     return isHarmless && isMinor ? { ...finding, severity: "note" as const } : finding;

@@ -4,8 +4,9 @@ import {
   createModeledServiceResolver,
   listNeededUnmodeledServices,
   listServicesThatUsersNeed,
+  type ServiceGraph,
 } from "../../importers/inference/modeledSystem.js";
-import { getVariableName, isAssumedEvidence } from "../../importers/model/evidence.js";
+import { type EvidenceBasis, getVariableName, isAssumedEvidence } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { describeRole } from "../../importers/model/roles.js";
@@ -16,6 +17,7 @@ import { RULES } from "../../importers/rules/registry.js";
 import { listImportedPools } from "../../importers/scenario/pooledServices.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+import type { RangeEstimate } from "./estimateRange.js";
 import { judgeTargets } from "./judgeTargets.js";
 import { listReadingGaps } from "./listReadingGaps.js";
 import type { SystemEstimator } from "./systemEstimator.js";
@@ -24,7 +26,9 @@ import type { SystemEstimator } from "./systemEstimator.js";
 export function reviewEndToEnd(
   system: ImportedSystem | ImportedRepository,
   estimateSystem: SystemEstimator,
+  open: RangeEstimate,
 ): EndToEndReview {
+  const { needs, worst, range, questions } = open;
   const result = estimateSystem(system);
   const estimate = "failure" in result ? undefined : result;
   const needed = listServicesThatUsersNeed(system);
@@ -45,6 +49,8 @@ export function reviewEndToEnd(
   const single = downtime === null ? undefined : estimate!.listSinglePoints();
   return {
     downtimePerYear: downtime,
+    ...(downtime !== null && range && { downtimeRange: range }),
+    questions,
     whyNotEstimated: isOnlyFront
       ? `hasim cannot model ${formatDistinctNames(unknown.map(({ summary }) => summary))}`
       : "failure" in result
@@ -56,12 +62,18 @@ export function reviewEndToEnd(
     staffCostPerYear: estimate?.staffCostPerYear ?? null,
     downtimeCostPerYear: downtime === null ? null : estimate!.priceDowntime(),
     currency: estimate?.currency ?? "USD",
-    ...judgeTargets(system, downtime === null ? undefined : estimate!.listTargets(), estimateSystem),
-    entryPoints: system.entryPoints.map(({ name, at, origin }) => {
+    ...judgeTargets(system, downtime === null ? undefined : estimate!.listTargets(), open, estimateSystem),
+    unreadSettings: [...needs.values()].flatMap(({ service: { name: service, unreadSettings = [] }, status }) =>
+      status === "optional" ? [] : unreadSettings.map(({ key, at }) => ({ service, key, ...at })),
+    ),
+    hasOnlyStores:
+      system.entryPoints.length > 0 &&
+      system.entryPoints.every(({ basis }) => basis.kind === "uncalled" && basis.isStore),
+    entryPoints: system.entryPoints.map(({ name, at, basis, origin }) => {
       const [modeled, other] = resolve(name);
       const isKnown = estimate && !isOnlyFront && modeled !== undefined && other === undefined;
       const own = system.entryPoints.length === 1 ? downtime : isKnown ? estimate.getDowntime(modeled) : null;
-      return { name, ...at, evidence: origin, downtimePerYear: own };
+      return { name, ...at, evidence: origin, basis: nameBasis(basis), downtimePerYear: own };
     }),
     dependencies: [...system.services, ...system.unmodeled].flatMap(({ name: from, dependsOn = [] }) =>
       dependsOn.map(({ name: to, kind = "call" as const, fallbacks = [], isSoft, at, basis, origin }) => ({
@@ -73,6 +85,7 @@ export function reviewEndToEnd(
         isAssumed: isAssumedEvidence({ basis }),
         ...at,
         evidence: origin,
+        basis: nameBasis(basis),
       })),
     ),
     backgroundWork: system.backgroundWork.map(({ name, at, uses }) => ({ name, ...at, uses })),
@@ -87,6 +100,7 @@ export function reviewEndToEnd(
     services: system.services.map(({ name, auxiliaryRole }) => ({
       name,
       isNeeded: needed.has(name),
+      status: needs.get(name)!.status,
       role: auxiliaryRole ? describeRole(auxiliaryRole) : null,
       ...(downtime !== null && estimate!.measureService(name)),
     })),
@@ -101,8 +115,13 @@ export function reviewEndToEnd(
       .filter(({ name, kubernetesNodes }) => kubernetesNodes && needed.has(name) && !withPods.has(name))
       .map(({ name }) => name),
     lacksDatabase: "repository" in system && lacksDatabase(system, needed),
-    gaps: listReadingGaps(system, needed, hasNoRedundancy),
+    gaps: listReadingGaps(system, needed),
     singlePoints: listSinglePoints(system, single?.services),
+    unconfirmedSinglePoints: questions[0]
+      ? listSinglePoints(worst.system, worst.estimate?.listSinglePoints().services).filter(
+          (name) => needs.get(name)!.status === "unconfirmed",
+        )
+      : [],
     singlePointSites: single?.sites ?? [],
     unmodeled: listNeededUnmodeledServices(system).map(({ name, summary, at }) => ({
       name,
@@ -111,6 +130,8 @@ export function reviewEndToEnd(
     })),
   };
 }
+
+const nameBasis = (basis: EvidenceBasis): string => (basis.kind === "route" ? basis.via : basis.kind);
 
 /** Whether containers or functions use no store but search indexes, buckets and volumes, or only caches and brokers while some of their settings are unknown. */
 function lacksDatabase({ services, unmodeled }: ImportedSystem, needed: ReadonlySet<string>): boolean {
@@ -149,7 +170,7 @@ const restartsOnHost = ({ isGuest, findings = [] }: ImportedService): boolean =>
  * @param modeled those that the model shows, if it could be evaluated. The files show some more, such as those that are
  * not modeled. A container that restarts on its host is none, because the host is the single point.
  */
-function listSinglePoints({ services, unmodeled, entryPoints }: ImportedSystem, modeled?: readonly string[]): string[] {
+function listSinglePoints({ services, unmodeled, entryPoints }: ServiceGraph, modeled?: readonly string[]): string[] {
   const byName = new Map([...services, ...unmodeled].map((service) => [service.name, service]));
   function listCritical(roots: readonly string[]): Set<string> {
     const critical = new Set(roots);

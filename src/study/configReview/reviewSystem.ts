@@ -22,7 +22,7 @@ import type { EndToEndReview, RepositoryReview } from "../../results/systemRevie
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { ROUND_NUMBER_TIMEOUTS } from "../suggestShorterTimeout.js";
 import { createImportedServiceEvaluator, type ImportedServiceEvaluator } from "./cachedServiceEvaluator.js";
-import { listUnreached } from "./listReadingGaps.js";
+import { estimateRange } from "./estimateRange.js";
 import { mergeAlikeFindings, rankFindings } from "./rankFindings.js";
 import { reviewEndToEnd } from "./reviewEndToEnd.js";
 import { noteScaledFleet } from "./scaleDownFleet.js";
@@ -93,7 +93,11 @@ export function createSystemReviewer(
     const isWhole =
       summary.repository || system.slo || system.services.length > 1 || listNeededUnmodeledServices(system).length > 0;
     const targeted = withSloAsTarget(system);
-    const endToEnd = isWhole ? reviewEndToEnd(targeted, estimateSystem) : undefined;
+    const open = isWhole ? estimateRange(targeted, estimateSystem, catalog) : undefined;
+    const endToEnd = open && reviewEndToEnd(targeted, estimateSystem, open);
+    const markIfConditional = (finding: ConfigReviewFinding): ConfigReviewFinding =>
+      open?.needs.get(finding.service)?.status === "unconfirmed" ? { ...finding, isConditional: true } : finding;
+    const isInDoubt = endToEnd?.unknown?.length || endToEnd?.targets.some(({ verdict }) => verdict === "inconclusive");
     const assessment = assess(targeted, endToEnd);
     const unreadable = (summary.repository?.unreadable ?? []).map(reportUnreadableFile);
     const databases = new Set(
@@ -103,11 +107,11 @@ export function createSystemReviewer(
     );
     // What cannot be built cannot be deployed, which matters more than how it would fail.
     const ranked = rankFindings(
-      [...findings, ...unreadable],
+      [...findings.map(markIfConditional), ...unreadable],
       endToEnd,
       summary.repository !== undefined,
       databases,
-      new Set([...listUnreached(system), ...system.backgroundWork].map(({ name }) => name)),
+      new Set(system.backgroundWork.map(({ name }) => name)),
     ).sort((a, b) => Number(b.code === CANNOT_BE_BUILT) - Number(a.code === CANNOT_BE_BUILT));
     return {
       ...summary,
@@ -120,7 +124,7 @@ export function createSystemReviewer(
       // A comparison of revisions needs a finding for each service of a repository.
       findings: summary.repository ? ranked : mergeAlikeFindings(ranked),
       ...(endToEnd && { endToEnd }),
-      ...(assessment && { assessment: endToEnd?.unknown?.length ? withoutMetTargets(assessment) : assessment }),
+      ...(assessment && { assessment: isInDoubt ? withoutMetTargets(assessment) : assessment }),
     };
   }
   return { review, listFindings, estimateSystem };

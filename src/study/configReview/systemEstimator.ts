@@ -40,6 +40,8 @@ export interface SystemEstimate {
   listSharedCauses(): EndToEndReview["sharedCauses"];
   /** Returns the downtime of a service, including what its dependencies cause. */
   getDowntime(name: string): number;
+  /** Returns the end-to-end downtime if the system's other services never failed. */
+  getDowntimeCausedBy(names: ReadonlySet<string>): number;
   /** Returns a service's impact on users and its downtime without dependencies. Undefined if it is not in the stack. */
   measureService(name: string): { readonly impactPerYear: number; readonly ownDowntimePerYear: number } | undefined;
   /** Lists the services and the sites that `run` reports as single points of failure. */
@@ -80,9 +82,11 @@ export function createSystemEstimator(catalog: PresetCatalog): SystemEstimator {
   });
   /** Estimates a stack from the document with its fleets scaled down, and prices it from the one without. */
   const estimateDocuments = memoize((texts: string): ReturnType<SystemEstimator> => {
-    const [query, priced] = texts.split("\n").map((text) => buildQuery(text)) as [Query, Query];
+    const [names, ...documents] = texts.split("\n");
+    const [query, priced] = documents.map((text) => buildQuery(text)) as [Query, Query];
     if ("failure" in query) return query;
-    return "failure" in priced ? priced : attemptComputation(() => readEstimate(query, estimateStack(query), priced));
+    if ("failure" in priced) return priced;
+    return attemptComputation(() => readEstimate(query, estimateStack(query), priced, new Set(JSON.parse(names!))));
   });
   return (system) => {
     const down = findNeededServiceThatIsDown(system);
@@ -91,7 +95,8 @@ export function createSystemEstimator(catalog: PresetCatalog): SystemEstimator {
     if (services.length === 0) return { failure: "no service could be modeled" };
     const write = (members: typeof services): string =>
       JSON.stringify(buildStackDocument(members, { entryPoints }, system.scenarioFields));
-    const estimate = estimateDocuments(`${write(services.map(scaleDownFleet))}\n${write(services)}`);
+    const names = JSON.stringify(services.map(({ name }) => name));
+    const estimate = estimateDocuments(`${names}\n${write(services.map(scaleDownFleet))}\n${write(services)}`);
     return "failure" in estimate || entryPoints.length > 0 ? estimate : { ...estimate, downtime: null };
   };
 }
@@ -104,6 +109,7 @@ function readEstimate(
   query: ServiceStackWithDesigns,
   estimate: StackEstimate,
   priced: ServiceStackWithDesigns,
+  imported: ReadonlySet<string>,
 ): SystemEstimate {
   const { scenario, stack } = query;
   const { diagram } = estimate;
@@ -125,6 +131,14 @@ function readEstimate(
         ({ name, kind, wouldSave }) => (wouldSave ? { name, kind, downtimePerYear: wouldSave } : []),
       ),
     getDowntime: (name) => estimate.getService(copies.get(name)![0]).unavailability * YEAR,
+    getDowntimeCausedBy(names) {
+      const failing = new Set([...names].flatMap((name) => copies.get(name) ?? []));
+      // The stack has members of its own for the environment, and for the platforms that services share.
+      for (const member of failing)
+        for (const { of } of stack.services[member]!)
+          for (const other of of) if (!imported.has(stack.members[other]!.name)) failing.add(other);
+      return YEAR * diagram.shareIfPerfect(diagram.whole.down, (member) => member >= 0 && !failing.has(member));
+    },
     measureService(name) {
       const members = copies.get(name);
       if (!members) return undefined;

@@ -2,21 +2,34 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import type { Argv } from "yargs";
 import { createInputError } from "../../../api/inputError.js";
+import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { quoteShellWord } from "../../../report/format/assumptionsAndProvenance.js";
+import type { Flags } from "../../flags/flagHelpers.js";
+import { FOLDER_FLAGS, rejectFolderFlags } from "../../flags/scenarioFlags.js";
+import { isFolder } from "../../inputFiles.js";
 import { writeFileAtomically } from "../../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { ExitCode } from "../../terminal/exitCodes.js";
+import { printDiagnostic } from "../../terminal/printDiagnostic.js";
 
 export const command = "init [scenario]";
 export const scope: null = null;
 
 export const builder = (yargs: Argv): Argv =>
-  yargs.positional("scenario", { type: "string", describe: "The scenario file to create.", default: "hasim.yaml" });
+  yargs
+    .positional("scenario", {
+      type: "string",
+      describe: "The scenario file to create, or a repository's folder, which gets a hasim.yaml.",
+      default: "hasim.yaml",
+    })
+    .options(FOLDER_FLAGS);
 
 /**
  * Interviews the user, writes the scenario, then runs the matching command on it and returns that command's exit code.
  */
 export async function handler(flags: Record<string, unknown>): Promise<number> {
+  if (isFolder(String(flags.scenario))) return initRepository(String(flags.scenario), flags);
+  rejectFolderFlags(flags);
   const file = requireNewFile(flags);
   requireTerminal();
   const { terminalPrompter } = await import("../../init/terminalPrompter.js");
@@ -27,6 +40,25 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   const { status } = spawnSync(process.execPath, [process.argv[1]!, goal, file], { stdio: "inherit" });
   return status ?? ExitCode.INTERRUPTED;
 }
+
+/** Writes a folder's hasim.yaml. On a terminal, it first asks which services users need. */
+async function initRepository(folder: string, flags: Flags): Promise<number> {
+  const { draftSettingsFile, requireNoSettingsFile } = await import("../../init/initRepository.js");
+  validateOutputPathFlag({ scenario: requireNoSettingsFile(folder) }, "scenario");
+  const prompter = hasTerminal() ? (await import("../../init/terminalPrompter.js")).terminalPrompter : undefined;
+  const { text, open } = await draftSettingsFile(folder, flags, prompter);
+  // Answering may take long enough for the file to appear.
+  const file = requireNoSettingsFile(folder);
+  saveScenario(file, text);
+  const rest =
+    open > 0 ? ` with ${formatCountWithNoun(open, "open question")}; replace each "unknown" with true or false` : "";
+  printDiagnostic(
+    `Wrote ${file}${rest}. Then run: hasim check ${quoteShellWord(folder)}${flags.render ? " --render" : ""}`,
+  );
+  return ExitCode.DONE;
+}
+
+const hasTerminal = (): boolean => process.stdin.isTTY && process.stdout.isTTY;
 
 /** Writes the scenario. If that fails, as on a full disk, it is printed so that the answers are not lost. */
 function saveScenario(file: string, text: string): void {
@@ -54,7 +86,7 @@ function requireNewFile(flags: Record<string, unknown>): string {
  * @throws InputError if there is no terminal.
  */
 function requireTerminal(): void {
-  if (process.stdin.isTTY && process.stdout.isTTY) return;
+  if (hasTerminal()) return;
   throw createInputError(
     "hasim init",
     "needs an interactive terminal; in a script, use flags or write a scenario file (see hasim schema)",
