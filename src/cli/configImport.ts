@@ -152,7 +152,7 @@ export async function importAsScenario(
     [],
     !isStack,
   );
-  substituteScenarioForFile(files[0]!, imported.scenario);
+  substituteScenarioForFile(files[0]!, imported.scenario, read);
   // The header has no color, because it may go to standard error or into a shard file.
   const style = { ...detectTerminalStyle(), color: false, markdown: flags.format === "markdown" };
   const overrides = listRepeatedFlagValues(flags.set);

@@ -2,6 +2,7 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync, type Stats, s
 import { basename, dirname, join } from "node:path";
 import { createInputError, InputError } from "../api/inputError.js";
 import { COMPILED_PRESETS_PATH, packageRootDir } from "../api/presetCatalog.js";
+import type { ImportedSystem } from "../importers/repository/importSystem.js";
 import {
   createImportedTextFile,
   type ImportedTextFile,
@@ -34,11 +35,17 @@ const MAX_FILE_BYTES = 64 * 1024 * 1024;
 const pipeContents = new Map<string, Uint8Array>();
 
 /** Scenarios imported from config files, by the name of the file. */
-const importedScenarios = new Map<string, string>();
+const importedScenarios = new Map<string, { readonly text: string; readonly system: ImportedSystem | undefined }>();
 
-/** Makes `file` read as `scenario` for the rest of this invocation. */
-export const substituteScenarioForFile = (file: string, scenario: string): void =>
-  void importedScenarios.set(file, scenario);
+/**
+ * Makes `file` read as `scenario` for the rest of this invocation.
+ * @param system the system that config files describe, if the scenario comes from those.
+ */
+export const substituteScenarioForFile = (file: string, scenario: string, system?: ImportedSystem): void =>
+  void importedScenarios.set(file, { text: scenario, system });
+
+/** Returns the system that was imported from `file`, before any flags changed it. */
+export const getImportedSystem = (file: string): ImportedSystem | undefined => importedScenarios.get(file)?.system;
 
 /** Checks whether `file` reads as a scenario that was imported or selected from it. */
 export const isSubstituted = (file: string): boolean => importedScenarios.has(file);
@@ -63,7 +70,7 @@ export const STDIN_PATH = process.env.HASIM_STDIN_NAME ?? "/dev/stdin";
  * @throws InputError if it cannot be read.
  */
 export const readInputText = (file: string): string =>
-  importedScenarios.get(file) ?? decodeTextFile(readInputBytes(file), file);
+  importedScenarios.get(file)?.text ?? decodeTextFile(readInputBytes(file), file);
 
 /**
  * Reads another program's file. It decodes leniently, because comments may be in any code page and the parts that

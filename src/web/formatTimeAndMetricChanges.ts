@@ -47,3 +47,19 @@ export function describeMetricsChange(before: DisplayedAvailabilityMetrics, now:
   );
   return parts.join(", ") || "no difference in downtime or cost";
 }
+
+/**
+ * Relates the figures of a whole scenario to a finding's effect, which is a quick estimate for its service alone. A fix
+ * can also add a cause of downtime to the whole, as a standby adds partitions.
+ */
+export function describeFixedFigures(before: DisplayedAvailabilityMetrics, now: DisplayedAvailabilityMetrics): string {
+  const added = (now.causes ?? []).filter(
+    ({ name, seconds }) =>
+      seconds >= MIN_CAUSE_SHARE * now.downtimePerYear.mean! && !before.causes?.some((cause) => cause.name === name),
+  );
+  const causes = added.map(({ name, seconds }) => ` New cause: ${name}, ${formatRoughDuration(seconds)} per year.`);
+  const figure = `${formatDowntime(now)} per year${now.causes ? " end to end" : ""} (${now.assessment.scope} scope)`;
+  return `A full run gives ${figure}: ${describeMetricsChange(before, now)}.${causes.join("")}`;
+}
+
+const MIN_CAUSE_SHARE = 0.01;

@@ -1,7 +1,9 @@
 import { effect } from "@preact/signals";
 import { render } from "preact";
+import type { DisplayedReview } from "../api/reviewForPage.js";
 import type { FirstScreen } from "./engine/firstScreen.js";
 import { decodeShareLink, type ShareLinkState } from "./shareLink.js";
+import { configReview } from "./state/configFilesState.js";
 import { currentPlayback } from "./state/playbackState.js";
 import {
   DEFAULT_PLAYBACK_SCENARIO,
@@ -14,7 +16,11 @@ import { FailoverExplorerPage } from "./view/failoverExplorerPage.js";
 /** The build inserts this value. */
 declare const FIRST_SCREEN: FirstScreen;
 
-const givenState: ShareLinkState | null = JSON.parse(document.getElementById("given")!.textContent);
+/** What `hasim explore` or "Save page" wrote into the page. Only the first includes a review. */
+const givenState: (ShareLinkState & { readonly review?: DisplayedReview }) | null = JSON.parse(
+  document.getElementById("given")!.textContent,
+);
+configReview.value = givenState?.review;
 const initialState = givenState ?? { setting: DEFAULT_PLAYBACK_SCENARIO };
 const openFromUrl = () =>
   restorePageState(async () => (location.hash ? decodeShareLink(location.hash) : initialState), initialState.setting);

@@ -39,6 +39,28 @@ describe("a failure in an application", () => {
     });
   });
 
+  it("says which service that never works keeps users down, whatever else fails", () => {
+    const withDependency = (dependency: string) =>
+      stack(
+        "usersSee: web",
+        "services:",
+        `  web: {availability: 99.9%, dependsOn: [${dependency}]}`,
+        "  api: {architecture: single, neverWorks: it is scaled to 0}",
+        "  batch: {architecture: single, neverWorks: its image is missing}",
+        "  spare: {availability: 99.9%}",
+      );
+    const needed = fail(withDependency("api"), "service:spare");
+    expect(needed.play.application!.whyDown).toEqual({
+      verdict: "The application is down, because api does not work.",
+      reasons: ["it is scaled to 0."],
+    });
+    expect(needed.down).toMatchObject({ api: Infinity, Users: Infinity, spare: HOUR });
+    expect(fail(withDependency("{name: api, hard: false}")).play.application!.whyDown).toBeUndefined();
+    const replaced = fail(withDependency("{anyOf: [api, spare]}"), "service:spare");
+    expect(replaced.play.application!.whyDown).toBeUndefined();
+    expect(replaced.down).toMatchObject({ api: Infinity, Users: HOUR });
+  });
+
   const tiers = `${stack(
     ZONES,
     "services:",

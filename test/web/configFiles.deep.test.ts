@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 import { findAccessibilityViolations, launchBrowser, skipBrowserTests } from "../report/charts/browserHelpers.js";
+import { runIn, workload, writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import {
   DEFAULT_PAGE_URL,
   downloadFromButton,
@@ -52,6 +53,22 @@ describe.skipIf(skipBrowserTests)("config files on the page", () => {
     const { stdout } = await runHasim(["explore", name], { [name]: readExample(name) });
     const html = readFileSync(new URL(/file:\S+/.exec(stdout)[0]), "utf8");
     expect(await readScenario(page)).toBe(JSON.parse(/id="given">(.*?)<\/script>/.exec(html)[1]).setting.scenario);
+  });
+
+  it("shows the findings of a folder, says why it is down, and applies a fix", async () => {
+    const name = "<img src=x onerror=alert(1)>.yaml";
+    const folder = writeRepository({
+      [name]: `${workload("web", 2, { API_URL: "http://api" })}---\n${workload("api", 0)}`,
+    });
+    const { stdout } = await runIn(folder, "explore .");
+    const page = await openPage(chromium, /file:\S+/.exec(stdout)[0]);
+    expect(await readInnerText(page, ".impact")).toMatch(/^The application is down.*\s+api is scaled to 0/);
+    const card = page.locator(".finding", { hasText: "scaled-to-zero" });
+    expect(await card.innerText()).toContain(name);
+    expect(await findAccessibilityViolations(page)).toEqual([]);
+    await card.getByRole("button", { name: "Apply fix" }).click();
+    await card.getByText("Applied").waitFor();
+    expect(await readInnerText(page, ".impact")).toMatch(/^Switch off a service/);
   });
 
   it("says where a misplaced key of a scenario belongs", async () => {

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { buildFixedScenario, findConfigText, importConfigFiles } from "../../src/web/engine/configFiles.js";
-import { reviewConfigFiles } from "../../src/web/engine/configFindings.js";
+import { applyFixes } from "../../src/api/fixableScenario.js";
+import { findConfigText, importConfigFiles, reviewConfigFiles } from "../../src/web/engine/configFiles.js";
 import { parseScenarioOrThrow, requireRunnableScenario } from "../../src/web/engine/parseScenarioText.js";
 
 const FOLDER = join(import.meta.dirname, "../../scenarios/files");
@@ -47,15 +47,15 @@ describe("the page's import of config files", () => {
 
   it("applies fixes to the system, and to a service that its scenario leaves out", { tags: "deep" }, () => {
     const files = [open("patroni.yml")];
-    const { findings } = reviewConfigFiles(files, "30s");
+    const { findings, fixable } = reviewConfigFiles(files, "30s");
     const [fix, voters] = ["failover-exceeds-rto", "even-voters"].map(
-      (code) => findings.find(({ fix }) => fix?.code === code).fix,
+      (code) => findings.find((finding) => finding.code === code).fix.index,
     );
-    const { before, after } = buildFixedScenario(files, [fix]);
+    const { before, after } = applyFixes(fixable, [fix]);
     expect(before).toBe(importConfigFiles(files).scenario);
     const [was, now] = [before, after].map((text) => Number(/^ +ttl: (\d+)s/m.exec(text)[1]));
     expect(now).toBeLessThan(was);
-    const both = buildFixedScenario(files, [fix, voters]);
+    const both = applyFixes(fixable, [fix, voters]);
     expect(both.system).toBe(after);
     expect([both.before, both.after].map((text) => /^nodes: (\d)/m.exec(text)[1])).toEqual(["2", "3"]);
     requireRunnableScenario(parseScenarioOrThrow(both.after));
@@ -66,8 +66,9 @@ describe("the page's import of config files", () => {
 
   it("keeps the scenario of manifests valid with all their fixes together", { tags: "deep" }, () => {
     const files = [open("kubernetes.yml")];
-    const fixes = reviewConfigFiles(files, "").findings.flatMap(({ fix }) => fix ?? []);
-    const { before, after } = buildFixedScenario(files, fixes);
+    const { findings, fixable } = reviewConfigFiles(files, "");
+    const fixes = findings.flatMap(({ fix }) => fix?.index ?? []);
+    const { before, after } = applyFixes(fixable, fixes);
     const dropComments = (text: string) => text.replace(/ *#.*\n?/g, "");
     expect(dropComments(after)).not.toBe(dropComments(before));
     requireRunnableScenario(parseScenarioOrThrow(after));

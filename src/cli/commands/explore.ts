@@ -1,16 +1,23 @@
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { isDeepStrictEqual } from "node:util";
 import type { Argv } from "yargs";
 import { createInputError } from "../../api/inputError.js";
 import { loadPresetCatalog, packageRootDir } from "../../api/presetCatalog.js";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../api/resolveScenarioDesigns.js";
+import { reviewForPage } from "../../api/reviewForPage.js";
+import { parseDuration } from "../../input/units/duration.js";
+import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { serializeScenario } from "../../scenario/serializeScenario.js";
+import { withDefaultScope } from "../../study/configReview/systemScope.js";
 import { type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
-import { readInputText } from "../inputFiles.js";
+import { readScopeFlags } from "../flags/scopeFlag.js";
+import { applyOverridesToSystem } from "../importOverrides.js";
+import { getImportedSystem, readInputText } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../scenarioLoading.js";
@@ -39,7 +46,10 @@ export async function handler(flags: Flags): Promise<number> {
       "--out another.html",
     );
   const scenario = readScenarioText(flags.scenario as string | undefined, readScenarioOverrides(flags));
-  const state = JSON.stringify(scenario === undefined ? null : { setting: { scenario } }).replaceAll("<", "\\u003c");
+  const state = JSON.stringify(scenario === undefined ? null : buildInitialState(scenario, flags)).replaceAll(
+    "<",
+    "\\u003c",
+  );
   const template = readFileSync(join(packageRootDir, "dist/page/hasim.html"), "utf8");
   writeFileAtomically(
     out,
@@ -49,6 +59,26 @@ export async function handler(flags: Flags): Promise<number> {
   if (out.endsWith(".html")) process.stdout.write(`Wrote the page. Open it in a browser:\n\n  ${pathToFileURL(out)}\n`);
   return ExitCode.DONE;
 }
+
+/** Returns the scenario to play and, if it comes from a folder or config files, their review. */
+function buildInitialState(scenario: string, flags: Flags) {
+  const read = flags.scenario === undefined ? undefined : getImportedSystem(String(flags.scenario));
+  if (!read) return { setting: { scenario } };
+  const { scope, environment, ...design } = normalizeScenario(scenario);
+  const given = readScopeFlags({ scope: flags.scope && scope, environment: flags.environment && environment });
+  // This command accepts values of `--nodes`, `--set` and `--rto` that `check` does not. They change only the scenario.
+  const system = undefinedIfThrows(() => applyOverridesToSystem(read, flags)) ?? read;
+  const rto = parseDuration(String(flags.rto));
+  const review = reviewForPage(withDefaultScope(system, given), "value" in rto ? rto.value : undefined);
+  const isReviewed = isDeepStrictEqual(
+    { ...normalizeScenario(review.scenario), scope, environment },
+    { ...design, scope, environment },
+  );
+  return { setting: { scenario: isReviewed ? review.scenario : scenario }, review };
+}
+
+const normalizeScenario = (text: string) =>
+  parseAndNormalizeScenario(text, "", loadPresetCatalog()).data as Record<string, unknown>;
 
 const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 

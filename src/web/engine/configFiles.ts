@@ -1,12 +1,12 @@
-import { unwrapOrThrowInputError } from "../../api/inputError.js";
+import { createInputError, unwrapOrThrowInputError } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
+import { type DisplayedReview, reviewForPage } from "../../api/reviewForPage.js";
 import { recognizeUnsupportedFile } from "../../importers/formats/recognized/unsupportedFiles.js";
-import type { FindingBeforeAfterSpec, ImportedService } from "../../importers/model/importedService.js";
-import { detectImporter, type ImportedSystem, importSystemFromFiles } from "../../importers/repository/importSystem.js";
-import { formatServicesAsScenario, patchImportedService } from "../../importers/scenario/toScenario.js";
+import { detectImporter, importSystemFromFiles } from "../../importers/repository/importSystem.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import { decodeLeniently } from "../../input/configFiles/decodeText.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
+import { parseDuration } from "../../input/units/duration.js";
 import { resemblesScenario, textHasScenarioMarkerKey } from "../../scenario/recognizeScenario.js";
 import { buildImportSummaryAndScenario } from "../../study/configReview/systemToScenario.js";
 
@@ -26,15 +26,6 @@ export interface ConfigFilesImport {
   readonly scenario?: string;
   /** Set if the only file is itself the scenario. */
   readonly isScenarioFile?: true;
-}
-
-/** The fix of a finding, as a change to each service that has the finding. */
-export interface ScenarioFix {
-  /** The finding's rule, for a comment in the scenario. */
-  readonly code: string;
-  /** The fixed service, if the system's scenario leaves it out, as it does the DCS that a Patroni file names. */
-  readonly standalone: string | undefined;
-  readonly changes: readonly (Pick<FindingBeforeAfterSpec, "conditions" | "fixed"> & { readonly service: string })[];
 }
 
 const toSource = ({ name, bytes }: OpenedFile): ImportedTextFile =>
@@ -77,7 +68,11 @@ export function importConfigFiles(files: readonly OpenedFile[]): ConfigFilesImpo
     const system = importSystemFromFiles(sources, loadPresetCatalog());
     if (!("problems" in system)) {
       const read = sources.map(({ file }) => file);
-      return { read, problems: problems.map(formatInputError), scenario: formatScenario(system, system.services) };
+      return {
+        read,
+        problems: problems.map(formatInputError),
+        scenario: buildImportSummaryAndScenario(system).scenario,
+      };
     }
     problems.push(...system.problems);
     if (sources.every(isWithoutProblems)) break;
@@ -85,51 +80,14 @@ export function importConfigFiles(files: readonly OpenedFile[]): ConfigFilesImpo
   return { read: [], problems: problems.map(formatInputError) };
 }
 
-/** @throws InputError if a file has problems. */
-export const importSystem = (files: readonly OpenedFile[]): ImportedSystem =>
-  unwrapOrThrowInputError(importSystemFromFiles(files.map(toSource), loadPresetCatalog()));
-
-const formatScenario = (system: ImportedSystem, services: readonly ImportedService[]): string =>
-  buildImportSummaryAndScenario({ ...system, services }).scenario;
-
-/** The scenarios that show some fixes. */
-export interface FixedScenarios {
-  /** The system with all the fixes. */
-  readonly system: string;
-  /** What the last fix changes: the system or, if its scenario leaves out the fixed service, that service by itself. */
-  readonly after: string;
-  /** `after` without the last fix, but with the conditions under which it matters, such as network partitions. */
-  readonly before: string;
-}
-
-/** Applies fixes in order. */
-export function buildFixedScenario(files: readonly OpenedFile[], fixes: readonly ScenarioFix[]): FixedScenarios {
-  const system = importSystem(files);
-  const applyFixes = (applied: readonly ScenarioFix[], standalone?: string): string => {
-    const patches = fixes.flatMap((fix) =>
-      fix.changes.flatMap(({ service, conditions, fixed }) =>
-        [conditions, applied.includes(fix) ? fixed : undefined].map((patch) => ({ service, patch })),
-      ),
-    );
-    const applyPatches = (original: ImportedService): ImportedService =>
-      patches
-        .filter(({ service, patch }) => patch && service === original.name)
-        .reduce((service, { patch }) => patchImportedService(service, patch), original);
-    const comments = applied.flatMap((fix) =>
-      fix.standalone === standalone ? `# With the fix for ${fix.code}.\n` : [],
-    );
-    const alone = system.unmodeled.filter(({ name }) => name === standalone).map(applyPatches);
-    return (
-      comments.join("") +
-      (standalone === undefined
-        ? formatScenario(system, system.services.map(applyPatches))
-        : formatServicesAsScenario(alone, standalone))
-    );
-  };
-  const standalone = fixes.at(-1)?.standalone;
-  return {
-    system: applyFixes(fixes),
-    after: applyFixes(fixes, standalone),
-    before: applyFixes(fixes.slice(0, -1), standalone),
-  };
+/**
+ * Reviews config files.
+ * @param rto the recovery time objective, or an empty text.
+ * @throws InputError
+ */
+export function reviewConfigFiles(files: readonly OpenedFile[], rto: string): DisplayedReview {
+  const limit = rto.trim() === "" ? { value: undefined } : parseDuration(rto);
+  if (!("value" in limit)) throw createInputError("RTO", limit.message, limit.suggestion);
+  const system = unwrapOrThrowInputError(importSystemFromFiles(files.map(toSource), loadPresetCatalog()));
+  return reviewForPage(system, limit.value);
 }

@@ -23,6 +23,7 @@ import { buildDesignFromScenario, type ScenarioWithDesign } from "../../study/ev
 import type { PlaybackScenarioAndFaults, ScheduledFault } from "../shareLink.js";
 import { type ApplicationDiagram, buildApplicationDiagram } from "./application/applicationDiagram.js";
 import type { DirectOutage } from "./application/directOutages.js";
+import type { DownVerdict } from "./application/permanentOutages.js";
 import { buildDesignControls, type DesignSettingControl, getDetectionTimeout } from "./designControls.js";
 import { buildClusterDiagram, type ClusterDiagram } from "./diagramModel.js";
 import {
@@ -41,6 +42,8 @@ export interface ExperimentPlayback extends ClusterDiagram {
   readonly scope: DowntimeScope;
   /** The diagram of the whole stack, if the scenario is one. */
   readonly application: ApplicationDiagram | undefined;
+  /** Why the cluster on display never works, if it does not. */
+  readonly whyDown: DownVerdict | undefined;
   /** False for a stack without a cluster, whose playback is that of a placeholder. */
   readonly hasCluster: boolean;
   /** The names of a stack's clusters. */
@@ -112,6 +115,7 @@ export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): 
     hits.flatMap((hit) => (hit.service === service ? hit.fault : [])).slice(0, 1);
   const { drill, faults, scenario, design } = buildExperiment(cluster, { ...setting, faults: injected });
   const result = simulateChaosExperiment(scenario, design, scenario.experiment!);
+  const { neverWorks } = scenario.spec;
   const diagram = buildClusterDiagram({ scenario, design }, result, cluster);
   return {
     ...diagram,
@@ -119,6 +123,7 @@ export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): 
     title: root.title,
     scope: parsed.scenario.environment.scope,
     application,
+    whyDown: neverWorks ? { verdict: "This service does not work.", reasons: [`${neverWorks}.`] } : undefined,
     hasCluster: clusters[0] !== PLACEHOLDER_CLUSTER,
     services: clusters.flatMap((entry) => entry.service ?? []),
     drill,

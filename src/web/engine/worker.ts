@@ -1,10 +1,10 @@
 import "../../input/disableZodJit.js";
+import { applyFixes } from "../../api/fixableScenario.js";
 import { InputError } from "../../api/inputError.js";
 import { formatInputError } from "../../input/diagnostics/inputProblem.js";
 import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
-import { buildFixedScenario, findConfigText, importConfigFiles } from "./configFiles.js";
-import { reviewConfigFiles } from "./configFindings.js";
+import { findConfigText, importConfigFiles, reviewConfigFiles } from "./configFiles.js";
 import { applyDesignControlToScenario } from "./designControls.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
 import { buildPlannerQuestionnaire } from "./plannerForm.js";
@@ -31,7 +31,7 @@ const CALLS = {
   computeWebAvailabilityMetrics: computeDisplayedMetrics,
   buildPlannerQuestionnaire,
   computePlannerRecommendation,
-  buildFixedScenario,
+  applyFixes,
   importConfigFiles,
   findConfigText,
   reviewConfigFiles,

@@ -1,6 +1,7 @@
 import { batch, signal } from "@preact/signals";
-import type { ConfigFilesImport, FixedScenarios, OpenedFile, ScenarioFix } from "../engine/configFiles.js";
-import type { DisplayedReview } from "../engine/configFindings.js";
+import type { FixedScenarios } from "../../api/fixableScenario.js";
+import type { DisplayedReview } from "../../api/reviewForPage.js";
+import type { ConfigFilesImport, OpenedFile } from "../engine/configFiles.js";
 import { EngineWorker } from "../engineWorker.js";
 import { currentPlayback } from "./playbackState.js";
 import { openPurchaseFiles } from "./purchaseState.js";
@@ -16,12 +17,12 @@ export const openedFiles = signal<readonly OpenedFile[]>([]);
 /** The files that could not be loaded at all, each with the reason. */
 export const unloadedFileProblems = signal<readonly string[]>([]);
 export const configImport = signal<ConfigFilesImport>();
-/** The findings, or a message that says why there are none. */
+/** The review of the open files or of those that `hasim explore` was given, or a message that says why there is none. */
 export const configReview = signal<DisplayedReview | string>();
 export const isCheckingFiles = signal(false);
 export const rtoText = signal("");
-/** The applied fixes in order, and the scenarios that show them. */
-export const appliedFixes = signal<FixedScenarios & { readonly fixes: readonly ScenarioFix[] }>();
+/** The indexes of the applied fixes in order, and the scenarios that show them. */
+export const appliedFixes = signal<FixedScenarios & { readonly fixes: readonly number[] }>();
 
 /** The command line's limit. */
 const MAX_FILE_BYTES = 64 * 1024 * 1024;
@@ -148,7 +149,7 @@ export function setRto(text: string): Promise<void> {
 }
 
 /** Applies a fix and plays the result next to the scenario without it, or takes the fix back. */
-export async function toggleFix(fix: ScenarioFix): Promise<void> {
+export async function toggleFix({ fixable }: DisplayedReview, fix: number): Promise<void> {
   if (isCheckingFiles.value) return;
   isCheckingFiles.value = true;
   const check = latestCheck;
@@ -156,7 +157,7 @@ export async function toggleFix(fix: ScenarioFix): Promise<void> {
   const isUndo = applied.includes(fix);
   const fixes = isUndo ? applied.filter((other) => other !== fix) : [...applied, fix];
   try {
-    const scenarios = await thread.call("buildFixedScenario", listReadFiles(), fixes);
+    const scenarios = await thread.call("applyFixes", fixable, fixes);
     const [first, last] = isUndo ? [scenarios.system, scenarios.system] : [scenarios.before, scenarios.after];
     if (currentPlayback.value?.setting.scenario !== first) await playScenarioFromStart({ scenario: first });
     if (!isUndo) await applyScenarioText(last);

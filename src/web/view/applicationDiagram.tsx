@@ -54,7 +54,7 @@ export function ServiceGraph(props: DiagramProps & { open(service: ApplicationCa
   );
   const toSize = (pixels: number): string => `${(pixels * scale) / 16}rem`;
   const now = getMoment(application);
-  const effects = application.outage?.effects ?? [];
+  const effects = application.outage?.effects ?? application.permanentEffects;
   const states = effects.map((effect) => describeState(effect, now));
   const getDelay = (card: number, more = 0) => ({
     "--hops": now === 0 && effects[card] ? effects[card].hops + more : 0,

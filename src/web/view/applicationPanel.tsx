@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatAvailability } from "../../input/units/fraction.js";
 import type {
@@ -5,6 +6,7 @@ import type {
   ApplicationDiagram,
   ApplicationOutage,
 } from "../engine/application/applicationDiagram.js";
+import type { DownVerdict } from "../engine/application/permanentOutages.js";
 import type { DisplayedAvailabilityMetrics } from "../engine/availabilityMetrics.js";
 import { formatDowntime } from "../formatTimeAndMetricChanges.js";
 import type { PlaybackScenarioAndFaults } from "../shareLink.js";
@@ -19,6 +21,8 @@ import {
 } from "../state/applicationState.js";
 import { errorsByScenario, metricsByScenario } from "../state/longRunMetrics.js";
 import { HostLocations, ServiceGraph, ShareBar, type ShareLookup } from "./applicationDiagram.js";
+import { ReviewCaveat } from "./configFindings.js";
+import { renderCodeSpans } from "./renderInline.js";
 
 type Service = NonNullable<ApplicationCard["service"]>;
 
@@ -35,7 +39,7 @@ async function openService({ name, kind }: Service): Promise<void> {
 /** Shows a whole application: its diagram, the causes of its downtime, and the consequences of injected failures. */
 export function ApplicationPanel(props: { application: ApplicationDiagram; setting: PlaybackScenarioAndFaults }) {
   const { application, setting } = props;
-  const { outage, cards, locations } = application;
+  const { outage, cards, locations, whyDown } = application;
   const metrics = metricsByScenario.value.get(setting.scenario);
   const total = metrics?.downtimePerYear.mean;
   const getShare: ShareLookup = (kind, name) => {
@@ -46,7 +50,7 @@ export function ApplicationPanel(props: { application: ApplicationDiagram; setti
   const selected = cards.find(({ service }) => service && service.name === selectedService.value)?.service;
   return (
     <section class="card application" aria-label="Application">
-      <Verdict users={outage?.users} hasLocations={locations.length > 0} />
+      {whyDown ? <DownBanner {...whyDown} /> : <Verdict users={outage?.users} hasLocations={locations.length > 0} />}
       <ServiceGraph {...diagram} open={openService} />
       <HostLocations {...diagram} locations={locations} />
       <div class="application-summary">
@@ -55,7 +59,9 @@ export function ApplicationPanel(props: { application: ApplicationDiagram; setti
           {selected && <ServiceDetails {...selected} />}
         </div>
         {metrics ? (
-          <DowntimeCauses metrics={metrics} getShare={getShare} count={outage || selected ? 3 : 6} />
+          <DowntimeCauses metrics={metrics} getShare={getShare} count={outage || selected ? 3 : 6}>
+            <ReviewCaveat scenario={setting.scenario} />
+          </DowntimeCauses>
         ) : (
           !errorsByScenario.value.has(setting.scenario) && <p class="aside">Estimating the downtime…</p>
         )}
@@ -63,6 +69,15 @@ export function ApplicationPanel(props: { application: ApplicationDiagram; setti
     </section>
   );
 }
+
+export const DownBanner = ({ verdict, reasons }: DownVerdict) => (
+  <p class="impact bad" role="status">
+    {verdict}
+    {reasons.map((reason) => (
+      <span key={reason}>{renderCodeSpans(reason)}</span>
+    ))}
+  </p>
+);
 
 /** Says what users see or, while nothing has failed, what to do. */
 function Verdict({ users, hasLocations }: { users: ApplicationOutage["users"] | undefined; hasLocations: boolean }) {
@@ -120,8 +135,13 @@ const ServiceDetails = ({ name, description: [summary, ...paragraphs] }: Service
   </>
 );
 
-function DowntimeCauses(props: { metrics: DisplayedAvailabilityMetrics; getShare: ShareLookup; count: number }) {
-  const { metrics, getShare, count } = props;
+function DowntimeCauses(props: {
+  metrics: DisplayedAvailabilityMetrics;
+  getShare: ShareLookup;
+  count: number;
+  children: ComponentChildren;
+}) {
+  const { metrics, getShare, count, children } = props;
   const { downtimePerYear, unavailability, causes = [], assessment, scopes } = metrics;
   if (!downtimePerYear.mean) return <h2>No downtime was observed</h2>;
   const largest = causes.filter(({ seconds }) => seconds >= 0.005 * downtimePerYear.mean!).slice(0, count);
@@ -130,6 +150,7 @@ function DowntimeCauses(props: { metrics: DisplayedAvailabilityMetrics; getShare
       <h2>
         Down {formatDowntime(metrics)} per year <small>{formatAvailability(1 - unavailability.mean!)} available</small>
       </h2>
+      {children}
       {largest.map(({ name, kind }) => (
         <p key={kind + name}>
           <span>

@@ -12,7 +12,8 @@ import {
   setRto,
   unloadedFileProblems,
 } from "../state/configFilesState.js";
-import { ConfigFindings } from "./configFindings.js";
+import { ConfigFindings, renderBlock } from "./configFindings.js";
+import { renderCodeSpans } from "./renderInline.js";
 
 /** Opens the files that are dropped anywhere on the page, and what is pasted outside a text field. */
 function listenForFiles(showDragging: (isDragging: boolean) => void): () => void {
@@ -99,17 +100,11 @@ export function ConfigFilesPanel() {
       <div role="status" class="review-status">
         {problems.map((problem) => (
           <p key={problem} class="problem bad">
-            {problem.split("`").map((part, i) => (i % 2 === 0 ? part : <code key={part}>{part}</code>))}
+            {renderCodeSpans(problem)}
           </p>
         ))}
         {typeof review === "string" && <p class="problem bad">{review}</p>}
-        {typeof review === "object" ? (
-          <p>
-            <b>{review.headline}</b> Checked: {review.checked}.
-          </p>
-        ) : (
-          isCheckingFiles.value && <p>Checking…</p>
-        )}
+        {typeof review === "object" ? review.answer.map(renderBlock) : isCheckingFiles.value && <p>Checking…</p>}
       </div>
       {typeof review === "object" && <ConfigFindings review={review} />}
     </section>

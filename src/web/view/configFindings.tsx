@@ -1,7 +1,7 @@
+import type { DisplayedFinding, DisplayedReview } from "../../api/reviewForPage.js";
 import type { Block } from "../../report/format/document.js";
-import type { DisplayedFinding, DisplayedReview } from "../engine/configFindings.js";
-import { describeMetricsChange } from "../formatTimeAndMetricChanges.js";
-import { appliedFixes, configImport, toggleFix } from "../state/configFilesState.js";
+import { describeFixedFigures } from "../formatTimeAndMetricChanges.js";
+import { appliedFixes, configReview, toggleFix } from "../state/configFilesState.js";
 import { metricsByScenario } from "../state/longRunMetrics.js";
 import { currentPlayback } from "../state/playbackState.js";
 import { playScenarioFromStart } from "../state/scenarioAndFaultActions.js";
@@ -11,16 +11,17 @@ import { renderInline } from "./renderInline.js";
 const MAX_UNFOLDED_FINDINGS = 6;
 const SEVERITY_CLASSES = { error: "bad", warning: "doubt", note: "idle" };
 
-export function ConfigFindings({ review: { findings, limits } }: { review: DisplayedReview }) {
+export function ConfigFindings({ review }: { review: DisplayedReview }) {
+  const { findings, limits } = review;
   const unfolded = Math.max(MAX_UNFOLDED_FINDINGS, findings.filter(({ severity }) => severity === "error").length);
-  const scenario = appliedFixes.value?.system ?? configImport.value!.scenario!;
+  const scenario = appliedFixes.value?.system ?? review.scenario;
   return (
     <>
-      <FindingList findings={findings.slice(0, unfolded)} />
+      <FindingList review={review} findings={findings.slice(0, unfolded)} />
       {findings.length > unfolded && (
         <details>
           <summary>{findings.length - unfolded} more</summary>
-          <FindingList findings={findings.slice(unfolded)} />
+          <FindingList review={review} findings={findings.slice(unfolded)} />
         </details>
       )}
       <details>
@@ -39,35 +40,38 @@ export function ConfigFindings({ review: { findings, limits } }: { review: Displ
   );
 }
 
-const FindingList = ({ findings }: { findings: readonly DisplayedFinding[] }) =>
+/** Qualifies the figures of a scenario that derives from the reviewed files. */
+export function ReviewCaveat({ scenario }: { scenario: string }) {
+  const review = configReview.value;
+  const isDerived = typeof review === "object" && scenario === (appliedFixes.value?.system ?? review.scenario);
+  return isDerived && review.caveat !== "" && <p class="caveat doubt">{review.caveat}</p>;
+}
+
+const FindingList = ({ review, findings }: { review: DisplayedReview; findings: readonly DisplayedFinding[] }) =>
   findings.length > 0 && (
     <div class="findings">
       {findings.map((finding) => (
-        <Finding key={finding} {...finding} />
+        <Finding key={finding} review={review} {...finding} />
       ))}
     </div>
   );
 
-function Finding({ severity, blocks, fix }: DisplayedFinding) {
+function Finding({ review, severity, blocks, fix }: DisplayedFinding & { review: DisplayedReview }) {
   const { fixes = [], before = "", after = "" } = appliedFixes.value ?? {};
-  const isApplied = fix !== undefined && fixes.includes(fix);
+  const isApplied = fix !== undefined && fixes.includes(fix.index);
   const [was, now] = [before, after].map((scenario) => metricsByScenario.value.get(scenario));
-  // The finding's own effect is a quick estimate, which can differ a little.
-  const change =
-    fix === fixes.at(-1) && was?.printed && now?.printed
-      ? `: ${describeMetricsChange(was, now)}, in a separate, full run`
-      : "";
+  const change = fix?.index === fixes.at(-1) && was?.printed && now?.printed ? describeFixedFigures(was, now) : "";
   return (
     <article class={`finding ${isApplied ? "good" : SEVERITY_CLASSES[severity]}`}>
       {blocks.map(renderBlock)}
       {fix ? (
         <footer>
-          <button type="button" class={isApplied ? "" : "main"} onClick={() => toggleFix(fix)}>
+          <button type="button" class={isApplied ? "" : "main"} onClick={() => toggleFix(review, fix.index)}>
             {isApplied ? "Undo fix" : "Apply fix"}
           </button>
           <span role="status">
             {isApplied &&
-              `Applied to ${fix.standalone ? `${fix.standalone}, simulated by itself` : "the scenario"}${change}.`}
+              `Applied to ${fix.standalone ? `${fix.standalone}, simulated by itself` : "the scenario"}.${change && ` ${change}`}`}
           </span>
         </footer>
       ) : (
@@ -77,10 +81,23 @@ function Finding({ severity, blocks, fix }: DisplayedFinding) {
   );
 }
 
-/** Renders the kinds of block that findings and their limits have. */
-function renderBlock(block: Block) {
+/** Renders the kinds of block that a review has. */
+export function renderBlock(block: Block) {
+  if (block.kind === "headline") return <p class="headline">{renderInline(block.text)}</p>;
   if (block.kind === "heading") return <h3>{renderInline(block.text)}</h3>;
   if (block.kind === "paragraph") return <p>{renderInline(block.text)}</p>;
+  if (block.kind === "table")
+    return (
+      <table>
+        {[...(block.header ? [block.header] : []), ...block.rows].map((row) => (
+          <tr key={row}>
+            {row.map((cell) => (
+              <td key={cell}>{renderInline(cell)}</td>
+            ))}
+          </tr>
+        ))}
+      </table>
+    );
   return (
     block.kind === "list" && (
       <ul>

@@ -10,13 +10,13 @@ const EventText = ({ label, subject, detail }: DisplayedEvent) => (
 );
 
 /** Shows the most recent events. Screen readers announce them when stepping, but not during playback. */
-export function LatestEventsCaption({ play: { result, events } }: { play: ExperimentPlayback }) {
+export function LatestEventsCaption({ play: { result, events, whyDown } }: { play: ExperimentPlayback }) {
   const past = events.filter(({ at, what }) => at <= playbackTime.value && what !== "heartbeat");
   const latest = past.filter(({ at }) => at === past.at(-1)!.at).slice(-3);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: long text is scrolled with the keyboard.
     <p tabIndex={0} class="sentence" aria-live={isPlaying.value ? "off" : "polite"}>
-      {latest.length === 0 && <span>The cluster is healthy ({result.experiment.understood}).</span>}
+      {latest.length === 0 && !whyDown && <span>The cluster is healthy ({result.experiment.understood}).</span>}
       {latest.map((event, i) => (
         <EventText key={i} {...event} />
       ))}

@@ -2,7 +2,7 @@ import { computed } from "@preact/signals";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { currentPlayback } from "../state/playbackState.js";
 import { pendingScenarioEditCount, userNoticeMessage } from "../state/scenarioAndFaultActions.js";
-import { ApplicationPanel } from "./applicationPanel.js";
+import { ApplicationPanel, DownBanner } from "./applicationPanel.js";
 import { AnimatedClusterDiagram } from "./clusterDiagramView.js";
 import { ScenarioComparisonPanel } from "./comparePanel.js";
 import { ConfigFilesPanel } from "./configFilesPanel.js";
@@ -57,6 +57,7 @@ export function FailoverExplorerPage() {
 const ClusterPanel = ({ play }: { play: ExperimentPlayback }) => (
   <section class="card theatre" aria-label="Failure simulation">
     {play.application && <h2 tabIndex={-1}>Failover of {play.setting.service}</h2>}
+    {play.whyDown && !play.application?.whyDown && <DownBanner {...play.whyDown} />}
     <ExampleFaultButtons play={play} />
     <AnimatedClusterDiagram play={play} />
     <FaultPicker />

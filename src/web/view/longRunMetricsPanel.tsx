@@ -10,6 +10,7 @@ import { describeMetricsChange, formatDowntime } from "../formatTimeAndMetricCha
 import { errorsByScenario, metricsByScenario, scenarioAwaitingMetrics } from "../state/longRunMetrics.js";
 import { previousPlayback } from "../state/playbackState.js";
 import { changeDesignControlAndReplay, pendingDesignControlValues } from "../state/scenarioAndFaultActions.js";
+import { ReviewCaveat } from "./configFindings.js";
 import { renderInline } from "./renderInline.js";
 
 const TARGET_CLASSES = { met: "good", missed: "bad", inconclusive: "doubt" };
@@ -32,6 +33,7 @@ export function LongRunMetricsPanel({ play }: { play: ExperimentPlayback }) {
         Long-term average{subject}{" "}
         {!metrics?.printed && !error && <small>{metrics ? "(refining…)" : "(computing…)"}</small>}
       </h2>
+      <ReviewCaveat scenario={scenario} />
       {error && <p class="complaint">{error}</p>}
       {last.current && last.current.scopes.length > 1 && (
         <ScopeTable {...last.current} chosen={pendingDesignControlValues.value.scope ?? play.scope} />

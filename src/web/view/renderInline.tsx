@@ -14,3 +14,7 @@ export const renderInline = (inline: Inline) =>
       </Tag>
     );
   });
+
+/** Renders a message, with the parts in backticks as code. */
+export const renderCodeSpans = (text: string) =>
+  text.split("`").map((part, i) => (i % 2 === 0 ? part : <code key={part}>{part}</code>));

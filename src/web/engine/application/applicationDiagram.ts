@@ -8,15 +8,25 @@ import { describeServiceStructure, listUserFacingServices } from "../../../study
 import type { PlaybackScenarioAndFaults, ScheduledFault } from "../../shareLink.js";
 import { type ApplicationLayouts, layOutApplication } from "./applicationLayout.js";
 import { describeDependencies, describeRecovery, labelService } from "./describeService.js";
-import { type ClusterDrill, findDirectOutages } from "./directOutages.js";
+import { type ClusterDrill, type DirectOutage, findDirectOutages } from "./directOutages.js";
 import { type HostLocation, listFailureTargets, listHostLocations, TARGET_IDS } from "./infrastructure.js";
 import { type OutageEffect, OutageSpread, type OutageStep } from "./outageSpread.js";
+import {
+  type DownVerdict,
+  explainPermanentOutages,
+  findPermanentOutages,
+  spreadPermanentOutages,
+} from "./permanentOutages.js";
 
 /** Everything that the diagram of a whole application shows, apart from the long-run figures. */
 export interface ApplicationDiagram {
   readonly cards: readonly ApplicationCard[];
   readonly layouts: ApplicationLayouts;
   readonly locations: readonly HostLocation[];
+  /** Why users are down although nothing has failed, if they are. */
+  readonly whyDown: DownVerdict | undefined;
+  /** By card, the consequences of the services that never work. Empty if there are none. */
+  readonly permanentEffects: ApplicationOutage["effects"];
   /** Undefined while nothing has failed. */
   readonly outage: ApplicationOutage | undefined;
 }
@@ -59,7 +69,25 @@ export function buildApplicationDiagram(
 ): ApplicationDiagram {
   const { cards, edges, subjects } = buildGraph(query);
   const locations = listHostLocations(query);
-  const diagram = { cards, locations, layouts: layOutApplication(cards.map(measureCard), edges), outage: undefined };
+  const listEffects = (
+    spread: OutageSpread,
+    direct: ReadonlyMap<number, DirectOutage>,
+  ): ApplicationOutage["effects"] => {
+    const origins = [...subjects.keys()].filter(
+      (card) => cards[card].service && subjects[card][0].some((member) => direct.get(member)?.seconds),
+    );
+    const hops = countHops(origins, edges);
+    return subjects.map((subject, card) => ({ ...spread.getEffect(...subject), hops: hops.get(card) ?? 0 }));
+  };
+  const broken = findPermanentOutages(query);
+  const diagram = {
+    cards,
+    locations,
+    layouts: layOutApplication(cards.map(measureCard), edges),
+    whyDown: explainPermanentOutages(query.stack, broken),
+    permanentEffects: broken.size > 0 ? listEffects(spreadPermanentOutages(query.stack, broken), broken) : [],
+    outage: undefined,
+  };
   const chosen = new Set(Array.isArray(injected?.targets) ? injected.targets : []);
   const targets = [
     ...listFailureTargets(locations),
@@ -70,14 +98,16 @@ export function buildApplicationDiagram(
   const { seconds } = injected;
   const lost = targets.map(({ id }) => id);
   const direct = findDirectOutages(query, { lost: new Set(lost), seconds }, drill);
+  for (const [member, outage] of broken) direct.set(member, outage);
   const spread = new OutageSpread(query.stack, direct, seconds);
-  const effects = subjects.map((subject) => spread.getEffect(...subject));
-  const origins = [...subjects.keys()].filter(
-    (card) => cards[card].service && subjects[card][0].some((member) => direct.get(member)?.seconds),
+  // The spread ends every outage at the repair, which does not help a service that never works.
+  const effects = listEffects(spread, direct).map((effect, card) =>
+    diagram.permanentEffects[card]?.downUntil ? diagram.permanentEffects[card] : effect,
   );
-  const hops = countHops(origins, edges);
   const failed = targets.filter(({ around }) => !around.some((id) => chosen.has(id))).map(({ name }) => name);
-  const services = cards.flatMap(({ service }, card) => (service ? { name: service.name, ...effects[card] } : []));
+  const services = cards.flatMap(({ service }, card) =>
+    service && !diagram.permanentEffects[card]?.downUntil ? { name: service.name, ...effects[card] } : [],
+  );
   const clusterFaults = [...direct]
     .sort(([, a], [, b]) => b.seconds - a.seconds || 0)
     .flatMap(([member, { fault }]) => (fault ? { service: query.stack.members[member].name, fault } : []));
@@ -86,7 +116,7 @@ export function buildApplicationDiagram(
     outage: {
       lost,
       seconds,
-      effects: effects.map((effect, card) => ({ ...effect, hops: hops.get(card) ?? 0 })),
+      effects,
       steps: spread.listSteps(failed, services),
       users: { ...spread.getEffect([USER_FACING]), ...spread.describeForUsers() },
       clusterFaults,

@@ -1,0 +1,108 @@
+import { restoreSecondaryServices } from "../importers/inference/secondaryServices.js";
+import type { ImportedSystem } from "../importers/repository/importSystem.js";
+import { escapeControlCharsDeep } from "../input/diagnostics/escapeControlChars.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../input/format/wordingHelpers.js";
+import { groupBy } from "../kernel/collections.js";
+import { buildEndToEndFacts } from "../report/configReview/endToEndText.js";
+import { buildFindingSection } from "../report/configReview/findingText.js";
+import { formatNames } from "../report/configReview/nameLists.js";
+import { buildConfigReviewSections, buildImportLimitSections } from "../report/configReview/reviewText.js";
+import type { Section } from "../report/format/document.js";
+import type { ConfigReview, ConfigReviewFinding } from "../results/configImportAndReviewSchemas.js";
+import { groupAlikeFindings } from "../study/configReview/rankFindings.js";
+import { createSystemReviewer } from "../study/configReview/reviewSystem.js";
+import { buildImportSummaryAndScenario } from "../study/configReview/systemToScenario.js";
+import { type ScenarioFix, serializeFixableScenario } from "./fixableScenario.js";
+import { loadPresetCatalog } from "./presetCatalog.js";
+
+/** A finding in the words of `hasim check`. */
+export interface DisplayedFinding extends Pick<ConfigReviewFinding, "severity" | "code"> {
+  readonly blocks: Section;
+  /** `index` is for `applyFixes`. Absent if the fix changes nothing that the scenario models. */
+  readonly fix: (Pick<ScenarioFix, "standalone"> & { readonly index: number }) | undefined;
+}
+
+/** What `hasim check` says about a system, as JSON data that holds none of its files. */
+export interface DisplayedReview {
+  /** The downtime with its caveats, and the key facts. */
+  readonly answer: Section;
+  readonly findings: readonly DisplayedFinding[];
+  /** What is assumed, and what is not modeled. */
+  readonly limits: Section;
+  readonly scenario: string;
+  /** What the scenario's figures leave out or take for granted. It may be empty. */
+  readonly caveat: string;
+  /** The first argument of `applyFixes`. */
+  readonly fixable: string;
+}
+
+/** Markdown's blocks mark code without backticks. */
+const STYLE = { color: false, width: 80, markdown: true };
+const MAX_OTHER_SERVICES = 3;
+
+/**
+ * Reviews a system as `hasim check` does, for the web page.
+ * @param rto the recovery time objective in seconds, if there is one.
+ */
+export function reviewForPage(system: ImportedSystem, rto?: number): DisplayedReview {
+  const whole = restoreSecondaryServices(system);
+  const reviewer = createSystemReviewer(whole, loadPresetCatalog(), rto);
+  const review = reviewer.review(whole);
+  const candidates = [...system.services, ...system.unmodeled.filter(({ design }) => design)].flatMap((service) =>
+    reviewer.listFindings(service).map((finding) => ({ service: service.name, finding })),
+  );
+  const findFix = (group: readonly ConfigReviewFinding[]): ScenarioFix | undefined => {
+    const { code, change } = group[0]!;
+    const resolves = candidates.filter(({ service, finding }) => {
+      if (finding.code !== code) return false;
+      const own = review.findings.filter((other) => other.code === code && other.service === service);
+      // The review merges some findings into that of another service.
+      if (own.length === 0) return finding.change === change && finding.effect?.fixed;
+      const { file, line } = finding.at;
+      const shown = own.find((one) => one.change === finding.change && one.file === file && one.line === line);
+      // Correcting what keeps a service from working needs no patch, if the service can then be evaluated.
+      return shown && group.includes(shown) && (finding.effect?.fixed || (finding.isFatal && shown.effect));
+    });
+    if (resolves.length === 0) return undefined;
+    const isInScenario = resolves.some(({ service }) => system.services.some(({ name }) => name === service));
+    return { code, resolves, standalone: isInScenario ? undefined : resolves[0]!.service };
+  };
+  const groups = groupAlikeFindings(review.findings);
+  const byRule = groupBy(groups, ([{ code }]) => code);
+  const fixes: ScenarioFix[] = [];
+  const findings = groups.map((group): DisplayedFinding => {
+    const [{ severity, code }] = group;
+    const fix = findFix(group);
+    return {
+      severity,
+      code,
+      blocks: buildFindingSection(group, STYLE, MAX_OTHER_SERVICES, review, byRule.get(code)!.length > 1),
+      fix: fix && { standalone: fix.standalone, index: fixes.push(fix) - 1 },
+    };
+  });
+  return {
+    ...escapeControlCharsDeep({
+      answer: [
+        ...buildConfigReviewSections(review, undefined, STYLE)[0]!,
+        ...(review.endToEnd ? buildEndToEndFacts(review, false) : []),
+      ],
+      findings,
+      limits: buildImportLimitSections(review, STYLE).flat(),
+      caveat: describeCaveats(system, review),
+    }),
+    scenario: buildImportSummaryAndScenario(system).scenario,
+    fixable: serializeFixableScenario(system, fixes),
+  };
+}
+
+function describeCaveats(system: ImportedSystem, { services, endToEnd }: ConfigReview): string {
+  const omitted = [
+    ...(endToEnd?.unmodeled ?? []),
+    ...services.filter(({ name }) => system.unmodeled.some((other) => other.name === name)),
+  ].map(({ name }) => name);
+  const down = system.services.flatMap(({ whyDown }) => whyDown ?? []);
+  return flattenAndDropFalsy<string>(
+    omitted.length > 0 && `These figures do not count ${formatNames(omitted, false)}.`,
+    down.length > 0 && `They hold only once this is fixed: ${joinWithAnd(down)}.`,
+  ).join(" ");
+}
