@@ -53,6 +53,7 @@ const NEVER_WORKS: Readonly<Record<string, readonly string[]>> = {
   "killed-while-starting": [
     deployment(2, 1, { command: ["sh", "-c", "sleep 90; app"], livenessProbe: { tcpSocket: { port: 80 } } }),
   ],
+  "down-now": [`${deployment(2)}status: {replicas: 2, unavailableReplicas: 2}\n`],
   unschedulable: [deployment(2, 64) + NODE],
   "service-selects-nothing": [deployment(2) + manifest("v1", "Service", { selector: { app: "ap" } })],
 };
@@ -97,7 +98,8 @@ const OTHER_RULES = `
   port-taken rejoins-by-hand restarts-end requests-not-retried resources-not-grouped resources-not-ordered
   restart-only-on-failure slow-connect-timeout sessions-not-cut stays-on-lost-node budget-blocks-drain no-budget
   data-not-kept database-replaced no-backups unclean-election two-copies deploy-downtime
-  webhook-blocks-itself volume-stays-behind scaled-to-zero load-carried overload-collapse survivors-overloaded`;
+  webhook-blocks-itself volume-stays-behind scaled-to-zero load-carried overload-collapse survivors-overloaded
+  pods-not-ready`;
 
 it("knows what every rule claims", () => {
   const known = [

@@ -8,6 +8,7 @@ import {
   parseKubernetesManifests,
 } from "../formats/kubernetes/manifests.js";
 import { type KubernetesNode, parseKubernetesNode } from "../formats/kubernetes/nodes.js";
+import { listLivePods } from "../formats/kubernetes/observedPods.js";
 import { listPodSpreadRules, nodeAcceptsWorkload } from "../formats/kubernetes/schedulingRules.js";
 import {
   isOwnedByController,
@@ -54,7 +55,7 @@ export function readKubernetesDump(file: string, sources: readonly ImportedTextF
     else found.leftOut.push({ reason: "noSize", kind: "workload", cluster, count });
   };
   for (const workload of workloads)
-    add(workload.name, toResources(workload.requests, workload.pod), countPods(workload));
+    add(workload.name, toResources(workload.requests, workload.pod), countPods(workload, manifests));
   const readPod = ({ spec }: KubernetesManifest): Resources => toResources(sumPodRequests(spec, notes), spec);
   const strays = listPodsWithoutController(manifests, all);
   for (const pod of strays.filter((one) => !isBoundToNode(one))) add(pod.name, readPod(pod), 1);
@@ -67,7 +68,7 @@ export function readKubernetesDump(file: string, sources: readonly ImportedTextF
   );
   const findLargest = (key: keyof Resources): number => overheads.reduce((most, one) => Math.max(most, one[key]), 0);
   const hostOverhead = toResources({ cpu: findLargest("cores"), memory: findLargest("memoryBytes") });
-  found.warnings.push(...listWarnings(workloads, nodes));
+  found.warnings.push(...listWarnings(workloads, nodes, manifests));
   for (const { at, text } of notes.omissions) found.warnings.push(`Not read, at ${formatSourceLocation(at)}: ${text}`);
   return found.build(file, "Kubernetes", { platform: "kubernetes", countsThreads: true, hostOverhead });
 }
@@ -84,11 +85,11 @@ const toResources = ({ cpu, memory }: CpuMemoryAmounts, pod?: YamlConfigNode): R
 });
 
 /** An autoscaler may have raised the count above its minimum. */
-const countPods = ({ replicas, manifest, runsOn }: KubernetesWorkload): number =>
+const countPods = ({ replicas, manifest }: KubernetesWorkload, all: readonly KubernetesManifest[]): number =>
   Math.max(
     replicas.value,
     Math.floor(Number(manifest.spec.get("replicas").text)) || 0,
-    manifest.spec.get("replicas").exists ? 0 : runsOn.length,
+    manifest.spec.get("replicas").exists ? 0 : listLivePods(manifest, all).length,
   );
 
 const isBoundToNode = ({ metadata }: KubernetesManifest): boolean =>
@@ -109,13 +110,17 @@ function listPodsWithoutController(
   });
 }
 
-function listWarnings(workloads: readonly KubernetesWorkload[], nodes: readonly KubernetesNode[]): string[] {
+function listWarnings(
+  workloads: readonly KubernetesWorkload[],
+  nodes: readonly KubernetesNode[],
+  all: readonly KubernetesManifest[],
+): string[] {
   const confined = workloads.filter(
     (one) =>
       !nodes.every((node) => nodeAcceptsWorkload(node, one)) ||
       listPodSpreadRules(one).some(({ strength }) => strength !== "preferred"),
   );
-  const extra = sumBy(workloads, (one) => Math.max(0, (one.maxReplicas ?? 0) - countPods(one)));
+  const extra = sumBy(workloads, (one) => Math.max(0, (one.maxReplicas ?? 0) - countPods(one, all)));
   return [
     confined[0]
       ? `The sizing ignores the placement rules of ${formatCountWithNoun(confined.length, "workload")}; hasim check covers them.`

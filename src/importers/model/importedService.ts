@@ -195,6 +195,8 @@ export interface UnreadSetting {
   /** Its key as the file spells it: "schedulerName". */
   readonly key: string;
   readonly at: SourceLocation;
+  /** Why it matters, if more is known than that it is unread. Follows "which", and is only displayed. */
+  readonly risk?: string;
 }
 
 /** The settings of a load balancer that decide what an overload does. Their names are the keys of `requests`. */

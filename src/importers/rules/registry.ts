@@ -382,6 +382,16 @@ export const RULES = {
     "A node in standby or maintenance cannot take over resources.",
     "Run `pcs node unstandby` or `pcs node unmaintenance`. With crmsh, run `crm node online` or `crm node ready`.",
   ),
+  "down-now": error(
+    "The service is down now",
+    "In the output of `kubectl get`, none of the workload's pods is ready.",
+    "Find the cause with `kubectl describe pod`. If this `status` is out of date, export it again or delete it.",
+  ),
+  "pods-not-ready": warning(
+    "Some pods are not ready",
+    "In the output of `kubectl get`, the workload has fewer ready pods than it should.",
+    "Find the cause with `kubectl describe pod`. If this `status` is out of date, export it again or delete it.",
+  ),
   "node-not-ready": warning("Nodes are not Ready", "Some nodes are not ready.", "Repair or remove them."),
   "not-for-a-swarm": note(
     "The restart condition is invalid in Swarm",

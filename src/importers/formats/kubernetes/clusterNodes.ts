@@ -9,6 +9,7 @@ import { MEBIBYTE } from "../../scenario/pooledServices.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import { type CpuMemoryAmounts, createCpuMemoryAmounts, type KubernetesManifest } from "./manifests.js";
 import { areCloudNodes, type KubernetesNode, listNodeZones, ZONE_LABEL_KEYS } from "./nodes.js";
+import { countNodesOfPods } from "./observedPods.js";
 import { listPodSpreadRules, listRequiredNodeLabelValues } from "./schedulingRules.js";
 import type { KubernetesWorkload } from "./workloads.js";
 
@@ -52,7 +53,7 @@ export function findClusterNodes(
   if (clusters.length === 0)
     return (
       findEksctlNodes(manifests) ?? {
-        count: undefined,
+        count: countNodesOfPods(manifests),
         size: TYPICAL_NODE,
         zones: assumeZones(workloads),
         isCloud: false,

@@ -4,7 +4,6 @@ import { groupBy, maxBy } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { inferEnvironment } from "../../catalog/environments.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
-import { joinDistinctNames } from "../../model/listHelpers.js";
 import { countSharedParts, getFileName, getFolder } from "../../model/paths.js";
 import { applyStrategicMergePatch } from "./strategicMerge.js";
 
@@ -180,7 +179,8 @@ function noteAlternatives(leftOut: readonly { other: Definition; kept: Definitio
     const source = isOneFile ? getFile(kept) : `${getFolder(getFile(kept))}/`;
     notes.omit(
       other.tree.at,
-      `Another version of ${joinDistinctNames(group.map((pair) => pair.other.name))}. The one in ${source} is used. To check this version instead, list the other under \`ignore\` in hasim.yaml, or pass only these files.`,
+      (listNames) =>
+        `Another version of ${listNames(group.map((pair) => pair.other.name))}. The one in ${source} is used. To check this version instead, list the other under \`ignore\` in hasim.yaml, or pass only these files.`,
     );
   }
 }

@@ -10,7 +10,6 @@ import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../model/zone
 import { addCaveat, createFinding, createSettingsFix } from "../../rules/findings.js";
 import { checkAllNodesInOneZone, reportSingleInstance } from "../../rules/redundancy.js";
 import { MOVE_SQLITE } from "../shared/localData.js";
-import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import { HOSTNAME_LABEL_KEY, ZONE_LABEL_KEYS } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";
 import { findIneffectiveMaxSkew, findSelectorNotMatchingOwnPods } from "./schedulingRules.js";
@@ -23,6 +22,7 @@ type MaybeFinding = ConfigFinding | false | undefined;
 
 export const listKubernetesWorkloadFindings = (workload: PlacedWorkload): ConfigFinding[] =>
   flattenAndDropFalsy<ConfigFinding>(
+    checkReady(workload),
     checkSchedulable(workload) || checkHeadroom(workload),
     checkBudgetBlocksDrain(workload),
     checkPersistence(workload) || checkLocalState(workload),
@@ -38,8 +38,9 @@ export const listKubernetesWorkloadFindings = (workload: PlacedWorkload): Config
 const countPoolHosts = ({ service }: PlacedWorkload): number => Number(service.pool?.fields.hosts?.value ?? 1);
 
 /** Checks whether the estimate already has so many of a workload's pods on one node that its loss is an outage. */
-const sharesNodeInEstimate = ({ service: { fields }, replicas }: PlacedWorkload): boolean =>
-  replicas.value > 1 && Number(fields["pool.perHost"]?.value) > replicas.value - Number(fields["pods.need"]?.value);
+const sharesNodeInEstimate = ({ service: { fields }, replicas, crowdedNode }: PlacedWorkload): boolean =>
+  crowdedNode !== undefined ||
+  (replicas.value > 1 && Number(fields["pool.perHost"]?.value) > replicas.value - Number(fields["pods.need"]?.value));
 
 /** Builds a change to `count` pods that are spread over the nodes. */
 function withPods(workload: PlacedWorkload, count: number, need = 1): ImportedServicePatch {
@@ -68,6 +69,15 @@ function buildSharedNodeEffect(workload: PlacedWorkload): FindingBeforeAfterSpec
   };
 }
 
+function checkReady({ name, observed }: PlacedWorkload): MaybeFinding {
+  if (!observed || observed.ready >= observed.wanted) return false;
+  const { ready, wanted, at } = observed;
+  const text = `Only ${ready} of the ${wanted} pods of ${name} ${ready === 1 ? "is" : "are"} ready now.`;
+  return ready > 0
+    ? createFinding("pods-not-ready", { at, text })
+    : createFinding("down-now", { isFatal: true, at, text: `${name} is down now, because none of its pods is ready.` });
+}
+
 const checkSchedulable = ({ name, at, replicas, podCapacity }: PlacedWorkload): MaybeFinding =>
   podCapacity < replicas.value &&
   createFinding("unschedulable", {
@@ -79,7 +89,7 @@ const checkSchedulable = ({ name, at, replicas, podCapacity }: PlacedWorkload): 
 function checkHeadroom(workload: PlacedWorkload): MaybeFinding {
   const { name, container, replicas, eligible, nodes, perNode, scarceResource, service } = workload;
   // Pods that a spread constraint leaves pending are intended, as long as enough others run.
-  const wanted = perNode.origin === "maxSkew" ? Number(service.fields["pods.need"]?.value) : replicas.value;
+  const wanted = perNode.isBySkew ? Number(service.fields["pods.need"]?.value) : replicas.value;
   const isFull = perNode.value * (nodes.value - 1) < wanted;
   if (eligible.length === 0 || service.design !== "placesPods" || !(scarceResource || isFull)) return false;
   const reason = scarceResource
@@ -217,7 +227,7 @@ function planStoreOnSeveralNodes(workload: PlacedWorkload): Pick<ConfigFinding, 
 }
 
 function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
-  const { name, at, nodes, volume, replicas, runsOn, eligible, manifest, software } = workload;
+  const { name, at, nodes, volume, replicas, observed, crowdedNode, eligible, manifest, software } = workload;
   const base = { code: "one-host", severity: "warning", effect: buildSharedNodeEffect(workload) } as const;
   if (nodes.value === 1) {
     const text = `${name} ${volume?.hostPath && nodes.at === volume.at ? "depends on" : "can run on only"} one node (${nodes.origin}), so it is down whenever that node is down.`;
@@ -243,8 +253,13 @@ function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
       change: `Give each pod its own volume with \`volumeClaimTemplates\`, ${software.hasData ? "and replicate the data between them" : "or use a `ReadWriteMany` volume"}.`,
     };
   }
-  const text = `All pods of ${name} currently run on ${extractLeadingIdentifier(runsOn[0])}. If that node fails, they all go down.`;
-  return runsOn.length > 1 && new Set(runsOn).size === 1 && { ...base, at, text, change: SPREAD };
+  if (!crowdedNode) return false;
+  const [pods, there] = [observed!.nodes.length, observed!.nodes.filter((node) => node === crowdedNode).length];
+  const text =
+    there === pods
+      ? `All ${pods < observed!.wanted ? "ready " : ""}pods of ${name} currently run on ${crowdedNode}. If that node fails, they all go down.`
+      : `${there} of the ${pods} pods of ${name} currently run on ${crowdedNode}. If that node fails, too few remain.`;
+  return { ...base, at, text, change: SPREAD };
 }
 
 function checkSinglePod(workload: PlacedWorkload): MaybeFinding {
@@ -303,14 +318,10 @@ function checkSpread(workload: PlacedWorkload): MaybeFinding {
   });
 }
 
-function checkZones({ name, at, replicas, service, volume, eligible, runsOn }: PlacedWorkload): MaybeFinding {
+function checkZones({ name, at, replicas, service, volume }: PlacedWorkload): MaybeFinding {
   // Infrastructure code has its own finding about its nodes.
   if (replicas.value === 1 || volume?.isShared || service.pool?.replaces) return false;
-  const now = runsOn.map((host) => eligible.find((node) => node.name === host)?.zone ?? host);
-  const isNow = new Set(runsOn).size > 1 && new Set(now).size === 1;
-  const domains = isNow
-    ? buildZoneFailureDomains(assignZonesRoundRobin(Number(service.fields.nodes?.value), now))
-    : (service.domains ?? []);
+  const { domains = [] } = service;
   const finding = checkAllNodesInOneZone(
     at,
     name,

@@ -12,6 +12,7 @@ import { type ConfigFinding, createUnmodeledService, type ImportedService } from
 import type { ConfigFileImporter, ConfiguredNodes } from "../../model/importerInterface.js";
 import { formatDistinctNames, joinDistinctNames } from "../../model/listHelpers.js";
 import { assignZonesRoundRobin } from "../../model/zones.js";
+import { addCaveat } from "../../rules/findings.js";
 import { gitOpsReleasesToServices, isGitOpsRelease, RELEASE_ANNOTATION } from "../recognized/gitOpsReleases.js";
 import { cloudRunToService, runsOnCloudRun } from "./cloudRun.js";
 import { findClusterNodes, withConfiguredNodes } from "./clusterNodes.js";
@@ -27,6 +28,7 @@ import {
   parseKubernetesNode,
   ZONE_LABEL_KEYS,
 } from "./nodes.js";
+import { addMissingControllers, addObservedPods } from "./observedPods.js";
 import { expandAppTemplates } from "./operators/appTemplate.js";
 import { expandKnownCharts } from "./operators/knownCharts.js";
 import { looksLikeService } from "./operators/unknownResources.js";
@@ -39,6 +41,7 @@ import { addDataStoreFindings, applyDataStore } from "./stateful/applyDataStore.
 import type { ResolvedWorkload } from "./stateful/dataStore.js";
 import { addRedisShards } from "./stateful/redisShards.js";
 import { resolveDataStores } from "./stateful/resolveDataStores.js";
+import { listUnreadSettings } from "./unreadSettings.js";
 import {
   addWebhookDeadlock,
   findSelfBlockingWebhook,
@@ -55,7 +58,7 @@ import {
 } from "./workloads.js";
 import { kubernetesWorkloadToService } from "./workloadToService.js";
 
-const KUBECTL_GET = "kubectl get nodes,deploy,sts,ds,pdb,pvc,hpa -A -o json";
+const KUBECTL_GET = "kubectl get nodes,pods,deploy,sts,ds,pdb,pvc,hpa -A -o json";
 
 /** Matches the table that kubectl prints without -o. */
 const TABLE = /^(NAMESPACE +)?NAME +(STATUS +ROLES|READY) .*\bAGE\b/m;
@@ -82,15 +85,16 @@ function parseServices(
 ): ImportedService[] {
   for (const source of sources) assertApiObjects(source);
   const manifests = expandKnownCharts(
-    expandAppTemplates(resolveReleaseValues(parseKubernetesManifests(sources, notes))),
+    expandAppTemplates(resolveReleaseValues(addMissingControllers(parseKubernetesManifests(sources, notes)))),
     notes,
   );
   const nodes = manifests.filter(({ kind }) => kind === "Node").map((manifest) => parseKubernetesNode(manifest, notes));
-  const { workloads, unmodeled, unread } = resolveDataStores(
+  const { unmodeled, unread, ...resolved } = resolveDataStores(
     parseKubernetesWorkloads(manifests, notes),
     manifests,
     notes,
   );
+  const workloads = resolved.workloads.map((workload) => addObservedPods(workload, manifests));
   const onCluster = workloads.filter((workload) => !runsOnCloudRun(workload));
   const serving = filterServingWorkloads(onCluster, unread, notes);
   const services = [
@@ -141,7 +145,7 @@ function buildServices(
     const hasZones = isFree && cluster.zones.length > 0;
     const placement = hasZones ? { ...own, zones: assignZonesRoundRobin(own.nodes.value, cluster.zones) } : own;
     const pods = kubernetesWorkloadToService(workload, placement, cluster.isCloud, notes);
-    return { workload, placement, service: applyDataStore(pods, workload, placement.zones) };
+    return { workload, placement, service: applyDataStore(pods, workload, placement) };
   });
   const isServing = new Set(serving);
   const background = workloads.filter((workload) => !isServing.has(workload) && !isBatchJob(workload));
@@ -149,21 +153,20 @@ function buildServices(
   const services = placeOnNodePool(candidates, background, cluster).map((service, i) => {
     const { workload, placement } = candidates[i]!;
     // Without an autoscaler, nothing says how many pods a template's workload has.
-    if (
-      isTemplatePlaceholder(workload.manifest.spec.get("replicas").text ?? "") &&
-      workload.replicas.origin === "replicas"
-    )
+    if (isTemplatePlaceholder(workload.manifest.spec.get("replicas").text ?? "") && !workload.isAutoscaled)
       return createUnmodeledService(service.name, service.at, `${service.name}, whose replica count is a placeholder`);
     // Notes are about probes, budgets and spread rules, which an unread template may well have.
     const findings = listKubernetesWorkloadFindings({ ...workload, ...placement, service }).filter(
       ({ severity }) => severity !== "note" || !workload.manifest.isInferred,
     );
+    const unreadSettings = listUnreadSettings(workload, nodes.length > 0);
+    for (const { key, at, risk = "could reduce its redundancy" } of unreadSettings)
+      notes.omit(at, `${key} of ${service.name}, which ${risk}.`);
     const checked: ImportedService = {
       ...service,
+      unreadSettings,
       whyDown: explainDown(workload, placement),
-      findings: addDataStoreFindings(findings, workload).map((finding) =>
-        nameValuesSection(finding, workload.manifest),
-      ),
+      findings: addDataStoreFindings(findings, workload).map((finding) => nameValuesSection(finding, workload)),
     };
     const webhook = findSelfBlockingWebhook(workload, webhooks, manifests);
     const deployed = addDeployDowntime(checked, workload, webhook !== undefined && !mayExemptItself(webhook), notes);
@@ -180,9 +183,10 @@ function buildServices(
   );
 }
 
-const nameValuesSection = (finding: ConfigFinding, { valuesSection }: KubernetesManifest): ConfigFinding =>
-  valuesSection && finding.change.startsWith("Set `")
-    ? { ...finding, change: `Under \`${valuesSection}\` in the chart's values, s${finding.change.slice(1)}` }
+/** Says where the keys that a fix names belong, if they are the values of a chart's dependency. */
+const nameValuesSection = (finding: ConfigFinding, { manifest, store }: ResolvedWorkload): ConfigFinding =>
+  manifest.valuesSection && (finding.settings || store?.fixes?.[finding.code])
+    ? addCaveat(finding, { kind: "valuesSection", subject: manifest.valuesSection })
     : finding;
 
 /** Says why a workload cannot serve, if too few of its pods can be scheduled. */
@@ -277,7 +281,7 @@ function filterServingWorkloads(
   const omit = (items: readonly KubernetesManifest[], reason: string, kind?: "scaledToZero") => {
     const added = items.filter((manifest) => !omitted.has(manifest));
     if (added[0])
-      notes.omit(added[0].metadata.at, `${joinDistinctNames(added.map(({ name }) => name))} (${reason}).`, kind);
+      notes.omit(added[0].metadata.at, (listNames) => `${listNames(added.map(({ name }) => name))} (${reason}).`, kind);
     for (const manifest of items) omitted.add(manifest);
   };
   const where = (matches: (workload: KubernetesWorkload) => unknown) =>

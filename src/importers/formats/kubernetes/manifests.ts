@@ -108,7 +108,7 @@ export const matchesLabelValues = (selector: YamlConfigNode, getLabel: (key: str
     .get("matchExpressions")
     .items.every((expression) => matchesExpression(expression, getLabel(expression.get("key").text ?? "")));
 
-function matchesExpression(expression: YamlConfigNode, label: string | undefined): boolean {
+export function matchesExpression(expression: YamlConfigNode, label: string | undefined): boolean {
   const values = expression.get("values").items.map(({ text }) => text);
   const results: Record<string, boolean> = {
     In: values.includes(label),

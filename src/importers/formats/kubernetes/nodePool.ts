@@ -174,7 +174,7 @@ function buildReplicaFields(candidate: PoolCandidate, nodes: ClusterNodes, hosts
   const { volume, pod } = workload;
   const replicas = countSchedulablePods(workload, placement);
   const allowed = nodes.listed[0]
-    ? listNodeZones(placement.eligible)
+    ? listNodeZones(placement.eligible).map((zone) => placement.currentZone ?? zone)
     : listRequiredNodeLabelValues(pod, ZONE_LABEL_KEYS);
   const isConfined = allowed.length > 0 && new Set(allowed).size < nodes.zones.length;
   if (isConfined && replicas.value > 1) return {};
@@ -192,7 +192,8 @@ function buildReplicaFields(candidate: PoolCandidate, nodes: ClusterNodes, hosts
 
 /**
  * The scheduler spreads new pods, but never moves one back. Once a node has been lost or drained, pods that no rule keeps
- * apart are therefore spread over one node fewer. That is not assumed on top of an assumed number of nodes.
+ * apart are therefore spread over one node fewer. That is not assumed on top of an assumed number of nodes,
+ * nor if the files show where the pods run.
  */
 function countPodsOnFullestNode(
   { workload, placement, service }: PoolCandidate,
@@ -202,7 +203,7 @@ function countPodsOnFullestNode(
   const usable = service.fields.nodes?.value === 1 ? 1 : placement.eligible.length || hosts;
   const pods = countSchedulablePods(workload, placement).value;
   const [even, drifted] = [usable, Math.max(1, usable - 1)].map((nodes) => Math.ceil(pods / nodes));
-  return count && placement.rules.length === 0 && drifted! > even!
+  return count && !workload.observed?.nodes[0] && placement.rules.length === 0 && drifted! > even!
     ? { value: drifted!, origin: "no rule spreads the pods, so they stay together after a node has been drained" }
     : { value: even!, origin: "there are more pods than nodes" };
 }

@@ -1,19 +1,24 @@
 import { firstExistingConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { minBy, sumBy } from "../../../kernel/collections.js";
+import { maxBy, minBy, sumBy, unique } from "../../../kernel/collections.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../../model/importedService.js";
 import { assignZonesRoundRobin, PLACEHOLDER_ZONES } from "../../model/zones.js";
-import { groupByKey } from "../shared/replicaZonesAndFindings.js";
+import { assumeMinHealthyReplicas, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { type CpuMemoryAmounts, createCpuMemoryAmounts, POD_RESOURCE_NAMES } from "./manifests.js";
-import { HOSTNAME_LABEL_KEY, type KubernetesNode, listNodeZones, ZONE_LABEL_KEYS } from "./nodes.js";
+import { type KubernetesNode, listNodeZones, ZONE_LABEL_KEYS } from "./nodes.js";
 import {
   countPodsThatFit,
+  findAffinityToOwnNode,
+  getNodeLabel,
+  listHostPorts,
   listPodSpreadRules,
   listRequiredNodeLabelValues,
+  NODE_NAME_KEYS,
   nodeAcceptsWorkload,
   POD_FIT_ROUNDING_TOLERANCE,
   type PodSpreadRule,
   UNLIMITED_PODS,
 } from "./schedulingRules.js";
+import type { ResolvedWorkload } from "./stateful/dataStore.js";
 import type { KubernetesWorkload } from "./workloads.js";
 
 /** Where the pods of a workload can be scheduled. */
@@ -23,12 +28,16 @@ export interface PodPlacement {
   /** The number of nodes in the scenario, and the zone of each. */
   readonly nodes: ImportedValueWithOrigin<number>;
   readonly zones: readonly string[];
-  readonly perNode: ImportedValueWithOrigin<number>;
+  readonly perNode: ImportedValueWithOrigin<number> & { readonly isBySkew?: true };
   /** How many pods fit on the listed nodes; infinite if none are listed. */
   readonly podCapacity: number;
   /** The resource of which all pods there request more than remains without the largest node. */
   readonly scarceResource: keyof CpuMemoryAmounts | undefined;
   readonly rules: readonly PodSpreadRule[];
+  /** The node that runs so many of the pods now that its loss is an outage. */
+  readonly crowdedNode: string | undefined;
+  /** The zone in which all pods run now, on several nodes. */
+  readonly currentZone: string | undefined;
 }
 
 /**
@@ -38,7 +47,7 @@ export interface PodPlacement {
 export function createPodPlacer(
   workloads: readonly KubernetesWorkload[],
   all: readonly KubernetesNode[],
-): (workload: KubernetesWorkload) => PodPlacement {
+): (workload: ResolvedWorkload) => PodPlacement {
   const pools = new Map(
     workloads.map((workload) => [workload, all.filter((node) => nodeAcceptsWorkload(node, workload))]),
   );
@@ -62,25 +71,35 @@ export function createPodPlacer(
     createCpuMemoryAmounts((res) => node.allocatable[res] - daemonRequests.get(node)![res]);
   return (workload) => {
     const { requests, replicas } = workload;
-    const [eligible, rules] = [pools.get(workload)!, listPodSpreadRules(workload)];
+    const eligible = pools.get(workload)!;
+    // A rule has no effect on nodes without its label.
+    const rules = listPodSpreadRules(workload).filter(
+      ({ topologyKey }) => !eligible[0] || eligible.some((node) => getNodeLabel(node, topologyKey) !== undefined),
+    );
+    const crowdedNode = findCrowdedNode(workload);
+    const currentZone = crowdedNode ? undefined : findCurrentZone(workload, eligible);
     const free = createCpuMemoryAmounts((res) =>
       sumBy(eligible, (node) => available(node)[res] - requested.get(node)![res]),
     );
     const freePerNode = createCpuMemoryAmounts((res) => (free[res] + replicas.value * requests[res]) / eligible.length);
     const { nodes, zones } = eligible.length > 0 ? selectListedNodes(workload, eligible) : assumeNodes(workload, rules);
-    const exclusive = rules.find(({ strength }) => strength === "exclusive");
-    const slots = exclusive?.isZonal ? new Set(listNodeZones(eligible)).size || eligible.length : eligible.length;
+    const exclusive = rules.filter(({ strength }) => strength === "exclusive");
+    const slots = exclusive.map(
+      ({ topologyKey }) => new Set(eligible.map((node) => getNodeLabel(node, topologyKey) ?? node)).size,
+    );
     const countFitting = (node: KubernetesNode) =>
       Math.min(countPodsThatFit(requests, node.allocatable), Math.max(0, node.maxPods - daemons.get(node)!));
-    const capacity = exclusive ? slots : sumBy(eligible, countFitting);
+    const capacity = exclusive[0] ? Math.min(...slots) : sumBy(eligible, countFitting);
     const fit = Math.min(countPodsThatFit(requests, freePerNode), Math.max(...eligible.map(({ maxPods }) => maxPods)));
     return {
       eligible,
       nodes,
-      zones,
+      zones: zones.map((zone) => currentZone ?? zone),
       rules,
-      perNode: exclusive
-        ? { value: 1, origin: "podAntiAffinity", at: exclusive.at }
+      crowdedNode,
+      currentZone,
+      perNode: exclusive[0]
+        ? { value: 1, origin: listHostPorts(workload.pod)[0] ? "hostPort" : "podAntiAffinity", at: exclusive[0].at }
         : limitBySkew(
             computePodsPerNode(
               workload,
@@ -99,6 +118,20 @@ export function createPodPlacer(
       ),
     };
   };
+}
+
+function findCrowdedNode({ observed, replicas, software, store }: ResolvedWorkload): string | undefined {
+  if (!observed?.nodes[0] || replicas.value === 1) return undefined;
+  const pods = observed.nodes.length;
+  const needsQuorum = store?.cluster ? store.cluster.design === "majorityDecides" : software.needsQuorum;
+  const need = store?.cluster && !needsQuorum ? 1 : assumeMinHealthyReplicas(pods, needsQuorum).value;
+  const fullest = maxBy(groupByKey(observed.nodes, String), ({ length }) => length);
+  return pods - fullest.length < need ? fullest[0] : undefined;
+}
+
+function findCurrentZone({ observed, replicas }: KubernetesWorkload, nodes: readonly KubernetesNode[]) {
+  const zones = unique(observed?.nodes.map((name) => nodes.find((node) => node.name === name)?.zone) ?? []);
+  return replicas.value > 1 && zones.length === 1 && nodes.some(({ zone }) => zone !== zones[0]) ? zones[0] : undefined;
 }
 
 /**
@@ -127,9 +160,18 @@ function limitBySkew(
   pods: number,
   nodes: number,
   rules: readonly PodSpreadRule[],
-): ImportedValueWithOrigin<number> {
+): PodPlacement["perNode"] {
   const limits = rules.flatMap(({ at, maxNodeSkew }) =>
-    maxNodeSkew ? [{ value: Math.floor((pods + (nodes - 1) * maxNodeSkew) / nodes), origin: "maxSkew", at }] : [],
+    maxNodeSkew
+      ? [
+          {
+            value: Math.floor((pods + (nodes - 1) * maxNodeSkew) / nodes),
+            origin: "maxSkew",
+            at,
+            isBySkew: true as const,
+          },
+        ]
+      : [],
   );
   return minBy([perNode, ...limits], ({ value }) => value);
 }
@@ -150,8 +192,10 @@ function findNodePin(workload: KubernetesWorkload): ImportedValueWithOrigin<numb
       origin: volume.hostPath ? "its data is in a hostPath volume" : "it uses a local volume",
       at: volume.at,
     };
+  const together = findAffinityToOwnNode(workload);
+  if (together && workload.replicas.value > 1) return { value: 1, origin: "podAffinity", at: together.at };
   const pin = firstExistingConfigNode(pod.get("nodeName"), pod.get("nodeSelector"), pod.get("affinity"));
-  const isPinned = pod.get("nodeName").text || listRequiredNodeLabelValues(pod, [HOSTNAME_LABEL_KEY]).length === 1;
+  const isPinned = pod.get("nodeName").text || listRequiredNodeLabelValues(pod, NODE_NAME_KEYS).length === 1;
   return isPinned ? { value: 1, origin: pin.key, at: pin.at } : undefined;
 }
 
@@ -159,7 +203,7 @@ function selectListedNodes(workload: KubernetesWorkload, pool: readonly Kubernet
   const byZone = groupByKey(pool, ({ zone }) => zone);
   const isZonal = hasOneVolume(workload) && byZone.length > 1 && pool[0]!.isCloud;
   const reachable = isZonal
-    ? (byZone.find((group) => group.some(({ name }) => name === workload.runsOn[0])) ?? byZone[0]!)
+    ? (byZone.find((group) => group.some(({ name }) => name === workload.observed?.nodes[0])) ?? byZone[0]!)
     : pool;
   const enough = Math.max(6, 2 * workload.replicas.value);
   const counted =

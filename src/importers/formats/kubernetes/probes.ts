@@ -25,13 +25,17 @@ const findReadinessDelay = (containers: readonly YamlConfigNode[], notes: Import
     .flatMap((probe) => notes.parseTime(probe.get("initialDelaySeconds"), "s") ?? [])
     .sort((a, b) => b.value - a.value)[0];
 
+/** A startup probe holds off the liveness probe. */
+const findKillingProbe = (container: YamlConfigNode): YamlConfigNode =>
+  container.get(container.get("startupProbe").exists ? "startupProbe" : "livenessProbe");
+
 /**
- * Computes the latest time at which a probe kills a container that does not answer yet. A startup probe holds off the
- * liveness probe. The first probe comes up to one period after the initial delay.
+ * Computes the latest time at which a probe kills a container that does not answer yet.
+ * The first probe comes up to one period after the initial delay.
  */
 function findStartupBudget(container: YamlConfigNode, notes: ImportDiagnostics): Seconds | undefined {
-  const probe = ["startupProbe", "livenessProbe"].map((key) => container.get(key)).find(({ exists }) => exists);
-  if (!probe) return undefined;
+  const probe = findKillingProbe(container);
+  if (!probe.exists) return undefined;
   const read = (key: string) => notes.parseTime(probe.get(key), "s")?.value;
   // The API treats 0 as unset.
   const failures = notes.parseCount(probe.get("failureThreshold"))?.value || 3;
@@ -87,7 +91,7 @@ export function addStartupProbeFinding(
     const budget = findStartupBudget(container, notes);
     if (!budget) return [];
     // A command may succeed before the server has started.
-    const sleep = container.get(budget.origin, "exec").exists ? 0 : parseInitialSleep(container);
+    const sleep = findKillingProbe(container).get("exec").exists ? 0 : parseInitialSleep(container);
     const expected = Math.max(sleep, findReadinessDelay([container], notes)?.value ?? 0);
     const isCertain = sleep >= budget.value;
     return isCertain || expected > budget.value ? [{ budget, expected: isCertain ? sleep : expected, isCertain }] : [];

@@ -5,15 +5,19 @@ import {
   type CpuMemoryAmounts,
   getManifestField,
   hasAllLabels,
+  matchesExpression,
   matchesLabelSelector,
+  matchesLabelValues,
   POD_RESOURCE_NAMES,
 } from "./manifests.js";
 import { HOSTNAME_LABEL_KEY, type KubernetesNode, ZONE_LABEL_KEYS } from "./nodes.js";
 import { type KubernetesWorkload, toleratesTaint } from "./workloads.js";
 
-/** An anti-affinity rule or topology spread constraint that keeps a workload's pods apart. */
+/** An anti-affinity rule, a topology spread constraint or a host port that keeps a workload's pods apart. */
 export interface PodSpreadRule {
   readonly at: SourceLocation;
+  /** The node label whose values are kept apart. */
+  readonly topologyKey: string;
   readonly isZonal: boolean;
   /** "exclusive" means that no two pods may be together. */
   readonly strength: "exclusive" | "required" | "preferred";
@@ -21,7 +25,10 @@ export interface PodSpreadRule {
   readonly maxNodeSkew?: number | undefined;
 }
 
-const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+export const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+export const PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
+/** The label and the field by which a pod can name its node. */
+export const NODE_NAME_KEYS = [HOSTNAME_LABEL_KEY, "metadata.name"];
 export const UNLIMITED_PODS = Number.POSITIVE_INFINITY;
 
 const parseMaxSkew = (constraint: YamlConfigNode): number =>
@@ -37,14 +44,51 @@ export const findIneffectiveMaxSkew = ({ pod, replicas }: KubernetesWorkload): Y
 const isIneffective = (constraint: YamlConfigNode, replicas: number): boolean =>
   replicas > 1 && parseMaxSkew(constraint) >= replicas;
 
+const getTopologyKey = (term: YamlConfigNode): string => term.get("topologyKey").text ?? HOSTNAME_LABEL_KEY;
+
+/** Returns the value of a node's label. The kubelet always sets the host name. */
+export const getNodeLabel = ({ name, labels }: KubernetesNode, key: string): string | undefined =>
+  labels.get(key).text ?? (key === HOSTNAME_LABEL_KEY ? name : undefined);
+
+/** Lists the spread constraints and pod affinity terms that reject every node without their topology key. */
+const listTermsThatNeedKey = (pod: YamlConfigNode): YamlConfigNode[] => [
+  ...pod.get("topologySpreadConstraints").items.filter((one) => one.get("whenUnsatisfiable").text !== "ScheduleAnyway"),
+  ...pod.get("affinity", "podAffinity", REQUIRED).items,
+];
+
+/** Lists the spread constraints and the terms of pod affinity and anti-affinity that a node must meet. */
+export const listRequiredTerms = (pod: YamlConfigNode): YamlConfigNode[] => [
+  ...listTermsThatNeedKey(pod),
+  ...pod.get("affinity", "podAntiAffinity", REQUIRED).items,
+];
+
+/** Finds a term that requires each pod to join the workload's other pods on their node. */
+export const findAffinityToOwnNode = ({ pod, labels }: KubernetesWorkload): YamlConfigNode | undefined =>
+  pod
+    .get("affinity", "podAffinity", REQUIRED)
+    .items.find(
+      (term) => getTopologyKey(term) === HOSTNAME_LABEL_KEY && matchesLabelSelector(term.get("labelSelector"), labels),
+    );
+
+/** Lists the ports of its node that a pod takes. On the host's network, those are all its ports. */
+export const listHostPorts = (pod: YamlConfigNode): YamlConfigNode[] =>
+  pod
+    .get("containers")
+    .items.flatMap((container) => container.get("ports").items)
+    .map((port) => port.get(pod.get("hostNetwork").text === "true" ? "containerPort" : "hostPort"))
+    .filter(({ text }) => text && text !== "0");
+
 export function listPodSpreadRules({ pod, labels, replicas }: KubernetesWorkload): PodSpreadRule[] {
   const antiAffinity = pod.get("affinity", "podAntiAffinity");
+  const create = (term: YamlConfigNode, strength: PodSpreadRule["strength"]): PodSpreadRule => {
+    const topologyKey = getTopologyKey(term);
+    return { at: term.at, topologyKey, isZonal: ZONE_LABEL_KEYS.includes(topologyKey), strength };
+  };
   const rule = (term: YamlConfigNode, strength: PodSpreadRule["strength"]): PodSpreadRule[] =>
-    matchesLabelSelector(term.get("labelSelector"), labels)
-      ? [{ at: term.at, isZonal: ZONE_LABEL_KEYS.includes(term.get("topologyKey").text ?? ""), strength }]
-      : [];
+    matchesLabelSelector(term.get("labelSelector"), labels) ? [create(term, strength)] : [];
   return [
     ...antiAffinity.get(REQUIRED).items.flatMap((term) => rule(term, "exclusive")),
+    ...listHostPorts(pod).map((port) => create(port, "exclusive")),
     ...pod
       .get("topologySpreadConstraints")
       .items.filter((term) => !isIneffective(term, replicas.value))
@@ -53,16 +97,19 @@ export function listPodSpreadRules({ pod, labels, replicas }: KubernetesWorkload
         const maxNodeSkew = term.get("topologyKey").text === HOSTNAME_LABEL_KEY ? parseMaxSkew(term) : undefined;
         return rule(term, "required").map((found) => ({ ...found, maxNodeSkew }));
       }),
-    ...antiAffinity
-      .get("preferredDuringSchedulingIgnoredDuringExecution")
-      .items.flatMap((values) => rule(values.get("podAffinityTerm"), "preferred")),
+    ...antiAffinity.get(PREFERRED).items.flatMap((values) => rule(values.get("podAffinityTerm"), "preferred")),
   ];
 }
 
 const listAffinityTerms = (pod: YamlConfigNode): readonly YamlConfigNode[] =>
   pod.get("affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms").items;
 
-export function nodeAcceptsWorkload(node: KubernetesNode, { pod, requests }: KubernetesWorkload): boolean {
+const matchesNodeTerm = (term: YamlConfigNode, node: KubernetesNode): boolean =>
+  matchesLabelValues(term, (key) => getNodeLabel(node, key)) &&
+  term.get("matchFields").items.every((field) => matchesExpression(field, node.name));
+
+export function nodeAcceptsWorkload(node: KubernetesNode, { pod, requests, observed }: KubernetesWorkload): boolean {
+  if (observed?.nodes.includes(node.name)) return true;
   if (pod.get("nodeName").text) return pod.get("nodeName").text === node.name;
   const isTolerated = (taint: YamlConfigNode) =>
     pod
@@ -73,8 +120,8 @@ export function nodeAcceptsWorkload(node: KubernetesNode, { pod, requests }: Kub
   return (
     !node.isCordoned &&
     hasAllLabels(pod.get("nodeSelector"), node.labels) &&
-    (listAffinityTerms(pod).length === 0 ||
-      listAffinityTerms(pod).some((term) => matchesLabelSelector(term, node.labels))) &&
+    (listAffinityTerms(pod).length === 0 || listAffinityTerms(pod).some((term) => matchesNodeTerm(term, node))) &&
+    listTermsThatNeedKey(pod).every((term) => getNodeLabel(node, getTopologyKey(term)) !== undefined) &&
     node.taints.every(isTolerated) &&
     countPodsThatFit(requests, node.allocatable) > 0
   );
@@ -93,9 +140,8 @@ export const countPodsThatFit = (requests: CpuMemoryAmounts, capacity: CpuMemory
 /** Lists the values of a node label to which a pod is confined; empty if it is unconstrained. */
 export function listRequiredNodeLabelValues(pod: YamlConfigNode, keys: readonly string[]): string[] {
   const inTerms = listAffinityTerms(pod).map((term) =>
-    term
-      .get("matchExpressions")
-      .items.filter((values) => keys.includes(values.get("key").text ?? "") && values.get("operator").text === "In")
+    [...term.get("matchExpressions").items, ...term.get("matchFields").items]
+      .filter((values) => keys.includes(values.get("key").text ?? "") && values.get("operator").text === "In")
       .flatMap((values) => values.get("values").items),
   );
   const named = [

@@ -67,7 +67,7 @@ function buildPodFields(workload: KubernetesWorkload, placement: PodPlacement): 
   const count = countRunningPods(workload, placement);
   const [budget] = workload.budgets;
   const { needsQuorum } = workload.software;
-  const isNeed = !needsQuorum && budget?.origin === "minAvailable" && budget.value > 1 && budget.value < count.value;
+  const isNeed = !needsQuorum && budget?.isMinimum && budget.value > 1 && budget.value < count.value;
   const rule = placement.rules.find(({ isZonal, strength }) => isZonal && strength !== "preferred");
   const defaultSpread = buildDefaultZoneSpreadFields(placement.zones)["pods.spread"];
   return {
@@ -79,14 +79,15 @@ function buildPodFields(workload: KubernetesWorkload, placement: PodPlacement): 
           "a service with a PodDisruptionBudget needs as many pods as its minAvailable specifies",
         )
       : assumeMinHealthyReplicas(count.value, needsQuorum),
-    "pods.minAvailable": budget?.value ? budget : undefined,
+    "pods.minAvailable": budget?.value && budget.value <= count.value ? budget : undefined,
     "pods.spread":
       defaultSpread && rule ? { value: "required", origin: "spread over zones", at: rule.at } : defaultSpread,
   };
 }
 
 function countRunningPods(workload: KubernetesWorkload, placement: PodPlacement): ImportedValueWithOrigin<number> {
-  const { replicas, volume } = workload;
+  const { replicas, volume, at } = workload;
+  if (placement.crowdedNode) return { value: 1, origin: "its pods share a node now, and fail together", at };
   return volume?.isShared && replicas.value > 1
     ? { value: 1, origin: "all pods must run on the node that mounts their volume", at: volume.at }
     : countSchedulablePods(workload, placement);

@@ -28,19 +28,31 @@ export interface KubernetesWorkload {
   readonly container: YamlConfigNode;
   readonly software: ContainerImageTraits;
   readonly replicas: ImportedValueWithOrigin<number>;
-  /** The autoscaler's upper limit. */
+  /** Set if another object sets the number of pods. `maxReplicas` is its upper limit. */
+  readonly isAutoscaled?: true;
   readonly maxReplicas: number | undefined;
   readonly requests: CpuMemoryAmounts;
   readonly budgets: readonly DisruptionBudget[];
   readonly volume: Volume | undefined;
   readonly localState?: LocalState | undefined;
-  /** The node of each pod, if the pods are listed. */
-  readonly runsOn: readonly string[];
+  readonly observed?: ObservedPods | undefined;
+}
+
+/** The state of a workload's pods in the output of `kubectl get`. */
+export interface ObservedPods {
+  readonly wanted: number;
+  /** The pods that are not known to be unready or missing, and where the files show the others. */
+  readonly ready: number;
+  readonly at: SourceLocation;
+  /** The node of each ready pod or, if none is ready, of each pod. Empty unless all pods are listed. */
+  readonly nodes: readonly string[];
 }
 
 /** A PodDisruptionBudget, as the number of pods that a drain must leave running. */
 interface DisruptionBudget extends ImportedValueWithOrigin<number> {
   readonly at: SourceLocation;
+  /** Whether it states how many pods must stay, and not how many may go. */
+  readonly isMinimum: boolean;
 }
 
 const KINDS = /^(Deployment(Config)?|StatefulSet|ReplicaSet|ReplicationController|Rollout|DaemonSet|Pod)$/;
@@ -107,15 +119,6 @@ export function parseKubernetesWorkloads(
         ),
       volume: findVolume(manifest, pod, all, scale.replicas.value),
       localState: findLocalState(manifest, pod, all),
-      runsOn: listSameNamespaceManifests(manifest, all, "Pod")
-        .filter(
-          (one) =>
-            isOwnedByController(one) &&
-            one.name.startsWith(manifest.name) &&
-            one.status.get("phase").text === "Running",
-        )
-        .filter((one) => matchesLabelSelector(manifest.spec.get("selector"), one.metadata.get("labels")))
-        .flatMap(({ spec }) => spec.get("nodeName").text ?? []),
     };
   });
 }
@@ -134,13 +137,14 @@ function parseScale(
   manifest: KubernetesManifest,
   all: readonly KubernetesManifest[],
   notes: ImportDiagnostics,
-): Pick<KubernetesWorkload, "replicas" | "maxReplicas"> {
+): Pick<KubernetesWorkload, "replicas" | "isAutoscaled" | "maxReplicas"> {
   const stated = notes.parseReplicas(manifest.spec.get("replicas"));
   const scale = (min: YamlConfigNode, max: YamlConfigNode, at: SourceLocation) => {
     const count = notes.parseReplicas(min);
     // What scales to zero still needs one pod while it has users.
     return {
       replicas: count?.value ? count : { value: 1, origin: min.key, at },
+      isAutoscaled: true as const,
       maxReplicas: notes.parseCount(max)?.value || undefined,
     };
   };
@@ -221,8 +225,9 @@ function parseBudget(
   const percent = /^(\d+)%$/.exec(limit.text ?? "")?.[1];
   const pods = percent ? Math.ceil((Number(percent) * (replicas + others)) / 100) : notes.parseCount(limit)?.value;
   if (pods === undefined) return [];
-  const kept = limit.key === "minAvailable" ? pods - others : replicas - pods;
-  return [{ value: Math.max(0, Math.min(replicas, kept)), origin: limit.key, at: limit.at }];
+  const isMinimum = spec.get("minAvailable").exists;
+  const kept = isMinimum ? pods - others : replicas - pods;
+  return [{ value: Math.max(0, Math.min(replicas, kept)), origin: limit.key, at: limit.at, isMinimum }];
 }
 
 export function toleratesTaint(toleration: YamlConfigNode, key = "", effect = "", value = ""): boolean {

@@ -11,6 +11,7 @@ import type { ImportDiagnostics } from "../../../model/configValueReader.js";
 import { MAX_APPLICATION_VALUES } from "../../helm/inlineValues.js";
 import type { ChartInstallation } from "../../recognized/gitOpsReleases.js";
 import type { KubernetesManifest } from "../manifests.js";
+import { buildScheduling } from "./operatedPods.js";
 import { createDeployment, createManifest, createNode, getChartValue, isTrue } from "./operator.js";
 
 /** Whether a release is stateless and runs the user's own image, and not the product that its chart is named after. */
@@ -70,7 +71,10 @@ export function expandGenericChart(
       ...createDeployment(
         { kind: "Deployment", ...id },
         count,
-        { metadata: { labels }, spec: { containers: [container] } },
+        {
+          metadata: { labels },
+          spec: { ...buildScheduling({ scheduling: [values], count }), containers: [container] },
+        },
         image.at,
       ),
       isInferred: true,

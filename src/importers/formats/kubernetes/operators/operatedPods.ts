@@ -3,12 +3,16 @@ import { ImportDiagnostics } from "../../../model/configValueReader.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../../../model/importedService.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { HOSTNAME_LABEL_KEY } from "../nodes.js";
+import { PREFERRED, REQUIRED } from "../schedulingRules.js";
 import type { ManifestIndex } from "../stateful/manifestIndex.js";
 import { type KubernetesWorkload, parseKubernetesWorkloads } from "../workloads.js";
 import { createNode, type OperatedPods, type OperatedStore } from "./operator.js";
 
-const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-const PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
+/** The scheduling keys that go into the pod as they are. */
+const COPIED_KEYS = [
+  ...["nodeName", "nodeSelector", "tolerations", "priorityClassName", "schedulerName", "runtimeClassName"],
+  ...["schedulingGates", "resourceClaims", "podAffinityPreset"],
+];
 
 function parsePodCount({ count, defaultCount = 1 }: OperatedPods): ImportedValueWithOrigin<number> {
   if (count.text === undefined) return { value: defaultCount, origin: count.key, at: count.at };
@@ -38,10 +42,9 @@ export function buildOperatedWorkload(
     at,
   );
   const budgets = nameLabel ? index.list("PodDisruptionBudget", object.namespace) : [];
-  // A proxy does not answer to the name of the store behind it.
-  const manifest = product
-    ? { ...object, kind: "StatefulSet", spec }
-    : { ...object, kind: "Deployment", name: object.name + suffix, spec };
+  // A proxy does not answer to the name of the store behind it. The object's status is not that of a StatefulSet.
+  const id = product ? { kind: "StatefulSet" } : { kind: "Deployment", name: object.name + suffix };
+  const manifest = { ...object, ...id, spec, status: spec.get("status") };
   return { ...parseKubernetesWorkloads([manifest, ...budgets], notes)[0]!, replicas };
 }
 
@@ -61,12 +64,11 @@ export function buildScheduling({
   const isRequired = antiAffinity !== false && antiAffinity?.isRequired;
   const preferred = rules.get(PREFERRED).items.map((item) => item.get("podAffinityTerm"));
   return {
-    nodeSelector: get("nodeSelector"),
-    tolerations: get("tolerations"),
-    priorityClassName: get("priorityClassName"),
+    ...Object.fromEntries(COPIED_KEYS.map((key) => [key, get(key)])),
     topologySpreadConstraints: get("topologySpreadConstraints").items.map(selectOwn),
     affinity: {
       nodeAffinity: get("affinity").get("nodeAffinity"),
+      podAffinity: get("affinity").get("podAffinity"),
       podAntiAffinity: {
         [REQUIRED]: [...rules.get(REQUIRED).items, ...(isRequired ? added : [])].map(selectOwn),
         [PREFERRED]: [...preferred, ...(isRequired ? [] : added)].map((term) => ({ podAffinityTerm: selectOwn(term) })),

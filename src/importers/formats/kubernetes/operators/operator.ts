@@ -2,7 +2,7 @@ import type { LocatedConfigEntry, SourceLocation } from "../../../../input/confi
 import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import type { DataProduct } from "../../../catalog/classifyContainerImage.js";
 import type { ConfigFinding } from "../../../model/importedService.js";
-import { createFinding } from "../../../rules/findings.js";
+import { reportMissingBackups } from "../../../rules/redundancy.js";
 import type { KubernetesManifest } from "../manifests.js";
 import type { ClusterTypeName } from "../stateful/clusterTypes.js";
 import type { DataStore } from "../stateful/dataStore.js";
@@ -15,12 +15,14 @@ export interface Operator {
   readonly name: string;
   /** The API group and kind: "postgresql.cnpg.io/Cluster". */
   readonly kind: string;
+  /** The keys of `spec` that are read or harmless, for `listUnreadSections`. Absent for a chart's values. */
+  readonly knownKeys?: string;
   /** Returns the services that an object describes, the main one first, or none if they cannot be modeled. */
   read(object: KubernetesManifest, index: ManifestIndex): OperatedStore[];
 }
 
 /** A data store, as an operator's object describes it. */
-export interface OperatedStore extends Pick<DataStore, "serviceNames" | "secretNames" | "fixes"> {
+export interface OperatedStore extends Pick<DataStore, "serviceNames" | "secretNames" | "fixes" | "unreadSettings"> {
   /** What follows the object's name in the name of its service. */
   readonly suffix?: string;
   /** What a proxy is, if the operator's name does not say so. */
@@ -69,6 +71,13 @@ export const readPods = (node: YamlConfigNode, countKey: string, rest: Partial<O
   resources: node.get("resources"),
   ...rest,
 });
+
+/** Describes a proxy in front of an object's store. Its service and its Service are named like `db-pgbouncer`. */
+export function describeProxy(object: KubernetesManifest, title: string, by: YamlConfigNode, pods: OperatedPods) {
+  const suffix = `-${title.toLowerCase()}`;
+  const serviceNames = appendSuffixes(object.name + suffix, "", "-replicas", "-unready");
+  return { suffix, title, pods: [pods], serviceNames, needs: { object, by } } satisfies OperatedStore;
+}
 
 export const isTrue = ({ text }: YamlConfigNode): boolean => /^(true|yes|on)$/i.test(text ?? "");
 export const isFalse = ({ text }: YamlConfigNode): boolean => /^(false|no|off)$/i.test(text ?? "");
@@ -137,8 +146,12 @@ export const pickKeys = (node: YamlConfigNode, names: Readonly<Record<string, st
   createNode(Object.fromEntries(Object.entries(names).map(([name, key]) => [name, node.get(key)])), node.at);
 
 /** Puts the affinity rules that an object has directly in a node under `affinity`, as in a pod. */
-export const pickAffinity = (node: YamlConfigNode, podAntiAffinity = "podAntiAffinity"): YamlConfigNode =>
-  createNode({ affinity: pickKeys(node, { nodeAffinity: "nodeAffinity", podAntiAffinity }) }, node.at);
+export const pickAffinity = (
+  node: YamlConfigNode,
+  podAntiAffinity = "podAntiAffinity",
+  podAffinity = "podAffinity",
+): YamlConfigNode =>
+  createNode({ affinity: pickKeys(node, { nodeAffinity: "nodeAffinity", podAntiAffinity, podAffinity }) }, node.at);
 
 /** Nested settings are read to this depth, and up to this number. Aliases can make a small file describe a vast tree. */
 const MAX_SETTING_DEPTH = 5;
@@ -158,10 +171,7 @@ export function readNestedSettings(...roots: readonly YamlConfigNode[]): StoreCo
 }
 
 /** Reports a database for which the object configures no backups. */
-export const reportNoBackups = ({ name, spec }: KubernetesManifest, change: string): ConfigFinding =>
-  createFinding("no-backups", {
-    severity: "warning",
-    at: spec.at,
-    text: `These files configure no backups of ${name}. Replicas do not protect against a deletion or corruption, which they copy.`,
-    change,
-  });
+export const reportNoBackups = ({ name, spec }: KubernetesManifest, change: string): ConfigFinding => ({
+  ...reportMissingBackups(name, spec.at, { change }, "these files configure none"),
+  severity: "warning",
+});

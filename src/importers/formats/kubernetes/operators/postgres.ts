@@ -1,8 +1,10 @@
-import { firstExistingConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import type { KubernetesManifest } from "../manifests.js";
+import { listUnreadSections } from "../unreadSettings.js";
 import {
   appendSuffixes,
   createNode,
+  describeProxy,
   isFalse,
   isTrue,
   listTexts,
@@ -12,6 +14,7 @@ import {
   pickAffinity,
   pickKeys,
   readNestedSettings,
+  readPods,
   reportNoBackups,
 } from "./operator.js";
 
@@ -19,6 +22,8 @@ import {
 const cloudNativePg: Operator = {
   name: "CloudNativePG",
   kind: "postgresql.cnpg.io/Cluster",
+  knownKeys: `instances postgresql bootstrap externalClusters managed tablespaces replicationSlots primaryLease
+    \\w+Delay m(?:in|ax)SyncReplicas enablePDB enableSuperuserAccess superuserSecret postgres[UG]ID seccompProfile`,
   read(object, index) {
     const { name, namespace, spec } = object;
     const affinity = spec.get("affinity");
@@ -38,7 +43,7 @@ const cloudNativePg: Operator = {
         pods: [
           {
             count: spec.get("instances"),
-            scheduling: [pickAffinity(affinity, "additionalPodAntiAffinity"), affinity, spec],
+            scheduling: [pickAffinity(affinity, "additionalPodAntiAffinity", "additionalPodAffinity"), affinity, spec],
             antiAffinity: !isFalse(affinity.get("enablePodAntiAffinity")) && {
               topologyKey: affinity.get("topologyKey").text,
               isRequired: affinity.get("podAntiAffinityType").text === "required",
@@ -74,6 +79,7 @@ const cloudNativePg: Operator = {
 const cloudNativePgPooler: Operator = {
   name: "PgBouncer",
   kind: "postgresql.cnpg.io/Pooler",
+  knownKeys: "cluster instances type pgbouncer template deploymentStrategy",
   read({ name, namespace, spec }, index) {
     const [pod, cluster] = [spec.get("template", "spec"), spec.get("cluster", "name")];
     const resources = pod.get("containers").items[0]?.get("resources") ?? pod.get("resources");
@@ -90,16 +96,21 @@ const cloudNativePgPooler: Operator = {
 
 const ZALANDO_FIXES = { "not-spread": "Set `enable_pod_antiaffinity: true` in the operator's configuration." };
 
-/** Source: the cluster manifest and operator parameter references of zalando/postgres-operator. */
+const ZALANDO_CONFIGURATION_KEYS = `m(?:in|ax)_instances kubernetes connection_pooler patroni aws_or_gcp load_balancer
+  teams_api debug workers crd_categories \\w+_period enable_\\w+ kubernetes_use_configmaps set_memory_request_to_limit`;
+
+/** Source: the manifest and parameter references, and `getNumberOfInstances`, of zalando/postgres-operator. */
 const zalando: Operator = {
   name: "Zalando operator",
   kind: "acid.zalan.do/postgresql",
+  knownKeys: `numberOfInstances teamId postgresql patroni nodeAffinity (?:enableC|c)onnectionPooler clone streams
+    enable\\w+LoadBalancer allowedSourceRanges podPriorityClassName spilo\\w+`,
   read(object, index) {
     const { name, spec } = object;
     const settings = index.list("OperatorConfiguration")[0]?.tree.get("configuration");
     const legacy = index.find("ConfigMap", "postgres-operator")?.tree.get("data");
-    const getParameter = (section: string, key: string) =>
-      settings?.get(section, key) ?? legacy?.get(key) ?? spec.get(key);
+    const getParameter = (...path: string[]) => settings?.get(...path) ?? (legacy ?? spec).get(path.at(-1)!);
+    const [instances, limit] = [spec.get("numberOfInstances"), getParameter("max_instances")];
     const hasBackups =
       isTrue(spec.get("enableLogicalBackup")) ||
       spec.get("env").items.some((variable) => /WAL|BACKUP/.test(variable.get("name").text ?? "")) ||
@@ -113,14 +124,18 @@ const zalando: Operator = {
       topologyKey: getParameter("kubernetes", "pod_antiaffinity_topology_key").text,
       isRequired: !isTrue(getParameter("kubernetes", "pod_antiaffinity_preferred_during_scheduling")),
     };
-    const poolers = readZalandoPooler(object, antiAffinity);
+    const poolers = readZalandoPooler(
+      object,
+      antiAffinity,
+      getParameter("connection_pooler", "connection_pooler_number_of_instances"),
+    );
     return [
       {
         product: "postgres",
         type: "patroni",
         pods: [
           {
-            count: spec.get("numberOfInstances"),
+            count: /^\d+$/.test(limit.text ?? "") && Number(limit.text) < Number(instances.text) ? limit : instances,
             scheduling: [pickAffinity(spec), spec],
             antiAffinity,
             resources: spec.get("resources"),
@@ -132,6 +147,7 @@ const zalando: Operator = {
         secretNames: users.map((user) => `${user}.${name}.credentials.postgresql.acid.zalan.do`),
         // The operator's own configuration may archive every cluster, and is often kept elsewhere.
         findings: [!hasBackups && { ...noBackups, severity: "note" }],
+        unreadSettings: settings && listUnreadSections(settings, ZALANDO_CONFIGURATION_KEYS),
         fixes: ZALANDO_FIXES,
       },
       ...poolers,
@@ -146,17 +162,18 @@ const zalando: Operator = {
 function readZalandoPooler(
   object: KubernetesManifest,
   antiAffinity: NonNullable<OperatedPods["antiAffinity"]>,
+  defaultCount: YamlConfigNode,
 ): OperatedStore[] {
   const [enabled, pooler] = [object.spec.get("enableConnectionPooler"), object.spec.get("connectionPooler")];
   if (!(enabled.exists ? isTrue(enabled) : pooler.exists)) return [];
-  const count = pooler.get("numberOfInstances").withKey("connectionPooler.numberOfInstances");
+  const own = pooler.get("numberOfInstances").withKey("connectionPooler.numberOfInstances");
   return [
     {
       suffix: "-pooler",
       title: "PgBouncer",
       pods: [
         {
-          count,
+          count: firstExistingConfigNode(own, defaultCount),
           defaultCount: 2,
           scheduling: [pickAffinity(object.spec), object.spec],
           antiAffinity,
@@ -178,40 +195,51 @@ const PGO_SPREAD = ["kubernetes.io/hostname", "topology.kubernetes.io/zone"].map
 }));
 
 /**
- * Reads the objects of Crunchy Data's PGO, and of Percona's operator, which derives from it. Source: internal/naming and
- * postgrescluster/topology.go of CrunchyData/postgres-operator.
+ * Reads the objects of Crunchy Data's PGO, and of Percona's operator, which derives from it. Source: internal/naming,
+ * postgrescluster/topology.go and the defaults of PGBouncerPodSpec in CrunchyData/postgres-operator.
  */
-function readPgo({ name, spec }: KubernetesManifest): OperatedStore[] {
+function readPgo(object: KubernetesManifest): OperatedStore[] {
+  const { name, spec } = object;
   const users = [name, ...spec.get("users").items.flatMap((user) => listTexts(user.get("name")))];
   const spread = isTrue(spec.get("disableDefaultPodScheduling")) ? [] : PGO_SPREAD;
+  const readSet = (set: YamlConfigNode, rest?: Partial<OperatedPods>) => {
+    const topologySpreadConstraints = [...set.get("topologySpreadConstraints").items, ...spread];
+    return readPods(set, "replicas", { scheduling: [createNode({ topologySpreadConstraints }, set.at), set], ...rest });
+  };
+  const pooler = spec.get("proxy", "pgBouncer");
   return [
     {
       product: "postgres",
       type: "patroni",
-      pods: spec.get("instances").items.map((set, i) => ({
-        suffix: `-${i + 1}`,
-        count: set.get("replicas"),
-        scheduling: [
-          createNode({ topologySpreadConstraints: [...set.get("topologySpreadConstraints").items, ...spread] }, set.at),
-          set,
-        ],
-        resources: set.get("resources"),
-        storageClass: set.get("dataVolumeClaimSpec", "storageClassName"),
-        config: readNestedSettings(
-          spec.get("patroni", "dynamicConfiguration"),
-          pickKeys(spec.get("patroni"), { ttl: "leaderLeaseDurationSeconds", loop_wait: "syncPeriodSeconds" }),
-        ),
-      })),
-      serviceNames: appendSuffixes(name, "-primary", "-ha", "-replicas", "-pgbouncer"),
+      pods: spec.get("instances").items.map((set, i) =>
+        readSet(set, {
+          suffix: `-${i + 1}`,
+          storageClass: set.get("dataVolumeClaimSpec", "storageClassName"),
+          config: readNestedSettings(
+            spec.get("patroni", "dynamicConfiguration"),
+            pickKeys(spec.get("patroni"), { ttl: "leaderLeaseDurationSeconds", loop_wait: "syncPeriodSeconds" }),
+          ),
+        }),
+      ),
+      serviceNames: appendSuffixes(name, "-primary", "-ha", "-replicas"),
       secretNames: users.map((user) => `${name}-pguser-${user}`),
     },
+    ...(pooler.exists ? [describeProxy(object, "PgBouncer", pooler, readSet(pooler))] : []),
   ];
 }
+
+const PGO_KEYS =
+  "instances patroni proxy dataSource disableDefaultPodScheduling openshift expose\\w* extensions authentication";
 
 export const POSTGRES_OPERATORS: readonly Operator[] = [
   cloudNativePg,
   cloudNativePgPooler,
   zalando,
-  { name: "Crunchy operator", kind: "postgres-operator.crunchydata.com/PostgresCluster", read: readPgo },
-  { name: "Percona operator", kind: "pgv2.percona.com/PerconaPGCluster", read: readPgo },
+  {
+    name: "Crunchy operator",
+    kind: "postgres-operator.crunchydata.com/PostgresCluster",
+    knownKeys: PGO_KEYS,
+    read: readPgo,
+  },
+  { name: "Percona operator", kind: "pgv2.percona.com/PerconaPGCluster", knownKeys: PGO_KEYS, read: readPgo },
 ];

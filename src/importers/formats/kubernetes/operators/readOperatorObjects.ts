@@ -10,6 +10,7 @@ import { buildStoreWorkloads } from "../stateful/buildStores.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";
 import type { StoreMember } from "../stateful/detectStore.js";
 import type { ManifestIndex } from "../stateful/manifestIndex.js";
+import { listUnreadSections } from "../unreadSettings.js";
 import { buildOperatedWorkload } from "./operatedPods.js";
 import type { OperatedStore, Operator } from "./operator.js";
 import { OPERATORS_BY_KIND } from "./registry.js";
@@ -44,7 +45,7 @@ export function readOperatorObjects(
   };
   const results = objects.map((object) => {
     const operator = findOperator(object);
-    const stores = operator?.read(object, index) ?? [];
+    const stores = operator ? readStores(operator, object, index) : [];
     const workloads = stores.flatMap((store) =>
       buildWorkloads(store, { object, operator: operator!, getName, index, notes }),
     );
@@ -60,6 +61,19 @@ export function readOperatorObjects(
     // With nothing to model, the error message lists the objects that were not read.
     read: taken.size + workloads.length > 0 ? [...objects, ...parts] : [],
   };
+}
+
+/** Reads the stores of an object, and gives the main one the object's unread sections. */
+function readStores({ read, knownKeys }: Operator, object: KubernetesManifest, index: ManifestIndex): OperatedStore[] {
+  const [main, ...others] = read(object, index);
+  if (!main) return [];
+  const unreadSettings = [
+    ...(main.unreadSettings ?? []),
+    ...(knownKeys ? listUnreadSections(object.spec, knownKeys) : []),
+    // A proxy without pods is no service, so its clients seem to reach the store directly.
+    ...others.flatMap(({ pods }) => pods.map(({ count }) => count)).filter(({ text }) => text === "0"),
+  ];
+  return [{ ...main, unreadSettings }, ...others];
 }
 
 interface ObjectContext {
@@ -101,10 +115,12 @@ function buildWorkloads(store: OperatedStore, context: ObjectContext): ResolvedW
     };
   const own = flattenAndDropFalsy<ConfigFinding>(...(store.findings ?? []));
   return workloads.map((workload, i) => {
-    const { findings, waivedCodes = [] } = workload.store!;
+    const { findings, members: parts, waivedCodes = [], unreadSettings = [] } = workload.store!;
     const common = {
       ...workload.store!,
       members: [],
+      operatedPods: parts,
+      unreadSettings: [...unreadSettings, ...(store.unreadSettings ?? [])],
       fixes,
       waivedCodes: flattenAndDropFalsy<RuleCode>(waivedCodes, OPERATED_CODES, !store.nameLabel && "no-budget"),
     };

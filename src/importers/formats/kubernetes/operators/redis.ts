@@ -13,6 +13,7 @@ import {
 const redisFailover: Operator = {
   name: "Spotahome operator",
   kind: "databases.spotahome.com/RedisFailover",
+  knownKeys: "redis sentinel",
   read({ name, spec }) {
     const [redis, sentinel] = [spec.get("redis"), spec.get("sentinel")];
     const defaults = createNode(["down-after-milliseconds 5000", "failover-timeout 10000"], sentinel.at);
@@ -51,6 +52,7 @@ const readOpstreePods = (spec: YamlConfigNode, rest: Partial<OperatedPods> = {})
 const opstree = (kind: string, read: Operator["read"]): Operator => ({
   name: "Opstree operator",
   kind: `redis.redis.opstreelabs.in/${kind}`,
+  knownKeys: "clusterSize redisLeader redisFollower persistenceEnabled pdb acl",
   read,
 });
 

@@ -5,6 +5,7 @@ import { bitnamiChart } from "./bitnami.js";
 import {
   appendSuffixes,
   createNode,
+  describeProxy,
   isTrue,
   listTexts,
   type OperatedPods,
@@ -25,6 +26,7 @@ const getClaimClass = (templates: YamlConfigNode) => templates.items[0]?.get("sp
 const rabbitmq: Operator = {
   name: "cluster operator",
   kind: "rabbitmq.com/RabbitmqCluster",
+  knownKeys: "replicas rabbitmq persistence override skipPostDeploySteps delayStartSeconds",
   read({ name, spec }) {
     const size = spec.get("persistence", "storage");
     const own = spec.get("rabbitmq", "additionalConfig");
@@ -58,6 +60,7 @@ const rabbitmq: Operator = {
 const eck: Operator = {
   name: "ECK",
   kind: "elasticsearch.k8s.elastic.co/Elasticsearch",
+  knownKeys: "nodeSets http transport secureSettings podDisruptionBudget remoteClusters",
   read: ({ name, spec }) => [
     {
       product: "elasticsearch",
@@ -104,23 +107,22 @@ const PERCONA_FIXES = { "not-spread": "Set `affinity.antiAffinityTopologyKey: ku
 const perconaXtraDb: Operator = {
   name: "Percona operator",
   kind: "pxc.percona.com/PerconaXtraDBCluster",
+  knownKeys: "pxc haproxy proxysql logcollector unsafeFlags allowUnsafeConfigurations",
   read: (object) => [
     {
       product: "mysql",
       type: "galera",
       pods: [readPerconaPods(object.spec.get("pxc"))],
-      serviceNames: appendSuffixes(
-        object.name,
-        "-pxc",
-        "-pxc-unready",
-        "-haproxy",
-        "-haproxy-replicas",
-        "-proxysql",
-        "-proxysql-unready",
-      ),
+      serviceNames: appendSuffixes(object.name, "-pxc", "-pxc-unready"),
       findings: [!object.spec.get("backup", "schedule").exists && reportNoBackups(object, "Add a `backup.schedule`.")],
       fixes: PERCONA_FIXES,
     },
+    ...["HAProxy", "ProxySQL"].flatMap((title) => {
+      const proxy = object.spec.get(title.toLowerCase());
+      return isTrue(proxy.get("enabled"))
+        ? { ...describeProxy(object, title, proxy, readPerconaPods(proxy)), fixes: PERCONA_FIXES }
+        : [];
+    }),
   ],
 };
 
@@ -128,6 +130,7 @@ const perconaXtraDb: Operator = {
 const perconaMongoDb: Operator = {
   name: "Percona operator",
   kind: "psmdb.percona.com/PerconaServerMongoDB",
+  knownKeys: "replsets mongod roles logcollector unsafeFlags allowUnsafeConfigurations",
   read(object) {
     const [set, ...shards] = object.spec.get("replsets").items;
     if (!set || shards.length > 0) return [];
@@ -150,6 +153,7 @@ const perconaMongoDb: Operator = {
 const mongoDbCommunity: Operator = {
   name: "MongoDB operator",
   kind: "mongodbcommunity.mongodb.com/MongoDBCommunity",
+  knownKeys: "members arbiters type statefulSet prometheus agent",
   read({ name, spec }) {
     const pod = spec.get("statefulSet", "spec", "template", "spec");
     const members = readPods(spec, "members", {
@@ -179,6 +183,7 @@ const mongoDbCommunity: Operator = {
 const mariadb: Operator = {
   name: "mariadb-operator",
   kind: "k8s.mariadb.com/MariaDB",
+  knownKeys: "replicas galera username myCnf \\w*[cC]onnection podDisruptionBudget bootstrapFrom timeZone",
   read({ name, spec }) {
     if (isTrue(spec.get("replication", "enabled"))) return [];
     const pods = readPods(spec, "replicas", {

@@ -44,6 +44,8 @@ function describeWeakestPool(pools: readonly CephPool[]): YamlConfigNode[] {
 export const rookOperator: Operator = {
   name: "Rook",
   kind: "ceph.rook.io/CephCluster",
+  knownKeys: `mon mgr placement dashboard network dataDirHostPath crashCollector cleanupPolicy priorityClassNames
+    disruptionManagement healthCheck csi`,
   read({ name, namespace, spec }, index) {
     if (isTrue(spec.get("external", "enable"))) return [];
     const parts = POOL_KINDS.flatMap((kind) => index.list(kind, namespace)).sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -100,6 +102,7 @@ export const rookOperator: Operator = {
 export const rookGatewayOperator: Operator = {
   name: "Rook object gateway",
   kind: "ceph.rook.io/CephObjectStore",
+  knownKeys: "gateway dataPool preservePoolsOnDelete healthCheck",
   read({ name, namespace, spec }, index) {
     const gateway = spec.get("gateway");
     if (gateway.get("externalRgwEndpoints").items[0]) return [];

@@ -37,6 +37,7 @@ function readKafkaPods(own: YamlConfigNode, inherited = own): OperatedPods {
 export const strimziOperator: Operator = {
   name: "Strimzi",
   kind: "kafka.strimzi.io/Kafka",
+  knownKeys: "kafka zookeeper entityOperator cruiseControl clusterCa clientsCa",
   read({ name, namespace, spec }, index) {
     const listOwn = (kind: string) =>
       index
@@ -77,6 +78,11 @@ export const strimziOperator: Operator = {
         parts: [...pools, ...topics],
         needs: usesZooKeeper ? { suffix: "-zookeeper", by: zookeeper } : undefined,
         findings: [checkTopics(topics)],
+        // The model has the cluster's minimum. A topic that needs all its replicas stops with any one of them.
+        unreadSettings: topics.flatMap(({ spec: topic }) => {
+          const minimum = topic.get("config", "min.insync.replicas");
+          return Number(minimum.text) >= Math.max(2, Number(topic.get("replicas").text)) ? minimum : [];
+        }),
         fixes: FIXES,
       },
       usesZooKeeper && {

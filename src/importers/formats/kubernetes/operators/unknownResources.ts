@@ -1,7 +1,7 @@
 import { classifyAuxiliaryRole } from "../../../catalog/auxiliaryRoles.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../../../model/importedService.js";
-import { createFinding } from "../../../rules/findings.js";
+import { reportSingleInstance } from "../../../rules/redundancy.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
 
@@ -36,9 +36,8 @@ function checkSingleInstance({ spec }: KubernetesManifest, name: string): Config
     key === "mode" ? /^(?:single|standalone)$/i.test(text) : COUNT_KEYS.includes(key) && text === "1",
   );
   if (!setting) return [];
-  const text = `${name} has no standby, so it is down whenever its one pod or that node fails.`;
   const change = `Change \`${setting.key}\` so that its operator runs replicas with automatic failover.`;
-  return [createFinding("no-standby", { at: setting.at, text, change })];
+  return [reportSingleInstance({ name, at: setting.at, unit: "pod", place: "node", needsStandby: true }, { change })];
 }
 
 export function createCustomResourceService(object: KubernetesManifest, serviceName: string): ImportedService {

@@ -1,16 +1,14 @@
 import type { ConfigFinding, ImportedService } from "../../../model/importedService.js";
 import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../../model/zones.js";
 import { replaceFix } from "../../../rules/findings.js";
+import type { PodPlacement } from "../placement.js";
 import type { ResolvedWorkload } from "./dataStore.js";
 
-/**
- * Adds a workload's data store to the service that was built for its pods. A cluster replaces the model of the pods.
- * @param zones the zones of the nodes that can run the pods.
- */
+/** Adds a workload's data store to the service that was built for its pods. A cluster replaces the model of the pods. */
 export function applyDataStore(
   service: ImportedService,
   { store, dependsOn = [], manifest }: ResolvedWorkload,
-  zones: readonly string[],
+  { zones, crowdedNode }: PodPlacement,
 ): ImportedService {
   const linked = { ...service, dependsOn: [...(service.dependsOn ?? []), ...dependsOn] };
   if (!store) return linked;
@@ -24,7 +22,7 @@ export function applyDataStore(
   };
   const { state, prices, repairContract, "pods.count": count } = service.fields;
   const nodes = Number(cluster?.fields.nodes?.value);
-  const isPinned = service.fields.nodes?.value === 1;
+  const isPinned = service.fields.nodes?.value === 1 || crowdedNode !== undefined;
   if (cluster)
     return {
       ...described,

@@ -180,11 +180,6 @@ const SPECIFICS: Partial<Record<ClusterTypeName, (input: SpecificsInput) => Spec
     };
   },
   nats: () => ({ details: ["streams assumed to be replicated"] }),
-  rabbitmq({ name, at, config, notes }) {
-    if (findSetting(config, "default_queue_type")?.text !== "quorum")
-      notes.omit(at, `Classic queues of ${name}, which go down with their pod. The estimates are for a quorum queue.`);
-    return {};
-  },
 };
 
 function readChoice(config: StoreConfig, key: string, choices: RegExp): ImportedValueWithOrigin | undefined {

@@ -8,6 +8,7 @@ import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedValueWithOrigin,
+  type UnreadSetting,
 } from "../../../model/importedService.js";
 import { createFinding } from "../../../rules/findings.js";
 import { checkVoterCount, reportSingleInstance } from "../../../rules/redundancy.js";
@@ -18,7 +19,7 @@ import { CLUSTER_TYPES, type ClusterTypeName } from "./clusterTypes.js";
 import type { DataStore, ResolvedWorkload } from "./dataStore.js";
 import type { StoreMember } from "./detectStore.js";
 import type { StoreGroup } from "./groupMembers.js";
-import { findEvidence, mergeConfigs } from "./storeConfig.js";
+import { findEvidence, findSetting, mergeConfigs } from "./storeConfig.js";
 import { adaptFindingToPods, reportNoFailover } from "./storeFindings.js";
 
 type Count = ImportedValueWithOrigin<number>;
@@ -110,8 +111,28 @@ function buildStoreWorkload(group: NamedStoreGroup, notes: ImportDiagnostics): R
       summary: [summary, ...details].join(", "),
       engine: product === "other" ? software.name : (ENGINES[product] ?? product),
       members: members.map((member) => member.workload),
+      unreadSettings: model.cluster && listUnreadCopySettings(group),
     },
   };
+}
+
+/** Lists the settings that may leave data or votes on one pod, although the model has them on several. */
+function listUnreadCopySettings({ type, members }: StoreGroup): UnreadSetting[] {
+  const requireSetting = (key: string, wanted: RegExp, risk: string) =>
+    members.some(({ config }) => wanted.test(findSetting(config, key)?.text ?? ""))
+      ? []
+      : [{ key, at: members[0].workload.at, risk }];
+  if (type === "kafka")
+    return requireSetting("default.replication.factor", /^\d+$/, "is not set, so a topic may have one replica");
+  if (type === "rabbitmq")
+    return requireSetting(
+      "default_queue_type",
+      /^quorum$/,
+      "is not quorum, so a classic queue may go down with its pod",
+    );
+  return members
+    .flatMap(({ config }) => findSetting(config, "node.roles") ?? [])
+    .filter(({ text }) => /voting_only|data_/.test(text!));
 }
 
 const ENGINES: Partial<Record<DataProduct, string>> = { patroni: "postgres", repmgr: "postgres", galera: "mysql" };

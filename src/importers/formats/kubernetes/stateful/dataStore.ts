@@ -1,4 +1,9 @@
-import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../../../model/importedService.js";
+import type {
+  ConfigFinding,
+  ImportedService,
+  ImportedValueWithOrigin,
+  UnreadSetting,
+} from "../../../model/importedService.js";
 import type { RuleCode } from "../../../rules/registry.js";
 import type { KubernetesWorkload } from "../workloads.js";
 
@@ -15,12 +20,16 @@ export interface DataStore {
   /** Without a cluster, the number of pods that must be up. */
   readonly need?: ImportedValueWithOrigin<number> | undefined;
   readonly findings: readonly ConfigFinding[];
+  /** The settings of its software or operator that could reduce its redundancy, and that the model does not have. */
+  readonly unreadSettings?: readonly UnreadSetting[] | undefined;
   /** The codes of the findings about workloads that do not apply, as when an operator creates the probes. */
   readonly waivedCodes?: readonly RuleCode[] | undefined;
   /** The fixes for findings about workloads, by code, where an operator's object has other keys than a pod. */
   readonly fixes?: Readonly<Record<string, string>> | undefined;
   /** The workloads that it consists of, such as a primary, its replicas and sentinels. Empty for an operator's object. */
   readonly members: readonly KubernetesWorkload[];
+  /** For an operator's object, the sets of pods that it consists of. */
+  readonly operatedPods?: readonly KubernetesWorkload[] | undefined;
   /** The Services that an operator creates for it, without the namespace. */
   readonly serviceNames?: readonly string[] | undefined;
   /** The Secrets with its address or credentials that an operator creates. */
