@@ -6,6 +6,7 @@ import { parse } from "csv-parse/sync";
 import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import { INJECTED_FAULT_KINDS } from "../dist/cluster/faultInjection/injectedFault.js";
 import { IMPORTERS } from "../dist/importers/formats/registry.js";
+import { RULES } from "../dist/importers/rules/registry.js";
 import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
 import { expandPresetPlaceholders } from "../dist/input/presets/catalog.js";
 import { OPTIONAL_METRIC_DEFINITIONS } from "../dist/metrics/designSpecificMetrics.js";
@@ -249,6 +250,14 @@ const tables = {
       ["Software", "Files", "What hasim reads"],
       IMPORTERS.map(({ name, files, extracts }) => [name, files, extracts]),
     ),
+  rules: () =>
+    Object.entries(RULES)
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([code, { title, severity, isSinglePoint, description, remedy }]) => {
+        const heading = `## ${code}\n\n**${title}** (${severity}${isSinglePoint ? ", single point of failure" : ""})`;
+        return `\n${heading}\n\n${description}\n\nFix: ${remedy}\n`;
+      })
+      .join(""),
   releases: () =>
     table(
       ["`--platform`", "Defaults match", "Trials", "Largest case", "Sources"],

@@ -77,13 +77,16 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
   if (scenarios[0] && files.length === 0)
     return [{ ...folder, message: "is a folder of scenarios; pass one of them", suggestion: scenarios[0] }];
   const listSkipped = (cause?: SkippedFile["kind"]): Problem[] =>
-    skipped
-      .filter(({ kind }) => !cause || kind === cause)
-      .slice(0, 1)
-      .map(({ file, reason }) => ({ file, path: "", message: `skipped: ${reason}` }));
+    [
+      ...groupBy(
+        skipped.filter(({ kind }) => !cause || kind === cause),
+        ({ reason }) => reason,
+      ).values(),
+    ]
+      .slice(0, cause ? 1 : MAX_LISTED_FILES)
+      .map(([{ file, reason }]) => ({ file, path: "", message: `skipped: ${reason}` }));
   const causes = [
     ...listSkipped("ignoredValues"),
-    ...listSkipped("unreachable"),
     ...unreadable.map(({ kind, ...problem }) =>
       kind === "placeholder"
         ? { ...problem, message: "is a template placeholder; give it a value under variables in hasim.yaml" }
@@ -103,12 +106,12 @@ export function explainEmptyRepository({ repository, files, omissions }: Importe
     ? ` in the environment ${environment.name} (others, for --env: ${environment.others.join(", ")})`
     : "";
   const message =
-    causes.length + files.length > 0
+    causes.length + files.length + skipped.length > 0
       ? `has no service that hasim can model${where}`
       : "has no Terraform, Kubernetes, CloudFormation, Compose or cluster config files";
   const others = [
     ...files.map(({ file }) => ({ file, path: "", message: "defines nothing that runs" })).slice(0, MAX_LISTED_FILES),
     ...listSkipped(),
   ];
-  return [{ ...folder, message }, ...(causes[0] || !files[0] ? causes : others)];
+  return [{ ...folder, message }, ...(causes[0] ? causes : others)];
 }

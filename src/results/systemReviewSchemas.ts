@@ -16,7 +16,7 @@ const downtime = numberSchema.describe("Expected downtime in seconds per year.")
 const fileWithReason = z.object({ file: stringSchema, reason: stringSchema });
 const skippedFile = fileWithReason.extend({
   kind: z
-    .enum(["sideFolder", "secondaryCompose", "ignoredValues", "unlistedIngress", "unrenderedChart", "unreachable"])
+    .enum(["sideFolder", "secondaryCompose", "ignoredValues", "unlistedIngress", "unrenderedChart"])
     .exactOptional()
     .describe("Identifies some of the reasons, for programs."),
 });

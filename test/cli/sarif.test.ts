@@ -22,8 +22,12 @@ describe("SARIF for GitHub code scanning", () => {
       id: "forces-new-cluster",
       shortDescription: { text: "Every start creates a new cluster" },
       fullDescription: { text: expect.stringContaining("new cluster on every start") },
-      help: { text: expect.stringContaining("Remove") },
+      defaultConfiguration: { level: "error" },
+      helpUri: expect.stringMatching(/^file:.*#forces-new-cluster$/),
+      help: { text: expect.stringContaining("Remove"), markdown: expect.stringContaining("**Fix:** Remove") },
     });
+    for (const { id, helpUri } of run.tool.driver.rules)
+      expect(readFileSync(new URL(helpUri), "utf8")).toContain(`\n## ${id}\n`);
     expect(regions(run)).toContainEqual({ startLine: 3, startColumn: 1, endLine: 3, endColumn: LINE.length + 1 });
     expect(new Set(fingerprints(run)).size).toBe(run.results.length);
     expect(fingerprints(await check(`# moved\r\n${ETCD}`))).toEqual(fingerprints(run));

@@ -39,7 +39,7 @@ import { ExitCode } from "../terminal/exitCodes.js";
 import { printInputWarnings } from "../terminal/inputWarnings.js";
 import { printDiagnostic } from "../terminal/printDiagnostic.js";
 import { isThirdPartyConfigFile } from "../thirdPartyConfigDetection.js";
-import { readPackageVersion } from "../version.js";
+import { RULES_PAGE_URI, readPackageVersion } from "../version.js";
 
 export const command = "check <scenarios..>";
 
@@ -94,6 +94,7 @@ export async function handler(flags: Flags): Promise<number> {
             sarifFile,
             formatSarif(problems, findings, {
               version: readPackageVersion(),
+              rulesUri: RULES_PAGE_URI,
               readLines: readFileLines,
               hash: sha256Hex,
             }),

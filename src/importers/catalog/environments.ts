@@ -146,6 +146,8 @@ export interface SelectedEnvironment {
 export interface EnvironmentError {
   readonly message: string;
   readonly suggestion: string | undefined;
+  /** The message without its advice, if that holds only for a repository without installations. */
+  readonly fault?: string;
   /** The environments to choose from, if the suggestion is only the first of them. */
   readonly candidates?: readonly string[];
 }
@@ -178,9 +180,9 @@ export function selectEnvironment(
       : matches.filter((name) => name !== wanted);
   if (match !== undefined && rivals.length === 0)
     return select(match, requested ? `${requested.by} selects it` : "production is the default");
-  const reject = (message: string, suggestion: string | undefined): EnvironmentError => ({ message, suggestion });
   const offer = (message: string, candidates: readonly string[]): EnvironmentError => ({
-    ...reject(message, candidates[0]),
+    message,
+    suggestion: candidates[0],
     candidates,
   });
   if (match !== undefined)
@@ -189,13 +191,14 @@ export function selectEnvironment(
       ...rivals,
     ]);
   if (requested && wanted === DEFAULT_ENVIRONMENT) return select(wanted, `${requested.by} selects it`);
-  if (requested)
-    return reject(
-      `has no environment named ${quoteValueForMessage(requested.name)}; ${names.length > 0 ? `it has ${joinWithAnd(names)}` : `it has only one, so remove ${requested.by}`}`,
-      wanted === PRODUCTION && hasStagingTwin(deployables)
-        ? DEFAULT_ENVIRONMENT
-        : (findClosestMatch(wanted, names) ?? names[0]),
-    );
+  if (requested) {
+    const fault = `has no environment named ${quoteValueForMessage(requested.name)}`;
+    const isTwin = wanted === PRODUCTION && hasStagingTwin(deployables);
+    const suggestion = isTwin ? DEFAULT_ENVIRONMENT : (findClosestMatch(wanted, names) ?? names[0]);
+    return names.length > 0
+      ? { message: `${fault}; it has ${joinWithAnd(names)}`, suggestion }
+      : { message: `${fault}; it has only one, so remove ${requested.by}`, suggestion, fault };
+  }
   if (names.length === 0) return undefined;
   if (names.includes("live")) return select("live", "production is the default");
   const [plain, other] = names.filter(

@@ -115,6 +115,12 @@ export class ImportDiagnostics {
     return { ...createImportedDuration(entry.key, Number(entry.text), unit), at: entry.at };
   }
 
+  /** Returns a function that parses such a duration by its key, with the software's default if it is absent. */
+  createTimeReader(settings: { get(key: string): LocatedConfigEntry | undefined }, unit: keyof typeof SECONDS) {
+    return (key: string, fallback: number): ImportedValueWithOrigin<number> =>
+      this.parseTime(settings.get(key), unit) ?? createImportedDuration(key, fallback, unit);
+  }
+
   parseFlag(entry: LocatedConfigEntry | undefined): ImportedValueWithOrigin<boolean> | undefined {
     if (entry?.text === undefined) return undefined;
     const value = /^(true|yes|y|on|1)$/i.test(entry.text.trim());
@@ -132,6 +138,13 @@ export const createImportedDuration = (
   value: roundOff(count * SECONDS[unit]),
   origin: key,
   formatTime: (seconds) => String(roundOff(seconds / SECONDS[unit])),
+});
+
+/** Creates a duration value for a file that writes a unit, as in 10s or 500ms. */
+export const createDurationWithUnit = (origin: string, seconds: number): ImportedValueWithOrigin<number> => ({
+  value: roundOff(seconds),
+  origin,
+  formatTime: (time) => (Number.isInteger(time) ? `${time}s` : `${roundOff(time * 1000)}ms`),
 });
 
 const roundOff = (value: number): number => Number(value.toPrecision(12));

@@ -40,6 +40,8 @@ export interface ImportedFailureDomain {
   readonly nodes: number;
   /** The region of a zone, if the files name it. */
   readonly region?: string | undefined;
+  /** The zone that it starts in, if its service moves elsewhere. */
+  readonly firstZone?: string;
   /** How long its outages last for the service, if that moves elsewhere. */
   readonly repair?: `${number}min`;
 }
@@ -88,6 +90,8 @@ export interface ImportedPool {
   readonly replaces?: ImportedKubernetesNodes | undefined;
   /** Set if it gets no further hosts when its services do not fit. Only then may `hosts` be a list. */
   readonly isFixed?: boolean | undefined;
+  /** Set if its size is assumed, and `--nodes` overrides it. */
+  readonly isSwarm?: true;
   /** How many patches have changed it. */
   readonly revision?: number | undefined;
 }
@@ -109,8 +113,10 @@ export interface ImportedService {
   readonly name: string;
   /** Where its definition starts. */
   readonly at: SourceLocation;
-  /** A short description without the node count: "Patroni on etcd, ttl 30s". */
+  /** A short description without the node count: "Patroni on etcd, ttl 30s". Is only displayed. */
   readonly summary: string;
+  /** Writes the summary again, if it gives settings that `--set` can override. */
+  readonly summarize?: SummaryWriter | undefined;
   /**
    * The trait that selects the architecture: the simplest one that has it, unless there is only one node. Absent for an
    * external service, which has `availability` instead.
@@ -198,6 +204,14 @@ export interface UnreadSetting {
   /** Why it matters, if more is known than that it is unread. Follows "which", and is only displayed. */
   readonly risk?: string;
 }
+
+/** Writes a summary, with the given function for the current value of each setting in it. */
+export type SummaryWriter = (current: (setting: ImportedValueWithOrigin<number>) => number) => string;
+
+export const withSummary = (summarize: SummaryWriter): Pick<ImportedService, "summary" | "summarize"> => ({
+  summary: summarize(({ value }) => value),
+  summarize,
+});
 
 /** The settings of a load balancer that decide what an overload does. Their names are the keys of `requests`. */
 export interface ProxyRequestHandling {

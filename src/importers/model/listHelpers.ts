@@ -21,10 +21,6 @@ export function formatDistinctNames(items: readonly string[]): string {
   return names.length > 5 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} more` : names.join(", ");
 }
 
-/** Formats up to four names, or three and a count: "a, b, c and 4 more". */
-export const formatFirstFewNames = (names: readonly string[]): string =>
-  names.length > 4 ? `${names.slice(0, 3).join(", ")} and ${names.length - 3} more` : names.join(", ");
-
 /** Removes the effect from a finding about something that is not in the scenario. */
 export const withoutBeforeAfterSpec = (finding: ConfigFinding): ConfigFinding => ({ ...finding, effect: undefined });
 

@@ -1,6 +1,6 @@
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import type { ImportDiagnostics } from "./configValueReader.js";
+import type { ImportDiagnostics, UnmodeledConfigItem } from "./configValueReader.js";
 
 /** The files of a folder or a git revision that hasim may read. Paths are normalized and use forward slashes. */
 export interface RepositoryFiles {
@@ -52,14 +52,8 @@ export interface SkippedFile {
   readonly file: string;
   /** Is only displayed. */
   readonly reason: string;
-  /** Set for the reasons that a result depends on. `unreachable`: it lies beyond a limit, or in a cycle of includes. */
-  readonly kind?:
-    | "sideFolder"
-    | "secondaryCompose"
-    | "ignoredValues"
-    | "unlistedIngress"
-    | "unrenderedChart"
-    | "unreachable";
+  /** Set for the reasons that a result depends on. */
+  readonly kind?: "sideFolder" | "secondaryCompose" | "ignoredValues" | "unlistedIngress" | "unrenderedChart";
 }
 
 /** What a format found in a repository. */
@@ -69,6 +63,8 @@ export interface FoundProjects {
   readonly claimed: readonly string[];
   /** Projects that cannot be evaluated, each with one sentence on what to do. */
   readonly skipped?: readonly SkippedFile[];
+  /** What a limit kept it from following. Each is reported if its file is read. */
+  readonly omissions?: readonly UnmodeledConfigItem[];
   /** Claimed files that no project deploys, each with a phrase that says why. */
   readonly unused?: readonly SkippedFile[];
 }

@@ -170,7 +170,7 @@ function walkTree(tree: FileTree, extraRules: Ignore) {
       else if (entry.kind === "link") links.push(file);
       else if (entry.kind === "submodule") skip("another git repository; check it separately");
       else if (entry.kind === "other") skip("not a regular file");
-      else if (depth >= MAX_FOLDER_DEPTH) skip(`more than ${MAX_FOLDER_DEPTH} folders deep`, "unreachable");
+      else if (depth >= MAX_FOLDER_DEPTH) skip(`more than ${MAX_FOLDER_DEPTH} folders deep`);
       else
         try {
           visit(file, scopes, depth + 1);

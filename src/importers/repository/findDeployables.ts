@@ -21,6 +21,7 @@ import { composeImporter } from "../formats/compose/importer.js";
 import { kubernetesImporter } from "../formats/kubernetes/importer.js";
 import { holdsOnlyComments, recognizeUnsupportedFile } from "../formats/recognized/unsupportedFiles.js";
 import { terraformImporter } from "../formats/terraform/importer.js";
+import type { UnmodeledConfigItem } from "../model/configValueReader.js";
 import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
 import { getFileName, getFolder, isInFolder, joinPath } from "../model/paths.js";
 import type { SkippedFile } from "../model/project.js";
@@ -52,6 +53,7 @@ export interface RepositoryContents {
   readonly unsupported: readonly (SkippedFile & Pick<RepositoryDeployable, "environment" | "sideFolder">)[];
   /** Files that belong to a tool's project but that it does not deploy. */
   readonly unused: readonly SkippedFile[];
+  readonly omissions: readonly UnmodeledConfigItem[];
   readonly unreadable: readonly Problem[];
   /** hasim's own scenario files. */
   readonly scenarios: readonly string[];
@@ -86,7 +88,7 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
   const deployables: RepositoryDeployable[] = [];
   const unsupported: RepositoryContents["unsupported"][number][] = [];
   const [unreadable, scenarios]: [Problem[], string[]] = [[], []];
-  const unused: SkippedFile[] = [];
+  const [unused, omissions]: [SkippedFile[], UnmodeledConfigItem[]] = [[], []];
   // A workflow's `services` only look like those of a Compose file.
   const claimed = new Set(files.paths.filter((path) => /(?:^|\/)\.github\/workflows\/[^/]+$/.test(path)));
   for (const { name: format, find } of formats) {
@@ -104,6 +106,7 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
         ...(environment && { environment }),
       });
     for (const item of found.unused ?? []) unused.push(item);
+    for (const item of found.omissions ?? []) omissions.push(item);
     for (const item of found.skipped ?? []) unsupported.push({ ...item, ...locate(item.file) });
   }
   for (const file of files.paths) {
@@ -159,7 +162,7 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
       toRelative,
     ),
   );
-  return { deployables: deployed, unsupported, unused, unreadable, scenarios };
+  return { deployables: deployed, unsupported, unused, omissions, unreadable, scenarios };
 }
 
 /**

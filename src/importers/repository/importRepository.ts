@@ -219,6 +219,7 @@ export function importRepository(
     const isUnnamed = developmentCompose && borrowsCloudEnvironment([...selected], system);
     return {
       ...system,
+      omissions: [...system.omissions, ...contents.omissions.filter(({ at }) => read.has(at.file))],
       // If the chart is not rendered, do not report the tools and stray manifests beside it as the system.
       ...(hasUnreadChart && (!hasApplication || isBesideChart) && { services: [], entryPoints: [], omissions: [] }),
       repository: {

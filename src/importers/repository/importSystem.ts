@@ -134,6 +134,7 @@ function importFiles(
 ): PartialImport {
   const slos = extractSlosFromFiles(files);
   notes.problems.push(...slos.problems);
+  if (slos.slo?.omission) notes.omissions.push(slos.slo.omission);
   const broken = new Set(slos.problems.map(({ file }) => file));
   const sources = files.filter((source) => !slos.dedicated.has(source) && !broken.has(source.file));
   const byFormat = groupBy(sources, detectImporter);

@@ -151,7 +151,7 @@ export function addInstallations(error: EnvironmentError, choices: readonly Inst
   const names = unique(choices.flatMap(({ name, other }) => [name, other])).sort();
   if (names.length === 0) return error;
   return {
-    message: `${error.message.replace(/; it has only one.*/, "")}; its installations are ${joinWithAnd(names)}`,
+    message: `${error.fault ?? error.message}; its installations are ${joinWithAnd(names)}`,
     suggestion: error.suggestion ?? names[0],
   };
 }

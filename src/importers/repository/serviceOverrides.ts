@@ -1,8 +1,6 @@
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
-import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
-import { formatDuration } from "../../input/units/duration.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { PlatformName } from "../../platforms/registry.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
@@ -18,11 +16,17 @@ import type {
 } from "../model/importedService.js";
 import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
 import { checkVoterCount } from "../rules/redundancy.js";
+import type { RuleCode } from "../rules/registry.js";
 import { checkWriteCopies } from "../rules/writeCopyFindings.js";
-import { getServiceNodeCount, patchImportedService, serviceToScenarioValues } from "../scenario/toScenario.js";
+import {
+  getServiceNodeCount,
+  listImportedServiceFields,
+  patchImportedService,
+  serviceToScenarioValues,
+} from "../scenario/toScenario.js";
 
 /** The findings that a node count resolves, each with the counts for which it still holds. */
-const HOLDS_FOR_NODES = new Map<string, (nodes: number) => boolean>([
+const HOLDS_FOR_NODES = new Map<RuleCode, (nodes: number) => boolean>([
   ["single-voter", () => false],
   ["even-voters", () => false],
   ["single-replica", (nodes) => nodes === 1],
@@ -37,8 +41,8 @@ export const isReplacedInAnotherZone = ({ design, domains }: ImportedService): b
 
 /** A scaling group balances several machines over its zones. */
 function spreadScalingGroup(service: ImportedService, nodes: number): ImportedService {
-  const { repair, ...zone } = service.domains![0]!;
-  const names = [zone.name.replace(/ or another zone$/, ""), "a second zone"];
+  const { repair, firstZone, ...zone } = service.domains![0]!;
+  const names = [firstZone ?? zone.name, "a second zone"];
   const domains = nodes > 1 ? names.map((name) => ({ ...zone, name })) : service.domains;
   return { ...service, domains, standalone: undefined };
 }
@@ -64,11 +68,13 @@ export function overrideNodeCount(given: ImportedService, nodes: number, catalog
   return checkWriteCopies({ ...patched, findings }, catalog);
 }
 
-/** Applies `--nodes` to the pools whose assumed size suggests that flag, as a swarm's does. */
+/** Applies `--nodes` to a swarm whose size is assumed. */
 export function overridePoolSizes(services: readonly ImportedService[], nodes: number): ImportedService[] {
   const resize = memoize((pool: ImportedPool) => resizeSwarm(pool, { value: nodes, origin: "set by --nodes" }));
   return services.map((service) =>
-    service.pool?.fields.hosts?.origin.includes("--nodes") ? { ...service, pool: resize(service.pool) } : service,
+    service.pool?.isSwarm && service.pool.fields.hosts?.isAssumed
+      ? { ...service, pool: resize(service.pool) }
+      : service,
   );
 }
 
@@ -95,13 +101,16 @@ export function overridePlatformSettings(
   const written = (data as { platform: { settings?: object } }).platform.settings ?? {};
   const parsed = new Map(listLeaves(PLATFORM_SETTING_SCHEMAS[platform].safeParse(written).data ?? {}, SETTINGS));
   const fields = { ...service.fields };
-  let { summary } = service;
   for (const [path, text] of listLeaves(written, SETTINGS)) {
     const { origin = path.slice(SETTINGS.length + 1), formatTime, isAssumed } = fields[path] ?? {};
     const field = formatTime ? { value: parsed.get(path), formatTime } : { value: text };
-    summary = replaceInSummary({ ...service, summary }, path, field.value);
     fields[path] = { ...field, origin: isAssumed ? "set by --set" : origin, at: service.fields[path]?.at };
   }
+  const paths = new Map(listImportedServiceFields(service).map(([path, field]) => [field, path]));
+  const changes = Object.entries(overrides).map((pair) => pair.join("="));
+  const summary =
+    service.summarize?.((setting) => Number(parsed.get(paths.get(setting) ?? "") ?? setting.value)) ??
+    `${service.summary} (overridden: ${changes.join(", ")})`;
   const isCorrected = ({ code, effect }: ConfigFinding): boolean =>
     code === "setting-rewritten" ||
     (code === "setting-refused" && Object.keys(effect!.fixed!.fields!).some((path) => parsed.has(path)));
@@ -113,21 +122,6 @@ const listLeaves = (value: unknown, path: string): [path: string, value: unknown
   value instanceof Object && !Array.isArray(value)
     ? Object.entries(value).flatMap(([key, item]) => listLeaves(item, `${path}.${key}`))
     : [[path, value]];
-
-/** Replaces a setting's value in the clause of a summary that gives it: "ttl 30s", "Redis with 5 sentinels". */
-function replaceInSummary({ summary, fields, timeoutPath }: ImportedService, path: string, value: unknown): string {
-  const old = fields[path];
-  if (typeof old?.value !== "number" || typeof value !== "number") return summary;
-  const format = old.formatTime ? formatDuration : String;
-  const [before, name] = [` ${format(old.value)} `, foldCaseAndSeparators(path.split(".").at(-1)!).replace(/s$/, "")];
-  const clauses = summary.split(", ");
-  const index = clauses.findIndex(
-    (clause) => `${clause} `.includes(before) && (path === timeoutPath || foldCaseAndSeparators(clause).includes(name)),
-  );
-  if (index < 0) return summary;
-  const plural = (clause: string) => clause.replace(new RegExp(`(?<=\\d ${name})s?$`), value === 1 ? "" : "s");
-  return clauses.with(index, plural(`${clauses[index]} `.replace(before, ` ${format(value)} `).trimEnd())).join(", ");
-}
 
 function recheckSentinels({ fields, findings = [], at }: ImportedService): readonly ConfigFinding[] {
   const [sentinels, quorum] = [fields[`${SETTINGS}.sentinels`], fields[`${SETTINGS}.quorum`]];

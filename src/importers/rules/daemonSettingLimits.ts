@@ -1,9 +1,11 @@
 import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { formatPercent } from "../../input/units/fraction.js";
 import type { PlatformName } from "../../platforms/registry.js";
+import { type ContainerStart, computeStartSuccess } from "../../platforms/shared/incident/containerStart.js";
 import { withSettingAt } from "../../platforms/shared/settings/applySettingRules.js";
 import { resolvePlatformSettings } from "../../platforms/shared/settings/platformDefaults.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
-import { checkStatedStartTime } from "../formats/kubernetes/probes.js";
 import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../model/importedService.js";
 import { importedValueToScenarioNotation, listImportedServiceFields } from "../scenario/toScenario.js";
 import { createFinding } from "./findings.js";
@@ -72,4 +74,34 @@ export function applyDaemonSettingLimits<S extends ImportedService>(service: S, 
     });
   });
   return checkStatedStartTime({ ...service, fields, findings: [...(service.findings ?? []), ...findings] }, resolved);
+}
+
+/** Builds the advice to let a container start for twice as long as it is expected to take. */
+export const adviseStartupProbe = (startSeconds: number): string =>
+  `Give it a \`startupProbe\` with \`periodSeconds: 10\` and \`failureThreshold: ${Math.max(30, Math.ceil(startSeconds / 5))}\`.`;
+
+/**
+ * Reports a probe that allows less than the start time that hasim.yaml or `--set` states.
+ * @param settings the effective settings of the service's platform.
+ */
+function checkStatedStartTime<Service extends ImportedService>(service: Service, settings: object): Service {
+  const path = "platform.settings.startupBudget";
+  const { name, fields, findings = [] } = service;
+  const [budget, start] = [fields[path], settings as ContainerStart];
+  const success = budget ? computeStartSuccess(start) : 1;
+  if (!budget || success === 1) return service;
+  const outcome =
+    success === 0 ? "It never starts." : `It is killed and restarted in ${formatPercent(1 - success)} of its starts.`;
+  const finding = createFinding("killed-while-starting", {
+    severity: success === 0 ? "error" : "warning",
+    isFatal: success === 0,
+    at: budget.at ?? service.at,
+    text: `${name} takes ${formatDuration(start.startFrom)} to ${formatDuration(start.startTo)} to start, but a probe kills it after ${formatDuration(start.startupBudget!)}. ${outcome}`,
+    change: adviseStartupProbe(start.startTo),
+    effect: { metric: "downtime", fixed: { fields: { [path]: undefined } } },
+  });
+  return {
+    ...service,
+    findings: [finding, ...findings.filter(({ code }) => code !== "killed-while-starting")],
+  };
 }

@@ -3,11 +3,14 @@ import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { ConfigFinding, Fix, FixCaveat, FixSetting } from "../model/importedService.js";
 import { RULES, type RuleCode } from "./registry.js";
 
-/** Creates a finding. Its severity and its fix default to those of its rule. */
-export const createFinding = (
+/** Creates a finding. Its severity, its text and its fix default to those of its rule. */
+export function createFinding(
   code: RuleCode,
-  details: Pick<ConfigFinding, "at" | "text"> & Partial<Omit<ConfigFinding, "code">>,
-): ConfigFinding => ({ code, severity: RULES[code].severity, change: RULES[code].remedy, ...details });
+  details: Pick<ConfigFinding, "at"> & Partial<Omit<ConfigFinding, "code">>,
+): ConfigFinding {
+  const { severity, description, remedy } = RULES[code];
+  return { code, severity, text: description, change: remedy, ...details };
+}
 
 /** Creates the fix of changing settings: "Set `replicas: 2`." */
 export const createSettingsFix = (settings: readonly FixSetting[], separator: ": " | " = " = ": "): Fix => ({
@@ -49,14 +52,8 @@ export const addCaveat = <T extends Fix>(fix: T, caveat: FixCaveat): T => ({
 export const daemonRejectsConfigFinding = (at: SourceLocation, text: string, change: string): ConfigFinding =>
   createFinding("does-not-start", { isFatal: true, at, text, change });
 
-/**
- * Creates the finding that there is no automatic failover, for a service whose `coverage` is 0% so that every failover
- * is manual.
- */
+/** The effect of a fix for a service whose `coverage` is 0%, so that every failover is manual. */
+export const WITH_AUTOMATIC_FAILOVER = { metric: "downtime", fixed: { fields: { coverage: undefined } } } as const;
+
 export const noFailoverFinding = (at: SourceLocation, text: string, change: string): ConfigFinding =>
-  createFinding("no-automatic-failover", {
-    at,
-    text,
-    change,
-    effect: { metric: "downtime", fixed: { fields: { coverage: undefined } } },
-  });
+  createFinding("no-automatic-failover", { at, text, change, effect: WITH_AUTOMATIC_FAILOVER });

@@ -9,6 +9,7 @@ export interface Rule extends RuleTraits {
   readonly severity: Severity;
   /** The headline of a finding. With its severity and code, it fits in 80 columns. */
   readonly title: string;
+  /** Is also the text of a finding that has no specifics. */
   readonly description: string;
   /** The usual fix, which is also that of a finding without its own. */
   readonly remedy: string;
@@ -151,7 +152,7 @@ export const RULES = {
   ),
   "single-link": note(
     "Corosync has no redundant link",
-    "Cluster traffic depends on one network link.",
+    "Corosync has only one link. Unless it is bonded across two switches, one switch failure isolates all nodes from each other.",
     "Add a link over another switch.",
     { isAboutTopology: true },
   ),
@@ -173,7 +174,7 @@ export const RULES = {
   ),
   "deciding-voter": warning(
     "Quorum depends on one node",
-    "The cluster loses quorum if one particular node fails.",
+    "One node holds the deciding vote. If it fails, the rest of the cluster loses quorum.",
     "Give each node one vote and add a witness.",
   ),
   "even-voters": warning(
@@ -237,33 +238,33 @@ export const RULES = {
   ),
   "witness-shares-fate": warning(
     "The quorum device runs on a cluster node",
-    "The quorum device fails together with a node.",
+    "The quorum device runs on one of the cluster nodes. If that node fails, the cluster loses both votes.",
     "Run corosync-qnetd on a host outside the cluster.",
   ),
 
   "fence-race": warning(
     "Both nodes can fence each other",
-    "Two nodes can fence each other at the same time.",
+    "In a network partition, both nodes fence each other at the same time, and both may be powered off.",
     "Set `priority-fencing-delay=15s` and give the resources a priority, or set `pcmk_delay_base=15s` for one node.",
   ),
-  "no-fence-device": warning(
+  "no-fence-device": error(
     "No usable fence device",
     "Fencing is enabled, but there is no device to do it.",
-    "Configure a fence device.",
+    "Add a power or storage fence device, or use SBD.",
   ),
   "no-fencing": error(
     "Fencing is disabled",
-    "Without fencing, a hung or isolated node can keep writing.",
+    "STONITH is disabled. A hung or isolated node may keep writing after another node has taken over (split brain).",
     "Enable fencing.",
   ),
   "no-watchdog": note(
     "The watchdog is disabled",
-    "If the failover manager hangs, the old primary keeps accepting writes after a failover.",
+    "Without a watchdog, if Patroni is killed or hangs, the old primary keeps accepting writes after a failover (split brain).",
     "Set the watchdog to `mode: required`.",
   ),
   "stop-ignored": warning(
     "Failed stops are ignored",
-    "A failed stop counts as success, so a resource can run twice.",
+    "A failed stop is treated as a success, so the resource may run on two nodes at once.",
     "Remove `on-fail=ignore` from the stop operation.",
   ),
   "two-masters": error(
@@ -274,7 +275,7 @@ export const RULES = {
   "two-node-needs-fencing": note(
     "A 2-node cluster needs fencing",
     "A two-node cluster is safe only with fencing.",
-    "Verify that fencing is enabled.",
+    "Make sure that fencing is enabled. To have it checked, also pass Pacemaker's CIB.",
   ),
   "two-node-without-fencing": error(
     "2-node cluster without fencing",
@@ -304,7 +305,7 @@ export const RULES = {
   ),
   "no-monitor": warning(
     "Resources are not monitored",
-    "Failures of a resource go undetected.",
+    "Without a recurring monitor operation, Pacemaker does not notice when a resource fails on a healthy node.",
     "Add `op monitor interval=10s`.",
   ),
   "no-probe": note(
@@ -320,7 +321,7 @@ export const RULES = {
   ),
   "nothing-tracked": warning(
     "keepalived does not track the service",
-    "The virtual IP stays on a node whose service has failed.",
+    "keepalived tracks no script or process, so the virtual IP stays on a node whose service has failed.",
     "Track the service with a script.",
   ),
   "unknown-script": error(
@@ -331,17 +332,17 @@ export const RULES = {
   "weight-never-moves": error(
     "A failed check does not trigger failover",
     "A failed check cannot lower the priority enough to fail over.",
-    "Increase the weight.",
+    "Remove `weight`, so that a failed check releases the virtual IP.",
   ),
   "weight-unchecked": note(
     "Failover depends on the peer's priority",
     "Failover depends on the other node's priority.",
-    "Check both nodes' files together.",
+    "Pass the other node's keepalived.conf too, so that the priorities can be compared.",
   ),
 
   "leftover-constraint": warning(
     "Leftover move or ban constraint",
-    "A constraint from a manual move or ban is still in force.",
+    "A manual move or ban left a location constraint behind. It keeps a resource off a node, or moves it back and causes a second outage.",
     "Run `pcs resource clear` or `crm resource clear`.",
   ),
   "listener-bypassed": warning(
@@ -379,7 +380,7 @@ export const RULES = {
   ),
   "node-in-standby": warning(
     "A node is in standby or maintenance",
-    "A node in standby or maintenance cannot take over resources.",
+    "A node in standby or maintenance mode cannot take over resources.",
     "Run `pcs node unstandby` or `pcs node unmaintenance`. With crmsh, run `crm node online` or `crm node ready`.",
   ),
   "down-now": error(
@@ -410,7 +411,7 @@ export const RULES = {
   ),
   "rejoins-by-hand": warning(
     "The old primary does not rejoin on its own",
-    "After failover there is no standby until an operator acts.",
+    "After a failover, there is no standby until an operator registers the old primary.",
     "Set `AUTOMATED_REGISTER=true`, unless you want to inspect the old primary's data first.",
   ),
   "restarts-end": note(
@@ -426,12 +427,12 @@ export const RULES = {
   ),
   "resources-not-grouped": warning(
     "Related resources can run on different nodes",
-    "Nothing keeps an address or file system on the node of its service.",
+    "No group or colocation keeps an address or file system on the node of its service. Pacemaker spreads unrelated resources over the nodes, and moves them one by one.",
     "Put the resources of a service in one group, in the order in which they start: `pcs resource group add GROUP FIRST SECOND`.",
   ),
   "resources-not-ordered": warning(
     "Resources can start in the wrong order",
-    "A service can start before its file system is mounted.",
+    "No group or order constraint mounts a file system before its service starts, so the start can fail after a failover.",
     "Add `pcs constraint order FILESYSTEM then SERVICE`, or put both in one group.",
   ),
   "restart-only-on-failure": warning(
@@ -458,7 +459,7 @@ export const RULES = {
   ),
   unmanaged: warning(
     "Resources are unmanaged",
-    "An unmanaged resource is neither restarted nor moved.",
+    "Pacemaker does not restart or move an unmanaged resource.",
     "Remove `is-managed=false` or `maintenance=true` when the maintenance is done.",
   ),
   unschedulable: error(
@@ -512,7 +513,7 @@ export const RULES = {
   ),
   "unclean-election": warning(
     "A stale replica can become the leader",
-    "A replica that is out of sync can take over, which loses acknowledged messages.",
+    "A replica that is out of sync can become the leader of a partition, which loses acknowledged messages.",
     "Set `unclean.leader.election.enable` to false, unless availability matters more than these messages.",
   ),
   "unreplicated-topics": error(

@@ -97,7 +97,9 @@ function parseSloth(document: YamlConfigNode): SloDefinition[] {
       at: slo.at,
       measures: isLatency ? "latency" : indicator.get("raw").exists ? "time" : "requests",
       read(notes) {
-        const percent = parseTarget(slo.get("objective"), "percent", notes);
+        // Sloth accepts a target of 100%.
+        const objective = slo.get("objective");
+        const percent = Number(objective.text) === 100 ? 100 : parseTarget(objective, "percent", notes);
         return percent === undefined ? undefined : { percent, window: undefined };
       },
     };

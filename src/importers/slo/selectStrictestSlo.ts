@@ -4,6 +4,7 @@ import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inpu
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatSloWindow, parseSloWindow } from "../../input/units/sloWindow.js";
+import type { UnmodeledConfigItem } from "../model/configValueReader.js";
 import { ImportDiagnostics } from "../model/configValueReader.js";
 import type { SloDefinition, SloTargetAndWindow } from "./parseDefinitions.js";
 
@@ -13,6 +14,8 @@ export interface ImportedSlo {
   readonly at: SourceLocation;
   /** The value for the `slo:` key of a scenario. */
   readonly slo: { readonly target: string; readonly window?: string };
+  /** The SLOs that are stricter, but cannot be a target. */
+  readonly omission?: UnmodeledConfigItem | undefined;
   /** Sentences that say which SLO was selected and how it was interpreted. */
   readonly notes: readonly string[];
 }
@@ -68,19 +71,28 @@ export function selectStrictestSlo(
   const notes = new ImportDiagnostics();
   const values = candidates.map((value) => value.read(notes));
   if (notes.problems.length > 0) return { problems: notes.problems.slice(0, 20) };
-  const best = values.reduce((first, value, i) => (value!.percent > values[first]!.percent ? i : first), 0);
+  const perfect = candidates.filter((_, i) => values[i]!.percent === 100);
+  if (perfect.length === candidates.length) {
+    const message = "100% leaves no error budget, so no system can meet it; write a lower target, such as 99.99";
+    return { problems: [{ ...perfect[0]!.at, path: "objective", message }] };
+  }
+  const percents = values.map((value) => (value!.percent === 100 ? 0 : value!.percent));
+  const best = percents.reduce((first, percent, i) => (percent > percents[first]! ? i : first), 0);
+  const text = `SLOs of 100%, which no system can meet: ${listNames(perfect, all)}.`;
   const [chosen, { percent, window }] = [candidates[best]!, values[best]!];
-  const others = candidates.filter((value) => value !== chosen);
+  const others = candidates.filter((value) => value !== chosen && !perfect.includes(value));
   const skipped = named.filter((value) => !isAboutAvailability(value));
   return {
     name: nameUniquely(chosen, all),
     at: chosen.at,
     slo: { target: `${percent}%`, ...(window !== undefined && { window }) },
+    omission: perfect[0] && { at: perfect[0].at, text },
     notes: flattenAndDropFalsy(
       describe(chosen, values[best]!, all),
       values[best]!.remark,
       REMARKS[chosen.measures],
       others.length > 0 && `It is the strictest SLO. Use ${nameOption} to select another: ${listNames(others, all)}.`,
+      perfect.length > 0 && `Skipped ${text}`,
       skipped.length > 0 && `Skipped SLOs that do not measure availability: ${listNames(skipped, all)}.`,
     ),
   };

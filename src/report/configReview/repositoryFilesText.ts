@@ -14,13 +14,6 @@ const nameFiles = (items: readonly { readonly file: string }[], isComplete: bool
     ? unique(items.map(({ file }) => file)).join(", ")
     : `${formatCountWithNoun(items.length, "file")} in ${formatDistinctNames(items.map(({ file }) => `${getFolder(file)}/`))}`;
 
-/** Adapts a reason about one file to several. */
-const toPlural = (reason: string): string =>
-  reason
-    .replace(/^It\b/, "Each")
-    .replace(/^(belong|add)s\b/, "$1")
-    .replace(/\bpass (?:it|the file) to check it$/, "pass one to check it");
-
 /**
  * Builds the lists of the files that were read and of those that were not.
  * @param isComplete whether to name every file.
@@ -33,8 +26,8 @@ export function buildRepositoryFileSections(
   if (!repository) return [];
   const byReason = (items: RepositoryReview["skipped"]) =>
     [...groupBy(items, ({ reason }) => reason)].map(([reason, group]) => [
-      `${nameFiles(group, isComplete)}: `,
-      ...markCodeSpans(group.length > 1 ? toPlural(reason) : reason, style),
+      `${nameFiles(group, isComplete)}${group.length > 1 ? " (each)" : ""}: `,
+      ...markCodeSpans(reason, style),
     ]);
   const read = [...groupBy(files, ({ format }) => format)].map(
     ([format, group]) => `${format}: ${nameFiles(group, isComplete)}`,

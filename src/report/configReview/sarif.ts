@@ -8,6 +8,8 @@ import { describeFindingEffect } from "./findingText.js";
 /** What a SARIF log needs from the program that writes it. */
 export interface SarifToolInputs {
   readonly version: string;
+  /** The absolute URI of docs/reference/rules.md. */
+  readonly rulesUri: string;
   /** Returns the lines of a checked file, or none if it cannot be read. Only their lengths are reported. */
   readLines(file: string): readonly string[];
   /** Returns a stable hash of `text`, in hexadecimal. */
@@ -45,7 +47,7 @@ export function formatSarif(
       return { file, line, ruleId: code, level: severity, text: message, subject: service };
     }),
   ];
-  const rules = [...new Set(alerts.map(({ ruleId }) => ruleId))].map(formatRule);
+  const rules = [...new Set(alerts.map(({ ruleId }) => ruleId))].map((id) => formatRule(id, context));
   const driver = { name: "hasim", version: context.version, rules };
   return formatJson({
     $schema: "https://json.schemastore.org/sarif-2.1.0.json",
@@ -54,15 +56,20 @@ export function formatSarif(
   });
 }
 
-function formatRule(id: string): object {
+function formatRule(id: string, { rulesUri }: SarifToolInputs): object {
   const rule = findRule(id);
   if (!rule) return { id };
-  const { title, description, remedy } = rule;
+  const { title, description, remedy, severity } = rule;
   return {
     id,
     shortDescription: { text: title },
     fullDescription: { text: description },
-    help: { text: `${description} ${remedy}` },
+    defaultConfiguration: { level: severity },
+    helpUri: `${rulesUri}#${id}`,
+    help: {
+      text: `${description} ${remedy}`,
+      markdown: `${description}\n\n**Fix:** ${remedy}\n\nSee \`docs/reference/rules.md#${id}\` in hasim's package.`,
+    },
   };
 }
 

@@ -23,7 +23,7 @@ export function renderDocument(sections: readonly Section[], style: TerminalStyl
     : filled.map((blocks) =>
         blocks
           .flatMap((block) => layOutBlock(block, style.width))
-          .map((line) => paintLine(line, style.color))
+          .map((line) => escapeLogCommand(paintLine(line, style.color)))
           .join("\n"),
       );
   return texts.length === 0 ? "" : `${texts.join("\n\n")}\n`;
@@ -67,6 +67,9 @@ const wrapWithMargin = (text: Inline, width: number, margin: string, laterIndent
     { text: i === 0 ? margin : " ".repeat(laterIndent) },
     ...line,
   ]);
+
+/** GitHub Actions obeys a line of a job's log that begins like `::error::`, as a name from the user's files may. */
+const escapeLogCommand = (line: string): string => line.replace(/^\s*(?=::.*::)/, "$&\\");
 
 const COLORS = pc.createColors(true);
 const TONE_COLORS: Readonly<Record<Tone, (text: string) => string>> = {

@@ -2,6 +2,7 @@ import type { ImportedService } from "../../importers/model/importedService.js";
 import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { listImportedPools } from "../../importers/scenario/pooledServices.js";
 import { groupBy } from "../../kernel/collections.js";
+import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
 import { describeModel } from "./describeChange.js";
 
 /**
@@ -43,11 +44,17 @@ function listOnlyIn<T extends { readonly name: string }>(items: readonly T[], ot
   return items.filter(({ name }) => !names.has(name));
 }
 
+/** Says what a service is, leaving out what a change of its size or redundancy alters. */
+function describeKind({ fields, engine, pool, isGuest, isVirtualMachine }: ImportedService): string {
+  const product = MANAGED_PRODUCTS.get(String(fields.managed?.value))?.kind;
+  return JSON.stringify([product, engine, pool !== undefined, isGuest, isVirtualMachine]);
+}
+
 /** Groups the services that the other version lacks by what they are, what they call and what calls them. */
 function groupUnmatched(system: ImportedSystem, other: ImportedSystem, isExact: boolean) {
   const unmatched = listOnlyIn(system.services, [...other.services, ...other.unmodeled]);
   const describe = (service: ImportedService): string =>
-    isExact ? describeModel(service) + service.summary : service.summary.split(/,| with| in /)[0]!;
+    isExact ? describeModel(service) + service.summary : describeKind(service);
   const descriptions = new Map(unmatched.map((service) => [service.name, describe(service)]));
   const identify = (name: string): string => descriptions.get(name) ?? name;
   const edges = [...system.services, ...system.unmodeled].flatMap(({ name: from, dependsOn = [] }) =>

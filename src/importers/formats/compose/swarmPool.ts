@@ -25,6 +25,7 @@ export function placeOnSwarm(
       name: "Swarm nodes",
       at: pooled[0]!.at,
       summary: "",
+      isSwarm: true,
       fields: { ...HOST_FAILURES, "node.failures.application": SWARM_RESTART, detection: HEARTBEAT },
     },
     count > ASSUMED_SWARM_NODE_COUNT.value

@@ -7,7 +7,12 @@ import { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
-import type { ConfigFinding, ImportedScenarioFields, ImportedValueWithOrigin } from "../../model/importedService.js";
+import type {
+  ConfigFinding,
+  ImportedScenarioFields,
+  ImportedValueWithOrigin,
+  SummaryWriter,
+} from "../../model/importedService.js";
 import { findDuplicate } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 
@@ -100,7 +105,7 @@ export function readTotemTimeouts(
   { root: file, version }: CorosyncConf,
   nodes: ImportedValueWithOrigin<number>,
   notes: ImportDiagnostics,
-): { settings: ImportedScenarioFields; summary: string } {
+): { settings: ImportedScenarioFields; summarize: SummaryWriter } {
   const unlessZero = (value?: ImportedValueWithOrigin<number>) => (value?.value ? value : undefined);
   const time = (key: string) => notes.parseTime(file.get("totem", key), "ms");
   const token = unlessZero(time("token")) ?? createImportedDuration("token", version === 3 ? 3000 : 1000, "ms");
@@ -108,7 +113,7 @@ export function readTotemTimeouts(
   const coefficient = isUnlisted
     ? undefined
     : (time("token_coefficient") ?? createImportedDuration("token_coefficient", 650, "ms"));
-  const effective = token.value + Math.max(0, nodes.value - 2) * (coefficient?.value ?? 0);
+  const further = Math.max(0, nodes.value - 2);
   return {
     settings: {
       nodes,
@@ -118,7 +123,8 @@ export function readTotemTimeouts(
       join: unlessZero(time("join")),
       consensus: unlessZero(time("consensus")),
     },
-    summary: `token ${formatDuration(effective)}${token.at ? "" : ` (default in Corosync ${version === 3 ? "3.1" : `${version}.x`})`}`,
+    summarize: (current) =>
+      `token ${formatDuration(current(token) + (coefficient ? further * current(coefficient) : 0))}${token.at ? "" : ` (default in Corosync ${version === 3 ? "3.1" : `${version}.x`})`}`,
   };
 }
 
@@ -148,7 +154,6 @@ export function listCorosyncFindings(conf: CorosyncConf, nodes: number): ConfigF
       !hasLinks &&
       createFinding("single-link", {
         at: totem.at,
-        text: "Corosync has only one link. Unless it is bonded across two switches, one switch failure isolates all nodes from each other.",
         change: `Add ${version === 3 ? "a `ring1_addr` to each node" : "a second ring with `rrp_mode: passive`"}, on a separate network.`,
       }),
   );

@@ -160,9 +160,8 @@ export function checkVoteDistribution(
   const effect = { metric: "downtime", fixed: { fields: withDevice } } as const;
   const witness = "a quorum device (QDevice) on a separate host";
   if (Math.max(...perNode) > 1 ? 2 * Math.max(...perNode) >= total : tieBreaker && total === 2) {
-    const text = "One node holds the deciding vote. If it fails, the rest of the cluster loses quorum.";
     const change = `${tieBreaker ? "Remove `auto_tie_breaker`" : "Give each node one vote"}, and add ${witness}.`;
-    return [createFinding("deciding-voter", { at, text, change, effect })];
+    return [createFinding("deciding-voter", { at, change, effect })];
   }
   if (total % 2 === 1 || tieBreaker) return [];
   const text =

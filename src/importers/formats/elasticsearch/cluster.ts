@@ -4,11 +4,13 @@ import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.j
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createDurationWithUnit } from "../../model/configValueReader.js";
 import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
+import { withSummary } from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
 import {
   buildIgnoredQuorumBeforeAfterSpec,
-  buildImportedQuorumService,
+  describeQuorumCluster,
   type ImportedCluster,
 } from "../shared/quorumService.js";
 
@@ -44,14 +46,8 @@ function parseTimeValue(
   if (entry?.text === undefined) return undefined;
   const [, count, unit = ""] = /^([1-9]\d{0,8}) ?(ms|[smhd])$/.exec(entry.text.trim().toLowerCase()) ?? [];
   if (!count) return notes.reject(entry, "a whole number with a unit, such as 10s or 500ms");
-  return { ...createTimeValue(entry.key, Number(count) * SECONDS.get(unit)!), at: entry.at };
+  return { ...createDurationWithUnit(entry.key, Number(count) * SECONDS.get(unit)!), at: entry.at };
 }
-
-const createTimeValue = (origin: string, seconds: number): ImportedValueWithOrigin<number> => ({
-  value: Number(seconds.toPrecision(12)),
-  origin,
-  formatTime: (time) => (Number.isInteger(time) ? `${time}s` : `${Math.round(time * 1000)}ms`),
-});
 
 /**
  * Describes an Elasticsearch or OpenSearch cluster by its master-eligible nodes.
@@ -68,13 +64,14 @@ export function buildElasticsearchCluster(
     entries.get(`cluster.fault_detection.leader_check.${key}`) ??
     entries.get(`cluster.fault_detection.follower_check.${key}`);
   const checkTimeout =
-    parseTimeValue(find("timeout"), notes) ?? createTimeValue("cluster.fault_detection.leader_check.timeout", 10);
-  const { summary, design, fields, timeoutPath, findings } = buildImportedQuorumService({
-    name: "",
+    parseTimeValue(find("timeout"), notes) ??
+    createDurationWithUnit("cluster.fault_detection.leader_check.timeout", 10);
+  return describeQuorumCluster({
     at: masters.at ?? at,
-    summary: masters.value > 2 ? `${product}, check timeout ${formatDuration(checkTimeout.value)}` : product,
+    ...withSummary((current) =>
+      masters.value > 2 ? `${product}, check timeout ${formatDuration(current(checkTimeout))}` : product,
+    ),
     voters: masters,
-    hosts: [],
     platform: "elasticsearch",
     settings: {
       checkTimeout,
@@ -85,7 +82,6 @@ export function buildElasticsearchCluster(
     timeout: "checkTimeout",
     findings: checkMinimumMasterNodes(entries, masters.value, notes),
   });
-  return { summary, design, fields, timeoutPath, findings };
 }
 
 /** Before version 7, the quorum was a setting. Later versions ignore it, and have other names for discovery. */

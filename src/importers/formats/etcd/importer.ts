@@ -8,12 +8,13 @@ import {
 import { parseYamlConfigDocuments } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   assumeNodeCount,
   type ConfigFinding,
   type ImportedService,
   type ImportedValueWithOrigin,
+  withSummary,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
@@ -92,8 +93,7 @@ function buildService(
     members.size === 0 && usesDiscovery
       ? assumeNodeCount(3, "because the file uses discovery and does not list the members")
       : { value: Math.max(1, members.size), origin: listed?.key ?? "no initial-cluster", at };
-  const time = (key: string, fallback: number) =>
-    notes.parseTime(options.get(key), "ms") ?? createImportedDuration(key, fallback, "ms");
+  const time = notes.createTimeReader(options, "ms");
   const election = time("election-timeout", 1000);
   const legacy = BEFORE_PRE_VOTE.map((key) => options.get(key)).find(Boolean);
   const preVote: ImportedValueWithOrigin | undefined =
@@ -105,7 +105,7 @@ function buildService(
   return buildImportedQuorumService({
     name: "etcd",
     at,
-    summary: `etcd, election timeout ${formatDuration(election.value)}`,
+    ...withSummary((current) => `etcd, election timeout ${formatDuration(current(election))}`),
     voters,
     hosts: [...members.values()],
     platform: "etcd",

@@ -14,6 +14,7 @@ import {
   type ConfigFinding,
   type ImportedService,
   type ImportedValueWithOrigin,
+  withSummary,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
@@ -88,7 +89,7 @@ function buildService(options: ReadonlyMap<string, LocatedConfigEntry>, notes: I
   return buildImportedQuorumService({
     name: options.get("wsrep_cluster_name")?.text ?? "galera",
     at,
-    summary: `Galera, suspect timeout ${formatDuration(suspect.value)}`,
+    ...withSummary((current) => `Galera, suspect timeout ${formatDuration(current(suspect))}`),
     voters,
     hosts: hosts.length > 1 ? hosts : [],
     platform: "galera",

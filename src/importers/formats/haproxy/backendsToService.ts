@@ -1,6 +1,10 @@
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
+import {
+  createDurationWithUnit,
+  createImportedDuration,
+  type ImportDiagnostics,
+} from "../../model/configValueReader.js";
 import {
   assumeNodeCount,
   buildPlatformScenarioFields,
@@ -8,13 +12,14 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
   type ImportedValueWithOrigin,
+  withSummary,
 } from "../../model/importedService.js";
-import { formatFirstFewNames, groupByMatch, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
+import { formatDistinctNames, groupByMatch, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
 import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { buildRequestFields } from "../shared/loadBalancer.js";
 import { listHaproxyBackendFindings } from "./findings.js";
 import { CLIENT_SETTINGS_FIELD_PATH } from "./healthCheck.js";
-import { createHaproxyDuration, parseHaproxyDuration } from "./parseProxies.js";
+import { parseHaproxyDuration } from "./parseProxies.js";
 import { readHaproxyRequestHandling } from "./requestHandling.js";
 import { type HaproxyServerPool, healthCheckUsesPatroniApi, redispatchesOnFailure } from "./serverPool.js";
 
@@ -42,7 +47,7 @@ export function haproxyBackendsToService(
   return {
     name: proxy.text,
     at: proxy.at,
-    summary: summarize(pool, others),
+    ...summarize(pool, others),
     design: pool.isBalanced ? "sharesLoad" : "standbysFollow",
     fields: {
       nodes,
@@ -66,12 +71,18 @@ export function haproxyBackendsToService(
 
 const isPatroni = (pool: HaproxyServerPool): boolean => pool.findsPrimary && healthCheckUsesPatroniApi(pool);
 
-function summarize(pool: HaproxyServerPool, others: readonly HaproxyServerPool[]): string {
+function summarize(
+  pool: HaproxyServerPool,
+  others: readonly HaproxyServerPool[],
+): Pick<ImportedService, "summary" | "summarize"> {
   const { inter, fall } = pool.check?.settings ?? {};
   const kind = isPatroni(pool) ? "Patroni behind HAProxy" : "HAProxy backend";
   const also =
-    others.length > 0 ? ` (same servers as ${formatFirstFewNames(others.map(({ proxy }) => proxy.text))})` : "";
-  return `${kind}${also}, ${inter ? `check every ${formatDuration(inter.value)}, fall ${fall!.value}` : "no health check"}`;
+    others.length > 0 ? ` (same servers as ${formatDistinctNames(others.map(({ proxy }) => proxy.text))})` : "";
+  return withSummary(
+    (current) =>
+      `${kind}${also}, ${inter ? `check every ${formatDuration(current(inter))}, fall ${current(fall!)}` : "no health check"}`,
+  );
 }
 
 function buildFailoverFields(
@@ -106,7 +117,10 @@ function buildClientFields(
     createAssumedValue("15min", "TCP gives up on a failed server after 15m, because `timeout server` is not set");
   const [from, to] = check.markDownTime.map((seconds) =>
     check.cutsSessions
-      ? { ...createHaproxyDuration("time until failed health checks trigger shutdown-sessions", seconds), at: proxy.at }
+      ? {
+          ...createDurationWithUnit("time until failed health checks trigger shutdown-sessions", seconds),
+          at: proxy.at,
+        }
       : timeout,
   );
   const clients = { ...(findsPrimary && check.riseSettings), silenceFrom: from, silenceTo: to };
@@ -126,7 +140,7 @@ function noteUnmodeledItems(
   if (unusedBackups[0])
     notes.omit(
       unusedBackups[0].options.at,
-      `Backup servers (${formatFirstFewNames(unusedBackups.map(({ name }) => name))}), which get traffic only when all others are down.`,
+      `Backup servers (${formatDistinctNames(unusedBackups.map(({ name }) => name))}), which get traffic only when all others are down.`,
     );
   if (pool.findsPrimary && !isPatroni(pool))
     notes.omit(

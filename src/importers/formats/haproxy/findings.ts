@@ -1,7 +1,7 @@
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration, serializeDuration } from "../../../input/units/duration.js";
 import type { ConfigFinding } from "../../model/importedService.js";
-import { formatFirstFewNames } from "../../model/listHelpers.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 import { CLIENT_SETTINGS_FIELD_PATH } from "./healthCheck.js";
 import { type HaproxyServerPool, redispatchesOnFailure } from "./serverPool.js";
@@ -75,7 +75,7 @@ function checkMissingHealthChecks(pool: HaproxyServerPool): ConfigFinding | unde
     createFinding("no-health-check", {
       severity: isRetried ? "warning" : "error",
       at: unchecked[0].options.at,
-      text: `These servers of ${pool.proxy.text} have no health check: ${formatFirstFewNames([...new Set(unchecked.map(({ name }) => name))])}. ${consequence}`,
+      text: `These servers of ${pool.proxy.text} have no health check: ${formatDistinctNames(unchecked.map(({ name }) => name))}. ${consequence}`,
       change: "Add `check` to each server line.",
       effect: pool.check || isRetried ? undefined : { metric: "downtime", fixed },
     })

@@ -1,7 +1,8 @@
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createDurationWithUnit } from "../../model/configValueReader.js";
 import type { ImportedScenarioFields, ImportedValueWithOrigin } from "../../model/importedService.js";
-import { createHaproxyDuration, findHaproxyOption, type HaproxyServer, parseHaproxyDuration } from "./parseProxies.js";
+import { findHaproxyOption, type HaproxyServer, parseHaproxyDuration } from "./parseProxies.js";
 
 /** The health check of an HAProxy server. */
 export interface HaproxyHealthCheck {
@@ -43,7 +44,7 @@ export function parseHaproxyHealthCheck(
   const time = (key: string) => parseHaproxyDuration(options.get(key), notes);
   const count = (key: string, value: number) =>
     notes.parseCount(options.get(key), 1) ?? { value, origin: `default for ${key}` };
-  const inter = time("inter") ?? createHaproxyDuration("inter", 2);
+  const inter = time("inter") ?? createDurationWithUnit("inter", 2);
   const [fastinter, fall] = [time("fastinter"), count("fall", 3)];
   const timeoutConnect = parseHaproxyDuration(proxy.findAny("timeout connect", "contimeout"), notes);
   const timeoutCheck = parseHaproxyDuration(proxy.get("timeout check"), notes);
@@ -66,7 +67,7 @@ export function parseHaproxyHealthCheck(
       refresh:
         extraDelay > 0
           ? {
-              ...createHaproxyDuration("extra delay between checks of a server that is down", extraDelay),
+              ...createDurationWithUnit("extra delay between checks of a server that is down", extraDelay),
               at: options.at,
             }
           : undefined,

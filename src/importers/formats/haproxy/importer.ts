@@ -10,7 +10,7 @@ import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import { createRouteEvidence } from "../../model/evidence.js";
 import type { ConfigFinding, ImportedDependency, ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
-import { findDuplicate, formatFirstFewNames, groupByMatch } from "../../model/listHelpers.js";
+import { findDuplicate, formatDistinctNames, groupByMatch } from "../../model/listHelpers.js";
 import { daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { addSingleServerFinding, buildBalancerService, MAX_BACKENDS } from "../shared/loadBalancer.js";
 import { haproxyBackendsToService } from "./backendsToService.js";
@@ -103,7 +103,7 @@ function filterServingPools(
   ): HaproxyServerPool[] => {
     const omitted = candidates.filter(matches);
     if (omitted[0])
-      notes.omit(omitted[0].proxy.at, `${formatFirstFewNames(omitted.map(({ proxy }) => proxy.text))} (${reason}).`);
+      notes.omit(omitted[0].proxy.at, `${formatDistinctNames(omitted.map(({ proxy }) => proxy.text))} (${reason}).`);
     return candidates.filter((pool) => !matches(pool));
   };
   const isUsed = ({ proxy }: HaproxyServerPool) =>

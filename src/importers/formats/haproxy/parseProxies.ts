@@ -6,6 +6,7 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createDurationWithUnit } from "../../model/configValueReader.js";
 import type { ImportedValueWithOrigin } from "../../model/importedService.js";
 
 const SECTION =
@@ -125,13 +126,6 @@ function countTemplateSlots({ key, at, args: [, text = ""] }: ConfigFileDirectiv
 
 const MS = { us: 0.001, ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-export const createHaproxyDuration = (origin: string, value: number): ImportedValueWithOrigin<number> => ({
-  value: Number(value.toPrecision(12)),
-  origin,
-  formatTime: (seconds) =>
-    Number.isInteger(seconds) ? `${seconds}s` : `${Number((seconds * 1000).toPrecision(12))}ms`,
-});
-
 /** Parses an HAProxy duration, in milliseconds unless it has a unit. 0 is treated as unset. */
 export function parseHaproxyDuration(
   entry: ConfigFileDirective | undefined,
@@ -141,5 +135,5 @@ export function parseHaproxyDuration(
   const [, count, unit = "ms"] = /^(\d{1,12})(?:(us|ms|s|m|h|d)[a-z]*)?$/.exec(entry.text) ?? [];
   if (count === undefined) return notes.reject(entry, "a whole number with a unit, such as 2s or 500ms");
   const seconds = (Number(count) * MS[unit as keyof typeof MS]) / 1000;
-  return seconds > 0 ? { ...createHaproxyDuration(entry.key, seconds), at: entry.at } : undefined;
+  return seconds > 0 ? { ...createDurationWithUnit(entry.key, seconds), at: entry.at } : undefined;
 }

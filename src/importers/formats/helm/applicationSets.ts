@@ -4,6 +4,7 @@ import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.j
 import { createYamlScalar, mapYamlChildren, measureYamlTree } from "../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
+import type { UnmodeledConfigItem } from "../../model/configValueReader.js";
 import { getFileName, getFolder, joinPath } from "../../model/paths.js";
 import { listFoldersAbove } from "./charts.js";
 import { MAX_APPLICATION_VALUES } from "./inlineValues.js";
@@ -30,10 +31,21 @@ function matchesName(name: string, pattern: string): boolean {
  * Returns a function that lists the Applications of an ApplicationSet with list generators, git directory generators or
  * a matrix of two. Other generators need a server, and generate nothing.
  * @param paths the repository's files.
+ * @param omit is called for a set that exceeds a limit, and so generates too few.
  */
-export function createApplicationSetExpander(paths: readonly string[]): (set: YamlConfigNode) => YamlConfigNode[] {
+export function createApplicationSetExpander(
+  paths: readonly string[],
+  omit: (item: UnmodeledConfigItem) => void = () => {},
+): (set: YamlConfigNode) => YamlConfigNode[] {
   let budget = MAX_GENERATED_VALUES;
   let subfolders: Map<string, string[]> | undefined;
+
+  let isCut = false;
+
+  function limit<T>(items: readonly T[], max = MAX_GENERATED_APPLICATIONS): T[] {
+    isCut ||= items.length > max;
+    return items.slice(0, max);
+  }
 
   function findFolders(top: string, pattern: string): string[] {
     subfolders ??= groupBy(
@@ -54,8 +66,7 @@ export function createApplicationSetExpander(paths: readonly string[]): (set: Ya
   /** The patterns are relative to the top of the git repository, which may be any folder above the file. */
   function listDirectories({ items, at }: YamlConfigNode): Parameters[] {
     const find = (top: string, isExcluded: boolean): string[] =>
-      items
-        .slice(0, MAX_DIRECTORY_PATTERNS)
+      limit(items, MAX_DIRECTORY_PATTERNS)
         .filter((item) => (item.get("exclude").text === "true") === isExcluded)
         .flatMap((item) => findFolders(top, item.get("path").text ?? ""));
     const top = items[0] && listFoldersAbove(at.file).find((folder) => find(folder, false).length > 0);
@@ -86,40 +97,41 @@ export function createApplicationSetExpander(paths: readonly string[]): (set: Ya
   }
 
   const listSimple = (generator: YamlConfigNode): Parameters[] =>
-    [
+    limit([
       ...generator
         .get("list", "elements")
         .items.map(({ entries }): Parameters => entries.map(({ key, text }) => [key, text?.slice(0, 200)])),
       ...listDirectories(generator.get("git", "directories")),
-    ].slice(0, MAX_GENERATED_APPLICATIONS);
+    ]);
 
   function listParameters(generator: YamlConfigNode): Parameters[] {
     const [rows, columns] = generator.get("matrix", "generators").items.slice(0, 2).map(listSimple);
     if (!rows || !columns) return listSimple(generator);
-    return rows.length * columns.length > MAX_GENERATED_APPLICATIONS
-      ? []
-      : rows.flatMap((row) => columns.map((column) => [...row, ...column]));
+    const isTooLarge = rows.length * columns.length > MAX_GENERATED_APPLICATIONS;
+    isCut ||= isTooLarge;
+    return isTooLarge ? [] : rows.flatMap((row) => columns.map((column) => [...row, ...column]));
   }
 
   return memoize((set: YamlConfigNode) => {
     const template = set.get("spec", "template");
-    return set
-      .get("spec", "generators")
-      .items.slice(0, budget > 0 ? MAX_GENERATED_APPLICATIONS : 0)
-      .flatMap(listParameters)
-      .slice(0, MAX_GENERATED_APPLICATIONS)
-      .flatMap((parameters) => {
-        if (budget <= 0) return [];
-        budget -= measureYamlTree(template, MAX_APPLICATION_VALUES);
-        const values = new Map(parameters.map(([name, value]) => [toKey(name), value]));
-        const fillIn = (node: YamlConfigNode): YamlConfigNode =>
-          node.text === undefined
-            ? mapYamlChildren(node, fillIn)
-            : createYamlScalar(
-                node,
-                node.text.replace(PLACEHOLDER, (whole) => values.get(toKey(whole)) ?? whole),
-              );
-        return fillIn(template);
-      });
+    isCut = false;
+    const generators = limit(set.get("spec", "generators").items, budget > 0 ? MAX_GENERATED_APPLICATIONS : 0);
+    const applications = limit(generators.flatMap(listParameters)).flatMap((parameters) => {
+      isCut ||= budget <= 0;
+      if (budget <= 0) return [];
+      budget -= measureYamlTree(template, MAX_APPLICATION_VALUES);
+      const values = new Map(parameters.map(([name, value]) => [toKey(name), value]));
+      const fillIn = (node: YamlConfigNode): YamlConfigNode =>
+        node.text === undefined
+          ? mapYamlChildren(node, fillIn)
+          : createYamlScalar(
+              node,
+              node.text.replace(PLACEHOLDER, (whole) => values.get(toKey(whole)) ?? whole),
+            );
+      return fillIn(template);
+    });
+    const text = `The Applications of this ApplicationSet${applications[0] ? ` after the first ${applications.length}` : ""}, because it generates more than ${MAX_GENERATED_APPLICATIONS} or is too large.`;
+    if (isCut) omit({ at: set.at, text });
+    return applications;
   });
 }

@@ -9,10 +9,12 @@ import {
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
+  withSummary,
 } from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
+import { reportSingleInstance } from "../../rules/redundancy.js";
 import { needsSeveralNodes } from "../../rules/writeCopyFindings.js";
-import { buildImportedQuorumService, type ImportedCluster } from "../shared/quorumService.js";
+import { describeQuorumCluster, type ImportedCluster } from "../shared/quorumService.js";
 
 /** Kafka's settings by their names in server.properties. */
 export type KafkaSettings = ReadonlyMap<string, LocatedConfigEntry>;
@@ -58,16 +60,20 @@ export function buildKafkaBrokerCluster(
     controllers: chooseControllers(brokers, controllers),
   });
   if (brokers.value === 1 && !needsSeveralNodes({ fields: platform })) return describeSingleBroker(name, brokers, at);
+  const unclean = notes.parseFlag(entries.get("unclean.leader.election.enable"));
   if (brokers.value > 3)
     notes.omit(at, "The placement of Kafka's partitions. In the model, any brokers that are down together share one.");
   return {
-    summary: `${name}, replication factor ${factor.value}, min.insync.replicas ${minInSync?.value ?? 1}, session timeout ${formatDuration(session.brokerSession.value)}`,
+    ...withSummary(
+      (current) =>
+        `${name}, replication factor ${current(factor)}, min.insync.replicas ${minInSync ? current(minInSync) : 1}, session timeout ${formatDuration(current(session.brokerSession))}`,
+    ),
     design: brokers.value > 2 ? "majorityDecides" : "standbysFollow",
     fields: { nodes: brokers, ...platform },
     timeoutPath: "platform.settings.brokerSession",
     findings: flattenAndDropFalsy<ConfigFinding>(
       factor.value === 1 && brokers.value > 1 && reportUnreplicatedTopics(factor, [topics, offsets], brokers.value, at),
-      checkUncleanElection(entries, notes),
+      unclean?.value && createFinding("unclean-election", { at: unclean.at! }),
     ),
   };
 }
@@ -103,12 +109,11 @@ const describeSingleBroker = (name: string, nodes: ImportedValueWithOrigin, at: 
   design: "majorityDecides",
   fields: { nodes },
   findings: [
-    createFinding("single-replica", {
-      at: nodes.at ?? at,
-      text: "Kafka has only one broker, so every crash and every failure of its host is an outage.",
-      change: "Run 3 brokers, with `default.replication.factor` 3 and `min.insync.replicas` 2.",
-      effect: { metric: "downtime", fixed: { fields: { nodes: 3, "platform.name": "kafka" } } },
-    }),
+    reportSingleInstance(
+      { name: "Kafka", at: nodes.at ?? at, unit: "broker", place: "host" },
+      { change: "Run 3 brokers, with `default.replication.factor` 3 and `min.insync.replicas` 2." },
+      { fields: { nodes: 3, "platform.name": "kafka" } },
+    ),
   ],
 });
 
@@ -118,8 +123,7 @@ function readSessionSettings(
   usesZooKeeper: boolean,
   notes: ImportDiagnostics,
 ): ImportedScenarioFields & { brokerSession: ImportedValueWithOrigin<number> } {
-  const time = (key: string, usual: number) =>
-    notes.parseTime(entries.get(key), "ms") ?? createImportedDuration(key, usual, "ms");
+  const time = notes.createTimeReader(entries, "ms");
   if (!usesZooKeeper)
     return {
       brokerSession: time("broker.session.timeout.ms", 9000),
@@ -154,17 +158,6 @@ function reportUnreplicatedTopics(
   });
 }
 
-function checkUncleanElection(entries: KafkaSettings, notes: ImportDiagnostics): ConfigFinding[] {
-  const unclean = notes.parseFlag(entries.get("unclean.leader.election.enable"));
-  return flattenAndDropFalsy<ConfigFinding>(
-    unclean?.value &&
-      createFinding("unclean-election", {
-        at: unclean.at!,
-        text: "A replica that is out of sync can become the leader of a partition, which loses acknowledged messages.",
-      }),
-  );
-}
-
 /** Describes a quorum of dedicated KRaft controllers. */
 export function buildKafkaControllerCluster(
   entries: KafkaSettings,
@@ -172,14 +165,11 @@ export function buildKafkaControllerCluster(
   at: SourceLocation,
   notes: ImportDiagnostics,
 ): ImportedCluster {
-  const time = (key: string, usual: number) =>
-    notes.parseTime(entries.get(key), "ms") ?? createImportedDuration(key, usual, "ms");
-  const { summary, design, fields, timeoutPath, findings } = buildImportedQuorumService({
-    name: "",
+  const time = notes.createTimeReader(entries, "ms");
+  return describeQuorumCluster({
     at,
     summary: "Kafka's KRaft controllers",
     voters: controllers,
-    hosts: [],
     platform: "kafka",
     settings: {
       struck: { value: "controller", origin: "" },
@@ -189,5 +179,4 @@ export function buildKafkaControllerCluster(
     },
     timeout: "fetchTimeout",
   });
-  return { summary, design, fields, timeoutPath, findings };
 }

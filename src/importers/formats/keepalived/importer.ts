@@ -10,9 +10,10 @@ import {
   createAssumedValue,
   type ImportedService,
   type ImportedValueWithOrigin,
+  withSummary,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
-import { formatFirstFewNames, groupByMatch, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
+import { formatDistinctNames, groupByMatch, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
 import { parseLvsServerPools } from "./lvsServerPools.js";
 import { parseKeepalivedConf } from "./parseBlocks.js";
 import {
@@ -87,7 +88,7 @@ function buildService(
   const [router, ...others] = routers;
   const [{ block, advert, version, missed }] = router;
   const tracking = analyzeVrrpTracking(router, notes);
-  const addresses = formatFirstFewNames(routers.flatMap(([master]) => master.addresses));
+  const addresses = formatDistinctNames(routers.flatMap(([master]) => master.addresses));
   const hosts = [
     ...new Set(
       router.flatMap((instance) =>
@@ -106,7 +107,9 @@ function buildService(
   ];
   return {
     at: block.at,
-    summary: `keepalived${addresses && ` for ${addresses}`}, advert_int ${formatDuration(advert.value)}`,
+    ...withSummary(
+      (current) => `keepalived${addresses && ` for ${addresses}`}, advert_int ${formatDuration(current(advert))}`,
+    ),
     design: "standbysFollow",
     fields: {
       nodes: countNodes(router, hosts),

@@ -1,10 +1,9 @@
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration, serializeDuration } from "../../../input/units/duration.js";
-import { unique } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../../model/importedService.js";
-import { formatFirstFewNames, groupByMatch, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
+import { formatDistinctNames, groupByMatch, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 
@@ -49,7 +48,7 @@ function buildService(virtual: ConfigFileDirective, notes: ImportDiagnostics): I
     .flatMap((server) => computeRemovalTime(server, virtual, notes) ?? [])
     .sort((a, b) => b.max - a.max);
   const withoutCheck = servers.filter((server) => servers.length > 1 && !findChecker(server));
-  const text = `These real servers have no health check: ${formatFirstFewNames(unique(withoutCheck.map((block) => block.text)))}. A failed server keeps getting requests.`;
+  const text = `These real servers have no health check: ${formatDistinctNames(withoutCheck.map((block) => block.text))}. A failed server keeps getting requests.`;
   const unchecked = flattenAndDropFalsy<ConfigFinding>(
     withoutCheck[0] &&
       createFinding("no-health-check", {

@@ -1,7 +1,7 @@
 import { isTemplatePlaceholder } from "../../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
 import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 
@@ -47,7 +47,7 @@ export function parseVrrpInstance(
     block,
     addresses,
     priority: isPlaceholder ? undefined : priority,
-    advert: notes.parseTime(block.get("advert_int"), "s") ?? createImportedDuration("advert_int", 1, "s"),
+    advert: notes.createTimeReader(block, "s")("advert_int", 1),
     version: /:.*:/.test(addresses[0] ?? "") ? { value: 3, origin: "IPv6 requires VRRP version 3" } : count("version"),
     missed: count("down_timer_adverts"),
     startsAsMaster,

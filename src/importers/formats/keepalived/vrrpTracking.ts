@@ -3,7 +3,7 @@ import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding } from "../../model/importedService.js";
-import { formatFirstFewNames } from "../../model/listHelpers.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 import { listKeepalivedBlockEntries, type VrrpInstance } from "./vrrpInstance.js";
 
@@ -94,7 +94,7 @@ function checkDefined({ line, kind, definition }: Tracker, { file }: VrrpInstanc
   const names = kind === "script" ? file.findAll("vrrp_script").flatMap(({ text }) => text || []) : [];
   const rename =
     names.length > 0
-      ? `Track a script that is defined: ${formatFirstFewNames(names)}.`
+      ? `Track a script that is defined: ${formatDistinctNames(names)}.`
       : "Define it above the vrrp_instance.";
   return createFinding("unknown-script", {
     at: line.at,
@@ -108,7 +108,6 @@ function reportNothingTracked({ file, block }: VrrpInstance): ConfigFinding {
   return createFinding("nothing-tracked", {
     severity: script ? "warning" : "note",
     at: block.at,
-    text: "keepalived tracks no script or process, so the virtual IP stays on a node whose service has failed.",
     change: script?.text
       ? `Add a \`track_script\` block that lists ${script.text}.`
       : "Add a `vrrp_script` that checks the service, and list it in a `track_script` block.",
@@ -124,10 +123,9 @@ function checkWeight(
   const { line, definition, weight } = tracker;
   if (weight === 0) return undefined;
   const at = line.text === "weight" ? line.at : definition!.get("weight")!.at;
-  const change = "Remove `weight`, so that a failed check releases the virtual IP.";
   const never = (reason: string): ConfigFinding => {
     const text = `When ${line.key} fails, the virtual IP does not move, unless the script itself stops keepalived. ${reason}`;
-    return createFinding("weight-never-moves", { at, text, change });
+    return createFinding("weight-never-moves", { at, text });
   };
   const group = findSyncGroup(master);
   if (
@@ -148,11 +146,7 @@ function checkWeight(
       };
     if (!master.startsAsMaster || !master.priority) return undefined;
     const text = `When ${line.key} fails, the virtual IP moves only if the other node's priority, including its weights, is above ${failing}.`;
-    return createFinding("weight-unchecked", {
-      at,
-      text,
-      change: "Pass the other node's keepalived.conf too, so that the priorities can be compared.",
-    });
+    return createFinding("weight-unchecked", { at, text });
   }
   const next = backups.find(({ preempts }) => preempts);
   if (!next) return never("With nopreempt, no backup takes over from a running master.");

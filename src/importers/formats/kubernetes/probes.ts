@@ -1,11 +1,6 @@
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import { formatPercent } from "../../../input/units/fraction.js";
-import {
-  assumeStartTime,
-  type ContainerStart,
-  computeStartSuccess,
-} from "../../../platforms/shared/incident/containerStart.js";
+import { assumeStartTime, type ContainerStart } from "../../../platforms/shared/incident/containerStart.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type {
   ConfigFinding,
@@ -13,6 +8,7 @@ import type {
   ImportedService,
   ImportedValueWithOrigin,
 } from "../../model/importedService.js";
+import { adviseStartupProbe } from "../../rules/daemonSettingLimits.js";
 import { createFinding } from "../../rules/findings.js";
 import type { KubernetesWorkload } from "./workloads.js";
 
@@ -74,10 +70,6 @@ export function buildStartupFields(workload: KubernetesWorkload, notes: ImportDi
   };
 }
 
-/** Builds the advice to let a container start for twice as long as it is expected to take. */
-const adviseStartupProbe = (startSeconds: number): string =>
-  `Give it a \`startupProbe\` with \`periodSeconds: 10\` and \`failureThreshold: ${Math.max(30, Math.ceil(startSeconds / 5))}\`.`;
-
 /**
  * Adds a finding if a probe kills a container before it has started. That is certain only if the manifest shows the start
  * time. A readiness delay merely shows what its author expects.
@@ -112,31 +104,5 @@ export function addStartupProbeFinding(
   return {
     ...service,
     findings: [finding, ...(service.findings ?? [])],
-  };
-}
-
-/**
- * Reports a probe that allows less than the start time that hasim.yaml or `--set` states.
- * @param settings the effective settings of the service's platform.
- */
-export function checkStatedStartTime<Service extends ImportedService>(service: Service, settings: object): Service {
-  const path = "platform.settings.startupBudget";
-  const { name, fields, findings = [] } = service;
-  const [budget, start] = [fields[path], settings as ContainerStart];
-  const success = budget ? computeStartSuccess(start) : 1;
-  if (!budget || success === 1) return service;
-  const outcome =
-    success === 0 ? "It never starts." : `It is killed and restarted in ${formatPercent(1 - success)} of its starts.`;
-  const finding: ConfigFinding = createFinding("killed-while-starting", {
-    severity: success === 0 ? "error" : "warning",
-    isFatal: success === 0,
-    at: budget.at ?? service.at,
-    text: `${name} takes ${formatDuration(start.startFrom)} to ${formatDuration(start.startTo)} to start, but a probe kills it after ${formatDuration(start.startupBudget!)}. ${outcome}`,
-    change: adviseStartupProbe(start.startTo),
-    effect: { metric: "downtime", fixed: { fields: { [path]: undefined } } },
-  });
-  return {
-    ...service,
-    findings: [finding, ...findings.filter(({ code }) => code !== "killed-while-starting")],
   };
 }

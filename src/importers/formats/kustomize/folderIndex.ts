@@ -1,4 +1,5 @@
 import { getOrCompute } from "../../../kernel/memoize.js";
+import type { UnmodeledConfigItem } from "../../model/configValueReader.js";
 import { getFileName, getFolder, joinPath } from "../../model/paths.js";
 import type { RepositoryFiles } from "../../model/project.js";
 import { createApplicationSetExpander } from "../helm/applicationSets.js";
@@ -13,9 +14,11 @@ export class FolderIndex {
 
   /** Lists the Applications that an ApplicationSet generates. */
   readonly expandApplicationSet: ReturnType<typeof createApplicationSetExpander>;
+  /** The ApplicationSets that were too large to expand in full. */
+  readonly omissions: UnmodeledConfigItem[] = [];
 
   constructor(private readonly files: RepositoryFiles) {
-    this.expandApplicationSet = createApplicationSetExpander(files.paths);
+    this.expandApplicationSet = createApplicationSetExpander(files.paths, (item) => this.omissions.push(item));
     for (const path of files.paths) {
       const isKustomization = KUSTOMIZATION_NAMES.includes(getFileName(path));
       if (!isKustomization && !/\.ya?ml$/.test(path)) continue;

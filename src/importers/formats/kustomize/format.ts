@@ -27,6 +27,7 @@ export const kustomizeFormat: ProjectFormat = {
       })),
       claimed,
       unused,
+      omissions: [...index.omissions],
     };
   },
 };

@@ -16,6 +16,7 @@ import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/
 import { formatDuration } from "../../../input/units/duration.js";
 import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../../model/importedService.js";
+import { withSummary } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { findDuplicate } from "../../model/listHelpers.js";
 import { createFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../../rules/findings.js";
@@ -155,7 +156,10 @@ function buildService(
   const service = buildImportedQuorumService({
     name: tree.get("_id").text ?? "mongodb",
     at,
-    summary: `MongoDB${arbiters.length > 0 ? ` with ${formatCountWithNoun(arbiters.length, "arbiter")}` : ""}, election timeout ${formatDuration(election.value)}`,
+    ...withSummary(
+      (current) =>
+        `MongoDB${arbiters.length > 0 ? ` with ${formatCountWithNoun(arbiters.length, "arbiter")}` : ""}, election timeout ${formatDuration(current(election))}`,
+    ),
     voters,
     hosts: voting.map((member) => extractHost(member.get("host").text!)),
     platform: "mongodb",

@@ -9,7 +9,7 @@ import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import { createRouteEvidence } from "../../model/evidence.js";
 import type { CalledAddress, ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
-import { formatFirstFewNames } from "../../model/listHelpers.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
 import { addSingleServerFinding, buildBalancerService, MAX_BACKENDS } from "../shared/loadBalancer.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { collectNginxBlocks, type NginxRoute, parseNginxConfig } from "./parseConfig.js";
@@ -111,6 +111,6 @@ function filterServingUpstreams(
   };
   const groups = groupBy(upstreams, findReason);
   for (const [reason, group] of groups)
-    if (reason) notes.omit(group[0].at, `${formatFirstFewNames(group.map(({ text }) => text))} (${reason}).`);
+    if (reason) notes.omit(group[0].at, `${formatDistinctNames(group.map(({ text }) => text))} (${reason}).`);
   return groups.get(undefined) ?? [];
 }

@@ -2,15 +2,10 @@ import type { LocatedConfigEntry } from "../../../input/configFiles/configFileTe
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { sumBy } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createDurationWithUnit } from "../../model/configValueReader.js";
 import type { ImportedValueWithOrigin } from "../../model/importedService.js";
 
 const SECONDS = new Map(Object.entries({ ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 }));
-
-export const createTime = (origin: string, seconds: number): ImportedValueWithOrigin<number> => ({
-  value: Number(seconds.toPrecision(12)),
-  origin,
-  formatTime: (time) => (Number.isInteger(time) ? `${time}s` : `${Math.round(time * 1000)}ms`),
-});
 
 /** Parses a time such as 90, 500ms or 1m30s. */
 export function parseTime(
@@ -22,7 +17,7 @@ export function parseTime(
     return notes.reject(entry, "a time such as 10s or 500ms");
   const parts = [...entry.text.matchAll(/(\d+)([a-z]*)/g)];
   const seconds = sumBy(parts, ([, count, unit]) => Number(count) * SECONDS.get(unit || "s")!);
-  return { ...createTime(entry.key, seconds), at: entry.at };
+  return { ...createDurationWithUnit(entry.key, seconds), at: entry.at };
 }
 
 export function findParameter({ args, at }: ConfigFileDirective, key: string): LocatedConfigEntry | undefined {

@@ -1,9 +1,9 @@
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { maxBy } from "../../../kernel/collections.js";
-import { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createDurationWithUnit, ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ProxyRequestHandling } from "../../model/importedService.js";
 import type { NginxRoute } from "./parseConfig.js";
-import { createTime, findParameter, parseTime } from "./parseValues.js";
+import { findParameter, parseTime } from "./parseValues.js";
 
 const DEFAULT_TIMEOUT = 60;
 
@@ -38,7 +38,7 @@ export function readNginxRequestHandling(
       origin: queue ? "queue, for each server" : "without a queue, nginx refuses what exceeds max_conns",
       at: queue?.at,
     },
-    queueTimeout: queue && (queueTimeout?.value ? queueTimeout : createTime("queue", DEFAULT_TIMEOUT)),
+    queueTimeout: queue && (queueTimeout?.value ? queueTimeout : createDurationWithUnit("queue", DEFAULT_TIMEOUT)),
     ...maxBy(retrying, ({ timeout, retries }) => retries.value / timeout.value),
     balancer: leastConn && { value: "least-connections", origin: "least_conn", at: leastConn.at },
   };
@@ -47,7 +47,7 @@ export function readNginxRequestHandling(
 /** By default, nginx repeats an idempotent request that timed out on each of the other servers. */
 function readRetries(route: NginxRoute | undefined, servers: number, notes: ImportDiagnostics) {
   const read = parseTime(route?.get("read_timeout"), notes);
-  const timeout = read?.value ? read : createTime("proxy_read_timeout", DEFAULT_TIMEOUT);
+  const timeout = read?.value ? read : createDurationWithUnit("proxy_read_timeout", DEFAULT_TIMEOUT);
   const [conditions, tries] = [route?.get("next_upstream"), route?.get("next_upstream_tries")];
   const within = parseTime(route?.get("next_upstream_timeout"), notes)?.value || Number.POSITIVE_INFINITY;
   const attempts = Math.min(servers, notes.parseCount(tries)?.value || servers, Math.ceil(within / timeout.value));

@@ -4,19 +4,21 @@ import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { maxBy } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createDurationWithUnit } from "../../model/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,
   type ImportedService,
   type ImportedValueWithOrigin,
+  withSummary,
 } from "../../model/importedService.js";
-import { formatFirstFewNames, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
+import { formatDistinctNames, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { buildRequestFields } from "../shared/loadBalancer.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import type { NginxRoute } from "./parseConfig.js";
-import { createTime, findParameter, parseTime } from "./parseValues.js";
+import { findParameter, parseTime } from "./parseValues.js";
 import { readNginxRequestHandling } from "./requestHandling.js";
 
 /** Lists the servers of an upstream that are not marked `down`. */
@@ -43,7 +45,7 @@ export function nginxUpstreamToService(
   if (isBalanced && backups[0])
     notes.omit(
       backups[0].at,
-      `Backup servers (${formatFirstFewNames(backups.map(getNginxServerHost))}), which get traffic only when all others are down.`,
+      `Backup servers (${formatDistinctNames(backups.map(getNginxServerHost))}), which get traffic only when all others are down.`,
     );
   const [name, { at }] = [extractLeadingIdentifier(upstream.text) ?? "upstream", upstream];
   const hosts = servers.map(getNginxServerHost);
@@ -54,7 +56,7 @@ export function nginxUpstreamToService(
     maxBy([undefined, ...values], (setting) => (setting ? setting.value || Number.POSITIVE_INFINITY : 0));
   const module = routes[0]?.line.key.replace("_pass", "") ?? "proxy";
   const timeout = (key: string) => {
-    const usual = createTime(`${module}_${key}`, 60);
+    const usual = createDurationWithUnit(`${module}_${key}`, 60);
     return slowest(routes.map(({ get }) => parseTime(get(key), notes) ?? usual)) ?? usual;
   };
   const connectTimeout = timeout("connect_timeout");
@@ -84,7 +86,10 @@ export function nginxUpstreamToService(
   return {
     ...service,
     requestHandling,
-    summary: `nginx upstream, max_fails ${maxFails?.value ?? 1}, connect timeout ${formatDuration(connectTimeout.value)}`,
+    ...withSummary(
+      (current) =>
+        `nginx upstream, max_fails ${maxFails ? current(maxFails) : 1}, connect timeout ${formatDuration(current(connectTimeout))}`,
+    ),
     fields: {
       nodes,
       "service.need": needsAll ? nodes : undefined,

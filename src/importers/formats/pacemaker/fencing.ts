@@ -8,7 +8,7 @@ import {
   createAssumedValue,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
-import { createFinding, noFailoverFinding } from "../../rules/findings.js";
+import { createFinding, WITH_AUTOMATIC_FAILOVER } from "../../rules/findings.js";
 import { getCibProperty, isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 
 /** How a Pacemaker cluster makes sure that a lost node is off. */
@@ -58,14 +58,8 @@ export function analyzePacemakerFencing(
   const text = unreliable
     ? `${getAgent(unreliable)} cannot fence a host that is dead or unreachable. Failover waits until an operator confirms that the host is down.`
     : "STONITH is enabled, but no fence device is configured. Pacemaker does not start or fail over any resource.";
-  const manualFinding: ConfigFinding = {
-    ...noFailoverFinding(
-      unreliable?.at ?? enabled?.at ?? cib.at,
-      text,
-      "Add a power or storage fence device, or use SBD.",
-    ),
-    code: "no-fence-device",
-  };
+  const at = unreliable?.at ?? enabled?.at ?? cib.at;
+  const manualFinding = createFinding("no-fence-device", { at, text, effect: WITH_AUTOMATIC_FAILOVER });
   return {
     summary: unreliable ? `fencing by ${getAgent(unreliable)}` : "no fence device",
     manualFinding,
@@ -92,7 +86,6 @@ function analyzeDevices(
       racing &&
         createFinding("fence-race", {
           at: racing.at,
-          text: "In a network partition, both nodes fence each other at the same time, and both may be powered off.",
           effect: {
             metric: "downtime",
             conditions: {

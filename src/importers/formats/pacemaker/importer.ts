@@ -13,6 +13,7 @@ import {
   createAssumedValue,
   type ImportedService,
   type ImportedValueWithOrigin,
+  withSummary,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { groupByMatch } from "../../model/listHelpers.js";
@@ -27,6 +28,7 @@ import {
   parseCorosyncConf,
   readTotemTimeouts,
 } from "../corosync/corosyncConf.js";
+import type { ImportedCluster } from "../shared/quorumService.js";
 import { getCibProperty, type PacemakerCib } from "./cib.js";
 import { isCibXml, parseCibXml } from "./cibXml.js";
 import { isCrmConfig, parseCrmConfig } from "./crmConfig.js";
@@ -141,9 +143,10 @@ function buildService(conf: CorosyncConf, cib: PacemakerCib | undefined, notes: 
   };
 }
 
-type Cluster = Pick<ImportedService, "summary" | "fields" | "timeoutPath" | "findings">;
-
-const describeSingleNode = (nodes: ImportedValueWithOrigin<number>, cib: PacemakerCib | undefined): Cluster => ({
+const describeSingleNode = (
+  nodes: ImportedValueWithOrigin<number>,
+  cib: PacemakerCib | undefined,
+): ImportedCluster => ({
   summary: cib ? "Pacemaker" : "Corosync",
   fields: { nodes },
   findings: checkVoterCount(1, nodes.at!, "The cluster", "node"),
@@ -154,14 +157,12 @@ function describeCorosyncOnly(
   conf: CorosyncConf,
   nodes: ImportedValueWithOrigin<number>,
   notes: ImportDiagnostics,
-): Cluster {
-  const [times, quorum] = [
-    readTotemTimeouts(conf, nodes, notes),
-    analyzePacemakerQuorum(conf, undefined, nodes.value, notes),
-  ];
+): ImportedCluster {
+  const times = readTotemTimeouts(conf, nodes, notes);
+  const quorum = analyzePacemakerQuorum(conf, undefined, nodes.value, notes);
   notes.omit(conf.root.at, "Fencing and resource startup. To cover them, also pass Pacemaker's CIB.");
   return {
-    summary: `Corosync, ${times.summary}, ${quorum.summary}`,
+    ...withSummary((current) => `Corosync, ${times.summarize(current)}, ${quorum.summary}`),
     fields: { nodes, ...quorum.fields, ...buildPlatformScenarioFields("corosync", times.settings) },
     timeoutPath: "platform.settings.token",
     findings: [...quorum.findings, ...listSplitBrainFindings(quorum, undefined, nodes.value)],
@@ -173,11 +174,9 @@ function describeWithPacemaker(
   cib: PacemakerCib,
   nodes: ImportedValueWithOrigin<number>,
   notes: ImportDiagnostics,
-): Cluster {
-  const [times, quorum] = [
-    readTotemTimeouts(conf, nodes, notes),
-    analyzePacemakerQuorum(conf, cib, nodes.value, notes),
-  ];
+): ImportedCluster {
+  const times = readTotemTimeouts(conf, nodes, notes);
+  const quorum = analyzePacemakerQuorum(conf, cib, nodes.value, notes);
   const fencing = analyzePacemakerFencing(cib, quorum.mode === "two_node", notes);
   const paused = notes.parseFlag(getCibProperty(cib, "maintenance-mode"));
   const manual = flattenAndDropFalsy(
@@ -196,13 +195,14 @@ function describeWithPacemaker(
       "The wait for an operator is not part of the failover time. It is included in the downtime.",
     );
   const resources = listCibResources(cib);
+  const subject = `Pacemaker with ${formatCountWithNoun(resources.length, "resource")}`;
   if (resources[0])
     notes.omit(
       resources[0].at,
       "Constraints and resource start times. All resources are modeled as one service that can run on any node.",
     );
   return {
-    summary: `Pacemaker with ${formatCountWithNoun(resources.length, "resource")}, ${fencing.summary}, ${times.summary}, ${quorum.summary}`,
+    ...withSummary((current) => `${subject}, ${fencing.summary}, ${times.summarize(current)}, ${quorum.summary}`),
     fields: {
       nodes,
       ...quorum.fields,

@@ -87,7 +87,6 @@ export function analyzePacemakerQuorum(
         createFinding("witness-shares-fate", {
           severity: nodes === 2 ? "error" : "warning",
           at: colocated.at,
-          text: "The quorum device runs on one of the cluster nodes. If that node fails, the cluster loses both votes.",
           effect: { metric: "downtime", fixed: { fields: withDevice } },
         }),
     ),
@@ -149,8 +148,7 @@ export function listSplitBrainFindings(
     const base = { text, effect: fixedBy({ fencing: { delayIfServing: "15s" } }) };
     if (turnOn) return [createFinding("two-node-without-fencing", { ...base, ...turnOn })];
     if (fencing) return [];
-    const change = "Make sure that fencing is enabled. To have it checked, also pass Pacemaker's CIB.";
-    if (!ignored) return [createFinding("two-node-needs-fencing", { at, ...base, change })];
+    if (!ignored) return [createFinding("two-node-needs-fencing", { at, ...base })];
   }
   const isFenced = fencing && !off;
   return flattenAndDropFalsy<ConfigFinding>(
@@ -164,7 +162,6 @@ export function listSplitBrainFindings(
     turnOn &&
       createFinding("no-fencing", {
         ...turnOn,
-        text: "STONITH is disabled. A hung or isolated node may keep writing after another node has taken over (split brain).",
         // In the model, a node without quorum always stops.
         effect: ignored && fixedBy({ fencing: {} }),
       }),

@@ -2,9 +2,9 @@ import type { ConfigFileDirective } from "../../../input/configFiles/directive.j
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
-import { formatFirstFewNames } from "../../model/listHelpers.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
-import type { RuleCode } from "../../rules/registry.js";
+import { RULES, type RuleCode } from "../../rules/registry.js";
 import { isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 
 export const listCibResources = (cib: PacemakerCib): ConfigFileDirective[] =>
@@ -97,53 +97,37 @@ export function findObstacleToFailover(cib: PacemakerCib, nodes: number): Config
 
 /** Lists the findings for resources, nodes and constraints, one for all that have the same weakness. */
 export function listCibResourceFindings(cib: PacemakerCib, notes: ImportDiagnostics): ConfigFinding[] {
-  const report = (blocks: readonly ConfigFileDirective[], code: RuleCode, text: string): ConfigFinding | undefined =>
+  const report = (blocks: readonly ConfigFileDirective[], code: RuleCode): ConfigFinding | undefined =>
     blocks[0] &&
     createFinding(code, {
       at: blocks[0].at,
-      text: `${text} Applies to: ${formatFirstFewNames(blocks.map((block) => block.text))}.`,
+      text: `${RULES[code].description} Applies to: ${formatDistinctNames(blocks.map((block) => block.text))}.`,
     });
   const resources = listCibResources(cib);
   const ignoresStop = (op: ConfigFileDirective) => op.text === "stop" && op.get("on-fail")?.text === "ignore";
   const { unplaced, unordered } = findUnrelatedResources(cib, resources);
   return flattenAndDropFalsy(
-    report(
-      unplaced,
-      "resources-not-grouped",
-      "No group or colocation keeps an address or file system on the node of its service. Pacemaker spreads unrelated resources over the nodes, and moves them one by one.",
-    ),
-    report(
-      unordered,
-      "resources-not-ordered",
-      "No group or order constraint mounts a file system before its service starts, so the start can fail after a failover.",
-    ),
+    report(unplaced, "resources-not-grouped"),
+    report(unordered, "resources-not-ordered"),
     report(
       resources.filter((block) => !findMonitorInterval(block, notes)),
       "no-monitor",
-      "Without a recurring monitor operation, Pacemaker does not notice when a resource fails on a healthy node.",
     ),
-    report(resources.filter(isUnmanaged), "unmanaged", "Pacemaker does not restart or move an unmanaged resource."),
+    report(resources.filter(isUnmanaged), "unmanaged"),
     report(
       resources.filter((block) => block.findAll("op").some(ignoresStop)),
       "stop-ignored",
-      "A failed stop is treated as a success, so the resource may run on two nodes at once.",
     ),
     report(
       resources.filter((block) => isOff(block.get("AUTOMATED_REGISTER"))),
       "rejoins-by-hand",
-      "After a failover, there is no standby until an operator registers the old primary.",
     ),
-    report(
-      listStandbyNodes(cib),
-      "node-in-standby",
-      "A node in standby or maintenance mode cannot take over resources.",
-    ),
+    report(listStandbyNodes(cib), "node-in-standby"),
     report(
       cib
         .findAll("location")
         .filter(({ text }) => /^cli-(ban|prefer|standby)-/.test(text) && !/-(rule|expr)/.test(text)),
       "leftover-constraint",
-      "A manual move or ban left a location constraint behind. It keeps a resource off a node, or moves it back and causes a second outage.",
     ),
   );
 }

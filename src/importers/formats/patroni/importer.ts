@@ -10,7 +10,7 @@ import {
 } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   assumeNodeCount,
   buildPlatformScenarioFields,
@@ -18,6 +18,7 @@ import {
   createAssumedValue,
   type ImportedService,
   type ImportedValueWithOrigin,
+  withSummary,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { createFinding, noFailoverFinding } from "../../rules/findings.js";
@@ -78,8 +79,7 @@ function buildServices(
   peers: readonly YamlConfigNode[],
   notes: ImportDiagnostics,
 ): ImportedService[] {
-  const time = (key: string, fallback: number) =>
-    notes.parseTime(dynamic.get(key), "s") ?? createImportedDuration(key, fallback, "s");
+  const time = notes.createTimeReader(dynamic, "s");
   const ttl = time("ttl", 30);
   const readIfOn = (key: string) => {
     const flag = notes.parseFlag(dynamic.get(key));
@@ -102,7 +102,10 @@ function buildServices(
   const service: ImportedService = {
     name: file.get("scope").text ?? "patroni",
     at: file.at,
-    summary: `Patroni${dcs ? ` on ${dcs.name}` : ""}, ttl ${formatDuration(ttl.value)}, ${waitsForStandby ? "" : "a"}sync replication`,
+    ...withSummary(
+      (current) =>
+        `Patroni${dcs ? ` on ${dcs.name}` : ""}, ttl ${formatDuration(current(ttl))}, ${waitsForStandby ? "" : "a"}sync replication`,
+    ),
     design: "standbysFollow",
     fields: {
       nodes,
@@ -254,8 +257,4 @@ function checkMisplacedSettings(file: YamlConfigNode): ConfigFinding[] {
 }
 
 const checkWatchdog = ({ text = "", at }: YamlConfigNode): ConfigFinding | false =>
-  /^(off|false|no|disabled?)$/i.test(text) &&
-  createFinding("no-watchdog", {
-    at,
-    text: "Without a watchdog, if Patroni is killed or hangs, the old primary keeps accepting writes after a failover (split brain).",
-  });
+  /^(off|false|no|disabled?)$/i.test(text) && createFinding("no-watchdog", { at });

@@ -8,7 +8,7 @@ import {
   splitConfigLines,
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   assumeNodeCount,
   type ConfigFinding,
@@ -93,7 +93,7 @@ function buildService(
     platform: "rabbitmq",
     settings: {
       members: voters,
-      pollInterval: notes.parseTime(entries.get(POLL_KEY), "ms") ?? createImportedDuration(POLL_KEY, 5000, "ms"),
+      pollInterval: notes.createTimeReader(entries, "ms")(POLL_KEY, 5000),
     },
     timeout: "pollInterval",
     findings: flattenAndDropFalsy<ConfigFinding>(

@@ -8,7 +8,7 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   assumeNodeCount,
   buildPlatformScenarioFields,
@@ -16,6 +16,7 @@ import {
   createAssumedValue,
   type ImportedService,
   type ImportedValueWithOrigin,
+  withSummary,
 } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
@@ -110,12 +111,8 @@ function buildService(
       own.filter(({ key }) => pattern.test(key)).map(({ values: [host = "", port] }) => [`${host} ${port}`, host]),
     ).values(),
   ];
-  const time = (key: string, usual: number) => {
-    const last = own.findLast((directive) => directive.key === key);
-    return (
-      notes.parseTime(last && { ...last, text: last.values[0] ?? "" }, "ms") ?? createImportedDuration(key, usual, "ms")
-    );
-  };
+  const settings = new Map(own.map((directive) => [directive.key, { ...directive, text: directive.values[0] ?? "" }]));
+  const time = notes.createTimeReader(settings, "ms");
   const hasRun = own.some(({ key }) => /^(config-epoch|known-)/.test(key));
   const hosts = [values[0] ?? "", ...known(/^known-(replica|slave)$/)];
   const others = known(/^known-sentinel$/);
@@ -140,7 +137,10 @@ function buildService(
   return {
     name: master,
     at,
-    summary: `Redis with ${formatCountWithNoun(sentinels.value, "sentinel")}, quorum ${quorum.value}, down-after ${formatDuration(downAfter.value)}`,
+    ...withSummary(
+      (current) =>
+        `Redis with ${formatCountWithNoun(current(sentinels), "sentinel")}, quorum ${current(quorum)}, down-after ${formatDuration(current(downAfter))}`,
+    ),
     design: "standbysFollow",
     fields: {
       nodes: hasRun

@@ -9,7 +9,7 @@ import {
   type ImportedService,
   type ProxyRequestHandling,
 } from "../../model/importedService.js";
-import { formatFirstFewNames } from "../../model/listHelpers.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 
 /** Together with the balancer, this many backends fill a stack. */
@@ -49,9 +49,9 @@ export function addSingleServerFinding(
   const names = unique(single.map(({ name }) => name));
   return backends.map((backend) => {
     if (backend !== single[0]) return backend;
-    const finding: ConfigFinding = createFinding("single-server", {
+    const finding = createFinding("single-server", {
       at: backend.at,
-      text: `${formatFirstFewNames(names)} ${names.length === 1 ? "has" : "each have"} only one server, so there is nothing to fail over to.`,
+      text: `${formatDistinctNames(names)} ${names.length === 1 ? "has" : "each have"} only one server, so there is nothing to fail over to.`,
       change: fix.change,
       effect: {
         metric: "downtime",

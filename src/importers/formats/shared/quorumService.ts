@@ -9,39 +9,38 @@ import {
 import { checkVoterCount, detectNodesOnSameHost } from "../../rules/redundancy.js";
 
 /** The part of a service that follows from its settings, wherever these are written. */
-export type ImportedCluster = Pick<ImportedService, "summary" | "design" | "fields" | "timeoutPath" | "findings">;
+export type ImportedCluster = Pick<
+  ImportedService,
+  "summary" | "summarize" | "design" | "fields" | "timeoutPath" | "findings"
+>;
 
 /** A majority-quorum cluster as a config file describes it. */
-interface QuorumCluster extends Pick<ImportedService, "name" | "at" | "summary" | "findings"> {
+interface QuorumCluster extends Pick<ImportedService, "at" | "summary" | "summarize" | "findings"> {
   readonly voters: ImportedValueWithOrigin<number>;
-  /** The host of each voter; empty if the file does not name them. */
-  readonly hosts: readonly string[];
   readonly platform: string;
   readonly settings: ImportedScenarioFields;
   /** The name of the failover timeout among `settings`. */
   readonly timeout: string;
 }
 
-/**
- * Builds the service for a majority-quorum cluster. A single voter has no protocol to model, and so no platform.
- */
-export function buildImportedQuorumService({
-  voters,
-  platform,
-  settings,
-  timeout,
-  findings = [],
-  ...rest
-}: QuorumCluster): ImportedService {
-  const shared = detectNodesOnSameHost(rest.hosts, rest.at, voters.value < 3);
+/** Describes a majority-quorum cluster. A single voter has no protocol to model, and so no platform. */
+export function describeQuorumCluster(cluster: QuorumCluster): ImportedCluster {
+  const { at, summary, summarize, voters, platform, settings, timeout, findings = [] } = cluster;
   return {
-    ...rest,
+    summary,
+    summarize,
     design: "majorityDecides",
     fields: { nodes: voters, ...(voters.value > 1 && buildPlatformScenarioFields(platform, settings)) },
-    domains: shared.domains,
     timeoutPath: `platform.settings.${timeout}`,
-    findings: [...findings, ...checkVoterCount(voters.value, rest.at, "The cluster", "member"), ...shared.findings],
+    findings: [...findings, ...checkVoterCount(voters.value, at, "The cluster", "member")],
   };
+}
+
+/** Builds the service for such a cluster. `hosts` has that of each voter, or is empty if the file does not name them. */
+export function buildImportedQuorumService(given: QuorumCluster & { name: string; hosts: string[] }): ImportedService {
+  const { name, at, hosts, voters } = given;
+  const [cluster, shared] = [describeQuorumCluster(given), detectNodesOnSameHost(hosts, at, voters.value < 3)];
+  return { ...cluster, name, at, hosts, domains: shared.domains, findings: [...cluster.findings!, ...shared.findings] };
 }
 
 /**

@@ -218,7 +218,10 @@ function buildReplacedNodeFields(nodes: number): ImportedScenarioFields {
 function allowReplacement(cluster: ClusterForm, zones: readonly string[]): ClusterForm {
   if (cluster.fields.nodes?.value !== 1 || zones.length < 2) return cluster;
   const [zone] = cluster.domains!;
-  return { ...cluster, domains: [{ ...zone!, name: `${zone!.name} or another zone`, repair: "2min" }] };
+  return {
+    ...cluster,
+    domains: [{ ...zone!, name: `${zone!.name} or another zone`, firstZone: zone!.name, repair: "2min" }],
+  };
 }
 
 const STATELESS: ImportedScenarioFields = {

@@ -4,10 +4,10 @@ import {
   parseKeyValueLines,
   splitConfigLines,
 } from "../../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
-import { createAssumedValue, type ImportedService } from "../../model/importedService.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createAssumedValue, type ImportedService, withSummary } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { buildImportedQuorumService } from "../shared/quorumService.js";
@@ -48,18 +48,16 @@ function buildService(
   const group = all.find(({ key }) => /^(group|weight)\./.test(key));
   if (group) notes.omit(group.at, "Server groups and weights. The model uses a simple majority.");
   // The default is ZooKeeperServer.DEFAULT_TICK_TIME. The common 2000 comes from the sample file.
-  const tickTime = notes.parseTime(entries.get("tickTime"), "ms") ?? createImportedDuration("tickTime", 3000, "ms");
+  const tickTime = notes.createTimeReader(entries, "ms")("tickTime", 3000);
   const missing = Object.entries({ initLimit: 10, syncLimit: 5 }).filter(
     ([key]) => isFullConfig && servers.value > 1 && !entries.has(key),
   );
   const observers = listed.length - voting.length;
+  const uncounted = observers > 0 ? `, ${formatCountWithNoun(observers, "observer")} not counted` : "";
   return buildImportedQuorumService({
     name: "zookeeper",
     at,
-    summary: flattenAndDropFalsy(
-      `ZooKeeper, tickTime ${formatDuration(tickTime.value)}`,
-      observers > 0 && `${formatCountWithNoun(observers, "observer")} not counted`,
-    ).join(", "),
+    ...withSummary((current) => `ZooKeeper, tickTime ${formatDuration(current(tickTime))}${uncounted}`),
     voters: servers,
     hosts: voting.map(({ text = "" }) => extractHost(text)),
     platform: "zookeeper",
