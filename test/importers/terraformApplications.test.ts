@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { importTexts } from "../repositoryImport/systemHelpers.js";
 import { read } from "./terraformSystemHelpers.js";
 
 const DATABASE = "aws_db_instance.db { multi_az = true; backup_retention_period = 7 }";
@@ -127,7 +128,7 @@ describe("workloads that Terraform creates", () => {
   const CLUSTER = `${DATABASE}\naws_eks_cluster.main { }\naws_eks_fargate_profile.all { }`;
 
   it("reads the workloads, stores and Ingress of a Helm release, and skips add-ons", () => {
-    const { edges, exposed, findings, names } = read(`${CLUSTER}
+    const { edges, entries, unknown, find } = importTexts(`${CLUSTER}
 helm_release.certs { name = "certs"; chart = "cert-manager" }
 resource "helm_release" "shop" {
   name = "shop"
@@ -147,26 +148,25 @@ clickhouse:
 EOT
   ]
 }`);
-    expect(names.toSorted()).toEqual(["clickhouse", "db", "ingress", "web", "worker"]);
-    expect(exposed).toEqual(["ingress"]);
-    expect(edges).toEqual(
-      expect.arrayContaining([
-        "ingress -> web: ingress",
-        "web -> db: postgresql.host",
-        "web -> clickhouse: clickhouse",
-      ]),
-    );
-    expect(findings.map(({ change }) => change)).toEqual(["Set `web.replicas` to 2 in the chart's values."]);
+    expect([entries, unknown]).toEqual([["shop.web"], ["shop.clickhouse"]]);
+    expect(edges).toEqual(["web", "worker"].flatMap((one) => [`shop.${one} -> db`, `shop.${one} -> shop.clickhouse`]));
+    expect(find("shop.web").findings).toMatchObject([{ settings: [{ name: "web.replicas", value: "2" }] }]);
+  });
+
+  it("takes a release of unknown pods for the user of the stores that it is given", () => {
+    const { needed, unknown } = importTexts(`${CLUSTER}
+      helm_release.shop { chart = "shop"; set { name = "db.host"; value = aws_db_instance.db.address;} }`);
+    expect([needed, unknown]).toEqual([["db", "main", "shop"], ["shop"]]);
   });
 
   it("follows an Ingress to a Deployment, and a Secret to its database", () => {
-    const { edges, exposed, codes } = read(`${DATABASE}
+    const { find, entries, codes } = importTexts(`${DATABASE}
       kubernetes_secret.db { metadata { name = "db";}; data = { URL = aws_db_instance.db.address;} }
       kubernetes_deployment.shop { metadata { name = "shop";}; spec { template { metadata { labels = {app = "shop"};}; spec { container { env_from { secret_ref { name = kubernetes_secret.db.metadata[0].name;};};};};};} }
       kubernetes_service.shop { metadata { name = "store";}; spec { selector = {app = "shop"};} }
       kubernetes_ingress_v1.shop { spec { default_backend { service { name = "store";};};} }`);
-    expect([exposed, codes]).toEqual([["shop"], ["single-replica"]]);
-    expect(edges).toEqual([expect.stringMatching(/^shop -> db: (?!assumed)/)]);
+    expect([entries, codes]).toEqual([["shop"], ["single-replica"]]);
+    expect(find("shop").dependsOn).toMatchObject([{ name: "aws_db_instance.db", basis: { kind: "variable" } }]);
   });
 });
 

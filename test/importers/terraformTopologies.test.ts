@@ -6,6 +6,7 @@ import { ImportDiagnostics } from "../../src/importers/model/configValueReader.j
 import type { RepositoryFiles } from "../../src/importers/model/project.js";
 import { fillInPresetValues } from "../../src/importers/scenario/presetValues.js";
 import { overridePreset } from "../../src/input/presets/catalog.js";
+import { importTexts } from "../repositoryImport/systemHelpers.js";
 import { read } from "./terraformSystemHelpers.js";
 
 const DATABASE = "aws_db_instance.db { multi_az = true; backup_retention_period = 7 }";
@@ -151,14 +152,13 @@ describe("pods", () => {
   const manifest = `kubernetes_manifest.shop { manifest = {kind = "Deployment", metadata = {name = "shop"}, spec = {replicas = 1, template = {spec = {containers = [{image = "shop", env = [{name = "DB_HOST", value = aws_db_instance.db.address}]}]}}}} }`;
 
   it.each([
-    ["google_container_cluster.main { enable_autopilot = true }", "gcp-gke-pods"],
-    ["azurerm_kubernetes_cluster.main { default_node_pool { node_count = 3;} }", "azure-aks-pods"],
-  ])("of a manifest have a figure on %s", (cluster, managed) => {
-    const { services, edges } = read([DATABASE, cluster, manifest].join("\n"));
-    const shop = services.find(({ name }) => name === "shop")!;
-    expect(shop.fields).toMatchObject({ managed: { value: managed }, nodes: { value: 1 } });
-    expect(shop.findings).toMatchObject([{ code: "single-replica", change: "Set `replicas = 2`." }]);
-    expect(edges).toEqual(["shop -> db: DB_HOST", "shop -> main: its pods run there"]);
+    "google_container_cluster.main { enable_autopilot = true }",
+    "azurerm_kubernetes_cluster.main { default_node_pool { node_count = 3;} }",
+  ])("of a manifest run on the nodes of %s", (cluster) => {
+    const { find, edges } = importTexts([DATABASE, cluster, manifest].join("\n"));
+    expect(find("shop").pool).toMatchObject({ name: expect.stringContaining("main"), fields: { hosts: { value: 3 } } });
+    expect(find("shop").findings?.at(-1)?.change).toContain("Set `replicas = 2`.");
+    expect(edges).toEqual(["shop -> db"]);
   });
 });
 
@@ -240,12 +240,12 @@ describe("a load balancer", () => {
   });
 
   it("that is before a cluster serves the Ingress of a release", () => {
-    const { exposed, edges } = read(`
+    const { entries, edges } = importTexts(`
       azurerm_application_gateway.front { frontend_ip_configuration { name = "a";} }
       azurerm_kubernetes_cluster.main { ingress_application_gateway { gateway_id = azurerm_application_gateway.front.id;} }
-      helm_release.shop { chart = "shop"; values = [yamlencode({ingress = {enabled = true}})] }`);
-    expect(exposed).toEqual(["front"]);
-    expect(edges).toContain("front -> shop: ingress.enabled");
+      helm_release.shop { chart = "shop"; values = [yamlencode({replicas = 2, ingress = {enabled = true}})] }`);
+    expect(entries).toContain("front");
+    expect(edges).toEqual(["front -> shop"]);
   });
 });
 

@@ -21,7 +21,7 @@ describe("a managed service in another tier", () => {
     const gateway = 'azurerm_api_management.a { sku_name = "Developer_1"; }';
     const { system } = importTexts(`${gateway}\nazurerm_linux_web_app.b { }`);
     expect(system.unmodeled).toMatchObject([{ summary: expect.stringContaining("has no SLA") }]);
-    expect(importTexts(gateway).find("a").summary).toContain("the figures are for a tier that has one");
+    expect(importTexts(gateway).system).toMatchObject({ services: [], unmodeled: system.unmodeled });
   });
 
   it.each([

@@ -1,8 +1,10 @@
 import {
+  type ImportedTextFile,
   isTemplatePlaceholder,
   type LocatedConfigEntry,
   type SourceLocation,
 } from "../../input/configFiles/configFileText.js";
+import type { RenderedYamlFile } from "../../input/configFiles/yamlConfigTree.js";
 import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { maskSecrets } from "../../input/diagnostics/maskSecrets.js";
 import type { ImportedService, ImportedValueWithOrigin } from "./importedService.js";
@@ -40,6 +42,14 @@ export interface BackgroundWork {
   readonly uses: readonly string[];
 }
 
+/** Objects of another format that a file creates, as Terraform does those of Kubernetes. `importer` names that format. */
+export interface EmbeddedFile extends RenderedYamlFile {
+  /** Adds to the services of that format what only the enclosing files show. Returns them in the same order. */
+  complete(services: readonly ImportedService[]): ImportedService[];
+}
+
+export const isEmbeddedFile = (source: ImportedTextFile): source is EmbeddedFile => "complete" in source;
+
 /** A small number with a unit, a short word, or a URL of which only the scheme and the host are left. */
 const HARMLESS_WORD =
   /^(?:[+-]?\d{0,5}(?:[.,]\d{1,3})?(?:[a-zA-Z%]|ms|sec|min)?|[A-Za-z][a-z]{1,4}|\w{2,10}:\/\/\*+@[\w.-]{1,20})$/;
@@ -54,6 +64,8 @@ export class ImportDiagnostics {
   readonly backgroundWork: BackgroundWork[] = [];
   /** The buckets, queues and the like that nothing is seen to use. They become services if hasim.yaml names a user. */
   readonly unused: ImportedService[] = [];
+  /** What is left for an importer that `runsLast`. */
+  readonly embeddedFiles: EmbeddedFile[] = [];
 
   /** @param isStarted whether to read the service that is defined there even if it is scaled to 0. */
   constructor(readonly isStarted: (at: SourceLocation) => boolean = () => false) {}
@@ -72,11 +84,12 @@ export class ImportDiagnostics {
     return count.value === 0 && this.isStarted(at) ? { ...count, value: 1, isZero: true } : count;
   }
 
-  addAll({ problems, omissions, backgroundWork, unused }: ImportDiagnostics): void {
+  addAll({ problems, omissions, backgroundWork, unused, embeddedFiles }: ImportDiagnostics): void {
     for (const problem of problems) this.problems.push(problem);
     for (const omission of omissions) this.omissions.push(omission);
     for (const work of backgroundWork) this.backgroundWork.push(work);
     for (const service of unused) this.unused.push(service);
+    this.embeddedFiles.push(...embeddedFiles);
   }
 
   /** Records an invalid value. It may be a misplaced secret, so only its first word is quoted, and only if harmless. */

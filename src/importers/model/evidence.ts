@@ -14,7 +14,6 @@ export type HeuristicId =
   | "cluster-access"
   | "sole-target"
   | "sole-host"
-  | "same-module"
   | "granted-database"
   | "secret-store";
 

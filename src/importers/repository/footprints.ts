@@ -96,7 +96,11 @@ export function measureCloudProject(system: ImportedSystem, path: string, { read
       };
     }),
     platforms: services.flatMap((service) =>
-      service.kubernetesNodes ? "Kubernetes" : runsOnContainerService(service) ? "container service" : [],
+      service.kubernetesNodes || service.pool?.replaces
+        ? "Kubernetes"
+        : runsOnContainerService(service)
+          ? "container service"
+          : [],
     ),
     hasOwnNetwork: system.files.some(({ file }) => matches(NETWORK, file)),
     isExposed: services.some(({ exposedBy }) => exposedBy),

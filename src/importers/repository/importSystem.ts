@@ -10,7 +10,7 @@ import {
 import { MAX_REPORTED_INPUT_ERRORS, type Problem } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { kubernetesImporter } from "../formats/kubernetes/importer.js";
@@ -29,7 +29,12 @@ import { type EdgeEvidence, linkServices } from "../inference/linkServices.js";
 import { mergeImportedServices } from "../inference/mergeServices.js";
 import { setAsideSecondaryServices } from "../inference/secondaryServices.js";
 import type { ImportProblem } from "../model/configValueReader.js";
-import { type BackgroundWork, ImportDiagnostics, type UnmodeledConfigItem } from "../model/configValueReader.js";
+import {
+  type BackgroundWork,
+  ImportDiagnostics,
+  isEmbeddedFile,
+  type UnmodeledConfigItem,
+} from "../model/configValueReader.js";
 import { createUnmodeledService, type ImportedService } from "../model/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "../model/importerInterface.js";
 import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
@@ -146,9 +151,20 @@ function importFiles(
     else notes.problems.push(problem);
   }
   const parsed = new Map<ConfigFileImporter | undefined, ServiceWithConfigFormat[]>();
-  for (const [format, matching] of [...byFormat].sort(([a], [b]) => Number(!!a?.runsLast) - Number(!!b?.runsLast)))
-    if (format) parsed.set(format, run(format, matching, notes, [...parsed.values()].flat(), settings?.nodes));
-  const imported = [...byFormat.keys()].flatMap((format) => parsed.get(format) ?? []);
+  const runFormat = (format: ConfigFileImporter | undefined): void => {
+    const embedded = notes.embeddedFiles.filter(({ importer }) => importer === format?.name);
+    const matching = [...(byFormat.get(format) ?? []), ...embedded];
+    if (!format || matching.length === 0) return;
+    const read = run(format, matching, notes, [...parsed.values()].flat(), settings?.nodes);
+    const completed = embedded.reduce<ImportedService[]>((services, file) => file.complete(services), read);
+    parsed.set(
+      format,
+      completed.map((service) => ({ ...service, format: format.name })),
+    );
+  };
+  for (const format of byFormat.keys()) if (!format?.runsLast) runFormat(format);
+  for (const format of IMPORTERS) if (format.runsLast) runFormat(format);
+  const imported = unique([...byFormat.keys(), ...parsed.keys()]).flatMap((format) => parsed.get(format) ?? []);
   const isComplete = notes.problems.length === 0;
   const folded = foldDockerHost(foldNodePools(mergeImportedServices(imported))).map(reportIfScaledToZero);
   const { services: linked, entryPoints, unknownNames } = linkServices(folded, notes, settings, addEvidence);
@@ -209,15 +225,17 @@ function runImporter(
   sources: readonly ImportedTextFile[],
   notes: ImportDiagnostics,
   others: readonly ImportedService[],
-): ServiceWithConfigFormat[] {
+): ImportedService[] {
   try {
     const services = format.parse(sources, notes, others);
-    if (services.length === 0 && notes.problems.length === 0)
+    if (services.length + notes.problems.length + notes.embeddedFiles.length === 0)
       throw new UnparsableFileError(sources[0]!, `is a config file for ${format.name}, but defines no service`);
-    return services.map((service) => ({ ...service, format: format.name }));
+    return services;
   } catch (error) {
     if (!(error instanceof UnparsableFileError)) throw error;
-    notes.problems.push(error.problem);
+    // The plan of a cluster often creates a few objects in it, but no workload.
+    const isIncidental = error instanceof NoServicesError && others[0] && sources.every(isEmbeddedFile);
+    if (!isIncidental) notes.problems.push(error.problem);
     return [];
   }
 }
@@ -229,13 +247,13 @@ function runImporterOnReadableFiles(
   notes: ImportDiagnostics,
   earlier: readonly ImportedService[],
   nodes?: ConfiguredNodes,
-): ServiceWithConfigFormat[] {
+): ImportedService[] {
   for (let left = sources; left.length > 0; ) {
     const attempt = new ImportDiagnostics(notes.isStarted);
     try {
       const services = format.parse(left, attempt, earlier, nodes);
       notes.addAll(attempt);
-      return services.map((service) => ({ ...service, format: format.name }));
+      return services;
     } catch (error) {
       if (!(error instanceof UnparsableFileError)) throw error;
       if (error instanceof NoServicesError) {

@@ -80,7 +80,7 @@ const GRAMMAR: Readonly<Record<string, readonly [leaves: string, rules: string]>
   F: ["f;.0f;.2f;e;g;v", ""],
   V: ["s;v;q;.1s", ""],
   YAML: [
-    `y;N;yes;yEs;True;off;'no';'1';~;1_000;0x1F;0o17;017;+1;1.;1.50;.5;1e3;1:30;2001-12-14;1.2.3;!!str 5;|-\\n  5;&x 'on'\\nb: *x`,
+    `y;N;yes;yEs;True;off;'no';'1';~;1_000;0x1F;0o17;017;+1;1.;1.50;.5;1e3;1:30;2001-12-14;1.2.3;!!str 5;|-\\n  5;|-\\n  on;>-\\n  0x10;|-\\n  null;|-\\n  word;&x 'on'\\nb: *x`,
     "",
   ],
 };

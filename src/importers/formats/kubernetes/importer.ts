@@ -7,7 +7,7 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { findIngressControllerKind } from "../../catalog/auxiliaryRoles.js";
-import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../model/configValueReader.js";
+import { type ImportDiagnostics, isEmbeddedFile, SCALED_TO_ZERO } from "../../model/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "../../model/importerInterface.js";
 import { formatDistinctNames, joinDistinctNames } from "../../model/listHelpers.js";
@@ -107,7 +107,11 @@ function parseServices(
       ? { ...release, name: `${release.name}-release` }
       : release,
   );
-  if (services.length + nodes.length === 0) throw createNoWorkloadsError(sources, manifests, notes);
+  if (services.length + nodes.length === 0) {
+    // Terraform's releases are the callers of its databases, even if their pods are unknown.
+    if (releases[0] && sources.some(isEmbeddedFile)) return connectKubernetesServices(releases, workloads, manifests);
+    throw createNoWorkloadsError(sources, manifests, notes);
+  }
   const [first = buildWorkerNodesService(nodes), ...others] = services;
   const all = flattenAndDropFalsy<ImportedService>(
     { ...first, findings: flattenAndDropFalsy<ConfigFinding>(checkKubernetesNodesReady(nodes), first.findings) },

@@ -27,8 +27,6 @@ import {
   findInstanceZones,
   findSubnetZones,
 } from "./awsNetwork.js";
-import { runsOnlyFargatePods } from "./kubernetes/translateWorkloads.js";
-import { MODELED_WORKLOAD } from "./kubernetes/workload.js";
 import {
   countAutoscaledInstances,
   createSingleMachineGroup,
@@ -273,13 +271,22 @@ function readEksNodeGroup(resource: TerraformResource, inventory: TerraformInven
   };
 }
 
+/** Whether a root runs its pods on Fargate, and has no nodes. */
+const runsOnlyFargatePods = ({ resources }: TerraformInventory): boolean =>
+  resources.some(({ type }) => type === "aws_eks_fargate_profile") &&
+  !resources.some(
+    ({ type, values }) =>
+      /^aws_(?:eks_node|autoscaling)_group$/.test(type) ||
+      (type === "helm_release" && values.get("chart").text?.includes("karpenter")),
+  );
+
 /** Reads a cluster whose nodes are not in the files, as with Auto Mode, Fargate or Karpenter. */
 function readEksCluster(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup[] {
   const hasNodes =
     findReferringResources(inventory, resource, /^aws_eks_node_group$/, "cluster_name").length > 0 ||
     inventory.resources.some((other) => isAutoScalingGroup(other) && findTaggedCluster(inventory, other) === resource);
+  if (hasNodes) return [];
   const isFargate = runsOnlyFargatePods(inventory);
-  if (hasNodes || (isFargate && inventory.resources.some(({ type }) => type === MODELED_WORKLOAD))) return [];
   const reason = isFargate
     ? "3 pods on Fargate, each of which counts as a node"
     : "3 nodes, because the files have no node group for the cluster";

@@ -16,7 +16,6 @@ import { AZURE_TERRAFORM_READERS } from "./azure.js";
 import { nameDecidingDefault, nameIgnoredChange } from "./findingCaveats.js";
 import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
-import { checkSinglePod, isWorkload, MODELED_WORKLOAD, readPods } from "./kubernetes/workload.js";
 import { findTierAddress, type TerraformMachineGroup, type TerraformResourceReaders } from "./machineGroup.js";
 import { buildUsageBasedForm } from "./managedForm.js";
 import { OTHER_TERRAFORM_READERS } from "./otherProviders.js";
@@ -77,7 +76,6 @@ export const MACHINE_GROUP_READERS = new Map(
     ...GCP_TERRAFORM_READERS,
     ...OTHER_TERRAFORM_READERS,
     module: readRemoteModule,
-    [MODELED_WORKLOAD]: readPods,
   }),
 );
 
@@ -140,20 +138,12 @@ function listDrafts(root: TerraformRoot, notes: ImportDiagnostics): Draft[] {
   const byBlock = groupBy(typed, ({ resource: { address, type: resourceType }, type }) => {
     if (type.managed)
       return type.kind === "database" && resourceType !== TABLE_REPLICA ? address.replace(/\[[^\]]*\]/g, "") : address;
-    return type.kind === "application" && !/^(?:module|kubernetes_workload)$/.test(resourceType)
-      ? findTierAddress(address)
-      : address;
+    return type.kind === "application" && resourceType !== "module" ? findTierAddress(address) : address;
   });
-  // A tier without an SLA has no figure, unless that would leave nothing to report on.
-  const hasFigures =
-    groups.length > 0 || typed.some(({ resource, type }) => type.managed && !findTierWithoutSla(resource));
   const others = [...byBlock].map(([block, same]) => {
     const resources = same.map(({ resource }) => resource);
     const [{ type }, label] = [same[0], findTierWithoutSla(same[0].resource)];
-    const tier = hasFigures
-      ? { kind: type.kind, label: label! }
-      : { ...type, label: `${label}; the figures are for a tier that has one` };
-    return { root, address: block, resources, groups: [], type: label ? tier : type };
+    return { root, address: block, resources, groups: [], type: label ? { kind: type.kind, label } : type };
   });
   return [...grouped, ...others];
 }
@@ -269,9 +259,7 @@ const findHostedBroker = (address: string): string | undefined =>
 const ALIAS_KEYS = ["identifier", "cluster_identifier", "replication_group_id", "cluster_id", "address", "endpoint"];
 
 /** Lists the names under which the other services of its cluster or environment call a service. */
-function listShortNames(resource: TerraformResource): string[] {
-  const { type, values } = resource;
-  if (isWorkload(resource)) return listKnownNames(values.get("labels", "hosts"));
+function listShortNames({ type, values }: TerraformResource): string[] {
   if (type === "azurerm_container_app") return listKnownNames(values.get("name"));
   // A remote module that is given a Cloud Map namespace registers its service there.
   if (type === "module" && values.entries.some(({ key }) => /^service_(?:discovery|connect)_namespace/.test(key)))
@@ -345,7 +333,7 @@ function buildService(
   const { at } = resources[0]!;
   const { managed, label, engine } = type;
   if (!managed) {
-    const findings = (isWorkload(resources[0]!) ? checkSinglePod : checkStoreRedundancy)(resources[0]!, name);
+    const findings = checkStoreRedundancy(resources[0]!, name);
     return { ...createUnmodeledService(name, at, `${name} (${label})`), engine, findings };
   }
   const title = label ?? MANAGED_PRODUCTS.get(managed)!.title;

@@ -101,7 +101,7 @@ const formatSpreadFix = (group: TerraformMachineGroup): string =>
   group.spreadFix ?? (holdsData(group) ? group.fix : "Spread the nodes over two or three zones.");
 
 /** Reports a number of instances that rests on a value that cannot be evaluated, and so is not checked. */
-function reportUnknownCount(
+export function reportUnknownCount(
   name: string,
   { value, whyUnknown: cause }: ImportedValueWithOrigin<number>,
   at: ConfigFinding["at"],

@@ -8,7 +8,9 @@ import { describeRole } from "../../model/roles.js";
 import { formatLocalName, getResourceName, isAttributeTrue, translateName } from "./attributes.js";
 import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
 import { type CloudComponent, readComponents, type TerraformRoot } from "./components.js";
-import { translateWorkloads } from "./kubernetes/translateWorkloads.js";
+import { embedManifests, listKubernetesObjects, mayCallCloud } from "./kubernetes/embedManifests.js";
+import { translateRelease } from "./kubernetes/helmReleases.js";
+import { parseYamlBody } from "./kubernetes/manifests.js";
 import { findProductByPrefix, findProductByType } from "./links/cloudProducts.js";
 import { connectComponents } from "./links/connectComponents.js";
 import { noteJobs } from "./links/jobs.js";
@@ -58,17 +60,17 @@ export const terraformImporter: ConfigFileImporter = {
 };
 
 function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagnostics): ImportedService[] {
-  const parsed = sources.map(parseRoot);
-  const translated = translateWorkloads(parsed.map(({ inventory }) => inventory));
-  // Plans and states keep the services that saved baselines have.
-  const roots = parsed.map((root, i) =>
-    root.isSource ? { ...root, inventory: addTableReplicas(translated[i]!) } : root,
-  );
-  const { kept, leftOut, auxiliary, triggered, graph } = connectComponents(roots, readComponents(roots, notes));
+  const roots = sources.map(parseRoot);
+  const objects = listKubernetesObjects(roots, notes);
+  const connected = connectComponents(roots, readComponents(roots, notes), objects.filter(mayCallCloud));
+  const { kept, leftOut, auxiliary, triggered, graph } = connected;
+  const names = new Set(kept.map(({ service }) => service.name));
+  if (objects[0]) notes.embeddedFiles.push(embedManifests(objects, connected.listDependencies, names));
+  const hasServices = kept.some(({ service }) => !service.stub) || objects.some(({ tree }) => tree.get("spec").exists);
   noteShutdowns(kept, graph, notes);
   const byRoot = groupBy(kept, ({ root }) => root);
   for (const [i, root] of roots.entries())
-    noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], kept, graph, notes);
+    noteRootLimits(sources[i]!, root, byRoot.get(root) ?? [], hasServices, graph, notes);
   noteUnmodeledItems(kept, leftOut, auxiliary, notes);
   for (const work of triggered) notes.backgroundWork.push(work);
   noteJobs(roots, graph, notes);
@@ -81,7 +83,11 @@ function parseRoot(source: ImportedTextFile): TerraformRoot {
   const isSource = "inventory" in source;
   for (const [pattern, message, suggestion] of isSource ? [] : UNSUPPORTED_FORMS)
     if (pattern.test(source.text)) throw new UnparsableFileError(source, message, suggestion);
-  return { file: source.file, inventory: parseTerraformInventory(source), isSource };
+  const parsed = parseTerraformInventory(source);
+  // Plans and states keep the services that saved baselines have, without Helm releases and the replicas of tables.
+  const resources = parsed.resources.flatMap((one) => (isSource ? translateRelease(one) : one)).map(parseYamlBody);
+  const inventory = { ...parsed, resources };
+  return { file: source.file, inventory: isSource ? addTableReplicas(inventory) : inventory, isSource };
 }
 
 /** Adds the finding about a root's NAT gateway to the first application that spans zones, preferably one of that root. */
@@ -125,7 +131,7 @@ function noteRootLimits(
   source: ImportedTextFile,
   { inventory, isSource }: TerraformRoot,
   own: readonly CloudComponent[],
-  all: readonly CloudComponent[],
+  hasServices: boolean,
   graph: ServiceGraph,
   notes: ImportDiagnostics,
 ): void {
@@ -138,10 +144,11 @@ function noteRootLimits(
       `Zones, sizes and settings, because this log has only resource names. To cover them, check the result of \`${TERRAFORM_SHOW_COMMAND}\`.`,
     );
   }
-  if (all.every(({ service }) => service.stub)) {
+  if (!hasServices) {
     const contents = formatDistinctNames(managed.map((one) => translateName(one, one.type))) || "no resources";
     const message = `has no supported instance, container, function, node pool or database on AWS, Azure or Google Cloud (it contains ${contents})`;
-    if (!isSource) throw new UnparsableFileError(source, message);
+    const unmodeled = own.map(({ service }) => `; ${service.summary} is not modeled`).slice(0, 3);
+    if (!isSource) throw new UnparsableFileError(source, message + unmodeled.join(""));
     if (own.length === 0)
       return notes.omit(managed[0]?.at ?? { file: source.file, line: 1 }, `This configuration ${message}.`);
   }

@@ -2,7 +2,6 @@ import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.j
 import { MANAGED_PRODUCTS } from "../../../scenario/managed/managedServices.js";
 import { findStoreKind, type StoreKind } from "../../catalog/storeKinds.js";
 import { getAttribute, isAttributeTrue, listKnownNames } from "./attributes.js";
-import { UNMODELED_WORKLOAD } from "./kubernetes/workload.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { guessModuleKind } from "./remoteModules.js";
 import { readRemoteModule } from "./remoteServices.js";
@@ -154,18 +153,10 @@ function classifyModule(resource: TerraformResource, inventory: TerraformInvento
 const toServiceKind = (store: StoreKind | undefined): ServiceKind =>
   store?.family === "cache" ? "cache" : store?.family === "message broker" ? "queue" : "database";
 
-function classifyWorkload({ values }: TerraformResource): ServiceType {
-  const [label, store] = [values.get("labels", "label").text!, values.get("labels", "store").text];
-  return store
-    ? unmodeled(toServiceKind(findStoreKind(store)), `${store}, ${label}`, store)
-    : unmodeled("application", label);
-}
-
 /** Returns what kind of service a resource is, unless it is none or is read as a group of machines. */
 export function findServiceType(resource: TerraformResource, inventory: TerraformInventory): ServiceType | undefined {
   const { type, values, isData } = resource;
   if (type === "module") return classifyModule(resource, inventory);
-  if (type === UNMODELED_WORKLOAD) return classifyWorkload(resource);
   // App Engine's versions are usually deployed by another tool, so its endpoint group stands for them.
   if (type.endsWith("_endpoint_group") && values.get("app_engine").items[0])
     return unmodeled("application", "App Engine");

@@ -1,26 +1,21 @@
-import { parseYamlConfigDocuments, YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
-import {
-  createYamlMapping,
-  createYamlScalar,
-  mapYamlChildren,
-  measureYamlTree,
-  relocateYamlTree,
-  setYamlPath,
-  withYamlEntries,
-} from "../../../../input/configFiles/yamlTreeEdits.js";
+// Translates a `helm_release` into the Kubernetes objects that its values show. Its chart is not read.
+
+import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { createYamlMapping, setYamlPath, withYamlEntries } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { unique } from "../../../../kernel/collections.js";
-import { undefinedIfThrows } from "../../../../kernel/undefinedIfThrows.js";
 import { classifyAuxiliaryRole, findIngressControllerKind } from "../../../catalog/auxiliaryRoles.js";
 import { isWorker } from "../../../catalog/serviceTraits.js";
 import { findStoreKind, isProduct } from "../../../catalog/storeKinds.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
-import { mergeValues } from "../../helm/unmodeledRelease.js";
+import { createHelmRelease, mergeValues } from "../../helm/unmodeledRelease.js";
 import { listKnownNames } from "../attributes.js";
+import { listResourceSettings } from "../links/settings.js";
 import type { TerraformResource } from "../parseResources.js";
-import type { DeclaredWorkload } from "./workload.js";
+import { createTranslatedResource, type TranslatedAttributes } from "../translatedResource.js";
+import { formatUnknownValue } from "../valueMarkers.js";
+import { formatWorkloadName, MAX_EMBEDDED_VALUES, parseEmbeddedYaml } from "./manifests.js";
 
-/** Larger or deeper values of a release are not read. */
-const MAX_RELEASE_VALUES = 5000;
+/** Deeper names in `set`, and further workloads of a release, are not read. */
 const MAX_KEY_DEPTH = 10;
 const MAX_RELEASE_WORKLOADS = 50;
 
@@ -36,29 +31,9 @@ export const isAddOn = (name: string, namespace = ""): boolean =>
   classifyAuxiliaryRole({ name, namespace }) !== undefined;
 
 /** Returns the product that a chart, a section of its values or an image is named after, if that stores data. */
-export function findStoreProduct(name: string): string | undefined {
+function findStoreProduct(name: string): string | undefined {
   const kind = findStoreKind(name);
   return kind && isProduct(kind) && kind.family !== "cloud API" ? kind.name : undefined;
-}
-
-/** Parses YAML in a string, such as one item of `values`. Markers are hidden from the YAML parser, because they may hold quotes and colons. */
-export function parseEmbeddedYaml({ text = "", at }: YamlConfigNode): YamlConfigNode[] {
-  const markers: string[] = [];
-  const plain = text.replace(/⟦[^⟦⟧]*⟧/g, (marker) => `⟦${markers.push(marker.replaceAll("\\", "")) - 1}⟧`);
-  const [tree] = undefinedIfThrows(() => parseYamlConfigDocuments({ file: at.file, text: plain })) ?? [];
-  if (!tree?.isMapping || measureYamlTree(tree, MAX_RELEASE_VALUES) > MAX_RELEASE_VALUES) return [];
-  const restore = (node: YamlConfigNode): YamlConfigNode =>
-    node.text === undefined
-      ? mapYamlChildren(node, restore)
-      : createYamlScalar(
-          node,
-          node.text.replace(/⟦(\d+)⟧/g, (_, i) => markers[Number(i)] ?? ""),
-        );
-  // The text is a whole file, the result of `yamlencode`, or a heredoc that starts on the next line.
-  const isFile = !/\.(?:tf|tofu|hcl)$/.test(at.file);
-  const isEncoded = /^["{]/.test(text);
-  const locate = (line: number): number => (isFile ? line : isEncoded ? at.line : at.line + line);
-  return [relocateYamlTree(restore(tree), ({ line }) => ({ ...at, line: locate(line) }))];
 }
 
 function readValues({ values, at }: TerraformResource): YamlConfigNode {
@@ -66,7 +41,7 @@ function readValues({ values, at }: TerraformResource): YamlConfigNode {
   const merged = values.get("values").items.flatMap(parseEmbeddedYaml).reduce(mergeValues, empty);
   return ["set", "set_sensitive"]
     .flatMap((key) => values.get(key).items)
-    .slice(0, MAX_RELEASE_VALUES)
+    .slice(0, MAX_EMBEDDED_VALUES)
     .reduce((tree, item) => {
       const path = (item.get("name").text ?? "").split(/(?<!\\)\./).slice(0, MAX_KEY_DEPTH);
       const { at: line, text } = item.get("value");
@@ -101,69 +76,125 @@ function findReplicaKeys(node: YamlConfigNode): string[] | undefined {
   ].find((keys) => node.get(...keys).text);
 }
 
-function findRoute({ node, path }: Section): DeclaredWorkload["route"] {
-  const [ingress, type] = [node.get("ingress"), node.get("service", "type")];
-  const describe = (key: string): string => [...path, key].join(".");
-  if (ingress.get("enabled").text !== "true")
-    return type.text === "LoadBalancer" ? { at: type.at, origin: describe("service.type") } : undefined;
-  const isAlb =
-    ["className", "ingressClassName"].some((key) => ingress.get(key).text === "alb") ||
-    ingress.get("annotations").entries.some(({ key }) => key.startsWith("alb.ingress."));
-  return { at: ingress.get("enabled").at, origin: describe("ingress.enabled"), isAlb };
+const hasIngress = ({ node }: Section): boolean => node.get("ingress", "enabled").text === "true";
+
+const isPublished = (section: Section): boolean =>
+  hasIngress(section) || section.node.get("service", "type").text === "LoadBalancer";
+
+const getKey = ({ path }: Section): string => path.at(-1) ?? "";
+
+function installsStore({ path, node }: Section): boolean {
+  const isInstalled = findReplicaKeys(node) || ["deploy", "install"].some((key) => node.get(key).text === "true");
+  const isSubchart = path.length === 1 && node.get("enabled").text === "true" && !node.get("host").exists;
+  return findStoreProduct(path.at(-1) ?? "") !== undefined && Boolean(isInstalled || isSubchart);
 }
+
+function runsPods(section: Section): boolean {
+  const [keys, key] = [findReplicaKeys(section.node), getKey(section)];
+  return keys !== undefined && section.node.get(...keys).text !== "0" && !findStoreProduct(key) && !isAddOn(key);
+}
+
+/** Returns values without these sections, and without those that are turned off. */
+function dropSections(node: YamlConfigNode, keys: ReadonlySet<string>, depth = 0): YamlConfigNode {
+  if (!node.isMapping || depth === 2) return node;
+  const kept = node.entries.filter((entry) => !keys.has(entry.key) && entry.get("enabled").text !== "false");
+  return createYamlMapping(
+    node,
+    kept.map((entry) => dropSections(entry, keys, depth + 1)),
+  );
+}
+
+const isUnknown = ({ text = "" }: YamlConfigNode): boolean => /^⟦[^⟦⟧]*⟧$/.test(text);
 
 const FRONT_SECTION = anyWord("web front-?end ui nginx proxy gateway main server app");
 
-/** Lists the workloads that a release's values show, by the conventions that most charts follow. An add-on has none. */
-export function listReleaseWorkloads(source: TerraformResource): DeclaredWorkload[] {
-  const [name = "", namespace] = ["name", "namespace"].map((key) => listKnownNames(source.values.get(key))[0]);
+/**
+ * Replaces the release of an application with a `kubernetes_manifest` for each object, by the conventions that most
+ * charts follow: a Deployment for each section that sets a number of pods, and otherwise a release of unknown content.
+ */
+export function translateRelease(source: TerraformResource): TerraformResource[] {
+  if (source.type !== "helm_release" || source.isData) return [source];
+  const base = formatWorkloadName(source);
+  const [release = toWords(base).replace(/-$/, ""), namespace] = ["name", "namespace"].map(
+    (key) => listKnownNames(source.values.get(key))[0],
+  );
   const chart = /[\w-]{1,100}(?=\/?$)/.exec(source.values.get("chart").text?.slice(-200) ?? "")?.[0] ?? "";
-  if ([chart, name].some((text) => isAddOn(text, namespace))) return [];
-  const settings = readValues(source);
-  const whole = { source, label: "a Helm release", settings, hosts: name ? [name, `${name}-${toWords(chart)}`] : [] };
-  const store = findStoreProduct(chart);
-  if (store) return [{ ...whole, store }];
-  const sections = listSections(settings);
-  const stores = sections.flatMap(({ path, node }) => {
-    const product = findStoreProduct(path.at(-1) ?? "");
-    const isInstalled = findReplicaKeys(node) || ["deploy", "install"].some((key) => node.get(key).text === "true");
-    const isSubchart = path.length === 1 && node.get("enabled").text === "true" && !node.get("host").exists;
-    return product && (isInstalled || isSubchart)
-      ? { source, section: path.at(-1), label: "part of a Helm release", settings: node, store: product }
-      : [];
-  });
-  const scaled = sections.flatMap(({ path, node }) => {
-    const [keys, section] = [findReplicaKeys(node), path.at(-1)];
-    if (!keys || node.get(...keys).text === "0") return [];
-    if (section && (findStoreProduct(section) || isAddOn(section))) return [];
-    const fix = `Set \`${[...path, ...keys].join(".")}\` to 2 in the chart's values.`;
-    const hosts = name && section ? [`${name}-${toWords(section)}`] : [];
-    return { ...whole, section, hosts, replicas: node.get(...keys), fix, route: findRoute({ path, node }) };
-  });
-  const serving = scaled.filter(({ section = "" }) => !isWorker({ name: section }));
-  const front: DeclaredWorkload =
-    serving.find(({ section }) => !section || FRONT_SECTION.test(toWords(section))) ?? serving[0] ?? whole;
-  const route = front.route ?? (scaled.some((one) => one.route) ? undefined : sections.map(findRoute).find(Boolean));
-  // Each workload gets the values that are shared, but not those of the others.
-  const keepOwn = (workload: DeclaredWorkload): DeclaredWorkload => {
-    const others = new Set(
-      [...scaled, ...stores].flatMap(({ section }) => (section === workload.section ? [] : section)),
-    );
-    const prune = (node: YamlConfigNode, depth: number): YamlConfigNode => {
-      if (!node.isMapping || depth === 2) return node;
-      const kept = node.entries.filter((entry) => !others.has(entry.key) && entry.get("enabled").text !== "false");
-      return withYamlEntries(
-        createYamlMapping(node, []),
-        kept.map((entry) => prune(entry, depth + 1)),
-      );
-    };
-    return { ...workload, settings: prune(settings, 0) };
+  if ([chart, release].some((text) => isAddOn(text, namespace))) return [source];
+  const values = readValues(source);
+  const sections = findStoreProduct(chart) ? [] : listSections(values);
+  const [stores, scaled] = [sections.filter(installsStore), sections.filter(runsPods).slice(0, MAX_RELEASE_WORKLOADS)];
+  const serving = scaled.filter((section) => !isWorker({ name: getKey(section) }));
+  const front = serving.find((one) => !getKey(one) || FRONT_SECTION.test(toWords(getKey(one)))) ?? serving[0];
+  const getHost = (section: Section): string => (getKey(section) ? `${release}-${toWords(getKey(section))}` : release);
+  const create = (key: string, at: YamlConfigNode["at"], attributes: TranslatedAttributes): TerraformResource =>
+    createTranslatedResource({
+      address: key ? `${source.address}.${key}` : source.address,
+      type: "kubernetes_manifest",
+      name: key ? `${base}.${key}` : base,
+      syntax: "hcl",
+      at,
+      assumptions: source.assumptions ?? [],
+      attributes: { ...attributes, release: { store: findStoreProduct(key || chart) } },
+    });
+  // Each part gets the values that are shared, but not those of the other parts.
+  const keepOwn = (own?: Section): YamlConfigNode =>
+    dropSections(values, new Set([...scaled, ...stores].filter((one) => one !== own).map(getKey)));
+  const storeAddresses = stores.map((one) => new YamlConfigNode(getKey(one), one.node.at, `tcp://${getHost(one)}`));
+
+  const describeWhole = (): TerraformResource => {
+    const given = source.values.get("values");
+    const manifest = createHelmRelease(source.at, {
+      chart,
+      repository: ["repository", "chart"].map((key) => source.values.get(key).text).join(" "),
+      hasUnreadValues: [given, ...given.items].some(isUnknown),
+      name: release,
+      release,
+      namespace,
+      values: [withYamlEntries(keepOwn(), storeAddresses)],
+      installer: "Helm",
+    });
+    return create("", source.at, { manifest });
   };
-  const others = scaled.filter((workload) => workload !== front);
-  return [
-    ...[{ ...front, route, hosts: unique([...whole.hosts, ...(front.hosts ?? [])]) }, ...others]
-      .slice(0, MAX_RELEASE_WORKLOADS)
-      .map(keepOwn),
-    ...stores,
-  ];
+  const describeStore = (store: Section): TerraformResource => {
+    const [key, name] = [getKey(store), getHost(store)];
+    const installation = { chart: toWords(key), name, release: name, namespace, values: [], installer: "Helm" };
+    return create(key, store.node.at, { manifest: createHelmRelease(store.node.at, installation) });
+  };
+  const describePods = (section: Section): TerraformResource[] => {
+    const [key, name, settings] = [getKey(section), getHost(section), keepOwn(section)];
+    const path = [...section.path, ...findReplicaKeys(section.node)!];
+    const replicas = values.get(...path).withKey(path.join("."));
+    const variables = listResourceSettings(settings)
+      .filter(({ isVariable }) => isVariable)
+      .map(({ key, text, at, isSecretName }) => ({
+        name: key,
+        value: new YamlConfigNode("value", at, isSecretName ? formatUnknownValue("it is in a Secret") : text),
+      }));
+    const labels = { "app.kubernetes.io/instance": name };
+    const pod = {
+      containers: [
+        {
+          resources: section.node.get("resources"),
+          env: [...variables, ...storeAddresses.map((value) => ({ name: value.key, value }))],
+        },
+      ],
+    };
+    const route = [section, ...(section === front && !scaled.some(isPublished) ? sections : [])].find(isPublished);
+    const hosts = unique([name, ...(section === front ? [release, `${release}-${toWords(chart)}`] : [])]);
+    const at = key ? replicas.at : source.at;
+    const describe = (kind: string, objectName: string, spec: TranslatedAttributes, more?: TranslatedAttributes) =>
+      create(key, at, { manifest: { kind, metadata: { name: objectName, namespace }, spec }, ...more });
+    const ingress = route && hasIngress(route) && route.node.get("ingress");
+    const backend = ingress && { service: { name: new YamlConfigNode("name", ingress.get("enabled").at, name) } };
+    return [
+      describe("Deployment", name, { replicas, template: { metadata: { labels }, spec: pod } }, { settings }),
+      ...(serving.includes(section) ? hosts : []).map((host) =>
+        describe("Service", host, { selector: labels, type: route?.node.get("service", "type") }),
+      ),
+      ...(ingress && backend
+        ? [describe("Ingress", name, { ingressClassName: ingress.get("className"), defaultBackend: backend })]
+        : []),
+    ];
+  };
+  return [...(front ? [] : [describeWhole()]), ...scaled.flatMap(describePods), ...stores.map(describeStore)];
 }

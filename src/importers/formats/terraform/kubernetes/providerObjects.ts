@@ -1,78 +1,91 @@
-import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
-import { createYamlScalar } from "../../../../input/configFiles/yamlTreeEdits.js";
-import { groupBy } from "../../../../kernel/collections.js";
-import { getAttribute, listKnownNames } from "../attributes.js";
+// Translates the resources of the Kubernetes provider into the API objects that it creates. The provider mirrors the API
+// in snake case, so only the exceptions are listed here. Source: docs/resources in hashicorp/terraform-provider-kubernetes.
+
+import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { createYamlList, createYamlMapping } from "../../../../input/configFiles/yamlTreeEdits.js";
+import { HCL_NOTATION, SINGULAR_BLOCKS } from "../../kubernetes/fieldNotation.js";
 import type { TerraformResource } from "../parseResources.js";
-import { getOriginalKey } from "../translatedResource.js";
-import { findStoreProduct, isAddOn } from "./helmReleases.js";
-import { type DeclaredWorkload, getNamespace, type WorkloadRoute } from "./workload.js";
+import { RenamedScalar } from "../translatedResource.js";
 
-const read = ({ values }: TerraformResource, ...path: string[]): YamlConfigNode => getAttribute(values, ...path);
+const listWords = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 
-const getName = (resource: TerraformResource): string => read(resource, "metadata", "name").text ?? "";
+/** Blocks that are lists in the API, besides `SINGULAR_BLOCKS` and those with a plural name. */
+const LIST_BLOCKS = listWords(`env env_from ingress egress from to preferred_during_scheduling_ignored_during_execution
+  required_during_scheduling_ignored_during_execution`);
 
-/** Lists the names of the Services that an Ingress routes to. */
-const listBackends = (node: YamlConfigNode): string[] =>
-  node.key === "service_name" || node.key === "service"
-    ? [node.text ?? getAttribute(node, "name").text ?? ""]
-    : [...node.items, ...node.entries].flatMap(listBackends);
+/** Single blocks that look like lists, either everywhere or in one parent. */
+const SINGLE_BLOCKS = listWords(`resources nfs glusterfs ceph_fs service.port ephemeral.volume_claim_template
+  node_affinity.required_during_scheduling_ignored_during_execution`);
 
-const isAlb = (ingress: TerraformResource): boolean =>
-  read(ingress, "spec", "ingress_class_name").text === "alb" ||
-  read(ingress, "metadata", "annotations").entries.some(({ key }) => key.startsWith("alb.ingress."));
+/** Maps, whose keys are the user's. A Service's `selector` is one too. */
+const MAPS =
+  listWords(`labels annotations match_labels node_selector data binary_data limits requests capacity parameters
+  volume_attributes`);
 
-/** Lists the Services that the Ingresses of the Kubernetes provider route to. */
-export const listIngressRoutes = (
-  resources: readonly TerraformResource[],
-): (WorkloadRoute & { service: string; namespace: string })[] =>
-  resources
-    .filter(({ type }) => /^kubernetes_ingress(?:_v1)?$/.test(type))
-    .flatMap((ingress) =>
-      listBackends(ingress.values.get("spec")).map((service) => ({
-        service,
-        namespace: getNamespace(ingress),
-        at: ingress.at,
-        origin: ingress.type,
-        isAlb: isAlb(ingress),
-      })),
-    );
+const RENAMED_FIELDS: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    ceph_fs: "cephfs",
+    cluster_ip: "clusterIP",
+    external_ips: "externalIPs",
+    host_ip: "hostIP",
+    storage_provisioner: "provisioner",
+  }),
+);
 
-/** Lists the Deployments and StatefulSets of the Kubernetes provider, with their Services and autoscalers. */
-export function listProviderWorkloads(resources: readonly TerraformResource[]): DeclaredWorkload[] {
-  const byType = groupBy(resources, ({ type }) => type.replace(/^kubernetes_|_v\d\w*$/g, ""));
-  const listLabels = (node: YamlConfigNode): string[] => node.keyedEntries.map(([key, { text }]) => `${key}=${text}`);
-  const listSelectors = (service: TerraformResource): string[] => listLabels(read(service, "spec", "selector"));
-  const byLabel = groupBy(
-    byType.get("service") ?? [],
-    (service) => `${getNamespace(service)}/${listSelectors(service)[0]}`,
-  );
-  const scalers = groupBy(
-    byType.get("horizontal_pod_autoscaler") ?? [],
-    (scaler) => read(scaler, "spec", "scale_target_ref", "name").text,
-  );
-  return ["deployment", "stateful_set"].flatMap((type) =>
-    (byType.get(type) ?? []).flatMap((source): DeclaredWorkload[] => {
-      const [name, pod] = [getName(source), read(source, "spec", "template")];
-      if (isAddOn(name, getNamespace(source))) return [];
-      const labels = listLabels(getAttribute(pod, "metadata", "labels"));
-      const services = labels
-        .flatMap((label) => byLabel.get(`${getNamespace(source)}/${label}`) ?? [])
-        .filter((service) => listSelectors(service).every((label) => labels.includes(label)));
-      const open = services.find((service) => read(service, "spec", "type").text === "LoadBalancer");
-      const [scaler] = scalers.get(name) ?? [];
-      const stated = scaler ? read(scaler, "spec", "min_replicas") : read(source, "spec", "replicas");
-      const image = getAttribute(pod, "spec", "container", "image").text ?? "";
-      const workload = {
-        source,
-        label: type === "deployment" ? "a Kubernetes Deployment" : "a Kubernetes StatefulSet",
-        settings: getAttribute(pod, "spec"),
-        replicas: stated.text ? stated : createYamlScalar(stated, "1"),
-        fix: `Set \`${getOriginalKey(stated)} = 2\`.`,
-        store: findStoreProduct(image.split("/").at(-1)!.split(":")[0]!),
-        hosts: services.flatMap((service) => listKnownNames(read(service, "metadata", "name"))),
-        route: open && { at: open.at, origin: "a Service of type LoadBalancer" },
-      };
-      return [workload];
-    }),
-  );
+/** The provider encodes the `data` of a Secret. */
+const SECRET_FIELDS: ReadonlyMap<string, string> = new Map(Object.entries({ data: "stringData", binary_data: "data" }));
+
+/** The provider's defaults for fields that the API requires, by block. */
+const DEFAULTS: ReadonlyMap<string, Readonly<Record<string, string>>> = new Map([
+  ["topology_spread_constraint", { maxSkew: "1", whenUnsatisfiable: "DoNotSchedule" }],
+]);
+
+const toCamelCase = (name: string): string => name.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase());
+
+/** Returns the kind of object that a type of the provider creates: StatefulSet for `kubernetes_stateful_set_v1`. */
+function findKind(type: string): string | undefined {
+  const [, name] = /^kubernetes(_\w+?)(?:_v\d(?:(?:alpha|beta)\d)?)?$/.exec(type) ?? [];
+  const kind = name && toCamelCase(name.replace("daemonset", "daemon_set"));
+  return kind?.replace(/^(?:Http|Grpc|Tls)/, (acronym) => acronym.toUpperCase());
+}
+
+/** Returns the object that a resource of the provider creates, or undefined for any other resource. */
+export function translateProviderObject({ type, values, at }: TerraformResource): YamlConfigNode | undefined {
+  const kind = findKind(type);
+  if (!kind || !values.get("metadata").exists) return undefined;
+  const fields = values.keyedEntries.flatMap(([name, node]) => {
+    const field = kind === "Secret" ? SECRET_FIELDS.get(name) : undefined;
+    return name === "status" ? [] : field ? node.withKey(field) : translateField(name, node, "", kind);
+  });
+  const header = [new YamlConfigNode("kind", at, kind), new YamlConfigNode(HCL_NOTATION, at, "provider")];
+  return createYamlMapping({ key: "", at }, [...header, ...fields]);
+}
+
+/** Translates one argument or type of block. In a plan, what is not set is an empty list, an empty text or 0. */
+function translateField(name: string, node: YamlConfigNode, parent: string, kind: string): YamlConfigNode[] {
+  const key = RENAMED_FIELDS.get(name) ?? toCamelCase(name);
+  if (node.text !== undefined) {
+    const isUnset = node.text === "" || (node.text === "0" && /^(?:host_port|node_port|min_domains)$/.test(name));
+    return isUnset ? [] : [new RenamedScalar(key, node)];
+  }
+  const isMap = MAPS.has(name) || (name === "selector" && /^(?:Service|ReplicationController)$/.test(kind));
+  // JSON syntax writes a block without a list, and old versions of the provider had blocks for some maps.
+  const blocks = node.isMapping ? [node] : node.items;
+  const [first] = blocks;
+  if (!first) return [];
+  if (isMap) return first.entries.length > 0 ? [first.withKey(key)] : [];
+  if (first.text !== undefined) return [node.withKey(key)];
+  const translated = blocks.map((block) => translateBlock(name, block, kind));
+  if (name === "persistent_volume_source") return [...translated[0]!.entries];
+  const isSingle = SINGLE_BLOCKS.has(name) || SINGLE_BLOCKS.has(`${parent}.${name}`);
+  if (isSingle || !(SINGULAR_BLOCKS.has(name) || LIST_BLOCKS.has(name) || name.endsWith("s")))
+    return [translated[0]!.withKey(key)];
+  return [createYamlList({ key: SINGULAR_BLOCKS.has(name) ? `${key}s` : key, at: node.at }, translated)];
+}
+
+function translateBlock(name: string, { at, keyedEntries }: YamlConfigNode, kind: string): YamlConfigNode {
+  return createYamlMapping({ key: "", at }, [
+    ...Object.entries(DEFAULTS.get(name) ?? {}).map(([key, text]) => new YamlConfigNode(key, at, text)),
+    ...keyedEntries.flatMap(([field, node]) => translateField(field, node, name, kind)),
+  ]);
 }

@@ -5,7 +5,6 @@ import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { createVariableEvidence } from "../../../model/evidence.js";
 import type { CalledAddress } from "../../../model/importedService.js";
 import type { CloudComponent } from "../components.js";
-import { isWorkload } from "../kubernetes/workload.js";
 import type { TerraformResource } from "../parseResources.js";
 import { callsOthers } from "../serviceTypes.js";
 import { explainUnknownValue } from "../valueMarkers.js";
@@ -19,17 +18,13 @@ import type { ServiceGraph } from "./serviceGraph.js";
 export function addNamedEdges(components: readonly CloudComponent[], graph: ServiceGraph, edges: Dependencies): void {
   const names = components.flatMap((to) => (to.service.aliases ?? []).map((alias) => ({ to, alias })));
   const byName = groupBy(
-    names.filter(({ to }) => to.kind === "application" || isWorkload(to.resources[0]!)),
+    names.filter(({ to }) => to.kind === "application"),
     ({ alias }) => alias.toLowerCase(),
   );
-  const getNamespace = ({ resources }: CloudComponent) => resources[0]!.values.get("labels", "namespace").text;
   for (const from of byName.size > 0 ? components : [])
     for (const { host = "", at, basis, origin, isSoft = false } of listCalls(from, graph, edges)) {
       const found = byName.get(host) ?? (isInternalHost(host) ? byName.get(getServiceLabel(host)) : undefined);
-      const { to } =
-        found?.find((other) => other.to.root === from.root && getNamespace(other.to) === getNamespace(from)) ??
-        found?.[0] ??
-        {};
+      const { to } = found?.find((other) => other.to.root === from.root) ?? found?.[0] ?? {};
       if (to) edges.add(from, { to, at, basis, origin, isSoft });
     }
 }

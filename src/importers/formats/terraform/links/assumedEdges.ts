@@ -4,14 +4,12 @@ import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
 import { createAssumedEvidence, isAssumedEvidence } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
-import { isWorkload } from "../kubernetes/workload.js";
 import { callsOthers } from "../serviceTypes.js";
 import { listCalls } from "./addressCalls.js";
 import { addNeighborEdges } from "./clusters.js";
 import { lacksSettingFor } from "./containerSettings.js";
 import type { Dependencies } from "./dependencies.js";
 import { hasDatabaseSetting } from "./grants.js";
-import { listModules } from "./resourceLinks.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
 const BACKEND = anyWord("api backend back-end be app application server was");
@@ -53,18 +51,6 @@ function addBackendTier(serving: readonly CloudComponent[], isExposed: ExposureT
   );
   if (to && !other)
     edges.add(from, { to, ...createAssumedEvidence("front-end-calls", to.service.at, "it is the only back end") });
-}
-
-/** Links the only Kubernetes workload of a module to the databases and caches there that nothing uses. */
-function addModuleStores(serving: readonly CloudComponent[], edges: Dependencies): void {
-  const byModule = groupBy(serving, ({ root, resources }) => `${root.file} ${listModules(resources[0]!)}`);
-  for (const members of byModule.values()) {
-    const [from, other] = members.filter(({ kind }) => kind === "application");
-    if (!from || other || !isWorkload(from.resources[0]!) || listModules(from.resources[0]!).length === 0) continue;
-    for (const to of members)
-      if (/database|cache/.test(to.kind) && edges.listCallers(to).length === 0)
-        edges.add(from, { to, ...createAssumedEvidence("same-module", to.service.at, "they are in the same module") });
-  }
 }
 
 type ExposureTest = (component: CloudComponent) => boolean;
@@ -114,7 +100,6 @@ export function addAssumedEdges(
     });
   addBackendTier(serving, isExposed, edges);
   addNeighborEdges(serving, isExposed, graph, edges);
-  addModuleStores(serving, edges);
   const isTable = ({ service }: CloudComponent): boolean => service.engine === "dynamodb";
   const stores = [
     findOnly((other) => other.kind === "database" && !isTable(other)) ?? findOnly(({ kind }) => kind === "database"),
@@ -150,7 +135,6 @@ export function addAssumedEdges(
   const reached = edges.findReachable(serving.filter(isExposed));
   const only =
     findOnly(({ kind }) => kind === "application") ??
-    findOnly(({ kind, resources }) => kind === "application" && !isWorkload(resources[0]!)) ??
     // Tools beside a cluster do not make it less likely that its workloads use the stores.
     [findOnly((other) => other.kind === "application" && reached.has(other))].find(
       (one) => one?.service.kubernetesNodes,

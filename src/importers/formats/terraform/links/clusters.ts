@@ -3,7 +3,6 @@ import { isWorker } from "../../../catalog/serviceTraits.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
 import { createAssumedEvidence } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
-import { isWorkload } from "../kubernetes/workload.js";
 import { wakesOnlyForEvents } from "../serviceTypes.js";
 import type { Dependencies } from "./dependencies.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
@@ -14,7 +13,6 @@ const FIRST_TIER = anyWord("web front-?end fe ui www nginx proxy gateway");
 
 /** Returns what a service shares with its neighbors: an ECS cluster, a Container Apps environment or a Helm release. */
 function findCluster({ resources: [resource] }: CloudComponent, graph: ServiceGraph): unknown {
-  if (isWorkload(resource!)) return resource!.values.get("labels", "release").text;
   return graph.listOutgoing(resource!).find(({ to }) => CLUSTER.test(to.type))?.to;
 }
 

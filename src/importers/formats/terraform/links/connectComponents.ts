@@ -7,7 +7,6 @@ import type { ImportedDependency, ImportedService } from "../../../model/importe
 import type { AuxiliaryRole } from "../../../model/roles.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
-import { isWorkload } from "../kubernetes/workload.js";
 import { callsOthers } from "../serviceTypes.js";
 import { addNamedEdges, listCalls } from "./addressCalls.js";
 import { addAdmittedEdges } from "./admittedEdges.js";
@@ -49,17 +48,22 @@ export interface ConnectedComponents {
   /** The functions that only events or schedules run. They are neither kept nor among those that are left out. */
   readonly triggered: readonly BackgroundWork[];
   readonly graph: ServiceGraph;
+  listDependencies(component: CloudComponent): ImportedDependency[];
 }
 
-/** Connects the components of a system. Weaker evidence of a dependency counts only where stronger evidence is missing. */
+/**
+ * Connects the components of a system. Weaker evidence of a dependency counts only where stronger evidence is missing.
+ * @param clients the Kubernetes objects that may use them.
+ */
 export function connectComponents(
   roots: readonly TerraformRoot[],
   own: readonly CloudComponent[],
+  clients: readonly CloudComponent[],
 ): ConnectedComponents {
   const graph = new ServiceGraph(own, new ResourceLinks(roots.map(({ inventory }) => inventory)));
   const rules = readIngressRules(own, graph);
   const edges = new Dependencies();
-  addReferencedEdges(own, graph, edges);
+  addReferencedEdges([...own, ...clients], graph, edges);
   addNamedEdges(own, graph, edges);
   const { dns, idle } = addDnsRouting(graph, edges);
   const added = [...dns, ...addMissingTargets(own, graph, edges)];
@@ -91,7 +95,7 @@ export function connectComponents(
   });
   // A store that a service is configured with is in its diagram, whatever it is named.
   const sideStores = new Set(
-    own
+    [...own, ...clients]
       .filter((from) => !roles.has(from))
       .flatMap((from) => edges.listFrom(from))
       .flatMap(({ to, isVariable }) =>
@@ -105,7 +109,7 @@ export function connectComponents(
   const hosted = findContainerHosts(own, graph);
   const hosts = groupBy(hosted, ({ edge }) => edge.to);
   addAdmittedEdges(rules, isServing, hosts, graph, edges);
-  addPermittedEdges(own.filter(isServing), graph, edges);
+  addPermittedEdges([...own.filter(isServing), ...clients], graph, edges);
   addInvokerEdges(own.filter(isServing), graph, edges);
   addGrantedDatabases(own.filter(isServing), graph, edges);
 
@@ -139,7 +143,7 @@ export function connectComponents(
         origin: "a private API, whose callers are elsewhere",
       });
   }
-  markBackgroundFunctions(components, [...exposures.keys()], graph, edges, roles);
+  markBackgroundFunctions([...components, ...clients], [...exposures.keys()], graph, edges, roles);
   for (const { from: to, edge } of hosted)
     for (const front of isServing(to) && !isRouted(to) && listensOnHost(to, graph) ? edges.listCallers(edge.to) : [])
       if (front.kind === "front")
@@ -151,8 +155,7 @@ export function connectComponents(
     edges,
   );
   for (const { from, edge } of hosted) edges.add(from, edge);
-  const served = addClusterEdges(components.filter(isServing), exposures, edges);
-  addProviderApiEdges(own.filter(isServing), graph, edges);
+  addProviderApiEdges([...own.filter(isServing), ...clients], graph, edges);
 
   // A public bucket must not take the place of applications whose own entry points are not in the files.
   const mayAddBuckets = exposures.size > 0 || !own.some((other) => isServing(other) && callsOthers(other.kind));
@@ -170,7 +173,7 @@ export function connectComponents(
   const isOnlyUnmodeled =
     exposures.size === 0 &&
     components.every((other) => !callsOthers(other.kind) || !isServing(other) || other.service.stub);
-  const reached = edges.findReachable([...exposures.keys(), ...served]);
+  const reached = edges.findReachable([...exposures.keys()]);
   const exposedRoots = new Set([...reached].map(({ root }) => root));
   const findEntry = (component: CloudComponent): ImportEvidence | undefined => {
     const { at, kubernetesNodes } = component.service;
@@ -187,8 +190,6 @@ export function connectComponents(
     // A cluster's own load balancers are created by its workloads, and are not in the files.
     if (kubernetesNodes)
       return { at, basis: { kind: "uncalled" }, origin: "the cluster, because no manifest shows what runs on it" };
-    if (served.has(component) && !exposures.has(component))
-      return { at, basis: { kind: "uncalled" }, origin: "no other service calls it" };
     // Otherwise the stores behind applications in remote modules would be the entry points.
     const targets = edges.listFrom(component);
     const hasPort = component.resources[0]!.values.get("container_port").exists;
@@ -216,6 +217,16 @@ export function connectComponents(
   const locate = createEvidenceLocator(own);
   const locateEntry = (component: CloudComponent, evidence = findEntry(component)) =>
     evidence && locate(evidence, component);
+  const listDependencies = (from: CloudComponent): ImportedDependency[] =>
+    toDependencies(
+      edges
+        .listFrom(from)
+        .filter(({ to }) => !leftOut.has(to))
+        .map((edge) =>
+          sideStores.has(edge.to) || isSecondaryStorage(from, edge, edges) ? { ...edge, isSoft: true } : edge,
+        ),
+      locate,
+    );
   const eventDriven = findTriggered(components, graph);
   const kept = components
     .filter((component) => !leftOut.has(component))
@@ -224,15 +235,7 @@ export function connectComponents(
       ...component,
       service: {
         ...component.service,
-        dependsOn: listDependencies(
-          edges
-            .listFrom(component)
-            .filter(({ to }) => !leftOut.has(to))
-            .map((edge) =>
-              sideStores.has(edge.to) || isSecondaryStorage(component, edge, edges) ? { ...edge, isSoft: true } : edge,
-            ),
-          locate,
-        ),
+        dependsOn: listDependencies(component),
         assumptions: [
           ...(component.service.assumptions ?? []),
           ...(edges.listFrom(component).some((edge) => !edge.isSoft && isSecondaryStorage(component, edge, edges))
@@ -259,6 +262,7 @@ export function connectComponents(
   return {
     kept,
     graph,
+    listDependencies,
     auxiliary: [...leftOut]
       .filter((one) => !isServing(one) && one.kind !== "function" && !one.resources[0]!.isData)
       .map((one) => ({ ...one.service, auxiliaryRole: roles.get(one) })),
@@ -284,34 +288,6 @@ function listNeededOnlyBy(
   return [...below].filter((component) => roots.includes(component) || !needed.has(component));
 }
 
-/**
- * Links the application's pods to the only cluster. If no route leads to any of them, returns those that users are
- * taken to reach: the ones that use other services.
- */
-function addClusterEdges(
-  serving: readonly CloudComponent[],
-  exposures: ReadonlyMap<CloudComponent, ImportEvidence>,
-  edges: Dependencies,
-): Set<CloudComponent> {
-  const pods = serving.filter(
-    ({ kind, resources: [resource] }) =>
-      kind === "application" &&
-      (isWorkload(resource!) || /\/(?:kubernetes|helm)$/.test(resource!.values.get("source").text ?? "")),
-  );
-  const reached = edges.findReachable([...exposures.keys()]);
-  const users = pods.filter((pod) => edges.listFrom(pod).length > 0 && !isWorker(pod.service));
-  const entries = new Set(pods.some((pod) => reached.has(pod)) ? [] : users);
-  const [to, other] = serving.filter(({ service }) => service.kubernetesNodes);
-  // A gateway before the cluster is what serves the pods' Ingresses.
-  const [gateway] = to && !other ? edges.listCallers(to).filter(({ kind }) => kind === "front") : [];
-  for (const pod of gateway ? pods : [])
-    if (exposures.has(pod)) edges.add(gateway!, { to: pod, ...exposures.get(pod)! });
-  for (const from of to && !other ? pods : [])
-    if (reached.has(from) || entries.has(from))
-      edges.add(from, { to: to!, at: to!.service.at, basis: { kind: "runsOn" }, origin: "its pods run there" });
-  return entries;
-}
-
 /** Assigns the auxiliary roles. A repository that runs nothing but tools, such as Jenkins, exists for those. */
 function assignRoles(
   components: readonly CloudComponent[],
@@ -331,7 +307,7 @@ function assignRoles(
   return roles;
 }
 
-function listDependencies(edges: readonly ComponentEdge[], locate: EvidenceLocator): ImportedDependency[] {
+function toDependencies(edges: readonly ComponentEdge[], locate: EvidenceLocator): ImportedDependency[] {
   const kept = edges.map((edge) => locate(edge, edge.to));
   return [...groupBy(kept, (edge) => edge.pool ?? edge).values()].map(
     ([{ to, at, basis, origin, isSoft }, ...others]) => ({

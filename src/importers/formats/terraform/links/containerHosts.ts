@@ -1,6 +1,5 @@
 import { createAssumedEvidence, type ImportEvidence } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
-import { isWorkload } from "../kubernetes/workload.js";
 import type { ComponentEdge } from "./dependencies.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
 import { listModules } from "./resourceLinks.js";
@@ -14,9 +13,7 @@ export function findContainerHosts(
   components: readonly CloudComponent[],
   graph: ServiceGraph,
 ): { from: CloudComponent; edge: ComponentEdge }[] {
-  const tasks = components.filter(
-    ({ service, resources }) => service.fields.managed?.value === "aws-ecs" && !isWorkload(resources[0]!),
-  );
+  const tasks = components.filter(({ service }) => service.fields.managed?.value === "aws-ecs");
   if (tasks.length === 0) return [];
   const listClusters = (component: CloudComponent) =>
     graph

@@ -119,7 +119,7 @@ export const CONNECTORS = anyType(`aws_a?lb_target_group(?:_attachment)? aws_(?:
   azurerm_container_app_environment_storage azurerm_public_ip azurerm_private_endpoint azurerm_cdn_frontdoor_origin azurerm_traffic_manager_\\w*endpoint
   azurerm_lb_backend_address_pool_address hcloud_load_balancer_target google_compute_(?:address|forwarding_rule)
   google_compute_(?:region_)?(?:backend_(?:service|bucket)|network_endpoint_group) google_compute_(?:instance_group|target_pool)
-  google_secret_manager_secret(?:_version)? kubernetes_(?:secret|config_map)(?:_v1)?`);
+  google_secret_manager_secret(?:_version)?`);
 
 /** Workflows. A gateway that starts one calls what its steps do. */
 export const WORKFLOWS = anyType("aws_sfn_state_machine");

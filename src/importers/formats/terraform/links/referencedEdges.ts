@@ -6,7 +6,6 @@ import { createRouteEvidence, createVariableEvidence, getVariableName } from "..
 import type { CalledAddress } from "../../../model/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
-import { isWorkload } from "../kubernetes/workload.js";
 import type { TerraformResource } from "../parseResources.js";
 import { callsOthers, isPublicResource } from "../serviceTypes.js";
 import type { ComponentEdge, Dependencies } from "./dependencies.js";
@@ -168,7 +167,7 @@ function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
   const [{ from, path, isVariable }] = links as [ResourceLink];
   // In a chart's values, `host` says little without its section.
   const keys = path.slice(1).filter((part) => /^[A-Za-z][\w-]{0,40}$/.test(part));
-  const name = isWorkload(from) && !isVariable && keys[0] ? keys.slice(-2).join(".") : key;
+  const name = from.values.get("release").exists && !isVariable && keys[0] ? keys.slice(-2).join(".") : key;
   return {
     to,
     ...(path.includes("volume") && !isVariable

@@ -5,7 +5,6 @@ import { createRouteEvidence, type ImportEvidence } from "../../../model/evidenc
 import type { AuxiliaryRole } from "../../../model/roles.js";
 import { formatLocalName, getAttribute, getResourceName, isAttributeTrue } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
-import { isWorkload } from "../kubernetes/workload.js";
 import type { TerraformResource } from "../parseResources.js";
 import { findPublicInput } from "../remoteModules.js";
 import type { ServiceKind } from "../serviceKind.js";
@@ -217,10 +216,6 @@ export function findExposure(
       service.at,
       isRestricted ? "has a public address" : "reachable from the internet",
     );
-  if (isWorkload(resources[0]!)) {
-    const { text, at } = resources[0]!.values.get("labels", "route");
-    return text ? createRouteEvidence("ingress", at, text) : undefined;
-  }
   const members = graph.listMembers(component);
   const grantsToAll = (part: TerraformResource): boolean =>
     part.type.includes("_iam_") &&

@@ -79,7 +79,7 @@ export class ServiceGraph {
 
   /** Lists the resources of a service, with its parts, such as listeners. */
   listMembers(component: CloudComponent): readonly TerraformResource[] {
-    return this.members.get(component)!;
+    return this.members.get(component) ?? component.resources;
   }
 
   listOutgoing(resource: TerraformResource): readonly ResourceLink[] {

@@ -73,13 +73,27 @@ function decodeJson([text]: readonly Value[]): Value {
 }
 
 /** Gives a scalar its type as `yamldecode` does, for which `yes` and `on` are true, and `010` is 10. */
-function parseYamlScalar({ text = "", isQuoted }: YamlConfigNode): Data {
+function parseYamlScalar({ text = "", isQuoted }: Pick<YamlConfigNode, "text" | "isQuoted">): Data {
   if (isQuoted) return text;
   if (/^(?:[yY]|[yY]es|YES|[oO]n|ON|[tT]rue|TRUE)$/.test(text)) return true;
   if (/^(?:[nN]o?|NO|[oO]ff|OFF|[fF]alse|FALSE)$/.test(text)) return false;
   if (/^(?:[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?|0x[\da-fA-F]+|0o[0-7]+)$/.test(text)) return Number(text);
   const isOther = /^\d{4}-\d\d?-\d\d?(?:[Tt ]\d[\d:.Z+-]*)?$|^[-+]?\.(?:inf|nan)$/i.test(text);
   return isOther ? createUnknown("hasim does not evaluate dates and infinity in YAML").data : text;
+}
+
+/** Matches the first word of a block scalar, if that is all of its line. */
+const BLOCK_SCALAR = /[|>][-+\d]{0,2}[ \t]*(?:#.*)?\n[ \t]*(\S+)[ \t]*$/gm;
+
+/** `yamldecode` reads a block scalar as a plain one, and then makes that a string: `on` becomes "true", and `0x10` "16". */
+function createScalarParser(source: string): (scalar: YamlConfigNode) => Data {
+  const isRewritten = (word: string): boolean =>
+    /^(?:~|null|Null|NULL)$/.test(word) || String(parseYamlScalar({ text: word, isQuoted: false })) !== word;
+  const doubtful = new Set([...source.matchAll(BLOCK_SCALAR)].map(([, word]) => word!).filter(isRewritten));
+  return (scalar) =>
+    scalar.isQuoted && doubtful.has(scalar.text!.trim())
+      ? createUnknown("hasim does not evaluate a YAML block scalar that looks like another type").data
+      : parseYamlScalar(scalar);
 }
 
 /** The values of a YAML file keep their lines in it. */
@@ -90,7 +104,7 @@ function decodeYaml([text = NULL_VALUE]: readonly Value[], scope: Scope): Value 
   if (!documents || documents[1]) failCall("yamldecode");
   if (!documents[0]) return NULL_VALUE;
   return {
-    ...convertNodeToValue(documents[0], scope.budget, parseYamlScalar, at.line === 1 ? undefined : at),
+    ...convertNodeToValue(documents[0], scope.budget, createScalarParser(source), at.line === 1 ? undefined : at),
     references: text.references,
   };
 }
