@@ -24,10 +24,10 @@ describe("an address that gives no edge", () => {
   };
   const expected = ["PAYMENTS_URL", "SMTP_HOST", "empty SEARCH_ENDPOINT"];
 
-  it("is named by its variable in Kubernetes, and never by its value", () => {
+  it("is named by its variable in Kubernetes, and keeps only the host of its value", () => {
     const system = importText(writeWeb(writeEnv(variables)), writeApp("api"));
     expect(listOtherUses(system)).toEqual(expected);
-    expect(JSON.stringify(system.services)).not.toMatch(/hunter2|pay\.example/);
+    expect(JSON.stringify(system.services)).not.toMatch(/hunter2|user:/);
   });
 
   it("is named in Compose", () => {

@@ -210,7 +210,7 @@ describe("containers", () => {
     expect(codes).toEqual([]);
     expect(services.map(({ auxiliaryRole, stub }) => stub ?? auxiliaryRole)).toEqual([
       undefined,
-      "a one-off task",
+      "oneOffTask",
       undefined,
     ]);
   });

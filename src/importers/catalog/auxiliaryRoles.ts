@@ -68,12 +68,6 @@ const ROLE_BY_WORD: readonly (readonly [role: AuxiliaryRole, pattern: RegExp])[]
   ],
 ];
 
-/** Whether a name is that of a service behind a single feature, without which the other requests still succeed. */
-export const isSideFeature = (name: string): boolean =>
-  /(?:^|-)(?:exporter|mcp(?:-server)?|trivy|clam(?:av|d)|gotenberg|tika)(?:-(?:service|svc|deployment))?$/.test(
-    toWords(name),
-  );
-
 const ROLE_BY_NAMESPACE: readonly (readonly [role: AuxiliaryRole, pattern: RegExp])[] = [
   ["monitoring", /^(?:monitoring|observability|prometheus|grafana|tracing|telemetry|datadog)$/],
   ["logging", /^(?:(?:kube-)?logging|loki)$/],

@@ -1,7 +1,7 @@
 import type { ImportedDependency, ImportedService } from "../model/importedService.js";
 import { findIngressControllerKind } from "./auxiliaryRoles.js";
 import { findStoreKind, pickStoreKind, type StoreKind } from "./storeKinds.js";
-import { anyWord, toWords } from "./words.js";
+import { hasWord } from "./words.js";
 
 /** An imported service, with the name of the format of its files. One that no file defines has the format "". */
 export interface ServiceWithConfigFormat extends ImportedService {
@@ -75,17 +75,7 @@ export const isApplication = (service: ServiceWithConfigFormat): boolean =>
   !getStoreKind(service) &&
   !isInfrastructure(service);
 
-const GATEWAY = anyWord("gateway(?:server)? apigateway ^(?:kong|apisix|krakend|tyk|envoy)(?:-proxy|-deployment)?$");
-
-/** Whether a name is that of an API gateway. A gateway to payments or SMS is a client of a provider, and routes nothing. */
-export const isGateway = (name: string): boolean =>
-  GATEWAY.test(toWords(name)) && !/(?:payments?|sms|mail|push|msg)-gateway/.test(toWords(name));
-
-const WORKER = anyWord(
-  "workers? consumers? listener$ cron(?:job|d)? scheduler celery(?:worker|beat)? rqworker sidekiq clockwork ^queue$ (?:queue|message|event)s?-processor beat jobs? migrat(?:or|ions?) housekeep(?:er|ing) tasks$ monitor$",
-);
-
-export const hasWorkerName = (name: string): boolean => WORKER.test(toWords(name));
+export const hasWorkerName = (name: string): boolean => hasWord(name, "worker");
 
 /** Whether a service works in the background, and answers no requests. */
 export const isWorker = ({

@@ -26,5 +26,31 @@ export const listDistinctiveWords = (name: string): string[] =>
     .split("-")
     .filter((word) => word !== "" && !COMMON_WORD.test(word));
 
+/** The words that show what a service, or the service in a variable's name, is for. */
+const WORDS = {
+  frontEnd: anyWord("front-?end front fe ui client"),
+  webServer: anyWord("web(?:app)? www nginx"),
+  api: anyWord("api(?!-gateway) back-?end graphql"),
+  server: anyWord("(?<!gateway-)server service svc"),
+  // A gateway to payments or SMS is a client of a provider, and routes nothing.
+  gateway: anyWord(`(?<!(?:payments?|sms|mail|push|msg)-)gateway(?:server)? apigateway
+    ^(?:kong|apisix|krakend|tyk|envoy)(?:-proxy|-deployment)?$`),
+  proxy: anyWord("nginx haproxy caddy envoy traefik httpd router proxy lb (?:load-?)?balancer"),
+  /** What a gateway calls to find the services behind it, or to let users in. */
+  plumbing: anyWord("registry eureka(?:server)? discovery naming config(?:server)? consul nacos keycloak"),
+  login: anyWord("keycloak oidc issuer"),
+  worker:
+    anyWord(`workers? consumers? listener$ cron(?:job|d)? scheduler celery(?:worker|beat)? rqworker sidekiq clockwork ^queue$
+    (?:queue|message|event)s?-processor beat jobs? migrat(?:or|ions?) housekeep(?:er|ing) tasks$ monitor$`),
+  exporter: anyWord("exporter"),
+  scraper: anyWord("prometheus vmagent telegraf metricbeat alloy gatus"),
+  metrics: anyWord("metrics? prom(?:etheus)?"),
+  admin: anyWord("admin"),
+};
+
+/** Whether a name has a whole word of one of these kinds. */
+export const hasWord = (name: string, ...kinds: readonly (keyof typeof WORDS)[]): boolean =>
+  kinds.some((kind) => WORDS[kind].test(toWords(name)));
+
 /** Words that mark a variable or a service as an API. */
-export const API_WORD = anyWord("api back-?end graphql");
+export const API_WORD = WORDS.api;

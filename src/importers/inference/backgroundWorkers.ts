@@ -9,7 +9,6 @@ import {
   runsContainers,
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
-import { toWords } from "../catalog/words.js";
 import type { BackgroundWork } from "../model/configValueReader.js";
 import { type ImportedEntryPoint, listNeededServices } from "./entryPoints.js";
 
@@ -42,28 +41,4 @@ export function listBackgroundWorkers(
         : uses.some((used) => stores.has(used)) || (isBackground && !runsContainers(format));
       return hasWork ? { name, at, uses } : [];
     });
-}
-
-/**
- * Makes an application's dependency on its own worker optional. A worker that uses the same database or broker gets its
- * jobs from there, so its address is only for managing them.
- */
-export function softenCallsToWorkers(services: readonly ServiceWithConfigFormat[]): ServiceWithConfigFormat[] {
-  const workers = new Map(
-    services.flatMap((one) =>
-      isApplication(one) && !one.exposedBy && /(?:^|-)worker$/.test(toWords(one.name))
-        ? [[one.name, listCalledServices(one)] as const]
-        : [],
-    ),
-  );
-  const jobStores = new Set(
-    services.flatMap((one) => (/database|broker/.test(getStoreKind(one)?.family ?? "") ? one.name : [])),
-  );
-  return services.map((service) => {
-    const own = isApplication(service) ? listCalledServices(service).filter((name) => jobStores.has(name)) : [];
-    const dependsOn = service.dependsOn?.map((edge) =>
-      workers.get(edge.name)?.some((store) => own.includes(store)) ? { ...edge, isSoft: true } : edge,
-    );
-    return { ...service, dependsOn };
-  });
 }

@@ -1,12 +1,12 @@
 import type { ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
-import { createAssumedEvidence } from "../model/evidence.js";
 import type { ConfigFinding, ImportedPool } from "../model/importedService.js";
 import { listImportedPools } from "../scenario/pooledServices.js";
 import { findEntryPoints } from "./entryPoints.js";
 
 /**
- * Removes each service for Kubernetes nodes that has become the pool of the system's workloads. The workloads that
- * receive the traffic take over its edges, and the first of them its findings and assumptions.
+ * Removes each service for Kubernetes nodes that has become the pool of the system's workloads. Its callers then
+ * call the workloads that receive the traffic, and the first of those takes over its findings and assumptions. Its own edges
+ * are dropped, because a rule or a role that is given to the nodes does not show which of their pods makes use of it.
  */
 export function foldNodePools(services: ServiceWithConfigFormat[]): ServiceWithConfigFormat[] {
   return listImportedPools(services).reduce((all, pool) => {
@@ -23,15 +23,7 @@ function fold(
   const workloads = services.filter((service) => service.pool === pool);
   const front = findEntryPoints(workloads).map(({ name }) => name);
   const first = front.toSorted()[0] ?? workloads[0]!.name;
-  // What the nodes may reach is for the back ends, if any of them receives traffic.
-  const backends = front.filter((name) => !/(?:^|-)(?:front-?end|front|fe|ui)(?:-|$)/.test(name));
-  const heirs = backends.length > 0 ? backends : front;
   const others = services.filter((service) => service !== nodes);
-  // A rule or a role that is given to the nodes does not show which of their pods makes use of it.
-  const edges = (nodes.dependsOn ?? []).map((edge) => ({
-    ...edge,
-    ...createAssumedEvidence("cluster-access", edge.at, "some workload on the cluster uses it"),
-  }));
   return others.map((service) => {
     const redirected = service.dependsOn?.flatMap((edge) =>
       edge.name !== nodes.name
@@ -40,11 +32,9 @@ function fold(
           ? []
           : front.map((name) => ({ ...edge, name })),
     );
-    const inherited = service.pool === pool && heirs.includes(service.name) ? edges : [];
-    const known = new Set(redirected?.map(({ name }) => name));
     return {
       ...service,
-      dependsOn: [...(redirected ?? []), ...inherited.filter(({ name }) => !known.has(name))],
+      dependsOn: redirected,
       ...(service.name === first && {
         findings: [...(nodes.findings ?? []).map(toPoolFinding), ...(service.findings ?? [])],
         assumptions: [...(nodes.assumptions ?? []), ...(service.assumptions ?? [])],

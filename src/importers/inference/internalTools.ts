@@ -6,7 +6,7 @@ import {
   listCalledServices,
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
-import { toWords } from "../catalog/words.js";
+import { hasWord, toWords } from "../catalog/words.js";
 
 type Service = ServiceWithConfigFormat;
 
@@ -48,7 +48,7 @@ export function addRoleOfInternalTools(services: readonly Service[]): Service[] 
     serving
       .filter((service) => isApplication(service) || service.stub?.isUnmodeled)
       .filter((service) => isNamedAsTool(service) && isPublished(service) && !called.has(service.name))
-      .filter((service) => !/admin/.test(service.name) || !hasOwnDatabase(service))
+      .filter((service) => !hasWord(service.name, "admin") || !hasOwnDatabase(service))
       .map(({ name }) => name),
   );
   // If most of what is published has such a name, that is what the application is called.

@@ -1,5 +1,5 @@
 import { groupBy, minBy } from "../../kernel/collections.js";
-import { classifyFolderRole, isSideFeature } from "../catalog/auxiliaryRoles.js";
+import { classifyFolderRole } from "../catalog/auxiliaryRoles.js";
 import {
   getStoreKind,
   isApplication,
@@ -8,19 +8,16 @@ import {
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
 import { mayMeanSameStore } from "../catalog/storeKinds.js";
-import { anyWord, toWords } from "../catalog/words.js";
+import { hasWord } from "../catalog/words.js";
 import type { ImportDiagnostics } from "../model/configValueReader.js";
-import { createAssumedEvidence, getVariableName, isAssumedEvidence, isMount } from "../model/evidence.js";
 import type { ImportedDependency } from "../model/importedService.js";
 import { getFileName, getFolder } from "../model/paths.js";
 import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
 import { applyStatedNeeds } from "../settings/applyStatedNeeds.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
-import { assumeHiddenEdges } from "./assumeEdges.js";
-import { softenCallsToWorkers } from "./backgroundWorkers.js";
 import { breakCycles } from "./breakCycles.js";
-import { inferBeforeClusterEdges } from "./clusterEdges.js";
 import { findEntryPoints, type ImportedEntryPoint } from "./entryPoints.js";
+import { assumeHiddenEdges } from "./heuristics/registry.js";
 import { addRoleOfInternalTools } from "./internalTools.js";
 import { resolveCalls } from "./resolveCalls.js";
 import { dropFindingsOfCopies } from "./shards.js";
@@ -47,7 +44,7 @@ export function linkServices(
   settings?: RepositorySettings,
   addEvidence: EdgeEvidence = (services) => services,
 ): LinkedServices {
-  const inferred = mergeUnknownStores(inferBeforeClusterEdges(merged, (services) => inferEdges(services, addEvidence)));
+  const inferred = mergeUnknownStores(assumeHiddenEdges(resolveStatedEdges(merged, addEvidence)));
   const corrected = settings && applyRepositorySettings(inferred, settings, notes);
   const given = corrected?.entryPoints ?? [];
   const cyclic = dropUncalledUnknowns(corrected?.services ?? inferred, given);
@@ -65,62 +62,20 @@ export function linkServices(
   };
 }
 
-function inferEdges(merged: readonly Service[], addEvidence: EdgeEvidence): Service[] {
+function resolveStatedEdges(merged: readonly Service[], addEvidence: EdgeEvidence): Service[] {
   const stated = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
-  const resolved = addRoleOfInternalTools(
-    addRoleOfSideFeatures(addEvidence(dropStoresOfProxies(stated)).map(dropLinks)),
-  );
+  const resolved = addRoleOfInternalTools(dropRoleOfCalledExporters(addEvidence(stated)));
   const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
   const tidied = resolved.map((service) => ({
     ...service,
     dependsOn: isScraper(service) ? [] : tidyEdges(service, auxiliary),
   }));
-  return assumeHiddenEdges(dropUncalledUnknowns(softenCallsToWorkers(tidied), []));
+  return dropUncalledUnknowns(tidied, []);
 }
-
-const SCRAPER = anyWord("prometheus vmagent telegraf metricbeat alloy gatus");
 
 /** Whether a service only watches those that it has the addresses of. */
 const isScraper = ({ name, auxiliaryRole }: Service): boolean =>
-  auxiliaryRole === "monitoring" && SCRAPER.test(toWords(name));
-
-const BACK_END = anyWord("back-?end api(?!-gateway)");
-const WEBSITE = /(?:^|-)(?:front-?end|ui|web-?app)(?:-(?:service|svc|deployment))?$/;
-
-/** A back end has the URL of a user interface in order to write links to it, as in mail. */
-function dropLinks(service: Service): Service {
-  const isLink = (edge: ImportedDependency): boolean =>
-    WEBSITE.test(toWords(edge.name)) && /(?:^|-)ur[il]$/.test(toWords(getVariableName(edge)));
-  return isApplication(service) && BACK_END.test(toWords(service.name))
-    ? { ...service, dependsOn: service.dependsOn?.filter((edge) => !isLink(edge)) }
-    : service;
-}
-
-/** A proxy often gets the same variables as the application behind it, but only that uses the stores. */
-function dropStoresOfProxies(services: readonly Service[]): Service[] {
-  const byName = new Map(services.map((service) => [service.name, service]));
-  const listNeeded = ({ dependsOn = [] }: Service): Service[] =>
-    dependsOn.flatMap(({ name, isSoft }) => (!isSoft && byName.get(name)) || []);
-  return services.map((service) => {
-    const [, proxy] = /(?:^|-)(nginx|caddy|gateway|proxy)$/.exec(toWords(service.name)) ?? [];
-    if (!proxy) return service;
-    const behind = listNeeded(service);
-    const stores = new Set(behind.filter((one) => !isApplication(one)).map(({ name }) => name));
-    const theirs = new Set(
-      behind
-        .filter(isApplication)
-        .flatMap(listNeeded)
-        .map(({ name }) => name),
-    );
-    const isCopied = (edge: ImportedDependency): boolean =>
-      stores.has(edge.name) &&
-      theirs.has(edge.name) &&
-      !isMount(edge) &&
-      edge.basis.kind !== "startOrder" &&
-      (proxy === "nginx" || edge.importedFrom !== undefined);
-    return { ...service, dependsOn: service.dependsOn?.filter((edge) => !isCopied(edge)) };
-  });
-}
+  auxiliaryRole === "monitoring" && hasWord(name, "scraper");
 
 /** An address that is not in the files means the store of that kind to which its service was linked in another way. */
 function mergeUnknownStores(services: readonly Service[]): Service[] {
@@ -133,16 +88,9 @@ function mergeUnknownStores(services: readonly Service[]): Service[] {
   };
   const merged = services.map((service) => {
     const edges = service.dependsOn ?? [];
-    const vague = edges.filter(({ name }) => unknown.has(name));
-    const dependsOn = edges
-      .filter((edge) => !(unknown.has(edge.name) && edges.some((known) => isSameStore(edge, known))))
-      .map((edge) => {
-        const clue = isAssumedEvidence(edge) && vague.find((one) => isSameStore(one, edge));
-        return clue
-          ? { ...edge, ...createAssumedEvidence("hidden-address", clue.at, `${clue.origin} points to it`) }
-          : edge;
-      });
-    return vague.length > 0 ? { ...service, dependsOn } : service;
+    const isVague = (edge: ImportedDependency): boolean =>
+      unknown.has(edge.name) && edges.some((known) => isSameStore(edge, known));
+    return { ...service, dependsOn: edges.filter((edge) => !isVague(edge)) };
   });
   return dropUncalledUnknowns(merged, []);
 }
@@ -157,20 +105,16 @@ const addRoleOfFolder = (service: Service): Service =>
     ? { ...service, auxiliaryRole: classifyFolderRole(getFileName(getFolder(service.at.file))) }
     : service;
 
-const METRICS = anyWord("otel metrics? (?:dog)?statsd prom(?:etheus)?");
-
-/** An exporter that the application calls exports files, not metrics. Like a virus scanner, it serves one feature. */
-function addRoleOfSideFeatures(services: readonly Service[]): Service[] {
+/** An exporter that the application calls, other than for its telemetry, exports files and is no tool. */
+function dropRoleOfCalledExporters(services: readonly Service[]): Service[] {
   const called = new Set(
     services
       .filter(isApplication)
-      .flatMap(({ dependsOn = [] }) => dependsOn.filter((edge) => !METRICS.test(toWords(getVariableName(edge)))))
+      .flatMap(({ dependsOn = [] }) => dependsOn.filter(({ isSoft, basis }) => !isSoft && basis.kind === "variable"))
       .map(({ name }) => name),
   );
   return services.map((service) =>
-    called.has(service.name) && !service.exposedBy && isSideFeature(service.name)
-      ? { ...service, auxiliaryRole: "sideFeature" }
-      : service,
+    called.has(service.name) && hasWord(service.name, "exporter") ? { ...service, auxiliaryRole: undefined } : service,
   );
 }
 
@@ -179,7 +123,7 @@ function keepRolesIfNotAlone(services: readonly Service[]): readonly Service[] {
   const modeled = services.filter((service) => !service.stub?.isUnmodeled && !isInfrastructure(service));
   const tools = modeled.filter(
     ({ name, auxiliaryRole }) =>
-      (auxiliaryRole === "monitoring" || auxiliaryRole === "logging") && !/exporter/.test(name),
+      (auxiliaryRole === "monitoring" || auxiliaryRole === "logging") && !hasWord(name, "exporter"),
   );
   const usedByTools = new Set(tools.flatMap(listCalledServices));
   const isPartOfTools = (service: Service) =>

@@ -139,10 +139,12 @@ class ServiceIndex {
       return { all: stores, byWord: words };
     });
     // A store in the namespace of another application that is seen to use it is that one's own.
-    const isForeign = ({ name, network }: Service): boolean =>
+    const isForeign = ({ name, network, format }: Service): boolean =>
       network !== caller.network &&
       this.used.has(`${network} ${name}`) &&
-      [network, caller.network].every((one) => one?.startsWith("namespace "));
+      network !== undefined &&
+      caller.network !== undefined &&
+      [format, caller.format].every((one) => one === "Kubernetes");
     if (all.length === 1 && !isForeign(all[0]!))
       return { store: all[0]!, reason: `${all[0]!.name} is the only ${describeKind(kind)}` };
     for (const clue of [call.host ?? "", `${getVariableName(call)} ${getSource(call)}`, caller.name]) {
@@ -184,29 +186,6 @@ function findDatabaseOwner(call: CalledAddress): string | undefined {
 
 const getSource = ({ basis }: CalledAddress): string => ("source" in basis && basis.source) || "";
 
-/**
- * Finds the product that a variable such as `DATABASE_URL` stands for: the only one that the services with that variable
- * name in another, such as `POSTGRES_HOST`. Both addresses are missing from the files.
- */
-function findProductsByVariable(services: readonly Service[]): Map<string, StoreKind | undefined> {
-  const pairs = services.flatMap(({ calls = [] }) => {
-    const hidden = calls.flatMap((call) => {
-      const kind = !call.host && getCalledKind(call);
-      return kind ? { variable: getVariableName(call), kind } : [];
-    });
-    const products = unique(hidden.map(({ kind }) => kind).filter(isProduct));
-    return hidden.flatMap(({ variable, kind }) =>
-      products.flatMap((product) => (!isProduct(kind) && mayMeanSameStore(kind, product) ? { variable, product } : [])),
-    );
-  });
-  return new Map(
-    [...groupBy(pairs, ({ variable }) => variable)].map(([variable, [{ product }, ...others]]) => [
-      variable,
-      others.every((other) => other.product === product) ? product : undefined,
-    ]),
-  );
-}
-
 /** Names a service of which only the host is known. */
 function nameUnknownHost(host: string, kind: StoreKind | undefined): string {
   const label = getServiceLabel(host);
@@ -227,10 +206,8 @@ export function resolveCalls(services: readonly Service[]): Service[] {
   const taken = new Set(services.map(({ name }) => name));
   const unknown = new Map<string, Service>();
   const owners = new Set(services.flatMap(({ calls = [] }) => calls.flatMap((call) => findDatabaseOwner(call) || [])));
-  const products = findProductsByVariable(sorted);
-  const addUnknown = (call: CalledAddress, called: StoreKind | undefined): string => {
+  const addUnknown = (call: CalledAddress, kind: StoreKind | undefined): string => {
     const { host, at, origin } = call;
-    const kind = (!host && called && !isProduct(called) && products.get(getVariableName(call))) || called;
     const owner = owners.size > 1 && kind?.family === "database" && findDatabaseOwner(call);
     const unnamed = owner ? `${owner} ${kind.name}` : kind?.name;
     const wanted = host === undefined ? unnamed! : nameUnknownHost(host, kind);
@@ -266,7 +243,7 @@ function resolveCallsOfService(
   const ownKind = index.getKind(caller.name);
   // The hosts of one list of brokers are alternatives. Calls without a host come last, as the weakest evidence.
   const lists = groupBy(caller.calls ?? [], (call) =>
-    call.store ? `${formatSourceLocation(call.at)} ${getVariableName(call)}` : call,
+    call.store ? `${formatSourceLocation(call.at)} ${getVariableName(call)} ${getSource(call)}` : call,
   );
   const rank = ([{ host, isUncertain }]: readonly [CalledAddress, ...CalledAddress[]]): number =>
     host ? 0 : isUncertain ? 2 : 1;

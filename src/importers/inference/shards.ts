@@ -1,5 +1,6 @@
 import { listTargets, runsOnContainerService, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { isSetInSettings } from "../model/evidence.js";
+import type { RuleCode } from "../rules/registry.js";
 import { listNeededServices } from "./entryPoints.js";
 
 type Service = ServiceWithConfigFormat;
@@ -10,17 +11,7 @@ const listAlternatives = (services: readonly Service[]): string[][] =>
     .filter(({ format, auxiliaryRole }) => /Kubernetes|Terraform/.test(format) && !auxiliaryRole)
     .flatMap(({ dependsOn = [] }) => dependsOn.filter(({ fallbacks }) => fallbacks?.[0]).map(listTargets));
 
-/** Maps the name of each shard to the workload that takes its requests: `shard-0` to `shard-0-web`. */
-export function findShardFronts(services: readonly Service[]): Map<string, string> {
-  const fronts = new Map<string, string>();
-  for (const names of listAlternatives(services.filter(({ format }) => format === "Kubernetes"))) {
-    const words = names.map((name) => name.split("-"));
-    const common = words[0]!.findIndex((_, i) => words.some((other) => other.at(-1 - i) !== words[0]!.at(-1 - i)));
-    if (common > 0 && words.every(({ length }) => length > common))
-      for (const [i, name] of names.entries()) fronts.set(words[i]!.slice(0, -common).join("-"), name);
-  }
-  return fronts;
-}
+const REDUNDANCY_ADVICE: readonly RuleCode[] = ["single-replica", "no-standby", "one-zone"];
 
 /** Drops the findings that ask for redundancy within a shard or copy, because the other copies are that redundancy. */
 export function dropFindingsOfCopies(services: readonly Service[], entryPoints: readonly string[]): Service[] {
@@ -48,7 +39,7 @@ export function dropFindingsOfCopies(services: readonly Service[], entryPoints: 
       ((service.format === "Kubernetes" || runsOnContainerService(service)) && !service.engine))
       ? {
           ...service,
-          findings: service.findings?.filter(({ code }) => !/^(?:single-replica|no-standby|one-zone)$/.test(code)),
+          findings: service.findings?.filter(({ code }) => !REDUNDANCY_ADVICE.includes(code)),
         }
       : service,
   );

@@ -4,14 +4,9 @@ import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 export type HeuristicId =
   | "proxy-routes"
   | "front-end-calls"
-  | "gateway-routes"
-  | "shard-members"
   | "own-store"
   | "sole-store"
-  | "hidden-address"
   | "neighbors"
-  | "twins"
-  | "cluster-access"
   | "sole-target"
   | "sole-host"
   | "granted-database"
@@ -119,13 +114,7 @@ export const isStructuralEvidence = ({ basis }: WithBasis): boolean =>
 export const isGuessOfCaller = ({ basis }: WithBasis): boolean =>
   basis.kind === "assumed" && GUESSES_OF_CALLER.includes(basis.heuristic);
 
-const GUESSES_OF_CALLER: readonly HeuristicId[] = [
-  "proxy-routes",
-  "front-end-calls",
-  "gateway-routes",
-  "sole-store",
-  "neighbors",
-];
+const GUESSES_OF_CALLER: readonly HeuristicId[] = ["proxy-routes", "front-end-calls", "sole-store", "neighbors"];
 
 /** Returns the name of the variable that holds an address, or "" if it is shown in another way. */
 export const getVariableName = ({ basis }: WithBasis): string => (basis.kind === "variable" ? basis.name : "");

@@ -146,16 +146,8 @@ export interface ImportedService {
   readonly aliases?: readonly string[] | undefined;
   /** The product, if it stores data and is not a `managed` service that shows this: an image name or an engine. */
   readonly engine?: string | undefined;
-  /** What its containers run, and the Secrets, ConfigMaps or env files from which they take their settings. */
-  readonly program?:
-    | {
-        readonly image: string;
-        readonly sources: readonly string[];
-        readonly hasHiddenSettings: boolean;
-        /** The path of the Dockerfile, if a Compose file builds the image. */
-        readonly dockerfile?: string | undefined;
-      }
-    | undefined;
+  /** The image that its containers run, and the path of its Dockerfile if a Compose file builds it. */
+  readonly program?: { readonly image: string; readonly dockerfile?: string | undefined } | undefined;
   /** Set if nothing can send it requests, as for a Kubernetes workload without a Service. */
   readonly isBackground?: boolean | undefined;
   /** Set if the files show that users reach it directly, as through an Ingress or a public load balancer. */

@@ -5,7 +5,6 @@ const ROLE_LABELS = {
   logging: "logging",
   adminTool: "an admin tool",
   internalTool: "an internal tool",
-  sideFeature: "an optional feature",
   discovery: "configuration or service discovery",
   certificateTool: "a certificate tool",
   mock: "a mock",

@@ -4,7 +4,6 @@ import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { kubernetesImporter } from "../formats/kubernetes/importer.js";
 import { addEdgesFromCode } from "../inference/applicationCode/addEdges.js";
 import { listCodeFolders } from "../inference/applicationCode/codeFolders.js";
-import { borrowComposeEdges } from "../inference/borrowEdges.js";
 import { ImportDiagnostics } from "../model/configValueReader.js";
 import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
 import type { RepositoryFiles } from "../model/project.js";
@@ -20,8 +19,7 @@ import { chooseInstallations, type InstallationChoice } from "./installations.js
 
 /** Reads selections of a repository's projects and files. Each is rendered at most once. */
 interface DeployableReader {
-  /** @param composeProject a project that is not deployed, but shows which services call which. */
-  read(deployables: readonly RepositoryDeployable[], composeProject?: RepositoryDeployable): PartialImport;
+  read(deployables: readonly RepositoryDeployable[]): PartialImport;
   /** @param requested the names of the installations to prefer. */
   choose(deployables: readonly RepositoryDeployable[], requested: readonly string[]): readonly InstallationChoice[];
   /** Whether a kustomization lists a file that does not exist. */
@@ -68,7 +66,6 @@ export function createDeployableReader(
     deployables: readonly RepositoryDeployable[],
     others: readonly ImportedTextFile[] = [],
     corrections?: RepositorySettings,
-    composeProject?: RepositoryDeployable,
     notes = new ImportDiagnostics(),
   ): PartialImport {
     const formatsByFile = new Map<string, string>();
@@ -82,16 +79,13 @@ export function createDeployableReader(
       ? exampleSecrets.filter(({ file }) => !formatsByFile.has(file))
       : [];
     for (const { file } of examples) formatsByFile.set(file, kubernetesImporter.name);
-    const composed = composeProject && importAll([composeProject]).system.services;
     const { system, ...rest } = importReadableFiles(
       [...sources, ...examples, ...others],
       catalog,
       notes,
       corrections,
       (services) =>
-        addEdgesFromCode(borrowComposeEdges(services, composed ?? []), codeFolders, (file) =>
-          getOrCompute(formatsByFile, file, () => "Application code"),
-        ),
+        addEdgesFromCode(services, codeFolders, (file) => getOrCompute(formatsByFile, file, () => "Application code")),
     );
     const named = system.files.filter(({ file }) => others.some((other) => other.file === file));
     const read = [...formatsByFile.keys()].sort().map((file) => ({ file, format: formatsByFile.get(file)! }));
@@ -109,9 +103,9 @@ export function createDeployableReader(
   return {
     measure,
     isBroken: (item) => render(item).notes.problems.some(({ kind }) => kind === "buildFailure"),
-    read: (deployables, composeProject) =>
+    read: (deployables) =>
       readWithIdleServices(
-        (isStarted) => importAll(deployables, otherFiles, settings, composeProject, new ImportDiagnostics(isStarted)),
+        (isStarted) => importAll(deployables, otherFiles, settings, new ImportDiagnostics(isStarted)),
         settings,
       ),
     choose(deployables, requested) {

@@ -99,9 +99,6 @@ export function importRepository(
   const hasCharts = hasUnreadChart || candidates.some(({ format }) => format === "Helm");
   const isComposeSecondary =
     withoutCompose.length < candidates.length && (hasCharts || hasManifests || withoutCompose.some(isCloudProject));
-  const [composeProject] = candidates
-    .filter(({ format }) => hasManifests && format === composeImporter.name)
-    .sort((a, b) => Number(/stack/.test(a.file)) - Number(/stack/.test(b.file)) || a.file.length - b.file.length);
   const attempt = (
     deployables: readonly RepositoryDeployable[],
     chosen?: SelectedEnvironment | EnvironmentError,
@@ -149,7 +146,7 @@ export function importRepository(
       ...findGitOpsLeftovers(preferred, reader.isBroken, reader.measure),
     ]);
     const selected = new Set(preferred.filter((item) => !undeployed.has(item)));
-    const { system, problems } = reader.read([...selected], composeProject);
+    const { system, problems } = reader.read([...selected]);
     // Shared files that create nothing in the cloud, such as a state bucket's, only support the one environment that does.
     const [name, rival] = unique(
       deployables.flatMap((item) => (item.format === "Terraform" && item.environment) || []),

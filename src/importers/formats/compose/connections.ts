@@ -113,15 +113,12 @@ const listSockets = ({ members }: ComposeReplicaGroup): YamlConfigNode[] =>
     .get("volumes")
     .entries.filter(({ key, text }) => text && /^(?:\/var)?\/run\/(?:mysqld|postgresql|redis)\/?$/.test(key));
 
-function describeProgram({ get, configFiles }: ComposeContainer): ImportedService["program"] {
-  const sources = get("env_file").items.map(({ text = "" }) => text);
+function describeProgram({ get }: ComposeContainer): ImportedService["program"] {
   const context = get("build", "context").text;
   const build = get("build").entries.flatMap(({ text }) => text ?? []);
   return {
     image: get("image").text ?? build.join(" "),
     dockerfile: context && joinPath(context, get("build", "dockerfile").text ?? "Dockerfile"),
-    sources: sources.sort(),
-    hasHiddenSettings: sources.length + configFiles.length > 0,
   };
 }
 

@@ -134,7 +134,7 @@ function countReplicas(
 }
 
 /** Lists the variables of a service from `env_file` and `environment`. */
-export function listVariables(
+function listVariables(
   service: YamlConfigNode,
   { envFiles, variables }: ComposeApplication,
 ): Map<string, LocatedConfigEntry> {

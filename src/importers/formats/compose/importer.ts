@@ -2,6 +2,7 @@ import type { ImportedTextFile, SourceLocation } from "../../../input/configFile
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
+import { findStoreKind } from "../../catalog/storeKinds.js";
 import { toWords } from "../../catalog/words.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import { type ConfigFinding, createAssumedValue, type ImportedService } from "../../model/importedService.js";
@@ -10,7 +11,6 @@ import { withoutBeforeAfterSpec } from "../../model/listHelpers.js";
 import { findTopFolder, getFileName, getFolder, getRelativePath, joinPath } from "../../model/paths.js";
 import { createFinding } from "../../rules/findings.js";
 import { RULES } from "../../rules/registry.js";
-import { assumeProxyRoutes } from "./assumeRoutes.js";
 import { connectComposeGroups } from "./connections.js";
 import {
   type ComposeContainer,
@@ -117,7 +117,7 @@ function buildServices(
   );
   const sentinels = groups.find(({ role }) => role === "sentinels");
   const caches = groups
-    .filter(({ name, members }) => members[0].software.isCache || /redis/.test(name))
+    .filter(({ name, members }) => members[0].software.isCache || findStoreKind(name)?.name === "Redis")
     .filter(({ role }) => role !== "sentinels");
   const monitored = sentinels && (caches.find(({ role }) => role === "standbys") ?? caches[0]);
   // A client that asks the sentinels for the master needs the master.
@@ -147,18 +147,16 @@ function buildServices(
       findings: [...service.findings!, ...listConfigFindings(daemons)],
     };
   });
-  if (monitored?.role !== "standbys") return assumeProxyRoutes(services);
+  if (monitored?.role !== "standbys") return services;
   // The sentinels are part of the model of the service that they watch.
   const [watcher, watched] = [sentinels!, monitored].map((group) => services[groups.indexOf(group)]!);
-  return assumeProxyRoutes(
-    services
-      .filter((service) => service !== watcher)
-      .map((one) =>
-        one === watched
-          ? { ...one, findings: [...one.findings!, ...watcher!.findings!.map(withoutBeforeAfterSpec)] }
-          : one,
-      ),
-  );
+  return services
+    .filter((service) => service !== watcher)
+    .map((one) =>
+      one === watched
+        ? { ...one, findings: [...one.findings!, ...watcher!.findings!.map(withoutBeforeAfterSpec)] }
+        : one,
+    );
 }
 
 const listConfigFindings = (daemons: readonly ImportedService[]): ConfigFinding[] => {

@@ -14,7 +14,6 @@ import { getFileName, getFolder, joinPath, listOuterFolders } from "../../model/
 import type { Project } from "../../model/project.js";
 import { canStart } from "./containers.js";
 import type { ComposeApplication } from "./loadApplication.js";
-import { includeNeededAddOns } from "./neededAddOns.js";
 
 /** In the order in which Compose looks for them. */
 export const BASE_NAMES = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
@@ -43,7 +42,7 @@ function countShared(services: readonly YamlConfigNode[], others: readonly YamlC
 export function planComposeProjects(paths: readonly string[], applications: Applications): ProjectPlan[] {
   const listServices: ServiceLister = (path) => applications.get(path)?.services ?? [];
   const byFolder = new Map(
-    [...groupBy(paths, getFolder)].map(([folder, files]) => [folder, planFolder(files, applications, listServices)]),
+    [...groupBy(paths, getFolder)].map(([folder, files]) => [folder, planFolder(files, listServices)]),
   );
   const mainFolders = new Set(
     [...byFolder].flatMap(([folder, [base]]) =>
@@ -122,7 +121,7 @@ const findSharedBase = (paths: readonly string[]): string | undefined =>
     ? paths.find((path) => !inferEnvironment([], getFileName(path)))
     : undefined;
 
-function planFolder(paths: readonly string[], applications: Applications, listServices: ServiceLister): ProjectPlan[] {
+function planFolder(paths: readonly string[], listServices: ServiceLister): ProjectPlan[] {
   const findNamed = (isMatch: (name: string) => boolean) => paths.find((path) => isMatch(getFileName(path)));
   const base =
     BASE_NAMES.map((wanted) => findNamed((name) => name === wanted)).find(Boolean) ??
@@ -164,14 +163,13 @@ function planFolder(paths: readonly string[], applications: Applications, listSe
     DEPLOYMENT_NAME.test(getFileName(variant))
       ? (inferEnvironment([], getFileName(variant)) ?? (variant === deployment ? "prod" : "stack"))
       : undefined;
-  const addOns = others.filter((path) => isAddOn(path) && countShared(listServices(path).filter(canStart), own) === 0);
   return [
     { path: base, merged: override ? [base, override] : [base] },
     ...(parts[0] ? [planVariant(parts, "prod")] : []),
     ...others
       .filter((path) => !parts.includes(path) && !isFragment(path))
       .map((path) => planVariant([path], nameEnvironment(path))),
-  ].map((plan) => ({ ...plan, merged: includeNeededAddOns(plan.merged, addOns, applications) }));
+  ];
 }
 
 /** Whether several files each start services of their own, as `compose.prod.app.yml` and `compose.prod.db.yml` do. */

@@ -3,12 +3,11 @@ import { memoize } from "../../../kernel/memoize.js";
 import { findAddressesInFile } from "../../catalog/addresses.js";
 import { classifyContainerImage } from "../../catalog/classifyContainerImage.js";
 import { findSideFolder } from "../../catalog/environments.js";
-import { toWords } from "../../catalog/words.js";
+import { hasWord, toWords } from "../../catalog/words.js";
 import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
 import type { CalledAddress, ImportedService } from "../../model/importedService.js";
-import { getFileName, getFolder, getRelativePath, isInFolder, joinPath } from "../../model/paths.js";
+import { getFileName, getRelativePath, isInFolder, joinPath } from "../../model/paths.js";
 import type { RepositoryFiles } from "../../model/project.js";
-import { listClientLibraries, PACKAGE_FILE } from "./clientLibraries.js";
 
 /** A folder with the code of one program. */
 export interface CodeFolder {
@@ -16,7 +15,7 @@ export interface CodeFolder {
   /** Empty for the top of the repository, whose name depends on the checkout. */
   readonly name: string;
   readonly hasDockerfile: boolean;
-  /** Lists the addresses in the settings that are built into the program, and the stores that it has libraries for. */
+  /** Lists the addresses in the settings that are built into the program. */
   listCalls(): readonly CalledAddress[];
 }
 
@@ -33,19 +32,15 @@ const PLACEHOLDER_WITH_DEFAULT = /\$\{[\w.-]{1,100}:([^${}\n]{1,300})\}/g;
 function readCalls(file: string, files: RepositoryFiles): CalledAddress[] {
   const [key, text = ""] = [getFileName(file), ignoreUnparsable(() => files.read(file, "verbatim"))];
   if (text.length > MAX_FILE_LENGTH) return [];
-  if (PACKAGE_FILE.test(key)) return listClientLibraries({ file, text });
   return findAddressesInFile({ key, text: text.replace(PLACEHOLDER_WITH_DEFAULT, "$1"), at: { file, line: 1 } }).filter(
     ({ host }) => host,
   );
 }
 
-/** Lists the folders that have a package file or built-in settings, apart from examples and tests. Reads no file yet. */
+/** Lists the folders that have built-in settings, apart from examples and tests. Reads no file yet. */
 export function listCodeFolders(files: RepositoryFiles, roots: readonly string[]): CodeFolder[] {
   const settings = files.paths.filter((file) => BUILT_IN_SETTINGS.test(file));
-  const packages = files.paths.filter((file) => PACKAGE_FILE.test(getFileName(file)));
-  const byFolder = groupBy([...settings, ...packages], (file) =>
-    BUILT_IN_SETTINGS.test(file) ? file.replace(BUILT_IN_SETTINGS, "") || "." : getFolder(file),
-  );
+  const byFolder = groupBy(settings, (file) => file.replace(BUILT_IN_SETTINGS, "") || ".");
   return [...byFolder].flatMap(([path, own]) => {
     const root = roots.find((one) => one === path || isInFolder(path, one)) ?? ".";
     if (path !== root && findSideFolder(getRelativePath(root, path).split("/"))) return [];
@@ -64,7 +59,7 @@ export const toCommonName = (name: string): string =>
   toWords(name).replace(/(?:-(?:service|svc|srv|deployment|deploy|depl))+$/, "");
 
 const isBackEnd = ({ name }: { readonly name: string }): boolean =>
-  /(?:api|back-?end|^server)$/.test(toCommonName(name));
+  hasWord(name, "api") || toCommonName(name) === "server";
 
 /**
  * Finds the folder that each application is built from, by its Dockerfile or its name. Otherwise the only image is built

@@ -1,9 +1,8 @@
 import { groupBy, unique } from "../../../../kernel/collections.js";
 import { classifyAuxiliaryRole, findIngressControllerKind } from "../../../catalog/auxiliaryRoles.js";
 import { formatIngressHost } from "../../../catalog/hostNames.js";
-import { isGateway } from "../../../catalog/serviceTraits.js";
 import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../../../catalog/storeKinds.js";
-import { listDistinctiveWords, toWords } from "../../../catalog/words.js";
+import { hasWord, listDistinctiveWords, toWords } from "../../../catalog/words.js";
 import { type ImportEvidence, isRouteVia, type OtherUse, pickEvidence } from "../../../model/evidence.js";
 import {
   type CalledAddress,
@@ -19,17 +18,8 @@ import { checkServiceSelectors } from "./checkSelectors.js";
 import { indexConfigSources } from "./configSources.js";
 import { callIngressController, createBalancer, findExposures, findHostPort, isOnlyForMetrics } from "./exposures.js";
 import { listFileMounts, listNfsProvisioners } from "./fileServers.js";
-import { listRouteConfigMaps } from "./gatewayRoutes.js";
-import { indexMigrations, isDatabaseAddress } from "./migrationJobs.js";
 import { NamespacedIndex } from "./namespacedIndex.js";
-import { applyNetworkPolicies } from "./networkPolicies.js";
-import {
-  type ConfigReference,
-  hasUnknownVariables,
-  isMounted,
-  type PodAddress,
-  PodAddressReader,
-} from "./podAddresses.js";
+import { type ConfigReference, hasUnknownVariables, type PodAddress, PodAddressReader } from "./podAddresses.js";
 import { createPublicAddressResolver } from "./publicAddresses.js";
 import { getTargetNamespace, searchReleaseValues } from "./releaseValues.js";
 import { listExternalRoutes, listIngressHosts } from "./routes.js";
@@ -145,46 +135,18 @@ export function connectKubernetesServices(
   };
   const leadsToApplication = ({ name, isSoft }: ImportedDependency): boolean =>
     !isSoft && workloads.has(name) && !inferEngine(workloads.get(name)!);
-  const findRoutes = (workload: ResolvedWorkload): ImportedDependency[] => {
-    const { namespace } = workload.manifest;
-    const addresses = listRouteConfigMaps(workload, manifests).flatMap((name) => reader.readConfigMap(namespace, name));
-    return resolve(addresses, [], namespace).edges.filter(
-      (edge) => edge.name !== workload.name && leadsToApplication(edge),
-    );
-  };
-  // A server that a batch job calls has a known user, so no neighbor is assumed to need it.
-  const usedByJobs = new Set(
-    manifests
-      .filter(({ kind }) => kind === "CronJob")
-      .flatMap((manifest) => {
-        const pod = manifest.spec.get("jobTemplate", "spec", "template", "spec");
-        const { calls } = reader.read({ manifest, pod, container: pod.get("containers").items[0] ?? pod });
-        return resolve(calls, [], manifest.namespace).edges;
-      })
-      .flatMap((edge) => (leadsToApplication(edge) ? edge.name : [])),
-  );
   const hasRoutes = [...exposures.values()].some(({ controller }) => controller);
-  const hasGateway = [...exposures.keys()].some(isGateway);
+  const hasGateway = [...exposures.keys()].some((name) => hasWord(name, "gateway"));
   const selectorFindings = checkServiceSelectors(manifests, directory);
-  const findMigration = indexMigrations(manifests, reader);
   const connect = (service: ImportedService, workload: ResolvedWorkload): ImportedService => {
     const clues = { ...workload.manifest, image: workload.container.get("image").text };
     const controller = findIngressControllerKind(clues);
-    // Traefik also takes its routes from a file.
-    if (controller && (hasRoutes || findRoutes(workload).length === 0))
-      return { ...service, aliases: [formatIngressHost(controller), formatIngressHost()] };
+    if (controller) return { ...service, aliases: [formatIngressHost(controller), formatIngressHost()] };
     const found = unique([workload, ...(workload.store?.members ?? [])]).map((part) => reader.read(part));
     const references = found.flatMap(({ references }) => references);
-    const own = found.flatMap(({ calls }) => calls);
-    const migration = inferEngine(workload) || own.some(isDatabaseAddress) ? undefined : findMigration(clues.image);
-    const { edges, calls } = resolve(
-      migration ? [...own, migration] : own,
-      references,
-      workload.manifest.namespace,
-      workload.manifest,
-    );
-    const isRouted = (): boolean => edges.some((edge) => edge.name !== service.name && leadsToApplication(edge));
-    if (!isRouted() && !inferEngine(workload)) edges.push(...findRoutes(workload));
+    const addresses = found.flatMap(({ calls }) => calls);
+    const { edges, calls } = resolve(addresses, references, workload.manifest.namespace, workload.manifest);
+    const isRouted = edges.some((edge) => edge.name !== service.name && leadsToApplication(edge));
     const gaps = references
       .filter(
         (one) =>
@@ -199,7 +161,7 @@ export function connectKubernetesServices(
           origin: `unknown settings in ${name ? label : `a ${label}without a name`}`,
         }),
       );
-    if (!isRouted() && isGateway(service.name) && !inferEngine(workload))
+    if (!isRouted && hasWord(service.name, "gateway") && !inferEngine(workload))
       gaps.push({ at: service.at, kind: "unknownRoutes", origin: "its routes, which hasim did not find" });
     const exposure = exposures.get(service.name);
     if (exposure?.authorizer) {
@@ -218,7 +180,7 @@ export function connectKubernetesServices(
       ...service,
       dependsOn: [...(service.dependsOn ?? []), ...edges],
       findings: [...(selectorFindings.get(service.name) ?? []), ...(service.findings ?? [])],
-      program: describeProgram(workload, references),
+      program: { image: clues.image ?? "" },
       calls: [
         ...calls,
         ...references.flatMap((reference) => inferStoreFromName(reference, stems)),
@@ -229,16 +191,16 @@ export function connectKubernetesServices(
       exposedBy: exposure ? pickEvidence(exposure) : hostPort,
       // Beside a gateway or an Ingress, a back end has a NodePort for debugging, or because GKE asks for one.
       mayBeInternal:
-        ((hasGateway || hasRoutes) && !isGateway(service.name) && exposure && isRouteVia(exposure, "nodePort")) ||
+        ((hasGateway || hasRoutes) &&
+          !hasWord(service.name, "gateway") &&
+          exposure &&
+          isRouteVia(exposure, "nodePort")) ||
         undefined,
       auxiliaryRole,
       engine:
         service.engine ??
         (mounted.has(service.name) ? "NFS server" : auxiliaryRole ? undefined : inferEngine(workload)),
-      network:
-        copies.has(service.name) || (usedByJobs.has(service.name) && !exposure)
-          ? undefined
-          : `namespace ${workload.manifest.namespace ?? "default"}`,
+      network: copies.has(service.name) ? undefined : `namespace ${workload.manifest.namespace ?? "default"}`,
       isBackground: selected.size > 0 && !selected.has(service.name) && workload.manifest.kind !== "Service",
     };
   };
@@ -246,40 +208,25 @@ export function connectKubernetesServices(
     .filter(([name]) => !names.has(name))
     .map(([name, { at, origin }]) => createUnmodeledService(name, at, `${name}, the backend of ${origin}`));
   const byLocation = new Map(manifests.map((manifest) => [manifest.metadata.at, manifest]));
-  const connected = [...services, ...balancers, ...missing, ...listExternalClusters(manifests, names)].map(
-    (service) => {
-      const workload = workloads.get(service.name);
-      if (workload) return connect(service, workload);
-      if (!service.stub?.isUnmodeled) return service;
-      const exposure = exposures.get(service.name);
-      const manifest = byLocation.get(service.at);
-      // The spec of an application's custom resource follows the same conventions as a chart's values.
-      const isCustomApplication = manifest && !isGitOpsRelease(manifest) && !service.engine;
-      const values = manifest && searchReleaseValues(isCustomApplication ? manifest.spec : manifest.spec.get("values"));
-      const namespace = manifest && getTargetNamespace(manifest);
-      const { edges } = resolve(values?.calls ?? [], values?.secrets ?? [], namespace);
-      return {
-        ...service,
-        dependsOn: [...(service.dependsOn ?? []), ...edges],
-        exposedBy: service.exposedBy ?? (exposure && pickEvidence(exposure)) ?? values?.exposedBy,
-        auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole({ name: service.name, namespace }),
-        network: service.network ?? (service.engine && manifest && `namespace ${namespace ?? "default"}`),
-      };
-    },
-  );
-  return applyNetworkPolicies(connected, workloads, manifests);
-}
-
-function describeProgram(
-  { container }: ResolvedWorkload,
-  references: readonly ConfigReference[],
-): ImportedService["program"] {
-  const sources = references.filter(({ isImported, label }) => isImported || label.startsWith("Secret"));
-  return {
-    image: container.get("image").text ?? "",
-    sources: unique(sources.map(({ label }) => label)).sort(),
-    hasHiddenSettings: references.some((one) => hasUnknownVariables(one) || isMounted(one)),
-  };
+  return [...services, ...balancers, ...missing, ...listExternalClusters(manifests, names)].map((service) => {
+    const workload = workloads.get(service.name);
+    if (workload) return connect(service, workload);
+    if (!service.stub?.isUnmodeled) return service;
+    const exposure = exposures.get(service.name);
+    const manifest = byLocation.get(service.at);
+    // The spec of an application's custom resource follows the same conventions as a chart's values.
+    const isCustomApplication = manifest && !isGitOpsRelease(manifest) && !service.engine;
+    const values = manifest && searchReleaseValues(isCustomApplication ? manifest.spec : manifest.spec.get("values"));
+    const namespace = manifest && getTargetNamespace(manifest);
+    const { edges } = resolve(values?.calls ?? [], values?.secrets ?? [], namespace);
+    return {
+      ...service,
+      dependsOn: [...(service.dependsOn ?? []), ...edges],
+      exposedBy: service.exposedBy ?? (exposure && pickEvidence(exposure)) ?? values?.exposedBy,
+      auxiliaryRole: service.auxiliaryRole ?? classifyAuxiliaryRole({ name: service.name, namespace }),
+      network: service.network ?? (service.engine && manifest && `namespace ${namespace ?? "default"}`),
+    };
+  });
 }
 
 /** Lists the PostgreSQL clusters that are not in the files, but in which CloudNativePG creates a database. */

@@ -151,13 +151,6 @@ export class PodAddressReader {
     return { calls: [...inContainers, ...inVolumes], references };
   }
 
-  /** Finds the addresses in the files of a ConfigMap that no pod needs to mount. */
-  readConfigMap(namespace: string | undefined, name: string): CalledAddress[] {
-    return [...(this.sources.get(namespace, `ConfigMap ${name}`)[0]?.entries.values() ?? [])].flatMap((entry) =>
-      this.search(entry, entry.key, entry.text),
-    );
-  }
-
   /** Finds the stores that a variable places on localhost. Without a sidecar, the real host is set at deployment. */
   private searchPlaceholder(variable: Variable, variables: ReadonlyMap<string, Variable>): PodAddress[] {
     const text = variable.text?.replace(LOOPBACK, "$$host");
@@ -253,9 +246,6 @@ function dropUnselectedVariants(
     return named.length > 0 ? named : variants;
   });
 }
-
-/** Whether a pod mounts a ConfigMap or Secret as files. */
-export const isMounted = ({ isImported, basis }: ConfigReference): boolean => !isImported && basis.kind !== "variable";
 
 /** Whether a pod imports variables whose names the files do not show. */
 export const hasUnknownVariables = ({ isImported, source }: ConfigReference): boolean =>
