@@ -62,6 +62,21 @@ const clusterTop = [
   "^src/cluster/trace/",
   "^src/cluster/stack/",
 ];
+/** The folders of src/importers/, lowest first. A file may import from its own and from earlier ones. See src/importers/README.md. */
+const importerLayers = [
+  "model",
+  "catalog",
+  "outages",
+  "slo",
+  "loadTests",
+  "scenario",
+  "rules",
+  "formats",
+  "inference",
+  "settings",
+  "repository",
+  "inventory",
+];
 /** Packages that are bundled into the command or the web page, and are therefore not installed for users. */
 const bundled = "node_modules/(@modelcontextprotocol/server|@preact/signals|preact|csv-stringify|yargs)/";
 
@@ -103,6 +118,23 @@ module.exports = {
       severity: "error",
       from: {},
       to: { path: "^src/cluster/[^/]+/", pathNot: [...clusterTop, ...folders("src/cluster", clusterLayers)] },
+    },
+    ...importerLayers.slice(0, -1).map((layer, i) => ({
+      name: `importers-${layer}-imports-down-only`,
+      comment:
+        "Why: readers state what the files say, and only later stages guess or correct. Do: state the fact on the service, or " +
+        "move the shared code into model/ or catalog/.",
+      severity: "error",
+      from: { path: `^src/importers/${layer}/` },
+      to: { path: folders("src/importers", importerLayers.slice(i + 1)) },
+    })),
+    {
+      name: "every-importer-folder-in-a-layer",
+      comment:
+        "Why: an unlisted folder escapes the layer rules. Do: add it to importerLayers in .dependency-cruiser.cjs.",
+      severity: "error",
+      from: {},
+      to: { path: "^src/importers/", pathNot: folders("src/importers", importerLayers) },
     },
     {
       name: "cli-does-not-import-index",

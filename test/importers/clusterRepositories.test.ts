@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import { explainEmptyRepository } from "../../src/api/importFileTrees.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { parseEndpoints } from "../../src/importers/catalog/parseEndpoints.js";
-import { linkServices } from "../../src/importers/inference/linkServices.js";
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createVariableEvidence } from "../../src/importers/model/evidence.js";
 import { createUnmodeledService } from "../../src/importers/model/importedService.js";
 import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
+import { linkServices } from "../../src/importers/repository/linkServices.js";
 import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
 
 import { describeGraph, writeApp, writeEnv, writeIngress } from "./graphHelpers.js";

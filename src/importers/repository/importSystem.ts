@@ -25,7 +25,7 @@ import { listBackgroundWorkers } from "../inference/backgroundWorkers.js";
 import type { ImportedEntryPoint } from "../inference/entryPoints.js";
 import { foldDockerHost } from "../inference/foldHost.js";
 import { foldNodePools } from "../inference/foldNodePools.js";
-import { type EdgeEvidence, linkServices } from "../inference/linkServices.js";
+import type { EdgeEvidence } from "../inference/inferEdges.js";
 import { mergeImportedServices } from "../inference/mergeServices.js";
 import { setAsideSecondaryServices } from "../inference/secondaryServices.js";
 import type { ImportProblem } from "../model/configValueReader.js";
@@ -55,6 +55,7 @@ import type { RepositorySettings } from "../settings/parseSettings.js";
 import { validateSettingsInStack } from "../settings/validateSettings.js";
 import { extractSlosFromFiles } from "../slo/extractSlosFromFiles.js";
 import type { ImportedSlo } from "../slo/selectStrictestSlo.js";
+import { linkServices } from "./linkServices.js";
 
 /** The system that a set of config files describes. */
 export interface ImportedSystem {

@@ -9,18 +9,11 @@ import {
 } from "../catalog/serviceTraits.js";
 import { mayMeanSameStore } from "../catalog/storeKinds.js";
 import { hasWord } from "../catalog/words.js";
-import type { ImportDiagnostics } from "../model/configValueReader.js";
 import type { ImportedDependency } from "../model/importedService.js";
 import { getFileName, getFolder } from "../model/paths.js";
-import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
-import { applyStatedNeeds } from "../settings/applyStatedNeeds.js";
-import type { RepositorySettings } from "../settings/parseSettings.js";
-import { breakCycles } from "./breakCycles.js";
-import { findEntryPoints, type ImportedEntryPoint } from "./entryPoints.js";
 import { assumeHiddenEdges } from "./heuristics/registry.js";
 import { addRoleOfInternalTools } from "./internalTools.js";
 import { resolveCalls } from "./resolveCalls.js";
-import { dropFindingsOfCopies } from "./shards.js";
 import { dropUnlikelySharedEdges } from "./sharedSettings.js";
 
 type Service = ServiceWithConfigFormat;
@@ -28,39 +21,9 @@ type Service = ServiceWithConfigFormat;
 /** Adds the edges that files outside the deployment show. It runs after addresses are resolved, and before any guess. */
 export type EdgeEvidence = (services: Service[]) => Service[];
 
-interface LinkedServices {
-  readonly services: readonly Service[];
-  readonly entryPoints: readonly ImportedEntryPoint[];
-  readonly unknownNames: readonly UnknownServiceName[];
-}
-
-/**
- * Completes the dependency graph of merged services, and corrects it as hasim.yaml says. In the result, each service has
- * at most one edge to another, there is no cycle, and what is called but not described is an unmodeled service.
- */
-export function linkServices(
-  merged: readonly Service[],
-  notes: ImportDiagnostics,
-  settings?: RepositorySettings,
-  addEvidence: EdgeEvidence = (services) => services,
-): LinkedServices {
-  const inferred = mergeUnknownStores(assumeHiddenEdges(resolveStatedEdges(merged, addEvidence)));
-  const corrected = settings && applyRepositorySettings(inferred, settings, notes);
-  const given = corrected?.entryPoints ?? [];
-  const cyclic = dropUncalledUnknowns(corrected?.services ?? inferred, given);
-  const services = breakCycles(cyclic, toNames(given.length > 0 ? given : findEntryPoints(cyclic)), notes);
-  const found = findEntryPoints(services);
-  // Removing the last edge to a service must not make it an entry point.
-  const orphans = new Set(corrected ? listCalled(inferred) : []);
-  for (const name of [...listCalled(cyclic), ...toNames(services.filter(({ exposedBy }) => exposedBy))])
-    orphans.delete(name);
-  const kept = found.filter(({ name }) => !orphans.has(name));
-  const entryPoints = [given, kept].find(({ length }) => length > 0) ?? found;
-  return {
-    ...applyStatedNeeds(dropFindingsOfCopies(services, toNames(entryPoints)), entryPoints),
-    unknownNames: corrected?.unknownNames ?? [],
-  };
-}
+/** Finds the edges that the files state, and then adds those that they suggest. The result may have cycles. */
+export const inferEdges = (merged: readonly Service[], addEvidence: EdgeEvidence): Service[] =>
+  mergeUnknownStores(assumeHiddenEdges(resolveStatedEdges(merged, addEvidence)));
 
 function resolveStatedEdges(merged: readonly Service[], addEvidence: EdgeEvidence): Service[] {
   const stated = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
@@ -70,7 +33,7 @@ function resolveStatedEdges(merged: readonly Service[], addEvidence: EdgeEvidenc
     ...service,
     dependsOn: isScraper(service) ? [] : tidyEdges(service, auxiliary),
   }));
-  return dropUncalledUnknowns(tidied, []);
+  return dropUncalledUnknowns(tidied);
 }
 
 /** Whether a service only watches those that it has the addresses of. */
@@ -80,7 +43,9 @@ const isScraper = ({ name, auxiliaryRole }: Service): boolean =>
 /** An address that is not in the files means the store of that kind to which its service was linked in another way. */
 function mergeUnknownStores(services: readonly Service[]): Service[] {
   const kinds = new Map(services.map((service) => [service.name, getStoreKind(service)]));
-  const unknown = new Set(toNames(services.filter(({ format, name, engine }) => format === "" && name === engine)));
+  const unknown = new Set(
+    services.flatMap(({ format, name, engine }) => (format === "" && name === engine ? name : [])),
+  );
   const isSameStore = (vague: ImportedDependency, known: ImportedDependency): boolean => {
     const [one, other] = [kinds.get(vague.name), kinds.get(known.name)];
     const isPair = unknown.has(vague.name) && !unknown.has(known.name) && !known.isSoft;
@@ -92,13 +57,8 @@ function mergeUnknownStores(services: readonly Service[]): Service[] {
       unknown.has(edge.name) && edges.some((known) => isSameStore(edge, known));
     return { ...service, dependsOn: edges.filter((edge) => !isVague(edge)) };
   });
-  return dropUncalledUnknowns(merged, []);
+  return dropUncalledUnknowns(merged);
 }
-
-const toNames = (items: readonly { readonly name: string }[]): string[] => items.map(({ name }) => name);
-
-const listCalled = (services: readonly Service[]): string[] =>
-  services.filter(({ auxiliaryRole }) => !auxiliaryRole).flatMap(listCalledServices);
 
 const addRoleOfFolder = (service: Service): Service =>
   service.format === "Terraform" && isApplication(service)
@@ -146,8 +106,8 @@ function tidyEdges(
 }
 
 /** Removes the services that exist only because of an address, once no edge leads to them. */
-function dropUncalledUnknowns(services: readonly Service[], entryPoints: readonly ImportedEntryPoint[]): Service[] {
-  const called = new Set([...toNames(entryPoints), ...services.flatMap(listCalledServices)]);
+export function dropUncalledUnknowns(services: readonly Service[], entryPoints: readonly string[] = []): Service[] {
+  const called = new Set([...entryPoints, ...services.flatMap(listCalledServices)]);
   return services.filter(
     ({ name, format, statedNeed }) => format !== "" || called.has(name) || statedNeed?.kind === "needed",
   );
