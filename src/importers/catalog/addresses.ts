@@ -17,10 +17,12 @@ export const MAX_ADDRESS_VALUE_LENGTH = 4096;
 
 /** Keys whose value is an address. */
 const ADDRESS_KEY =
-  /(?:host|hosts|hostname|-?addr|address|addresses|ur[il]s?|dsn|endpoints?|servers?|brokers?|nodes|seeds|upstream|connect|contact-points|(?:alchemy|db|database)-conn|conn(?:ection)?-?str(?:ing)?)(?:-(?:\d+|ro|rw|read|write|primary|replica|internal|list))?$|^connection-?strings-/;
+  /\b(?:hosts?|hostname|addr|address|addresses|ur[il]s?|dsn|endpoints?|servers?|brokers?|nodes|seeds|upstream|connect|contact-points|(?:alchemy|db|database)-conn|conn(?:ection)?-?str(?:ing)?)(?:-(?:\d+|ro|rw|read|write|primary|replica|internal|list))?$|^connection-?strings-/;
 /** Keys whose value is something else, even if it equals the name of a service. */
 const OTHER_VALUE_KEY =
-  /(?:user|username|pass|passwd|password|pwd|secret|token|key|auth|(?<!connection)-name|image|tag|version|schema|topic|prefix|label|selector|vhost|attributes|description)$/;
+  /\b(?:user|username|pass|pwd|key|o?auth|(?<!connection-)(?<=-)name|image|tag|version|schema|topic|prefix|label|selector|vhost|attributes|description)$/;
+/** Keys that hold a secret. No other word ends like the long ones, and a miss could expose the value. */
+const SECRET_KEY = /(?:passw(?:or)?d|passphrase|secret|token|\b(?:pass|pwd|key))$/;
 /** Keys for a service's own address, or for one that it only compares or hands to browsers. */
 const NOT_CALLED_KEY =
   anyWord(`cors origins? allow(?:ed)? permitted trusted whitelist allowlist csrf csp cookie audience referr?er
@@ -53,7 +55,18 @@ const IDENTIFIER = /^(?:0x[a-f\d]+|[a-z\d]{32,})$/;
 const PLATFORM_HOST =
   /^(?:kubernetes(?:\.default(?:\.svc.*)?)?|(?:kube-dns|coredns)\..*|metadata\.google\.internal|169\.254\..*)$/;
 
-const toKeyWords = (key: string): string => toWords(key).replace(/\bhost-name\b/, "hostname");
+/** Two words that are often written as one, as in PGHOST. */
+const JOINED_WORDS =
+  /\b(pg|db|database|postgres|mysql|mongo(?:db)?|redis|memcached|rabbit(?:mq)?|kafka|api|base|service|server|backend|access|private|secret|admin|root)(host(?:name|s)?|addr(?:ess)?|ur[il]|dsn|servers?|endpoint|user(?:name)?|pass|pwd|key)\b/g;
+
+const toKeyWords = (key: string): string =>
+  toWords(key.replace(/(?<=[a-z])(?=UR[IL]|DSN)/g, "-"))
+    .replace(JOINED_WORDS, "$1-$2")
+    .replace(/\bhost-name\b/, "hostname");
+
+/** Whether a variable is named like a password, a token or a key. */
+export const isSecretKey = (key: string): boolean =>
+  SECRET_KEY.test(toKeyWords(key).replace(/-(?:\d+|b64|encoded|value)$/, ""));
 
 /**
  * Finds the addresses in an environment variable or another named setting. An undefined `text` stands for a value that
@@ -66,7 +79,7 @@ export function findAddressesInVariable({ key, text, at }: LocatedConfigEntry): 
   if (value !== undefined && /^-[-D\w]/.test(value)) return findAddressesInCommand([{ text: value, at }]);
   if (NOT_CALLED_KEY.test(words.replace(BROWSER_KEY, "")) || /\._comment$|\.description$/.test(key)) return [];
   const evidence = createVariableEvidence(key.slice(0, 100), at);
-  if (BUCKET_URL.test(value ?? "") && /stor(?:e|age)/.test(words) && !SIDE_DATA.test(words))
+  if (BUCKET_URL.test(value ?? "") && /\b(?:file|object|blob)?stor(?:e|age)\b/.test(words) && !SIDE_DATA.test(words))
     return [{ store: "object storage", ...evidence }];
   const endpoints = value === undefined ? [{ host: undefined }] : parseEndpoints(value);
   return endpoints.flatMap((endpoint) => classifyEndpoint(endpoint, words, evidence));
@@ -106,7 +119,10 @@ export function findAddressesInEnvironment(
   // An empty DB_HOST is filled in at deployment if DB_DRIVER or DB_PORT shows the product.
   const prefix = key.replace(/(?:_(?:ur[il]|host|addr|dsn))+$/i, "");
   const product = (findStoreKind(key)?.family === "database" ? [...variables] : [])
-    .filter(([name]) => name.startsWith(prefix) && /^$|driver|type|vendor|engine|port/i.test(name.slice(prefix.length)))
+    .filter(
+      ([name]) =>
+        name.startsWith(prefix) && /^$|\b(?:driver|type|vendor|engine|port)\b/.test(toWords(name.slice(prefix.length))),
+    )
     .map(([, other]) => findStoreKindByPort(Number(other.text)) ?? findStoreKind(other.text))
     .find((kind) => kind?.family === "database" && isProduct(kind));
   return [{ ...evidence, setting: `empty ${setting}`, store: product?.name, isUncertain: !product || undefined }];
@@ -116,12 +132,12 @@ function classifyEndpoint({ host, port, scheme }: Endpoint, key: string, evidenc
   if (host !== undefined && (isLoopbackOrWildcardHost(host) || PLATFORM_HOST.test(host))) return [];
   if (scheme === undefined && IDENTIFIER.test(host ?? "")) return [];
   const [byScheme, byKey] = [findStoreKind(scheme), findStoreKind(key)];
-  if (OTHER_VALUE_KEY.test(key) && scheme === undefined) return [];
+  if ((OTHER_VALUE_KEY.test(key) || SECRET_KEY.test(key)) && scheme === undefined) return [];
   const isAddressKey = ADDRESS_KEY.test(key);
   const isClusterHost = /\.svc(?:\.|$)/.test(host ?? "");
   const isBareWord = scheme === undefined && port === undefined && !isClusterHost;
   const isServiceKey =
-    /(?:service|backend|target|master)$/.test(key) || (byKey && isProduct(byKey) && !key.includes("-"));
+    /\b(?:service|backend|target|master)$/.test(key) || (byKey && isProduct(byKey) && !key.includes("-"));
   if (isBareWord && !isAddressKey && !(isServiceKey && host)) return [];
   // A web URL under a key such as DB_API_URL belongs to an application.
   const isWeb = /^(?:https?|wss?|grpc)$/.test(scheme ?? "") || /-(?:api|service|svc)-/.test(key);
@@ -135,9 +151,9 @@ function classifyEndpoint({ host, port, scheme }: Endpoint, key: string, evidenc
   // `https://discord.gg` looks like a Service in a namespace.
   const isWebsite = scheme === "https" && port === undefined && /^[\w-]+\.[a-z]{2,4}$/.test(host ?? "");
   // A single word in place of a URL, as in `API_ENDPOINT=graphql`, may be a path.
-  const mayBePath = isBareWord && /(?:ur[il]|endpoint)$/.test(key) && !host?.includes(".");
+  const mayBePath = isBareWord && /\b(?:ur[il]|endpoint)$/.test(key) && !host?.includes(".");
   // A webhook belongs to whoever receives the events.
-  const isWebhook = !store && /webhook-ur[il]s?$/.test(key);
+  const isWebhook = !store && /\bwebhook-ur[il]s?$/.test(key);
   const isCertain =
     Boolean(byScheme) ||
     isClusterHost ||

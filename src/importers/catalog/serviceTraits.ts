@@ -58,7 +58,7 @@ const MANAGED_COMPUTE = /lambda|aws-ecs|cloud-run|functions|app-service|containe
 /** Whether a cloud provider runs a service's containers or functions. */
 export const runsManagedCode = (service: ImportedService): boolean => MANAGED_COMPUTE.test(getManagedName(service));
 
-const INFRASTRUCTURE = /^(?:Docker host|control plane|(?:worker )?nodes)$|\bNAT\b|nat[-_ ]gateway/i;
+const INFRASTRUCTURE = /^(?:Docker host|control plane|(?:worker )?nodes)$|\bNAT\b|(?<![a-z])nat[-_ ]gateway/i;
 
 /** Whether a service only carries others or their traffic: a host, a control plane, a load balancer. */
 export const isInfrastructure = (service: ServiceWithConfigFormat): boolean =>

@@ -31,7 +31,7 @@ const WORDS = {
   frontEnd: anyWord("front-?end front fe ui client"),
   webServer: anyWord("web(?:app)? www nginx"),
   api: anyWord("api(?!-gateway) back-?end graphql"),
-  server: anyWord("(?<!gateway-)server service svc"),
+  server: anyWord("(?<!gateway-)server service svc websockets?"),
   // A gateway to payments or SMS is a client of a provider, and routes nothing.
   gateway: anyWord(`(?<!(?:payments?|sms|mail|push|msg)-)gateway(?:server)? apigateway
     ^(?:kong|apisix|krakend|tyk|envoy)(?:-proxy|-deployment)?$`),
@@ -46,6 +46,12 @@ const WORDS = {
   scraper: anyWord("prometheus vmagent telegraf metricbeat alloy gatus"),
   metrics: anyWord("metrics? prom(?:etheus)?"),
   admin: anyWord("admin"),
+  /** A sidecar that may forward connections to a store. */
+  forwarder: anyWord("(?:ha)?proxy(?:sql)? (?:pg)?bouncer (?:pg)?pool(?:er)? pgcat s?tunnel envoy (?:mysql)?router"),
+  /** A workload that runs beside the main one only during a release. */
+  secondaryTrack: anyWord("canary preview green shadow"),
+  swarm: anyWord("stack swarm"),
+  secret: anyWord("secrets?"),
 };
 
 /** Whether a name has a whole word of one of these kinds. */

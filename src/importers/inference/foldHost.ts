@@ -1,6 +1,7 @@
 import { isApplication, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { DOCKER_HOST } from "../formats/compose/importer.js";
 import type { ImportedService } from "../model/importedService.js";
+import { replaceFix } from "../rules/findings.js";
 import { findEntryPoints } from "./entryPoints.js";
 
 /** Finds the virtual machine of infrastructure code that creates nothing else to run an application on. */
@@ -31,7 +32,9 @@ export function foldDockerHost(services: ServiceWithConfigFormat[]): ServiceWith
     fields: { ...machine.fields, ...host.fields, nodes: machine.fields.nodes },
     findings: machine.findings?.map((finding) =>
       finding.code === "single-replica"
-        ? { ...finding, change: "Add a second host in another zone, and replicate the containers' data to it." }
+        ? replaceFix(finding, {
+            change: "Add a second host in another zone, and replicate the containers' data to it.",
+          })
         : finding,
     ),
     assumptions: [`the containers run on ${machine.name}, the only virtual machine`],

@@ -1,7 +1,7 @@
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { groupBy } from "../../kernel/collections.js";
 import { getStoreKind, isWorker, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
-import { anyWord, listDistinctiveWords, toWords } from "../catalog/words.js";
+import { hasWord, listDistinctiveWords, toWords } from "../catalog/words.js";
 import { getVariableName } from "../model/evidence.js";
 import type { ImportedDependency } from "../model/importedService.js";
 
@@ -54,8 +54,6 @@ const listKeysOfOthers = (edges: readonly ImportedEdge[], selected: ReadonlySet<
     .filter((same) => new Set(same.map(locate)).size > 1)
     .flat();
 
-const USER_INTERFACE = anyWord("front-?end ui nginx$");
-
 /**
  * The importers that users reach, or else those that the file does not name, are the front: they call the services that
  * it names. The others use the stores. A store's key that names one importer, such as ORDERS_DB_URL, is that one's.
@@ -73,9 +71,10 @@ function listUnlikelyEdges(
   const unnamed = applications.filter(({ name }) => !named.has(name));
   const front = new Set(([exposed, unnamed].find(({ length }) => length > 0) ?? applications).map(({ name }) => name));
   const hasBackends = applications.some(({ name }) => named.has(name) && !front.has(name));
-  const api = applications.find(({ name }) => /(?:^|-)(?:api|back-?end)$/.test(toWords(name)));
+  const api = applications.find(({ name }) => hasWord(name, "api"));
   const isInterface = (name: string): boolean =>
-    USER_INTERFACE.test(toWords(name)) ||
+    hasWord(name, "frontEnd") ||
+    /\bnginx$/.test(toWords(name)) ||
     (/(?:^|-)web$/.test(toWords(name)) &&
       api !== undefined &&
       api.program?.image !== importers.get(name)!.program?.image);

@@ -147,7 +147,14 @@ export interface ImportedService {
   /** The product, if it stores data and is not a `managed` service that shows this: an image name or an engine. */
   readonly engine?: string | undefined;
   /** The image that its containers run, and the path of its Dockerfile if a Compose file builds it. */
-  readonly program?: { readonly image: string; readonly dockerfile?: string | undefined } | undefined;
+  readonly program?:
+    | {
+        readonly image: string;
+        readonly dockerfile?: string | undefined;
+        /** The Secrets that its pods refer to, and the ConfigMaps that they import: "Secret shop". */
+        readonly sources?: readonly string[];
+      }
+    | undefined;
   /** Set if nothing can send it requests, as for a Kubernetes workload without a Service. */
   readonly isBackground?: boolean | undefined;
   /** Set if the files show that users reach it directly, as through an Ingress or a public load balancer. */

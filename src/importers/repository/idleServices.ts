@@ -2,7 +2,7 @@
 
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
 import { hasWorkerName, listTargets } from "../catalog/serviceTraits.js";
-import { SECONDARY_TRACK } from "../formats/kubernetes/connections/serviceDirectory.js";
+import { hasWord } from "../catalog/words.js";
 import { listNeededServices } from "../inference/entryPoints.js";
 import { isAssumedEvidence } from "../model/evidence.js";
 import { createUnmodeledService, type ImportedService } from "../model/importedService.js";
@@ -30,7 +30,7 @@ export function readWithIdleServices(
   const running = whole.services.filter(({ name }) => !idleNames.has(name));
   const isSpare = ({ name, program }: ImportedService): boolean =>
     edges.some((names) => names.includes(name) && names.some((other) => !idleNames.has(other))) ||
-    (SECONDARY_TRACK.test(name) && running.some((other) => getImageName(other) === getImageName({ program })));
+    (hasWord(name, "secondaryTrack") && running.some((other) => getImageName(other) === getImageName({ program })));
   const kept = idle.filter((service) => {
     const { name, auxiliaryRole, isBackground } = whole.services.find((one) => one.name === service.name) ?? service;
     if (Object.hasOwn(settings?.values.services ?? {}, name)) return true;

@@ -104,9 +104,7 @@ export function classifyServices(given: ServiceGraph): Map<string, ServiceNeed> 
   return new Map(all.map((service) => [service.name, classify(service)]));
 }
 
-/** Whether a service is a known tool. That one serves only a single feature is a guess from its name. */
-const isTool = ({ auxiliaryRole }: ImportedService): boolean =>
-  auxiliaryRole !== undefined && auxiliaryRole !== "sideFeature";
+const isTool = ({ auxiliaryRole }: ImportedService): boolean => auxiliaryRole !== undefined;
 
 /**
  * Whether a caller certainly fails without the targets of an edge. Only application code can catch the error of a call, and

@@ -5,7 +5,7 @@ import { findAddressesInCommand, findAddressesInEnvironment } from "../../catalo
 import { isFeatureDisabled } from "../../catalog/disabledFeatures.js";
 import { hasWorkerName, listTargets } from "../../catalog/serviceTraits.js";
 import { findStoreKind, findStoreKindByPort } from "../../catalog/storeKinds.js";
-import { anyWord, toWords } from "../../catalog/words.js";
+import { hasWord } from "../../catalog/words.js";
 import { createRouteEvidence, type ImportEvidence, type OtherUse, pickEvidence } from "../../model/evidence.js";
 import type { CalledAddress, ImportedDependency, ImportedService } from "../../model/importedService.js";
 import { getFileName, joinPath } from "../../model/paths.js";
@@ -83,9 +83,6 @@ const LOCAL_PORT = /^(?:127\.|localhost:|\[?::1\]?:)/;
 
 /** Matches the command of a queue's consumer, but not an option such as --worker-class. */
 const WORKER_COMMAND = /(?<![\w.-])((rq)?worker|sidekiq|celery|queue:work|horizon)(?![\w.-])/;
-
-/** Containers need not declare their ports, so only a name may show that one answers requests. */
-const SERVER_NAME = anyWord("api back-?end server service svc websockets? db database");
 
 const listWords = (node: YamlConfigNode): readonly YamlConfigNode[] => (node.isList ? node.items : [node]);
 
@@ -179,7 +176,7 @@ export function connectComposeGroups(
   /** Lists the services in `depends_on` that no file defines. A swarm ignores that key. */
   const listUndefinedServices = (container: ComposeContainer): CalledAddress[] =>
     listDeclaredDependencies(container).flatMap(({ name, ...edge }) => {
-      const isIgnored = edge.basis.kind !== "startOrder" || isSwarm || /stack/.test(getFileName(edge.at.file));
+      const isIgnored = edge.basis.kind !== "startOrder" || isSwarm || hasWord(getFileName(edge.at.file), "swarm");
       return isIgnored || byHost.has(name.toLowerCase()) ? [] : { ...edge, host: name.toLowerCase() };
     });
 
@@ -216,9 +213,11 @@ export function connectComposeGroups(
 
   const isCallable = (group: ComposeReplicaGroup): boolean => {
     const { get, software } = group.members[0];
+    // Containers need not declare their ports, so only a name may show that one answers requests.
     return (
       Boolean(software.product || findStoreKind(software.name)) ||
-      SERVER_NAME.test(toWords(getName(group))) ||
+      hasWord(getName(group), "api", "server") ||
+      findStoreKind(getName(group))?.name === "database" ||
       get("ports").exists ||
       get("expose").exists
     );
@@ -287,6 +286,11 @@ export function connectComposeGroups(
       ...findExposure(group),
       otherUses: flattenAndDropFalsy<OtherUse>(
         listUnreadRoutes(group.members[0]),
+        group.members[0].missingEnvFiles.map(({ text = "", at }) => ({
+          at,
+          kind: "unknownSettings",
+          origin: `unknown settings in ${getFileName(text)}`,
+        })),
         route &&
           !proxies.get(route.proxy) && {
             at: route.at,

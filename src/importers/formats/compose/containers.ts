@@ -7,10 +7,9 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../../catalog/classifyContainerImage.js";
+import { hasWord } from "../../catalog/words.js";
 import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../model/configValueReader.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../../model/importedService.js";
-import { joinDistinctNames } from "../../model/listHelpers.js";
-import { getFolder } from "../../model/paths.js";
 import { extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeApplication } from "./loadApplication.js";
 
@@ -31,6 +30,8 @@ export interface ComposeContainer {
   readonly replicas: ImportedValueWithOrigin<number>;
   /** Its variables from `env_file` and `environment`. One that the files do not set has no text. */
   readonly environment: ReadonlyMap<string, LocatedConfigEntry>;
+  /** The entries of its `env_file` that are not among the files. */
+  readonly missingEnvFiles: readonly YamlConfigNode[];
   readonly configFiles: readonly ImportedTextFile[];
   /** The mount of a named volume on the host's own disk. */
   readonly localVolume: YamlConfigNode | undefined;
@@ -65,14 +66,14 @@ export function parseComposeDeployment(
   mounted: RenderedComposeFile["mounted"] | undefined,
   notes: ImportDiagnostics,
 ): ComposeDeployment {
-  const { sources, services, documents } = application;
+  const { sources, services, documents, missing } = application;
   if (!definesContainers(application)) {
     const source = sources[0]!;
-    throw documents.some((document) => document.get("include").exists) && !mounted
+    throw missing[0] && !mounted
       ? new NoServicesError(
           source,
-          "is a Compose file that only includes others; pass its folder",
-          `hasim check ${getFolder(source.file)}`,
+          "is a Compose file that only includes others; pass those too",
+          `hasim check ${[...sources.map(({ file }) => file), ...missing].join(" ")}`,
         )
       : new NoServicesError(
           source,
@@ -94,6 +95,7 @@ export function parseComposeDeployment(
       software: classifySoftware(service),
       replicas: notes.countInstances(countReplicas(service, name, mounted !== undefined, notes), service.at),
       environment: listVariables(service, application),
+      missingEnvFiles: service.get("env_file").items.filter(({ text = "" }) => !application.envFiles.get(text)),
       configFiles: mounted?.get(service.key) ?? [],
       localVolume: service
         .get("volumes")
@@ -150,7 +152,7 @@ function isForSwarm({ sources, documents }: ComposeApplication, containers: read
   const hasOverlay = documents.some((file) =>
     file.get("networks").entries.some((tree) => tree.get("driver").text === "overlay"),
   );
-  const hasSwarmFileName = sources.some(({ file }) => /\b(stack|swarm)[^/\\]*$/.test(file));
+  const hasSwarmFileName = sources.some(({ file }) => hasWord(file.split(/[/\\]/).at(-1)!, "swarm"));
   const hasSwarmSettings = ({ get }: ComposeContainer) =>
     (hasSwarmFileName && get("deploy").exists) ||
     get("deploy", "mode").text === "global" ||
@@ -184,6 +186,15 @@ function endsWithJobCommand({ get }: ComposeContainer): boolean {
   return JOB_COMMAND.test(steps.findLast((step) => !/^(?:["']?$|(?:echo|exit|else|fi|done)\b)/.test(step)) ?? "");
 }
 
+const SKIP_REASONS = {
+  idle: SCALED_TO_ZERO,
+  profile: "started only with a profile",
+  periodicJob: "periodic job",
+  job: "one-off job",
+  jobByCommand: "one-off job, judging by the command",
+  jobByName: "one-off job, judging by the name",
+};
+
 function sortByLifetime(
   containers: readonly ComposeContainer[],
   profiles: readonly string[],
@@ -201,22 +212,21 @@ function sortByLifetime(
   const isDisabled = ({ get }: ComposeContainer): boolean =>
     get("profiles").items.some(({ text = "" }) => /never|disabled|donotstart/i.test(text));
   const hasEnabled = !containers.every(isDisabled);
-  const findSkipReason = (container: ComposeContainer): string | undefined => {
+  const findSkipReason = (container: ComposeContainer): keyof typeof SKIP_REASONS | undefined => {
     const { name, get, replicas, software } = container;
-    if (replicas.value === 0) return SCALED_TO_ZERO;
-    if ((hasDefault || (hasEnabled && isDisabled(container))) && lacksProfile(container))
-      return "started only with a profile";
-    if (get("deploy", "restart_policy", "delay").text?.includes("h")) return "periodic job";
-    if (awaited.has(name) || get("deploy", "mode").text?.endsWith("-job")) return "one-off job";
+    if (replicas.value === 0) return "idle";
+    if ((hasDefault || (hasEnabled && isDisabled(container))) && lacksProfile(container)) return "profile";
+    if (get("deploy", "restart_policy", "delay").text?.includes("h")) return "periodicJob";
+    if (awaited.has(name) || get("deploy", "mode").text?.endsWith("-job")) return "job";
     const keepsRunning =
       /always|unless-stopped/.test(get("restart").text ?? "") ||
-      (software.product === "cassandra" && /seed/.test(name));
+      (software.product === "cassandra" && /(?<![a-z])seeds?(?![a-z])/.test(name));
     // What a container runs can show a job too, unless it answers on a port.
     const programs = get("ports").exists ? [] : [get("build", "dockerfile").text, get("command").text];
     const isJob = JOB_NAME.test(name) || programs.some((text = "") => JOB_PROGRAM.test(text));
     if (!keepsRunning && !get("ports").exists && !get("expose").exists && !isJob && endsWithJobCommand(container))
-      return "one-off job, judging by the command";
-    return isJob && !keepsRunning ? "one-off job, judging by the name" : undefined;
+      return "jobByCommand";
+    return isJob && !keepsRunning ? "jobByName" : undefined;
   };
   const skipped = containers.filter(findSkipReason);
   const isIdle = ({ replicas }: ComposeContainer): boolean => replicas.value === 0;
@@ -225,8 +235,11 @@ function sortByLifetime(
     skipped.filter((one) => !isIdle(one)),
     findSkipReason,
   ))
-    notes.omit(group[0].at, `${joinDistinctNames(group.map(({ name }) => name))} (${findSkipReason(group[0])}).`);
-  const isJob = (container: ComposeContainer) => findSkipReason(container)!.includes("job");
+    notes.omit(
+      group[0].at,
+      (listNames) => `${listNames(group.map(({ name }) => name))} (${SKIP_REASONS[findSkipReason(group[0])!]}).`,
+    );
+  const isJob = (container: ComposeContainer) => !isIdle(container) && findSkipReason(container) !== "profile";
   return {
     containers: containers.filter((container) => !findSkipReason(container)),
     jobs: skipped.filter(isJob),

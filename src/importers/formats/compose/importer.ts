@@ -117,7 +117,9 @@ function buildServices(
   );
   const sentinels = groups.find(({ role }) => role === "sentinels");
   const caches = groups
-    .filter(({ name, members }) => members[0].software.isCache || findStoreKind(name)?.name === "Redis")
+    .filter(
+      ({ name, members }) => members[0].software.isCache || findStoreKind(name.replace(/\d+$/, ""))?.name === "Redis",
+    )
     .filter(({ role }) => role !== "sentinels");
   const monitored = sentinels && (caches.find(({ role }) => role === "standbys") ?? caches[0]);
   // A client that asks the sentinels for the master needs the master.
@@ -166,6 +168,12 @@ const listConfigFindings = (daemons: readonly ImportedService[]): ConfigFinding[
 };
 
 function noteUnmodeledItems(containers: readonly ComposeContainer[], isSwarm: boolean, notes: ImportDiagnostics): void {
+  const envFiles = containers.flatMap(({ missingEnvFiles }) => missingEnvFiles);
+  for (const [path = "", [{ at }]] of groupBy(envFiles, ({ text }) => text))
+    notes.omit(
+      at,
+      `The variables in ${getFileName(path)}, which is not among the files, and the services that only they name.`,
+    );
   const check = containers.map(({ get }) => get("healthcheck")).find(({ exists }) => exists);
   const remark =
     isSwarm || containers.some(({ software }) => software.name.endsWith("autoheal"))

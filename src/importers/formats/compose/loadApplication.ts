@@ -11,7 +11,7 @@ import {
 } from "../../../input/configFiles/yamlConfigTree.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import { getFileName, getFolder, joinPath } from "../../model/paths.js";
-import { MAX_COMPOSE_VALUES, mergeServiceTrees, normalizeService } from "./serviceTree.js";
+import { joinHostPath, MAX_COMPOSE_VALUES, mergeServiceTrees, normalizeService } from "./serviceTree.js";
 import { type ComposeVariables, interpolate, parseEnvFile } from "./variables.js";
 
 /** The files that Compose files may refer to. */
@@ -35,6 +35,8 @@ export interface ComposeApplication {
   readonly services: readonly YamlConfigNode[];
   /** The documents of all files, for their volumes, networks and configs. */
   readonly documents: readonly YamlConfigNode[];
+  /** The files that `include` or `extends` names, but that could not be opened. */
+  readonly missing: readonly string[];
   readonly variables: ComposeVariables;
   /** By path, the variables in each service's `env_file`, or undefined if the file is missing. */
   readonly envFiles: ReadonlyMap<string, readonly LocatedConfigEntry[] | undefined>;
@@ -105,6 +107,7 @@ export function loadComposeApplication(
   const documents = new Set<YamlConfigNode>();
   const budget = { remaining: MAX_COMPOSE_VALUES };
   const included = new Set(sources);
+  const missing = new Set<string>();
   const open = (path: string, at: SourceLocation, depth: number): ImportedTextFile | undefined => {
     if (depth > MAX_REFERENCE_DEPTH || included.size > MAX_INCLUDES)
       throw new UnparsableFileError(
@@ -112,12 +115,13 @@ export function loadComposeApplication(
         `refers to more than ${MAX_INCLUDES} files, or more than ${MAX_REFERENCE_DEPTH} deep`,
       );
     const source = folder.open(path);
-    if (!source)
-      notes.omit(
-        at,
-        "A file that this line refers to. Check the folder that holds both, or the output of `docker compose config`.",
-      );
-    return source;
+    if (source) return source;
+    missing.add(path);
+    notes.omit(
+      at,
+      "A file that this line refers to. Check the folder that holds both, or the output of `docker compose config`.",
+    );
+    return undefined;
   };
 
   /** Returns a function that gives a service of a file, merged onto the one that it extends. */
@@ -133,7 +137,7 @@ export function loadComposeApplication(
       const [name = "", path] = [reference.text ?? reference.get("service").text, reference.get("file").text];
       if (!reference.exists || chain.includes(node) || chain.length >= MAX_REFERENCE_DEPTH) return service;
       const other =
-        path === undefined ? source : open(joinPath(getFolder(source.file), path), reference.at, chain.length);
+        path === undefined ? source : open(joinHostPath(getFolder(source.file), path), reference.at, chain.length);
       const [document] = other === source ? [siblings] : other ? parseYamlConfigDocuments(other) : [];
       const parent = document && firstExistingConfigNode(document.get("services", name), document.get(name));
       if (!other || !parent?.exists) return service;
@@ -159,7 +163,9 @@ export function loadComposeApplication(
         documents.add(document);
         for (const item of document.get("include").items) {
           const listPaths = (node: YamlConfigNode) =>
-            [node, ...node.items].flatMap(({ text }) => (text ? joinPath(directory, interpolate(text, values)) : []));
+            [node, ...node.items].flatMap(({ text }) =>
+              text ? joinHostPath(directory, interpolate(text, values)) : [],
+            );
           const others = listPaths(item.isMapping ? item.get("path") : item).flatMap(
             (path) => open(path, item.at, depth) ?? [],
           );
@@ -181,5 +187,5 @@ export function loadComposeApplication(
   const services = [...load(sources, variables, 0).values()].filter(({ entries }) => entries.length > 0);
   const envPaths = new Set(services.flatMap((service) => service.get("env_file").items).map(({ text = "" }) => text));
   const envFiles = new Map([...envPaths].map((path) => [path, readEnvFile(path, folder, variables, notes)]));
-  return { sources, services, documents: [...documents], variables, envFiles };
+  return { sources, services, documents: [...documents], missing: [...missing], variables, envFiles };
 }

@@ -10,6 +10,7 @@ import {
   isForDevelopers,
   stripEnvironmentFromPath,
 } from "../../catalog/environments.js";
+import { hasWord } from "../../catalog/words.js";
 import { getFileName, getFolder, joinPath, listOuterFolders } from "../../model/paths.js";
 import type { Project } from "../../model/project.js";
 import { canStart } from "./containers.js";
@@ -154,7 +155,7 @@ function planFolder(paths: readonly string[], listServices: ServiceLister): Proj
     variant: files[0],
     environment,
     isAddOn: isAddOn(files[0]!),
-    merged: standsAlone(files.flatMap(listServices), own, /stack|swarm/.test(getFileName(files[0]!)))
+    merged: standsAlone(files.flatMap(listServices), own, hasWord(getFileName(files[0]!), "swarm"))
       ? files
       : [base, ...files],
   });

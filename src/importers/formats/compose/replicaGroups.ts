@@ -1,4 +1,5 @@
 import { groupBy, sumBy } from "../../../kernel/collections.js";
+import { findStoreKind } from "../../catalog/storeKinds.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../../model/importedService.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeContainer } from "./containers.js";
@@ -14,8 +15,11 @@ export interface ComposeReplicaGroup {
   readonly hasPromoter: boolean;
 }
 
-const PRIMARY_WORD = /master|primary/;
-const STANDBY_WORD = /replica|slave|standby|secondary/;
+/** Matches a whole word, or one that follows the name of a database, as in `pgmaster`. */
+const matchRole = (words: string): RegExp =>
+  new RegExp(`(?<=^|[^a-z]|db|pg|sql|postgres|redis|mongo|read)(?:${words})s?(?![a-z])`);
+const PRIMARY_WORD = matchRole("master|primary");
+const STANDBY_WORD = matchRole("replica|slave|standby|secondary");
 /** Products whose "slaves" are workers, which cannot replace the master. */
 const HAS_WORKERS = /jenkins|locust|jmeter|spark|hadoop|hbase|mesos|salt|buildbot/;
 
@@ -100,7 +104,7 @@ export function groupComposeReplicas(containers: readonly ComposeContainer[]): C
           : first.replicas,
       role: inferRole(members, hasStandbys),
       hasPromoter:
-        first.software.isCache || /redis/.test(first.name)
+        first.software.isCache || findStoreKind(getNameStem(first))?.name === "Redis"
           ? hasSentinels
           : hasManager || /^mongo/.test(getFamily(first)),
     };

@@ -26,6 +26,9 @@ const KEYS = new Set(
   ),
 );
 
+/** Resolves a path in a Compose file. One that was written on Windows may have backslashes. */
+export const joinHostPath = (folder: string, path: string): string => joinPath(folder, path.replaceAll("\\", "/"));
+
 /** A value that replaces the one in an earlier file instead of being merged with it. */
 class Replacement extends YamlConfigNode {}
 
@@ -87,7 +90,7 @@ function normalizeMount(mount: YamlConfigNode, folder: string): YamlConfigNode {
   const [first = "", second] = mount.text?.split(":") ?? [];
   const source = mount.get("source").text ?? (second === undefined ? "" : first);
   const isPath = /^[./~$]/.test(source) || mount.get("type").text === "bind";
-  const path = isPath ? joinPath(folder, source).replace(/^[^/]*$/, "./$&") : source;
+  const path = isPath ? joinHostPath(folder, source).replace(/^[^/]*$/, "./$&") : source;
   return new YamlConfigNode(mount.get("target").text ?? second ?? first, mount.at, path);
 }
 
@@ -115,7 +118,8 @@ const NORMALIZERS = new Map<string, (node: YamlConfigNode, folder: string) => Ya
     "build",
     (node, folder) => {
       const context = node.text ?? node.get("context").text;
-      const resolved = context === undefined ? [] : [new YamlConfigNode("context", node.at, joinPath(folder, context))];
+      const resolved =
+        context === undefined ? [] : [new YamlConfigNode("context", node.at, joinHostPath(folder, context))];
       return createMapping(node, [...node.entries, ...resolved]);
     },
   ],
@@ -123,7 +127,7 @@ const NORMALIZERS = new Map<string, (node: YamlConfigNode, folder: string) => Ya
     "env_file",
     (node, folder) => {
       const paths = (node.isList ? node.items : [node]).map(
-        (item) => new YamlConfigNode("", item.at, joinPath(folder, item.text ?? item.get("path").text ?? "")),
+        (item) => new YamlConfigNode("", item.at, joinHostPath(folder, item.text ?? item.get("path").text ?? "")),
       );
       return new YamlConfigNode(node.key, node.at, paths);
     },

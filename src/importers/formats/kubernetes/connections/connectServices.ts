@@ -23,10 +23,12 @@ import { type ConfigReference, hasUnknownVariables, type PodAddress, PodAddressR
 import { createPublicAddressResolver } from "./publicAddresses.js";
 import { getTargetNamespace, searchReleaseValues } from "./releaseValues.js";
 import { listExternalRoutes, listIngressHosts } from "./routes.js";
-import { isService, SECONDARY_TRACK, ServiceDirectory } from "./serviceDirectory.js";
+import { isService, ServiceDirectory } from "./serviceDirectory.js";
 
 /** A mounted ConfigMap that holds neither certificates nor dashboards, or a Secret that is named like settings. */
-const MOUNTED_SETTINGS = /^ConfigMap (?!.*\b(?:ca|certs?|dashboards?)\b)|^Secret .*\b(?:conf|config|settings|env)\b/;
+const isMountedSettings = ({ kind, name, basis }: ConfigReference): boolean =>
+  basis.kind !== "variable" &&
+  (kind === "Secret" ? /\b(?:conf|config|settings|env)\b/.test(name) : !/\b(?:ca|certs?|dashboards?)\b/.test(name));
 
 /**
  * Adds to Kubernetes services what they call, how users reach them, and their auxiliary roles. An address that leads to
@@ -61,7 +63,7 @@ export function connectKubernetesServices(
         names.has(one) &&
         workloads.has(one) &&
         getImage(one) === getImage(name) &&
-        !SECONDARY_TRACK.test(one) &&
+        !hasWord(one, "secondaryTrack") &&
         !workloads.get(one)?.store,
     );
     if (first !== name || !fallbacks[0] || fallbacks.some((one) => exposures.has(one))) return [];
@@ -118,7 +120,7 @@ export function connectKubernetesServices(
       const origin = isRenamed ? `${call.origin}; ${renamed!.doubt}` : call.origin;
       // A line of the callee's own ConfigMap does not show who calls it.
       const isCallees =
-        name && (reference?.label.includes(` ${name}`) || call.at.file === workloads.get(name)?.at.file);
+        name && (`${reference?.name}-`.startsWith(`${name}-`) || call.at.file === workloads.get(name)?.at.file);
       const { at } = (isCallees && reference) || call;
       const published = caller && !name ? findByPublicAddress(call, caller.name) : undefined;
       if (name) edges.push({ name, at, basis, origin, isSoft, importedFrom, ...(fallbacks[0] && { fallbacks }) });
@@ -148,17 +150,12 @@ export function connectKubernetesServices(
     const { edges, calls } = resolve(addresses, references, workload.manifest.namespace, workload.manifest);
     const isRouted = edges.some((edge) => edge.name !== service.name && leadsToApplication(edge));
     const gaps = references
-      .filter(
-        (one) =>
-          !one.isOptional &&
-          (hasUnknownVariables(one) ||
-            (!one.source && one.basis.kind !== "variable" && MOUNTED_SETTINGS.test(one.label))),
-      )
+      .filter((one) => !one.isOptional && (hasUnknownVariables(one) || (!one.source && isMountedSettings(one))))
       .map(
-        ({ at, label, name }): OtherUse => ({
+        ({ at, kind, label, name }): OtherUse => ({
           at,
           kind: "unknownSettings",
-          origin: `unknown settings in ${name ? label : `a ${label}without a name`}`,
+          origin: `unknown settings in ${name ? label : `a ${kind} without a name`}`,
         }),
       );
     if (!isRouted && hasWord(service.name, "gateway") && !inferEngine(workload))
@@ -180,7 +177,10 @@ export function connectKubernetesServices(
       ...service,
       dependsOn: [...(service.dependsOn ?? []), ...edges],
       findings: [...(selectorFindings.get(service.name) ?? []), ...(service.findings ?? [])],
-      program: { image: clues.image ?? "" },
+      program: {
+        image: clues.image ?? "",
+        sources: references.flatMap(({ isImported, kind, label }) => (isImported || kind === "Secret" ? label : [])),
+      },
       calls: [
         ...calls,
         ...references.flatMap((reference) => inferStoreFromName(reference, stems)),
@@ -256,15 +256,15 @@ function throughService(call: CalledAddress, host: string, { name, spec }: Kuber
 
 /** Takes a Secret that is named like a store as a sign of that store. If all its keys are imported, one is the address. */
 function inferStoreFromName(
-  { label, source, at, basis, origin, isOptional, isImported }: ConfigReference,
+  { kind, name, source, at, basis, origin, isOptional, isImported }: ConfigReference,
   stems: ReadonlySet<string>,
 ): CalledAddress[] {
-  if (!label.startsWith("Secret") || isOptional) return [];
+  if (kind !== "Secret" || isOptional) return [];
   // `productdb` is a database if there is a `product`. `themoviedb` is not.
-  const isOwned = toWords(label)
+  const isOwned = toWords(name)
     .split("-")
     .some((word) => word.endsWith("db") && stems.has(word.slice(0, -2)));
-  const store = findStoreKind(label)?.name ?? (isOwned && "database");
+  const store = findStoreKind(name)?.name ?? (isOwned && "database");
   return store ? [{ store, at, basis, origin, isUncertain: !isImported || source?.isComplete }] : [];
 }
 

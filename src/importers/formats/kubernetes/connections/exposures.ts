@@ -1,5 +1,6 @@
 import { getServiceLabel } from "../../../catalog/hostNames.js";
 import { compareNames } from "../../../catalog/serviceTraits.js";
+import { hasWord } from "../../../catalog/words.js";
 import { createRouteEvidence, type ImportEvidence, pickEvidence } from "../../../model/evidence.js";
 import type { CalledAddress, ImportedService } from "../../../model/importedService.js";
 import type { KubernetesManifest } from "../manifests.js";
@@ -40,7 +41,7 @@ export function findHostPort({ container }: ResolvedWorkload): ImportEvidence | 
 /** A worker often has a Service only so that Prometheus finds it. */
 export function isOnlyForMetrics({ spec }: KubernetesManifest): boolean {
   const { items } = spec.get("ports");
-  return items.length > 0 && items.every((port) => /metrics|prometheus/.test(port.get("name").text ?? ""));
+  return items.length > 0 && items.every((port) => hasWord(port.get("name").text ?? "", "metrics"));
 }
 
 const compareObjects = (

@@ -6,12 +6,14 @@ import {
   findAddressesInEnvironment,
   findAddressesInFile,
   findAddressesInVariable,
+  isSecretKey,
   MAX_ADDRESS_VALUE_LENGTH,
 } from "../../../catalog/addresses.js";
 import { classifyAuxiliaryRole } from "../../../catalog/auxiliaryRoles.js";
 import { classifyContainerImage } from "../../../catalog/classifyContainerImage.js";
 import { isFeatureDisabled } from "../../../catalog/disabledFeatures.js";
 import { areCompatibleKinds, findStoreKind } from "../../../catalog/storeKinds.js";
+import { hasWord } from "../../../catalog/words.js";
 import type { ImportEvidence } from "../../../model/evidence.js";
 import type { CalledAddress } from "../../../model/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
@@ -21,7 +23,8 @@ import type { NamespacedIndex } from "./namespacedIndex.js";
 
 /** A pod's use of a ConfigMap or Secret. */
 export interface ConfigReference extends ImportEvidence {
-  /** "ConfigMap NAME" or "Secret NAME". */
+  readonly kind: "ConfigMap" | "Secret";
+  /** "ConfigMap NAME" or "Secret NAME", by which it is looked up. */
   readonly label: string;
   readonly name: string;
   /** Undefined if it is not in the files. */
@@ -50,7 +53,6 @@ const MAX_SUBSTITUTED_LENGTH = 500;
 const MESH_SIDECAR = /^(?:istio|linkerd)-(?:proxy|init)$/;
 
 const LOOPBACK = /(?<=^|[/@=,])(?:localhost|127\.0\.0\.1)(?=$|[:/,;?])/g;
-const FORWARDER = /proxy|bouncer|pool|pgcat|tunnel|envoy|router/;
 
 /** Whether a container of a pod is a store of this kind, or may forward connections to one. */
 const mayServeLocally = (pod: YamlConfigNode, store: string): boolean =>
@@ -62,14 +64,14 @@ const mayServeLocally = (pod: YamlConfigNode, store: string): boolean =>
     const image = classifyContainerImage(container.get("image").text).name;
     const clue = i === 0 ? image : `${image} ${container.get("name").text}`;
     const kind = findStoreKind(clue);
-    return kind ? areCompatibleKinds(kind, findStoreKind(store)!) : i > 0 && FORWARDER.test(clue);
+    return kind ? areCompatibleKinds(kind, findStoreKind(store)!) : i > 0 && hasWord(clue, "forwarder");
   });
 
 /** Substitutes variables, except passwords: their special characters could pass for the end of a URL's user part. */
 function expand(text: string, variables: ReadonlyMap<string, Variable>): string {
   return text.replace(VARIABLE_REFERENCE, (whole, a?: string, b?: string, fallback?: string, c?: string) => {
     const name = (a ?? b ?? c)!;
-    if (/pass|pwd|secret|token|key$/i.test(name)) return "$secret";
+    if (isSecretKey(name)) return "$secret";
     // Kubernetes sets NAME_SERVICE_HOST for every Service.
     const injected = /^(\w+)_SERVICE_HOST$/.exec(name)?.[1]?.toLowerCase().replaceAll("_", "-");
     const value = variables.has(name) ? variables.get(name)!.text : (fallback ?? injected);
@@ -91,11 +93,12 @@ export class PodAddressReader {
     references: ConfigReference[];
   } {
     const references: ConfigReference[] = [];
-    const refer = (kind: string, reference: YamlConfigNode, variable?: string): ConfigReference => {
+    const refer = (kind: ConfigReference["kind"], reference: YamlConfigNode, variable?: string): ConfigReference => {
       const name = reference.get(reference.get("secretName").exists ? "secretName" : "name");
       const source = extractLeadingIdentifier(name.text) ?? "";
       const label = `${kind} ${source}`;
       references.push({
+        kind,
         label,
         name: source,
         source: this.sources.get(manifest.namespace, label)[0],
@@ -263,7 +266,7 @@ const listByKind = (tree: YamlConfigNode, configMapKey: string, secretKey: strin
 /** Lists a container's variables as the kubelet builds them: `envFrom` in order, then `env`, which overrides it. */
 function listVariables(
   container: YamlConfigNode,
-  refer: (kind: string, reference: YamlConfigNode, variable?: string) => ConfigReference,
+  refer: (kind: ConfigReference["kind"], reference: YamlConfigNode, variable?: string) => ConfigReference,
 ): Map<string, Variable> {
   const variables = new Map<string, Variable>();
   for (const item of container.get("envFrom").items)

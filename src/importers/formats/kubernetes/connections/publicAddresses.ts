@@ -1,12 +1,10 @@
 import { groupBy, unique } from "../../../../kernel/collections.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
-import { API_WORD, anyWord, toWords } from "../../../catalog/words.js";
+import { hasWord } from "../../../catalog/words.js";
 import { getVariableName } from "../../../model/evidence.js";
 import type { CalledAddress } from "../../../model/importedService.js";
 import type { ExternalRoute } from "./routes.js";
 import type { ServiceDirectory } from "./serviceDirectory.js";
-
-const LOGIN_WORD = anyWord("keycloak oidc issuer");
 
 /**
  * Creates a function that finds the service that a workload, or the page that it serves, calls at a public address of
@@ -24,11 +22,9 @@ export function createPublicAddressResolver(
   );
   return (call, caller) => {
     const { host = "", store } = call;
-    const kind = findStoreKind(store)?.pattern;
-    const role =
-      byDomain.has(host) &&
-      (kind ?? [API_WORD, LOGIN_WORD].find((words) => words.test(toWords(getVariableName(call)))));
-    if (!role) return undefined;
+    const kind = findStoreKind(store);
+    const role = (["api", "login"] as const).find((one) => hasWord(getVariableName(call), one));
+    if (!byDomain.has(host) || !(kind ?? role)) return undefined;
     const served = unique(
       byDomain
         .get(host)!
@@ -36,9 +32,10 @@ export function createPublicAddressResolver(
           ({ route }) => directory.resolve(route.host, route.namespace).names.find((name) => services.has(name)) ?? [],
         ),
     );
-    const named = served.filter((name) => role.test(toWords(name)));
+    const named = served.filter((name) => (kind ? findStoreKind(name) === kind : hasWord(name, role!)));
     // A site that calls an API at its own host means the server beside it.
-    const rest = role === API_WORD && served.includes(caller) ? served.filter((name) => /server$/.test(name)) : [];
+    const rest =
+      !kind && role === "api" && served.includes(caller) ? served.filter((name) => /\bserver$/.test(name)) : [];
     const [found, other] = kind || served.length > 1 ? (named[0] ? named : rest) : served;
     return other || found === caller ? undefined : found;
   };

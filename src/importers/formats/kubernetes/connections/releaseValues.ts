@@ -1,5 +1,6 @@
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { findAddressesInVariable } from "../../../catalog/addresses.js";
+import { hasWord } from "../../../catalog/words.js";
 import { createRouteEvidence, createVariableEvidence, type ImportEvidence } from "../../../model/evidence.js";
 import type { CalledAddress } from "../../../model/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
@@ -36,7 +37,7 @@ export function searchReleaseValues(values: YamlConfigNode): ReleaseClues {
     if (ROUTE_SWITCH.test(key) && text === "true") clues.exposedBy ??= createRouteEvidence("ingress", at, key);
     else if (text !== undefined) {
       clues.calls.push(...findAddressesInVariable({ key, text, at }));
-      if (/secret/i.test(key)) clues.secrets.push({ label: `Secret ${text}`, ...createVariableEvidence(key, at) });
+      if (hasWord(key, "secret")) clues.secrets.push({ label: `Secret ${text}`, ...createVariableEvidence(key, at) });
     }
     // A variable is written as `{name: DB_HOST, value: db}`.
     const variable = node.get("value").exists ? /^\w{1,100}$/.exec(node.get("name").text ?? "")?.[0] : undefined;

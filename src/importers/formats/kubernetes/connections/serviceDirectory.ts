@@ -3,6 +3,7 @@ import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTre
 import { minBy, unique } from "../../../../kernel/collections.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
 import { listNamePrefixes, parseClusterHostName } from "../../../catalog/hostNames.js";
+import { hasWord, toWords } from "../../../catalog/words.js";
 import type { ImportedService } from "../../../model/importedService.js";
 import { hasAllLabels, type KubernetesManifest } from "../manifests.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";
@@ -21,8 +22,6 @@ interface ResolvedHost {
 
 const MAX_EXTERNAL_NAME_HOPS = 5;
 const MAX_NAME_WORDS = 12;
-/** Matches the name of a workload that runs beside the main one only during a release. */
-export const SECONDARY_TRACK = /canary|preview|green|shadow/;
 
 /** Labels that name an application. Others, such as `role`, may be set while a pod runs. */
 const NAME_LABEL = /^(?:app|name|component|app\.kubernetes\.io\/(?:name|instance|component))$/;
@@ -182,14 +181,15 @@ export class ServiceDirectory {
       const listening = owners.filter((owner) => listensFor(service, owner));
       const candidates = listening.length > 0 ? listening : owners;
       // An application with a copied label and its own Service is no alternative to the one that this Service is named after.
-      const isNamesake = ({ manifest }: ResolvedWorkload): boolean => manifest.name.startsWith(toStem(service.name));
+      const isNamesake = ({ manifest }: ResolvedWorkload): boolean =>
+        `${manifest.name}-`.startsWith(`${toStem(service.name)}-`);
       const hasNamesake = candidates.some(isNamesake);
       return unique(
         candidates
           .filter((one) => !hasNamesake || isNamesake(one) || !this.serviceStems.has(toStem(one.manifest.name)))
           .toSorted(
             (a, b) =>
-              Number(SECONDARY_TRACK.test(a.name)) - Number(SECONDARY_TRACK.test(b.name)) ||
+              Number(hasWord(a.name, "secondaryTrack")) - Number(hasWord(b.name, "secondaryTrack")) ||
               b.replicas.value - a.replicas.value ||
               (a.name < b.name ? -1 : 1),
           )
@@ -202,7 +202,13 @@ export class ServiceDirectory {
 /** Of several releases and operators' objects with one name, returns those that the rest of a host name mentions. */
 function pickByHost(names: readonly string[], rest: string): readonly string[] {
   const words = rest.split("-").filter(Boolean);
-  const named = names.filter((name) => words.some((word) => name.toLowerCase().includes(word)));
+  const named = names.filter((name) =>
+    words.some((word) =>
+      toWords(name)
+        .split("-")
+        .some((own) => own.startsWith(word)),
+    ),
+  );
   return named.length > 0 ? named : names;
 }
 

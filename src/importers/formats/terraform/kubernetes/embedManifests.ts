@@ -149,7 +149,7 @@ function receives(
   edge: ImportedDependency,
 ): boolean {
   if (!holdsSettings(holder)) return calls.some((call) => leadsThrough(call, holder));
-  const takesAny = program?.sources.includes(`${getKind(holder)} ${getName(holder)}`) === true;
+  const takesAny = program?.sources?.includes(`${getKind(holder)} ${getName(holder)}`) === true;
   // A plan may be one line, and lacks the keys whose values are unknown.
   if (!holder.root.isSource) return takesAny;
   const entry = ["data", "stringData"].flatMap((key) => holder.tree.get(key).entries).find(({ at }) => at === edge.at);
