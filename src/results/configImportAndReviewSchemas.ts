@@ -114,6 +114,9 @@ export const revisionComparisonSchema = z.object({
     .describe(
       "The services whose questions the change opens or closes, or for which it changes the downtime at stake.",
     ),
+  assumptions: stringListSchema
+    .exactOptional()
+    .describe("The inputs that had to be assumed in either revision, for the services that the change touches."),
   costPerYear: beforeAndAfter,
   downtimeCostPerYear: beforeAndAfter,
   changes: z

@@ -140,7 +140,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.3",
       since: "0.4.0",
-      adds: "assessment, review.assessment, release, the settings, caveats and isConditional of a finding, review.leftOut.shortText, the kind of a file in review.repository, and in review.endToEnd downtimeRange, questions, unconfirmedSinglePoints, unreadSettings, hasOnlyStores, services.status, targets.questions, the basis of evidence, singlePointSites, down, unknown, targets.verdict, targets.reason, services.impactPerYear and services.ownDowntimePerYear, and in comparison downtimeRange, changedQuestions, lostServices, settingsChanges and usesBaseSettings",
+      adds: "assessment, review.assessment, release, the settings, caveats and isConditional of a finding, review.leftOut.shortText, the kind of a file in review.repository, and in review.endToEnd downtimeRange, questions, unconfirmedSinglePoints, unreadSettings, hasOnlyStores, services.status, targets.questions, the basis of evidence, singlePointSites, down, unknown, targets.verdict, targets.reason, services.impactPerYear and services.ownDowntimePerYear, and in comparison downtimeRange, changedQuestions, assumptions, lostServices, settingsChanges and usesBaseSettings",
     },
   ],
   import: [

@@ -27,10 +27,12 @@ describe("background work", () => {
     expect(backgroundWork).toMatchObject([{ name: "worker", uses: ["redis"] }]);
     expect(services.filter(({ isNeeded }) => isNeeded)).toMatchObject([{ name: "web" }]);
     const folder = writeRepository(files);
-    expect((await runIn(folder, "check .")).stdout).toMatch(/Not counted: .*worker \(background work\)/);
+    expect((await runIn(folder, "check .")).stdout).toMatch(
+      /Not counted: .*worker\s+\(background\s+work,\s+unconfirmed\)/,
+    );
     const { stdout } = await runIn(folder, "check . --details");
     expect(stdout).toMatch(/Background work.*\n.* worker \(all\.yaml:\d+\) uses redis\n/);
-    expect(stdout).toContain("Not counted: redis (used by background work).");
+    expect(stdout).toContain("Not counted: redis (unconfirmed).");
     expect(stdout.replace(/\s+/g, " ")).toContain(
       "at default prices, including 3 assumed nodes and $417/month of staff time",
     );

@@ -190,7 +190,7 @@ it("names a database of an unknown operator that nothing is seen to use", async 
     return (await reviewWithoutFigures(writeRepository({ "app.yaml": text }))).endToEnd;
   };
   expect((await review(["web"])).unmodeled).toMatchObject([{ name: "mongo" }]);
-  expect((await review(["a", "b", "c", "d"])).gaps).toMatchObject([{ names: ["mongo"] }]);
+  expect(await review(["a", "b", "c", "d"])).toMatchObject({ questions: [{ service: "mongo" }], unknown: ["mongo"] });
 });
 
 it("skips a file that git-crypt has encrypted, without a warning", () => {

@@ -177,7 +177,11 @@ module "web" {
     const text = (await runIn(writeRepository(files), "check .")).stdout.replace(/\s+/g, " ");
     expect(text).toMatch(/^End-to-end downtime is unknown: hasim cannot model /);
     expect(text).toContain(`Compose files ${file} (not in the estimates`);
-    expect(repository.skipped).toContainEqual({ file, reason: expect.stringContaining("another way to run") });
+    expect(repository.skipped).toContainEqual({
+      file,
+      kind: "secondaryCompose",
+      reason: expect.stringContaining("another way to run"),
+    });
   });
 });
 
@@ -219,7 +223,12 @@ describe("a kustomization that lists a missing file", () => {
     const { repository, findings } = await review(listing(path));
     expect(findings.slice(0, 2)).toMatchObject([{ code: "cannot-be-built", line: 3 }, { code: "single-replica" }]);
     expect(repository.unreadable).toEqual([
-      { file: "k8s/kustomization.yaml", line: 3, reason: expect.stringContaining(`${path}, which does not exist`) },
+      {
+        file: "k8s/kustomization.yaml",
+        line: 3,
+        kind: "buildFailure",
+        reason: expect.stringContaining(`${path}, which does not exist`),
+      },
     ]);
   });
 

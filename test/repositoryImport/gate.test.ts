@@ -1,12 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { isGateFailed } from "../../src/cli/checkGate.js";
-import { readRevisions } from "../../src/cli/repository/readBaseRevision.js";
-import { readRepository } from "../../src/cli/repository/readRepository.js";
-import { openMemoryTree } from "../../src/importers/model/memoryTree.js";
-import { compareRevisions } from "../../src/study/configReview/compareRevisions.js";
-import { commitAll, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { commitAll, compareFiles, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 type Files = Record<string, string>;
 
@@ -66,17 +61,6 @@ const writeEach = (chain: Chain, type: string, write: (name: string, count: numb
     }),
   );
 
-async function compare(before: Files, after: Files) {
-  const [openBase, open] = [before, after].map((files) => () => openMemoryTree(Object.entries(files)));
-  const current = await readRepository(["."], {}, open, "names");
-  const { base, strict } = await readRevisions(["."], {}, current, openBase!, open);
-  return compareRevisions(
-    { base: { name: "main", commit: "", system: base }, current, strict },
-    {},
-    loadPresetCatalog(),
-  );
-}
-
 /** Edits of hasim.yaml that would let a change pass if only its own file counted. */
 const EXCUSES: readonly ((target: string, name: string) => Files)[] = [
   () => ({}),
@@ -98,7 +82,7 @@ describe.each(Object.entries(NOTATIONS))("generated repositories in %s", (notati
       const files = write(chain.map(([name, count]) => [name, name === victim ? edit : count]));
       const isExcused = (n + i) % 2 === 0;
       const settings = isExcused ? EXCUSES[(n + (i >> 1)) % 4]!(target, victim) : { "hasim.yaml": target };
-      const { review, comparison } = await compare(base, { ...files, ...settings });
+      const { review, comparison } = await compareFiles(base, { ...files, ...settings });
       const { before, after } = comparison.downtimePerYear;
       const label = `${victim}: ${edit}, ${JSON.stringify(settings)}`;
       expect(after ?? Number.POSITIVE_INFINITY, label).toBeGreaterThanOrEqual(before!);
@@ -141,7 +125,7 @@ it.each([
   ["is deleted", (text: string) => text.split("---")[0]!],
 ])("misses the target if a needed Service %s", async (_, edit) => {
   const base = writeShop(3);
-  const { comparison } = await compare(base, { ...base, "api.yaml": edit(base["api.yaml"]!) });
+  const { comparison } = await compareFiles(base, { ...base, "api.yaml": edit(base["api.yaml"]!) });
   expect(comparison).toMatchObject({ lostServices: ["api"], newlyMissedTargets: [{ verdict: "missed" }] });
 });
 
@@ -150,7 +134,7 @@ it("does not pass a Compose file whose depends_on names a deleted service", asyn
     "compose.yaml": 'services:\n  web: {image: shop/web, ports: ["80:80"], depends_on: [api]}\n',
     "hasim.yaml": "availability: 90%",
   };
-  expect((await compare(files, files)).review.endToEnd!.targets).toMatchObject([{ verdict: "inconclusive" }]);
+  expect((await compareFiles(files, files)).review.endToEnd!.targets).toMatchObject([{ verdict: "inconclusive" }]);
 });
 
 it("keeps the findings of a workload that nothing names, unless it is ignored", async () => {
@@ -163,9 +147,9 @@ it("keeps the findings of a workload that nothing names, unless it is ignored", 
   });
   const ignore = "services: {basket: {ignore: true}}";
   for (const replicas of [1, 0]) {
-    const { comparison } = await compare(write(3), write(replicas));
+    const { comparison } = await compareFiles(write(3), write(replicas));
     expect(comparison.newFindings).toMatchObject([{ service: "basket", severity: "warning" }]);
-    expect((await compare(write(3, ignore), write(replicas, ignore))).comparison.newFindings).toEqual([]);
+    expect((await compareFiles(write(3, ignore), write(replicas, ignore))).comparison.newFindings).toEqual([]);
   }
 });
 

@@ -46,19 +46,18 @@ describe("a diagram that may be incomplete", () => {
     });
   });
 
-  it("names the services without a path if they are most of them, and all of them with --details", async () => {
+  it("asks about three of the services without a path, and about all with --details", async () => {
     const tables = [..."abcdefg"].map((name) => `resource "aws_dynamodb_table" "${name}" {}\n`);
     const files = { "main.tf": CDN + tables.join("") };
-    expect(await check(files)).toMatch(/incomplete: .*? no path from an entry point to (\S+ ){4}and 3 more\./);
-    expect(await check(files, "--details")).not.toMatch(/and \d+ more/);
+    const [short, detailed] = [await check(files), await check(files, "--details")];
+    expect([short, detailed].map((text) => text.match(/Do users need /g)!.length)).toEqual([3, 7]);
+    expect(detailed).not.toMatch(/and \d+ more/);
   });
 
   it("names a store without redundancy that no entry point reaches", async () => {
     const cache = `resource "aws_elasticache_cluster" "cache" {\n  engine = "redis"\n  num_cache_nodes = 1\n}\n`;
-    expect(await listGaps({ "main.tf": CDN + cache })).toContainEqual({
-      text: "hasim found no path from an entry point to",
-      names: ["aws_elasticache_cluster.cache"],
-    });
+    const { endToEnd } = await reviewRepository({ "main.tf": CDN + cache });
+    expect(endToEnd!.unconfirmedSinglePoints).toEqual(["aws_elasticache_cluster.cache"]);
   });
 
   it("names an Ingress that the kustomization does not list, unless another one is used", async () => {
@@ -69,10 +68,10 @@ describe("a diagram that may be incomplete", () => {
     expect(await listGaps({ ...files, "web.yaml": WEB })).toEqual([]);
   });
 
-  it("is reported for a named file too", async () => {
+  it("has questions for a named file too", async () => {
     const file = `services:\n  web: {image: shop/web, ports: ["80:80"]}\n${[..."abcd"].map((name) => `  ${name}: {image: shop/${name}}\n`).join("")}`;
     const { stdout } = await runIn(writeRepository({ "compose.yaml": file }), "check compose.yaml");
-    expect(stdout.replace(/\s+/g, " ")).toContain("incomplete: hasim found no path from an entry point to a, b, c, d.");
+    expect(stdout.replace(/\s+/g, " ")).toMatch(/Of 4 open questions.* Do users need a\?/);
   });
 
   it("is not reported for an application whose services are all connected", async () => {

@@ -1,5 +1,4 @@
 import { expect, it } from "vitest";
-import { writeIngress } from "../importers/graphHelpers.js";
 import { runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const check = async (text: string): Promise<string> =>
@@ -22,8 +21,6 @@ it.each([
 });
 
 it("draws a public entry point before an internal one", async () => {
-  const internal = writeIngress("api").replace("{name: api}", "{name: internal}");
-  expect(await check(`${workload("web", 2)}---\n${workload("api", 2)}${internal}`)).toMatch(
-    /LoadBalancer Service web.*Ingress internal/,
-  );
+  const internal = workload("api", 2).replace("{port: 80}]", "$&, type: NodePort");
+  expect(await check(`${workload("web", 2)}---\n${internal}`)).toMatch(/LoadBalancer Service web.*NodePort/);
 });

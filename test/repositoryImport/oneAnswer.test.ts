@@ -189,10 +189,12 @@ describe("the default output of check", () => {
       "broken.tf": 'resource "aws_db_instance" "db" {',
     });
     const { stdout } = await runIn(folder, "check .");
-    expect(stdout).toMatch(/the worst 5 of 21\n.*\n {2}part17 /);
+    expect(stdout).toMatch(/One answer.*\n.* part17\?.*Counted: part17, .* and 17 more/s);
     expect(stdout).toMatch(/Not read +broken\.tf/);
     expect(stdout).toMatch(/Not shown: .*assumption/s);
-    expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(40);
+    expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(36);
     expect((await runIn(folder, "check . --details")).stdout.match(/─ part\d+ /g)).toHaveLength(20);
+    writeRepository({ "hasim.yaml": "services: {part17: {optional: false}}" }, folder);
+    expect((await runIn(folder, "check .")).stdout).toMatch(/the worst 5 of 21\n.*\n {2}part17 /);
   });
 });

@@ -4,9 +4,12 @@ import { dirname, join } from "node:path";
 import { expect } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { openDiskTree } from "../../src/cli/repository/diskTree.js";
+import { readRevisions } from "../../src/cli/repository/readBaseRevision.js";
 import { readRepository } from "../../src/cli/repository/readRepository.js";
 import { restoreSecondaryServices } from "../../src/importers/inference/secondaryServices.js";
+import { openMemoryTree } from "../../src/importers/model/memoryTree.js";
 import { formatJson } from "../../src/results/json.js";
+import { compareRevisions } from "../../src/study/configReview/compareRevisions.js";
 import { createSystemReviewer } from "../../src/study/configReview/reviewSystem.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 
@@ -43,6 +46,22 @@ export const runIn = (folder: string, command: string) => runHasim(command.split
 
 export const checkAsJson = async (folder: string, flags = "") =>
   JSON.parse((await runIn(folder, `check . --json ${flags}`.trim())).stdout);
+
+const createOpener = (files: Record<string, string>) => () => openMemoryTree(Object.entries(files));
+
+/** Reads a repository that is held in memory. */
+export const readFiles = (files: Record<string, string>) => readRepository(["."], {}, createOpener(files));
+
+/** Compares two revisions that are held in memory, as `check --base main` does. */
+export async function compareFiles(before: Record<string, string>, after: Record<string, string>) {
+  const current = await readRepository(["."], {}, createOpener(after), "names");
+  const { base, strict } = await readRevisions(["."], {}, current, createOpener(before), createOpener(after));
+  return compareRevisions(
+    { base: { name: "main", commit: "", system: base }, current, strict },
+    {},
+    loadPresetCatalog(),
+  );
+}
 
 /** The keys of a review whose values come from evaluating the system. */
 const EVALUATED_KEYS = new Set([

@@ -60,7 +60,7 @@ describe("a dependency that hasim.yaml states", () => {
 
   it("makes a tool a part of the application", async () => {
     const { endToEnd } = await check("services: {web: {dependsOn: [grafana]}}", WEB, workload("grafana", 1));
-    expect(endToEnd.services).toContainEqual({ name: "grafana", isNeeded: true, role: null });
+    expect(endToEnd.services).toContainEqual({ name: "grafana", isNeeded: true, status: "needed", role: null });
   });
 });
 
@@ -110,7 +110,7 @@ it("counts a bucket that was left out once hasim.yaml names its user", async () 
     "hasim.yaml": "services: {aws_ecs_service.web: {dependsOn: [aws_s3_bucket.media]}}",
   });
   const { services } = (await reviewWithoutFigures(folder)).endToEnd;
-  expect(services).toContainEqual({ name: "aws_s3_bucket.media", isNeeded: true, role: null });
+  expect(services).toContainEqual({ name: "aws_s3_bucket.media", isNeeded: true, status: "needed", role: null });
 });
 
 it("keeps a missing standby in view when hasim.yaml gives that service an availability", async () => {

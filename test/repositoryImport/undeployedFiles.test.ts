@@ -178,7 +178,7 @@ it("tells findings of one rule apart, says what an effect is for, and locates ba
   );
   const text = stdout.replace(/\s+/g, " ");
   for (const name of ["web", "api"]) {
-    expect(text).toMatch(new RegExp(`WARNING [\\w ]+: ${name} no-restart`));
+    expect(text).toMatch(new RegExp(`WARNING [\\w ]+: ${name}${name === "api" ? " \\(if needed\\)" : ""} no-restart`));
     expect(text).toMatch(new RegExp(`Effect avoids 6h[\\w ]* of downtime/year for ${name} alone`));
   }
   expect(text).toContain("Files are in deploy/ - worker (compose.yml:4)");

@@ -33,7 +33,7 @@ export const COMMAND_HELP: Readonly<Record<CommandName, CommandHelp>> = {
       ["Review a Patroni cluster against a 30-second RTO", "hasim check patroni.yml --rto 30s"],
     ],
     commonFlags: "env base rto service demand fail-on save diff format sarif",
-    note: "To correct the dependencies, write a hasim.yaml at the top of the folder, such as: services: {web: {dependsOn: [db], doesNotDependOn: [cache]}, db: {availability: 99.95%}}. All keys are in the installed package, in node_modules/hasim/docs/reference/hasim-yaml.md.",
+    note: "To answer the questions or correct the dependencies, run hasim init . or write a hasim.yaml at the top of the folder, such as: services: {ads: {optional: true}, web: {dependsOn: [db], doesNotDependOn: [cache]}, db: {availability: 99.95%}}. All keys are in the installed package, in node_modules/hasim/docs/reference/hasim-yaml.md.",
   },
   drill: {
     summary: "Simulate a fault and measure detection and recovery times",

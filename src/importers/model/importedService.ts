@@ -136,6 +136,8 @@ export interface ImportedService {
   readonly kubernetesNodes?: ImportedKubernetesNodes | undefined;
   /** What had to be assumed about it, beyond the values of `fields`. Each is a sentence without a final period. */
   readonly assumptions?: readonly string[] | undefined;
+  /** Those of the `assumptions` that are about what its deployment is given, such as a variable. */
+  readonly assumedInputs?: readonly string[] | undefined;
   /** The services that it depends on. An importer names only services of its own format. */
   readonly dependsOn?: readonly ImportedDependency[] | undefined;
   /** The addresses that it calls, beyond `dependsOn`. Each becomes an edge to a service of any format, or to an unknown one. */

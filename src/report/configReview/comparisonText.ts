@@ -45,6 +45,13 @@ const MIN_COST_PER_YEAR = 6;
 /** A comment lists at most this many changes, and as many findings of each kind. */
 const MAX_LISTED = 10;
 
+const ASSUMED = "Not in the files:";
+
+const formatAssumptions = (all: readonly string[]): string =>
+  flattenAndDropFalsy(all.slice(0, MAX_LISTED), all.length > MAX_LISTED && `${all.length - MAX_LISTED} more`).join(
+    "; ",
+  );
+
 type Pair = RevisionComparison["costPerYear"];
 
 const subtract = ({ before, after }: Pair): number | null =>
@@ -135,6 +142,7 @@ export function buildComparisonSections(
   // The change may be in one of these files.
   const notRead = unread.length > 0 && `Not read: ${formatDistinctNames(unread)}.`;
   const development = describeDevelopmentCompose(review);
+  const assumed = comparison.assumptions?.length ? `${formatAssumptions(comparison.assumptions)}.` : undefined;
   const unchanged = `hasim: no change in downtime, cost or findings${where} compared with ${base}${scope}.`;
   if (
     !downtime &&
@@ -148,7 +156,19 @@ export function buildComparisonSections(
       outside ===
       0
   )
-    return [[paragraph(flattenAndDropFalsy(unchanged, stillUnmet.map(describeStill), development, notRead).join(" "))]];
+    return [
+      [
+        paragraph(
+          flattenAndDropFalsy(
+            unchanged,
+            stillUnmet.map(describeStill),
+            assumed && `${ASSUMED} ${assumed}`,
+            development,
+            notRead,
+          ).join(" "),
+        ),
+      ],
+    ];
   const omitted = flattenAndDropFalsy<string>(
     formatDistinctNames(newlyUnknown),
     outside > 0 && formatCountWithNoun(outside, "new outside service"),
@@ -178,6 +198,7 @@ export function buildComparisonSections(
     [buildTotalsTable(comparison, currency)],
     flattenAndDropFalsy(
       targetList,
+      assumed !== undefined && paragraph([strong(ASSUMED), " ", ...markCodeSpans(assumed, style)]),
       unknown.size > 0 &&
         paragraph([
           strong("Not included:"),
@@ -200,6 +221,7 @@ export function buildComparisonSections(
       : buildChangesSection(changes, base, currency),
     buildQuestionSection(
       { ...review, endToEnd: { ...review.endToEnd!, questions } },
+      style,
       false,
       "Open questions on this change",
     ),

@@ -236,12 +236,11 @@ function drawTree(body: readonly TreeRow[], column: string, width: number, isDet
   ].map((line) => `  ${line}`.trimEnd());
 }
 
-/** Lists the services that the downtime leaves out, grouped by the reason. */
-function describeUncounted(
-  { services, dependencies, backgroundWork }: EndToEndReview,
-  optional: ReadonlySet<string>,
-  isDetailed: boolean,
-): string {
+/** Lists in a sentence what the downtime leaves out, if anything, with the services grouped by the reason. */
+function describeUncounted(endToEnd: EndToEndReview, isDetailed: boolean): string | undefined {
+  const { services, dependencies, backgroundWork, otherUses, questions = [], unmodeled } = endToEnd;
+  const needed = new Set([...services.filter(({ isNeeded }) => isNeeded), ...unmodeled].map(({ name }) => name));
+  const optional = new Set(dependencies.flatMap(({ from, to, hard }) => (needed.has(from) && !hard ? to : [])));
   const workers = new Set(backgroundWork.map(({ name }) => name));
   const callers = groupBy(dependencies, ({ to }) => to);
   const explain = ({ name, role, status }: EndToEndReview["services"][number]): string => {
@@ -254,12 +253,33 @@ function describeUncounted(
     )}`;
   };
   const uncounted = services.filter(({ name, isNeeded }) => !isNeeded && !(isDetailed && workers.has(name)));
-  return [...groupBy(uncounted, explain)]
-    .map(([reason, group]) => {
+  const isUnasked = ({ file, line }: SourceLocation): boolean =>
+    !questions.some((one) => one.isOutside && one.file === file && one.line === line);
+  const others = isDetailed ? 0 : unique(otherUses.filter(isUnasked).map(({ evidence }) => evidence)).length;
+  const parts = flattenAndDropFalsy<string>(
+    [...groupBy(uncounted, explain)].map(([reason, group]) => {
       const names = group.map(({ name }) => name);
       return `${formatNames(names, isDetailed)} (${reason})`;
-    })
-    .join("; ");
+    }),
+    others > 0 && `${others} possible ${others > 1 ? "dependencies" : "dependency"} in settings and permissions`,
+  );
+  return parts[0] && `Not counted: ${parts.join("; ")}.`;
+}
+
+/** Says, in place of the tree, which services the single figures count, those with the most impact first. */
+export function buildCountedSection(endToEnd: EndToEndReview): Section {
+  // Their questions have a figure already.
+  const asked = new Set(endToEnd.questions?.map(({ service }) => service));
+  const counted = endToEnd.services
+    .filter(({ isNeeded }) => isNeeded)
+    .map(({ name, impactPerYear = 0 }) => ({ name, impact: Math.round(impactPerYear) }))
+    .sort((a, b) => b.impact - a.impact)
+    .map(({ name, impact }) => (impact > 0 && !asked.has(name) ? `${name} (${formatSeconds(impact)})` : name));
+  const sentences = flattenAndDropFalsy(
+    `Counted: ${formatDistinctNames(counted)}.`,
+    describeUncounted(endToEnd, false),
+  );
+  return [paragraph(sentences.join(" "), { indent: 2 })];
 }
 
 /** Lists the workers and event-driven functions, with one line for those that use the same services. */
@@ -349,16 +369,7 @@ export function buildDependencySections(
         .map((row) => ({ ...row, branch: "", continuation: "" }))
     : rows;
   const optional = new Set(rows.flatMap(({ names, figure }) => (figure === "optional" ? names : [])));
-  const isUnasked = ({ file, line }: SourceLocation): boolean =>
-    !endToEnd.questions?.some((one) => one.isOutside && one.file === file && one.line === line);
-  const otherUses = isDetailed
-    ? 0
-    : unique(endToEnd.otherUses.filter(isUnasked).map(({ evidence }) => evidence)).length;
-  const uncounted = flattenAndDropFalsy<string>(
-    describeUncounted(endToEnd, optional, isDetailed),
-    otherUses > 0 &&
-      `${otherUses} possible ${otherUses > 1 ? "dependencies" : "dependency"} in settings and permissions`,
-  );
+  const uncounted = describeUncounted(endToEnd, isDetailed);
   const legend = flattenAndDropFalsy<string>(
     hasImpacts
       ? "Impact is the end-to-end downtime avoided if the service never failed."
@@ -385,7 +396,7 @@ export function buildDependencySections(
         preformatted((width) => drawTree(shown, hasImpacts ? "Impact/yr" : "Down/year", width, isDetailed)),
         paragraph(muted(legend.join(" ")), { indent: 2 }),
       ],
-      uncounted.length > 0 && paragraph(`Not counted: ${uncounted.join("; ")}.`, { indent: 2 }),
+      uncounted !== undefined && paragraph(uncounted, { indent: 2 }),
     ),
     ...(isDetailed ? [buildBackgroundSection(endToEnd), buildOtherUsesSection(endToEnd)] : []),
   ];

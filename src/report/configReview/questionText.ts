@@ -1,15 +1,17 @@
+import { getFileName } from "../../importers/model/paths.js";
 import { isSettingsFile } from "../../importers/repository/findDeployables.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatAvailability } from "../../input/units/fraction.js";
 import { MINUTE, YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
-import type { DowntimeRange, OpenQuestion } from "../../results/systemReviewSchemas.js";
+import type { DowntimeRange, EndToEndReview, OpenQuestion } from "../../results/systemReviewSchemas.js";
 import { quoteShellWord } from "../format/assumptionsAndProvenance.js";
 import { code, type Inline, muted, paragraph, type Section, table } from "../format/document.js";
+import type { TerminalStyle } from "../format/renderDocument.js";
 import { formatSeconds } from "./findingText.js";
-import { formatNames } from "./nameLists.js";
 
 /** Whether the ends of a range differ by enough to show both: a minute, or a tenth of the high end. */
 export const isWide = ({ low, high }: DowntimeRange): boolean => high - low >= Math.max(1, Math.min(MINUTE, high / 10));
@@ -40,38 +42,53 @@ function describeHowToAnswer({ repository, files }: ConfigReview, count: number)
   return [code(`hasim init ${quoteShellWord(repository.roots[0]!)}`), ` records ${count > 1 ? "them" : "it"}`];
 }
 
+/** Lists the questions whose answers would change the figure as it is printed, or that it cannot include. */
+export function listMaterialQuestions({ questions = [], downtimeRange }: EndToEndReview): OpenQuestion[] {
+  const isOpen = downtimeRange !== undefined && isWide(downtimeRange);
+  return questions.filter(
+    ({ downtimePerYear: stake, assumedAvailability }) =>
+      stake === null || assumedAvailability !== null || (isOpen && stake > 0),
+  );
+}
+
+/** Formats where the evidence of a question is, with as much of its path and its description as fits in `room` columns. */
+function formatEvidence(question: OpenQuestion, room: number): string {
+  const [place, evidence] = [formatSourceLocation(question), ` (${question.evidence})`];
+  const short = formatSourceLocation({ ...question, file: getFileName(question.file) });
+  return [place + evidence, short + evidence, place].find(({ length }) => length <= room) ?? short;
+}
+
 /**
- * Builds the open questions with the most downtime at stake, and says which answers the single figures assume.
- * @param isDetailed whether to list all.
+ * Builds the open questions with the most downtime at stake.
+ * @param isDetailed whether to list all, with all their evidence.
  * @param heading what they are, if they are not all of the system's.
  */
-export function buildQuestionSection(review: ConfigReview, isDetailed: boolean, heading?: string): Section {
-  const { questions = [], downtimeRange } = review.endToEnd ?? {};
+export function buildQuestionSection(
+  review: ConfigReview,
+  style: TerminalStyle,
+  isDetailed: boolean,
+  heading?: string,
+): Section {
+  const { endToEnd } = review;
+  const questions = (endToEnd && (isDetailed ? endToEnd.questions : listMaterialQuestions(endToEnd))) ?? [];
   if (questions.length === 0) return [];
   const shown = isDetailed ? questions : questions.slice(0, MAX_QUESTIONS);
   const title =
     shown.length < questions.length
       ? `Of ${questions.length} open questions, these matter most`
-      : `${["One answer", "Two answers"][shown.length - 1] ?? formatCountWithNoun(shown.length, "answer")} would settle it`;
+      : `${["One answer", "Two answers", "Three answers"][shown.length - 1] ?? `${shown.length} answers`} would settle it`;
   const assumed = shown.find(({ assumedAvailability }) => assumedAvailability !== null)?.assumedAvailability;
-  const [counted, others] = [true, false].map((isCounted) =>
-    formatNames(
-      questions.flatMap((one) => (one.isCounted === isCounted && one.assumedAvailability === null ? one.service : [])),
-      isDetailed,
-    ),
+  const used = sumBy(
+    [formatQuestion, formatStake],
+    (format) => 2 + Math.max(...shown.map((one) => format(one).length)),
   );
-  const legend = flattenAndDropFalsy<string>(
-    assumed ? `~ if it is up ${formatAvailability(assumed)} of the time (assumed; not in the range).` : undefined,
-    !heading &&
-      downtimeRange &&
-      isWide(downtimeRange) &&
-      `Single figures ${counted ? `count ${counted}${others && `, but not ${others}`}` : `do not count ${others}`}.`,
-  );
+  const room = isDetailed || style.markdown ? Number.POSITIVE_INFINITY : style.width - 2 - used;
   return flattenAndDropFalsy(
     paragraph([`${heading ?? title} (`, ...describeHowToAnswer(review, questions.length).flat(), "):"]),
-    table(
-      shown.map((one) => [formatQuestion(one), formatStake(one), `${formatSourceLocation(one)} (${one.evidence})`]),
-    ),
-    legend.length > 0 && paragraph(muted(legend.join(" ")), { indent: 2 }),
+    table(shown.map((one) => [formatQuestion(one), formatStake(one), formatEvidence(one, room)])),
+    typeof assumed === "number" &&
+      paragraph(muted(`~ if it is up ${formatAvailability(assumed)} of the time (assumed; not in the range).`), {
+        indent: 2,
+      }),
   );
 }

@@ -19,7 +19,7 @@ import {
 } from "../format/document.js";
 import type { TerminalStyle } from "../format/renderDocument.js";
 import { buildBaselineDiffSection } from "./baselineDiff.js";
-import { buildDependencySections } from "./dependencyTreeText.js";
+import { buildCountedSection, buildDependencySections } from "./dependencyTreeText.js";
 import { buildEndToEndFacts, describeEndToEnd, describeGaps, isDowntimeKnown } from "./endToEndText.js";
 import {
   buildFindingSection,
@@ -30,7 +30,7 @@ import {
   markCodeSpans,
 } from "./findingText.js";
 import { abridgeNameLists } from "./nameLists.js";
-import { buildQuestionSection } from "./questionText.js";
+import { buildQuestionSection, listMaterialQuestions } from "./questionText.js";
 import { buildRepositoryFileSections } from "./repositoryFilesText.js";
 
 /** Names the config files, or counts them if there are many. */
@@ -120,8 +120,16 @@ const MAX_EXPLAINED = { system: 1, cluster: 2, markdown: 12 } as const;
 const MAX_NAMED = 3;
 const MAX_ALIKE_FINDINGS = 2;
 
-/** Builds the findings. The short form ends with a count of all that it leaves out. */
-function buildFindingSections(review: ConfigReview, style: TerminalStyle, isDetailed: boolean): Section[] {
+/**
+ * Builds the findings. The short form ends with a count of all that it leaves out.
+ * @param isAsking whether questions take the place of the dependency tree, and of the titles of notes.
+ */
+function buildFindingSections(
+  review: ConfigReview,
+  style: TerminalStyle,
+  isDetailed: boolean,
+  isAsking: boolean,
+): Section[] {
   const { findings, endToEnd } = review;
   const uncounted = new Set(endToEnd?.services.flatMap(({ name, status }) => (status === "optional" ? name : [])));
   const groups = groupAlikeFindings(
@@ -129,7 +137,9 @@ function buildFindingSections(review: ConfigReview, style: TerminalStyle, isDeta
   );
   const max = MAX_EXPLAINED[style.markdown ? "markdown" : endToEnd ? "system" : "cluster"];
   const explained = groups.filter(([{ severity }], i) => isDetailed || i < max || severity === "error");
-  const named = style.markdown ? [] : groups.filter((group) => !explained.includes(group)).slice(0, MAX_NAMED);
+  const named = groups
+    .filter((group) => !style.markdown && !explained.includes(group) && !(isAsking && group[0].severity === "note"))
+    .slice(0, MAX_NAMED);
   const byRule = groupBy([...explained, ...named], ([first]) => first.code);
   const build = (group: (typeof groups)[number]): Section =>
     buildFindingSection(
@@ -147,6 +157,7 @@ function buildFindingSections(review: ConfigReview, style: TerminalStyle, isDeta
     named.length > 0 && `the ${named.length > 1 ? "fixes for these" : "fix for this"}`,
     hidden.length > 0 &&
       `${countFindings(hidden)} about ${formatDistinctNames(hidden.map(({ service, file }) => service || file))}`,
+    isAsking && "the dependency tree",
     assumed.length > 0 && formatCountWithNoun(assumed.length, "assumption"),
     leftOut.length > 0 && `${formatCountWithNoun(leftOut.length, "item")} that hasim does not model`,
     skipped.length > 0 && formatCountWithNoun(skipped.length, "skipped file"),
@@ -178,7 +189,7 @@ function buildScopeSection({ assessment, endToEnd }: ConfigReview): Section {
 }
 
 /** Builds the opening of `check`: the downtime with its caveats, the count of findings, and the open questions. */
-export function buildAnswerSections(review: ConfigReview, isDetailed: boolean): Section[] {
+export function buildAnswerSections(review: ConfigReview, style: TerminalStyle, isDetailed: boolean): Section[] {
   const [downtime, found] = [describeDowntime(review, isDetailed), describeFindingCount(review)];
   const caveats = flattenAndDropFalsy(
     describeDevelopmentCompose(review),
@@ -192,7 +203,7 @@ export function buildAnswerSections(review: ConfigReview, isDetailed: boolean): 
       (isDetailed || review.services.length === 1) &&
         paragraph(`Checked: ${describeImportedSystem(review)}`, { hang: 2 }),
     ),
-    buildQuestionSection(review, isDetailed),
+    buildQuestionSection(review, style, isDetailed),
   ];
 }
 
@@ -208,14 +219,21 @@ export function buildConfigReviewSections(
   isDetailed = false,
 ): Section[] {
   const { endToEnd } = review;
+  const scopes = buildScopeSection(review);
+  // On a screen, the tree waits until the answers have settled it.
+  const isAsking =
+    !isDetailed &&
+    !style.markdown &&
+    scopes.length > 0 &&
+    endToEnd !== undefined &&
+    listMaterialQuestions(endToEnd).length > 0;
   return [
-    ...buildAnswerSections(review, isDetailed),
-    buildScopeSection(review),
-    ...(endToEnd
-      ? [buildEndToEndFacts(review, isDetailed), ...buildDependencySections(endToEnd, review.services, isDetailed)]
-      : []),
+    ...buildAnswerSections(review, style, isDetailed),
+    [...scopes, ...(isAsking ? buildCountedSection(endToEnd) : [])],
+    endToEnd ? buildEndToEndFacts(review, isDetailed) : [],
+    ...(endToEnd && !isAsking ? buildDependencySections(endToEnd, review.services, isDetailed) : []),
     changes ? buildBaselineDiffSection(changes) : [],
-    ...buildFindingSections(review, style, isDetailed),
+    ...buildFindingSections(review, style, isDetailed, isAsking),
     ...(isDetailed
       ? [
           ...buildServiceSections(review),

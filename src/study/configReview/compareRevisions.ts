@@ -1,4 +1,5 @@
 import { listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import { findRule } from "../../importers/rules/registry.js";
@@ -105,8 +106,8 @@ function compareWithBase(
   const reduced = new Set(
     [...lost, ...newFindings.filter(({ code }) => findRule(code)?.isAboutCount)].map(({ service }) => service),
   );
-  const getOldVerdict = (target: ReviewedTarget) =>
-    before.targets.find((old) => isSameTarget(old, target))?.verdict ?? "met";
+  const findOld = (target: ReviewedTarget) => before.targets.find((old) => isSameTarget(old, target));
+  const getOldVerdict = (target: ReviewedTarget) => findOld(target)?.verdict ?? "met";
   // A service takes its own targets with it.
   const orphaned = before.targets.filter(
     (old) => lostServices.includes(old.service!) && !after.targets.some((one) => isSameTarget(one, old)),
@@ -124,11 +125,14 @@ function compareWithBase(
     if (gone.length > 0) return missTarget(target, reason);
     return doubtful[0] && target.isMet ? { ...target, isMet: false, verdict: "inconclusive", reason: doubt } : target;
   });
+  const hasNewQuestion = (target: ReviewedTarget): boolean =>
+    (target.questions ?? []).some((name) => !findOld(target)?.questions?.includes(name));
   // A target that the base did not meet either excuses no outage, and nothing that can no longer be read.
   const isExcused = (target: ReviewedTarget): boolean =>
-    [target.verdict, "missed"].includes(getOldVerdict(target)) &&
+    (getOldVerdict(target) === "missed" || (getOldVerdict(target) === target.verdict && !hasNewQuestion(target))) &&
     lostServices.length + doubtful.length === 0 &&
     after.unknown!.every((name) => before.unknown!.includes(name));
+  const changes = attributeChanges(old, now, reviewer.estimateSystem, oldNames);
   const comparison: RevisionComparison = {
     base: base.name,
     commit: base.commit,
@@ -138,7 +142,8 @@ function compareWithBase(
     changedQuestions: listChangedQuestions(before.questions!, after.questions!),
     costPerYear: { before: estimateCost(old), after: estimateCost(now) },
     downtimeCostPerYear: { before: before.downtimeCostPerYear, after: after.downtimeCostPerYear },
-    changes: attributeChanges(old, now, reviewer.estimateSystem, oldNames),
+    changes,
+    assumptions: listAssumedInputs([baseSystem, system], changes),
     newFindings,
     resolvedFindings: subtractFindings(earlier.findings, review.findings).filter(
       ({ service }) => !reduced.has(service) && !lostServices.includes(service),
@@ -161,6 +166,22 @@ function listChangedQuestions(before: readonly OpenQuestion[], after: readonly O
     );
   const changed = [...after.filter((one) => !isIn(before, one)), ...before.filter((one) => !isIn(after, one))];
   return unique(changed.map(({ service }) => service));
+}
+
+/**
+ * Lists the assumed inputs of the services that changed, or whose files did. Under other inputs, such a change could have
+ * another effect, even if it has none here.
+ */
+function listAssumedInputs(
+  versions: readonly [ImportedRepository, ImportedRepository],
+  changes: RevisionComparison["changes"],
+): string[] {
+  const isEdited = (file: string): boolean =>
+    versions[0].repository.readFile(file) !== versions[1].repository.readFile(file);
+  const isTouched = ({ name, at }: ImportedService): boolean =>
+    changes.some(({ subject }) => subject === name) || isEdited(at.file);
+  const services = versions.flatMap((version) => version.services);
+  return unique(services.flatMap((one) => (one.assumedInputs?.[0] && isTouched(one) ? one.assumedInputs : [])));
 }
 
 /** Gives both revisions the price list that either has. */

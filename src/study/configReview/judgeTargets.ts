@@ -56,6 +56,9 @@ export function judgeTargets(
   const unknown = listUnknownParts(system, needs);
   const isDown = `${formatDistinctNames(down)} ${down.length > 1 ? "are" : "is"} down`;
   const uncounted = questions.filter(({ isCounted }) => !isCounted).map(({ service }) => service);
+  // Even the smallest stakes can decide a target, if no others are open.
+  const smallest = questions.filter(({ downtimePerYear }) => downtimePerYear === 0).map(({ service }) => service);
+  const harmless = uncounted.every((name) => smallest.includes(name)) ? [] : smallest;
   const unevaluated = unknown.filter((name) => !uncounted.includes(name));
   const worstTargets = measured?.length ? worst.estimate?.listTargets() : undefined;
   const targets = (measured ?? listStatedTargets(system, estimateSystem)).map((target): ReviewedTarget => {
@@ -63,7 +66,7 @@ export function judgeTargets(
     if (measured && !target.isMet) return { ...target, verdict: "missed" };
     const isMetAtWorst = worstTargets?.some((other) => isSameTarget(other, target) && other.isMet);
     if (isMetAtWorst && unknown.length === 0) return { ...target, verdict: "met" };
-    const open = isMetAtWorst ? uncounted.filter((name) => unknown.includes(name)) : uncounted;
+    const open = uncounted.filter((name) => unknown.includes(name) || (!isMetAtWorst && !harmless.includes(name)));
     const reason =
       measured && open.length > 0 && unevaluated.length === 0
         ? `it depends on whether users need ${formatDistinctNames(open)}`

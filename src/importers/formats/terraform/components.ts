@@ -315,6 +315,7 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
         kind === "database" || kind === "cache"
           ? [...readNames(ALIAS_KEYS), ...listShortNames(resources[0]!)]
           : listShortNames(resources[0]!),
+      assumedInputs: resources.flatMap(({ assumptions = [] }) => assumptions),
       assumptions: unique([
         ...(service.assumptions ?? []),
         ...resources.flatMap(({ assumptions = [] }) => assumptions),
