@@ -16,6 +16,7 @@ import { patroniImporter } from "./patroni/importer.js";
 import { rabbitmqImporter } from "./rabbitmq/importer.js";
 import { sentinelImporter } from "./sentinel/importer.js";
 import { terraformImporter } from "./terraform/importer.js";
+import { dependencyListImporter } from "./tracing/importer.js";
 import { zookeeperImporter } from "./zookeeper/importer.js";
 
 /**
@@ -40,5 +41,6 @@ export const IMPORTERS: readonly ConfigFileImporter[] = [
   nginxImporter,
   kafkaImporter,
   elasticsearchImporter,
+  dependencyListImporter,
   outageHistoryFileDetector,
 ];

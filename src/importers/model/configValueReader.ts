@@ -18,7 +18,7 @@ export interface UnmodeledConfigItem {
   /** The same with its long lists of names abridged, if it has any. */
   readonly shortText?: string;
   /** `regionLoss` holds only while the scenario has no cloud environment. */
-  readonly kind?: "scaledToZero" | "missingModule" | "regionLoss" | undefined;
+  readonly kind?: "scaledToZero" | "missingModule" | "regionLoss" | "unmatchedName" | undefined;
   /** The name of the service that is left out, if it is known. */
   readonly service?: string | undefined;
 }
@@ -50,6 +50,13 @@ export interface EmbeddedFile extends RenderedYamlFile {
 
 export const isEmbeddedFile = (source: ImportedTextFile): source is EmbeddedFile => "complete" in source;
 
+/** A call that a tracing system has seen, with the names that it uses for the two services. */
+export interface RecordedCall {
+  readonly caller: string;
+  readonly target: string;
+  readonly at: SourceLocation;
+}
+
 /** A small number with a unit, a short word, or a URL of which only the scheme and the host are left. */
 const HARMLESS_WORD =
   /^(?:[+-]?\d{0,5}(?:[.,]\d{1,3})?(?:[a-zA-Z%]|ms|sec|min)?|[A-Za-z][a-z]{1,4}|\w{2,10}:\/\/\*+@[\w.-]{1,20})$/;
@@ -64,6 +71,7 @@ export class ImportDiagnostics {
   readonly backgroundWork: BackgroundWork[] = [];
   /** The buckets, queues and the like that nothing is seen to use. They become services if hasim.yaml names a user. */
   readonly unused: ImportedService[] = [];
+  readonly recordedCalls: RecordedCall[] = [];
   /** What is left for an importer that `runsLast`. */
   readonly embeddedFiles: EmbeddedFile[] = [];
 
@@ -84,11 +92,12 @@ export class ImportDiagnostics {
     return count.value === 0 && this.isStarted(at) ? { ...count, value: 1, isZero: true } : count;
   }
 
-  addAll({ problems, omissions, backgroundWork, unused, embeddedFiles }: ImportDiagnostics): void {
+  addAll({ problems, omissions, backgroundWork, unused, recordedCalls, embeddedFiles }: ImportDiagnostics): void {
     for (const problem of problems) this.problems.push(problem);
     for (const omission of omissions) this.omissions.push(omission);
     for (const work of backgroundWork) this.backgroundWork.push(work);
     for (const service of unused) this.unused.push(service);
+    for (const call of recordedCalls) this.recordedCalls.push(call);
     this.embeddedFiles.push(...embeddedFiles);
   }
 

@@ -17,6 +17,8 @@ export interface ConfigFileImporter {
   readonly extracts: string;
   /** Set if it needs the services of all other formats. */
   readonly runsLast?: true;
+  /** Set if its files define no service, and only show calls between those of other files. */
+  readonly addsOnlyEdges?: true;
   /** Recognizes a file without parsing it, so that a broken file is rejected with a specific error. */
   recognizes(source: ImportedTextFile): boolean;
   /**

@@ -143,7 +143,9 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
         continue;
       }
       const known = recognizeUnsupportedFile(source);
-      if (known) unsupported.push({ file, reason: `It is ${known.kind}. ${known.advice}`, ...locate(file) });
+      const reason = `It is ${known?.kind}. ${known?.advice}`;
+      if (known?.isReport) unused.push({ file, reason });
+      else if (known) unsupported.push({ file, reason, ...locate(file) });
       else if (/\.ya?ml$/.test(file) && SCENARIO_KEY.test(source.text)) scenarios.push(file);
       else if (source.text.includes("\0")) throw new UnparsableFileError({ file }, "is not text");
     } catch (error) {
@@ -261,9 +263,6 @@ function includeNestedStacks(
 
 const SCENARIO_KEY = /^(architecture|stack|needs|drill|experiment):/m;
 
-/** Backstage's catalog only looks like Kubernetes objects. */
-const CATALOG_ENTRY = /^apiVersion: *["']?backstage\.io\//m;
-
 /** Whether all objects of a file are settings for a tool, which are never applied to a cluster. */
 const isLocalConfig = (text: string): boolean =>
   text.includes("local-config") &&
@@ -272,7 +271,7 @@ const isLocalConfig = (text: string): boolean =>
 export const isSettingsFile = (path: string): boolean => /^hasim\.ya?ml$/.test(getFileName(path));
 
 function recognizeFormat(source: ImportedTextFile): string | undefined {
-  if (SCENARIO_KEY.test(source.text) || isLocalConfig(source.text) || CATALOG_ENTRY.test(source.text)) return undefined;
+  if (SCENARIO_KEY.test(source.text) || isLocalConfig(source.text)) return undefined;
   const importer = detectImporter(source);
   // Packer templates and the files that Terragrunt includes only look like Terraform.
   if (importer === terraformImporter && source.file.endsWith(".hcl")) return undefined;

@@ -27,6 +27,7 @@ import { foldDockerHost } from "../inference/foldHost.js";
 import { foldNodePools } from "../inference/foldNodePools.js";
 import type { EdgeEvidence } from "../inference/inferEdges.js";
 import { mergeImportedServices } from "../inference/mergeServices.js";
+import { addRecordedEdges } from "../inference/recordedEdges.js";
 import { setAsideSecondaryServices } from "../inference/secondaryServices.js";
 import type { ImportProblem } from "../model/configValueReader.js";
 import {
@@ -166,9 +167,18 @@ function importFiles(
   for (const format of byFormat.keys()) if (!format?.runsLast) runFormat(format);
   for (const format of IMPORTERS) if (format.runsLast) runFormat(format);
   const imported = unique([...byFormat.keys(), ...parsed.keys()]).flatMap((format) => parsed.get(format) ?? []);
+  if (notes.recordedCalls[0] && imported.length + notes.problems.length === 0)
+    notes.problems.push({ file: notes.recordedCalls[0].at.file, path: "", message: ONLY_CALLS });
   const isComplete = notes.problems.length === 0;
   const folded = foldDockerHost(foldNodePools(mergeImportedServices(imported))).map(reportIfScaledToZero);
-  const { services: linked, entryPoints, unknownNames } = linkServices(folded, notes, settings, addEvidence);
+  const described = Object.keys(settings?.values.services ?? {});
+  const {
+    services: linked,
+    entryPoints,
+    unknownNames,
+  } = linkServices(folded, notes, settings, (stated) =>
+    addRecordedEdges(addEvidence?.(stated) ?? stated, notes, described),
+  );
   const texts = new Map(sources.map(({ file, text }) => [file, text]));
   const checked = heedReplicaComments(linked.map(cautionAboutLocalState), (file) => texts.get(file)).map((service) =>
     checkWriteCopies(applyDaemonSettingLimits(fillInPresetValues(service, catalog), catalog), catalog),
@@ -204,6 +214,9 @@ function importFiles(
   return { system, problems: dedupe(notes.problems), idle: folded.filter(isScaledToZero) };
 }
 
+const ONLY_CALLS =
+  "lists calls between services, but not how these are deployed; pass it after their folder or their manifests";
+
 const dedupe = <T>(items: readonly T[]): T[] => [
   ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
 ];
@@ -229,7 +242,7 @@ function runImporter(
 ): ImportedService[] {
   try {
     const services = format.parse(sources, notes, others);
-    if (services.length + notes.problems.length + notes.embeddedFiles.length === 0)
+    if (!format.addsOnlyEdges && services.length + notes.problems.length + notes.embeddedFiles.length === 0)
       throw new UnparsableFileError(sources[0]!, `is a config file for ${format.name}, but defines no service`);
     return services;
   } catch (error) {

@@ -114,7 +114,7 @@ function isConfirmed(caller: ImportedService, edge: ImportedDependency, targets:
   if (edge.isSoft) return false;
   if (edge.kind || isStructuralEvidence(edge) || targets.some(({ statedNeed }) => statedNeed?.kind === "needed"))
     return true;
-  if (isAssumedEvidence(edge)) return false;
+  if (isAssumedEvidence(edge) || edge.basis.kind === "recorded") return false;
   const { format } = { format: "Kubernetes", ...caller };
   const isDatabase = (one: ImportedService) => getStoreKind({ format, ...one })?.family === "database";
   return !describesDeployment(format) || isStore(caller) || isCarrier(caller) || targets.every(isDatabase);

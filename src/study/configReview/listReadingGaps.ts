@@ -46,6 +46,10 @@ export function listReadingGaps(system: ImportedSystem | ImportedRepository, nee
       omissions.flatMap(({ at, kind }) => (kind === "missingModule" ? at.file : [])),
     ),
     describe(
+      "no service in the files matches the recorded names",
+      omissions.flatMap(({ kind, service }) => (kind === "unmatchedName" ? service! : [])),
+    ),
+    describe(
       "no kustomization lists the Ingress in",
       skipped.flatMap(({ file, kind }) =>
         !hasIngress && kind === "unlistedIngress" && folders.has(getFolder(file)) ? file : [],

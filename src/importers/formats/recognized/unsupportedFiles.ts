@@ -8,10 +8,11 @@ export interface UnsupportedFile {
   readonly kind: string;
   /** One sentence on what to do. Backticks enclose the command. */
   readonly advice: string;
+  /** Set if it only reports on a system, so that leaving it out hides nothing that is deployed. */
+  readonly isReport?: true | undefined;
 }
 
-interface UnsupportedKind {
-  readonly kind: string;
+interface UnsupportedKind extends Omit<UnsupportedFile, "advice"> {
   /** Must not match any file that an importer can read, because this takes precedence. */
   matches(source: ImportedTextFile): boolean;
   /** @param path the file's path, or "FILE" if a shell would need it quoted. */
@@ -57,15 +58,26 @@ export const resemblesHelmValues = ({ text }: ImportedTextFile): boolean =>
   HELM_SECTION_KEY.test(text) && !API_OBJECT.test(text);
 
 export const adviseOnHelmValues = (source: ImportedTextFile): string =>
-  `Render it with its chart: \`helm template CHART -f ${toShellPath(source)} | hasim check -\`.`;
+  `Render it with its chart: \`helm template CHART -f ${toShellWord(source.file)} | hasim check -\`.`;
 
-const toShellPath = ({ file }: ImportedTextFile): string => (/^[\w./][\w./-]*$/.test(file) ? file : "FILE");
+/** Returns a path for a suggested command, or a placeholder if a shell would give its characters a meaning. */
+export const toShellWord = (path: string, placeholder = "FILE"): string =>
+  /^[\w./][\w./-]*$/.test(path) ? path : placeholder;
 
 const importsPackage = (source: ImportedTextFile, pattern: RegExp): boolean =>
   isNamed(source, /\.(?:[cm]?[jt]s|py|go|java|cs)$/) && pattern.test(source.text);
 
 const EXPORT_FROM_AZURE =
   "Export the deployed resources as Terraform with `aztfexport resource-group NAME`, then run `hasim check .` in that folder.";
+
+/** Whether a file is JSON with all these keys. Manifests, templates and plans may hold any key, and are never such a report. */
+const isJsonReport = ({ text }: ImportedTextFile, ...keys: readonly RegExp[]): boolean =>
+  /^\s*[[{]/.test(text) &&
+  keys.every((key) => key.test(text)) &&
+  !/"(?:apiVersion|Resources|format_version|terraform_version)"\s*:/.test(text);
+
+const EXPORT_DEPENDENCIES =
+  "Export the dependency list of Jaeger (`/api/dependencies`) or Zipkin (`/api/v2/dependencies`) instead, and check it with the manifests.";
 
 const KINDS: readonly UnsupportedKind[] = [
   {
@@ -89,6 +101,24 @@ const KINDS: readonly UnsupportedKind[] = [
     kind: "a Chaos Mesh experiment",
     matches: (source) => holdsOnlyApiGroup(source, "chaos-mesh.org/"),
     advise: (_, source) => adviseOnChaosExperiment(source),
+  },
+  {
+    kind: "a distributed trace",
+    isReport: true,
+    matches: (source) => isJsonReport(source, /"traceI[dD]"\s*:/, /"(?:spanI[dD]|localEndpoint)"\s*:/),
+    advise: () => EXPORT_DEPENDENCIES,
+  },
+  {
+    kind: "a Kiali graph",
+    isReport: true,
+    matches: (source) => isJsonReport(source, /"graphType"\s*:/, /"elements"\s*:/),
+    advise: () => EXPORT_DEPENDENCIES,
+  },
+  {
+    kind: "a Backstage catalog",
+    isReport: true,
+    matches: (source) => holdsOnlyApiGroup(source, "backstage.io/"),
+    advise: () => EXPORT_DEPENDENCIES,
   },
   {
     kind: "a Skaffold configuration",
@@ -179,5 +209,7 @@ const KINDS: readonly UnsupportedKind[] = [
 /** Recognizes a file of a common tool that hasim cannot read, and says what to do instead. Never throws. */
 export function recognizeUnsupportedFile(source: ImportedTextFile): UnsupportedFile | undefined {
   const found = source.importer ? undefined : KINDS.find(({ matches }) => matches(source));
-  return found && { kind: found.kind, advice: found.advise(toShellPath(source), source) };
+  return (
+    found && { kind: found.kind, isReport: found.isReport, advice: found.advise(toShellWord(source.file), source) }
+  );
 }
