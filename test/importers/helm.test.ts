@@ -49,7 +49,7 @@ it("claims a chart without a renderer, and names --render", () => {
   expect(createHelmFormat().find(files)).toEqual({
     projects: [],
     claimed: expect.arrayContaining([...files.paths]),
-    skipped: [{ file: "shop/Chart.yaml", reason: expect.stringContaining("--render") }],
+    skipped: [{ file: "shop/Chart.yaml", kind: "unrenderedChart", reason: expect.stringContaining("--render") }],
   });
 });
 

@@ -499,6 +499,7 @@ describe("a release of a chart from elsewhere", () => {
     });
     expect(find("shop").findings![0].change).toContain("replicaCount: 2");
     expect(system.omissions[0].text).toContain("Judging by its values");
+    expect(find("shop").unreadSettings).toMatchObject([{ key: "templates" }]);
   });
 
   it.each([

@@ -19,6 +19,28 @@ export const createYamlList = ({ key, at }: Position, items: readonly YamlConfig
 export const createYamlScalar = ({ key, at }: Position, text: string | undefined): YamlConfigNode =>
   new YamlConfigNode(key, at, text);
 
+/** Plain values and existing nodes, nested in any way. An undefined value of an object is left out. */
+export type YamlSource =
+  | YamlConfigNode
+  | string
+  | undefined
+  | readonly YamlSource[]
+  | { readonly [key: string]: YamlSource };
+
+/** Builds a tree. The existing nodes in it keep their locations. */
+export function createYamlTree(source: YamlSource, at: SourceLocation, key = ""): YamlConfigNode {
+  if (source instanceof YamlConfigNode) return source.withKey(key);
+  if (typeof source !== "object") return createYamlScalar({ key, at }, source);
+  const isList = Array.isArray(source);
+  const children = Object.entries(source).map(([name, value]) => createYamlTree(value, at, name));
+  return isList
+    ? createYamlList({ key, at }, children)
+    : createYamlMapping(
+        { key, at },
+        children.filter(({ exists }) => exists),
+      );
+}
+
 /** Adds entries to a mapping, replacing those with the same key. A missing node becomes a mapping. */
 export const withYamlEntries = (mapping: YamlConfigNode, entries: readonly YamlConfigNode[]): YamlConfigNode =>
   createYamlMapping(mapping, [...mapping.entries, ...entries]);
@@ -61,6 +83,13 @@ export function mapYamlChildren(
   const updated = children.map(update);
   if (updated.every((child, i) => child === children[i])) return node;
   return node.isList ? createYamlList(node, updated) : createYamlMapping(node, updated);
+}
+
+/** Replaces the text of each scalar. Check the tree's size first, because this expands aliases. */
+export function mapYamlTexts(node: YamlConfigNode, update: (text: string) => string): YamlConfigNode {
+  if (node.text === undefined) return mapYamlChildren(node, (child) => mapYamlTexts(child, update));
+  const text = update(node.text);
+  return text === node.text ? node : createYamlScalar(node, text);
 }
 
 /** Copies a tree with other locations. Check its size first (`measureYamlTree`), because this expands aliases. */

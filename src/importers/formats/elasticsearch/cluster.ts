@@ -66,11 +66,11 @@ export function buildElasticsearchCluster(
   const checkTimeout =
     parseTimeValue(find("timeout"), notes) ??
     createDurationWithUnit("cluster.fault_detection.leader_check.timeout", 10);
-  return describeQuorumCluster({
+  const describe = (seconds: number): string[] =>
+    masters.value > 2 ? [`check timeout ${formatDuration(seconds)}`] : [];
+  const cluster = describeQuorumCluster({
     at: masters.at ?? at,
-    ...withSummary((current) =>
-      masters.value > 2 ? `${product}, check timeout ${formatDuration(current(checkTimeout))}` : product,
-    ),
+    ...withSummary((current) => [product, ...describe(current(checkTimeout))].join(", ")),
     voters: masters,
     platform: "elasticsearch",
     settings: {
@@ -82,6 +82,7 @@ export function buildElasticsearchCluster(
     timeout: "checkTimeout",
     findings: checkMinimumMasterNodes(entries, masters.value, notes),
   });
+  return { ...cluster, details: describe(checkTimeout.value) };
 }
 
 /** Before version 7, the quorum was a setting. Later versions ignore it, and have other names for discovery. */

@@ -1,7 +1,7 @@
 // Expands Argo CD ApplicationSets: https://argo-cd.readthedocs.io/en/stable/operator-manual/applicationset/Generators/
 
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { createYamlScalar, mapYamlChildren, measureYamlTree } from "../../../input/configFiles/yamlTreeEdits.js";
+import { mapYamlTexts, measureYamlTree } from "../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import type { UnmodeledConfigItem } from "../../model/configValueReader.js";
@@ -76,22 +76,17 @@ export function createApplicationSetExpander(
       .filter((folder) => !excluded.has(folder))
       .map((folder) => {
         const path = top === "." ? folder : folder.slice(joinPath(top, "x").length - 1);
+        const name = getFileName(path);
+        const parts = path
+          .split("/")
+          .flatMap((part, i) => [`path[${i}]`, `index .path.segments ${i}`].map((key) => [key, part] as const));
+        const normalized = name.replace(/[^a-z\d.-]/gi, "-").toLowerCase();
         return [
           ["path", path],
           ["path.path", path],
-          ["path.basename", getFileName(path)],
-          [
-            "path.basenameNormalized",
-            getFileName(path)
-              .replace(/[^a-z\d.-]/gi, "-")
-              .toLowerCase(),
-          ],
-          ...path.split("/").flatMap(
-            (part, i): Parameters => [
-              [`path[${i}]`, part],
-              [`index .path.segments ${i}`, part],
-            ],
-          ),
+          ["path.basename", name],
+          ["path.basenameNormalized", normalized],
+          ...parts,
         ];
       });
   }
@@ -121,14 +116,7 @@ export function createApplicationSetExpander(
       if (budget <= 0) return [];
       budget -= measureYamlTree(template, MAX_APPLICATION_VALUES);
       const values = new Map(parameters.map(([name, value]) => [toKey(name), value]));
-      const fillIn = (node: YamlConfigNode): YamlConfigNode =>
-        node.text === undefined
-          ? mapYamlChildren(node, fillIn)
-          : createYamlScalar(
-              node,
-              node.text.replace(PLACEHOLDER, (whole) => values.get(toKey(whole)) ?? whole),
-            );
-      return fillIn(template);
+      return mapYamlTexts(template, (text) => text.replace(PLACEHOLDER, (whole) => values.get(toKey(whole)) ?? whole));
     });
     const text = `The Applications of this ApplicationSet${applications[0] ? ` after the first ${applications.length}` : ""}, because it generates more than ${MAX_GENERATED_APPLICATIONS} or is too large.`;
     if (isCut) omit({ at: set.at, text });

@@ -1,6 +1,6 @@
-import { catchUnparsable, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments, YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { getFileName, getFolder, joinPath } from "../../model/paths.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import { getFileName, getFolder, joinPath, listOuterFolders } from "../../model/paths.js";
 import type { RepositoryFiles } from "../../model/project.js";
 
 /** A folder with a Chart.yaml. */
@@ -20,18 +20,12 @@ export interface Chart {
 }
 
 /** Returns the first document of a YAML file, or an empty node if it is missing or invalid. */
-export function readFirstDocument(files: RepositoryFiles, file: string): YamlConfigNode {
-  const documents = catchUnparsable(() => parseYamlConfigDocuments({ file, text: files.read(file) ?? "" }));
-  const first = documents instanceof UnparsableFileError ? undefined : documents[0];
-  return first ?? new YamlConfigNode("", { file, line: 1 }, undefined);
-}
+export const readFirstDocument = (files: RepositoryFiles, file: string): YamlConfigNode =>
+  ignoreUnparsable(() => parseYamlConfigDocuments({ file, text: files.read(file) ?? "" }))?.[0] ??
+  new YamlConfigNode("", { file, line: 1 }, undefined);
 
 /** Lists the folders that hold a file, the outermost first. Any of them may be the top of its git repository. */
-export function listFoldersAbove(file: string): string[] {
-  const folders = [getFolder(file)];
-  while (getFolder(folders[0]!) !== folders[0]) folders.unshift(getFolder(folders[0]!));
-  return folders;
-}
+export const listFoldersAbove = (file: string): string[] => listOuterFolders(file).reverse();
 
 export const getPathInChart = ({ folder }: Chart, path: string): string =>
   folder === "." ? path : path.slice(folder.length + 1);
@@ -44,11 +38,11 @@ export function findCharts(files: RepositoryFiles): Chart[] {
       .map((file) => [getFolder(file), readChart(files, file)]),
   );
   if (charts.size === 0) return [];
-  for (const path of files.paths) {
-    let folder = getFolder(path);
-    while (!charts.has(folder) && getFolder(folder) !== folder) folder = getFolder(folder);
-    charts.get(folder)?.paths.push(path);
-  }
+  for (const path of files.paths)
+    listOuterFolders(path)
+      .map((folder) => charts.get(folder))
+      .find(Boolean)
+      ?.paths.push(path);
   for (const chart of charts.values())
     if (getFileName(getFolder(chart.folder)) === "charts")
       charts.get(getFolder(getFolder(chart.folder)))?.subcharts.push(chart);

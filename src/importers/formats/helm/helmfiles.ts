@@ -1,17 +1,18 @@
-import { catchUnparsable, createImportedTextFile } from "../../../input/configFiles/configFileText.js";
+import { createImportedTextFile } from "../../../input/configFiles/configFileText.js";
 import type { RenderedYamlFile, YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { createYamlMapping, createYamlScalar, mapYamlChildren } from "../../../input/configFiles/yamlTreeEdits.js";
+import { createYamlMapping, mapYamlTexts } from "../../../input/configFiles/yamlTreeEdits.js";
 import { unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { inferEnvironment } from "../../catalog/environments.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
 import { getFileName, getFolder, joinPath } from "../../model/paths.js";
 import type { RepositoryFiles } from "../../model/project.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import type { Chart } from "./charts.js";
 import { resolveForEnvironment } from "./helmfileTemplates.js";
-import { applyParameters, parseDocuments } from "./inlineValues.js";
+import { applyParameters, mergeValues, parseDocuments } from "./inlineValues.js";
 import type { ChartRelease } from "./renderChart.js";
-import { createHelmRelease, mergeValues } from "./unmodeledRelease.js";
+import { createHelmRelease } from "./unmodeledRelease.js";
 
 /** What a Helmfile installs in one environment. */
 export interface HelmfileDeployment {
@@ -44,8 +45,8 @@ type FileResolver = (path: string) => ResolvedFile;
 
 function createFileResolver(environment: string, files: RepositoryFiles, stateValues?: YamlConfigNode): FileResolver {
   return memoize((path: string) => {
-    const read = catchUnparsable(() => files.read(path));
-    if (typeof read !== "string") return { documents: [], isComplete: false };
+    const read = ignoreUnparsable(() => files.read(path));
+    if (read === undefined) return { documents: [], isComplete: false };
     // Helmfile renders `{{`…`}}` in a second pass.
     const template = read.replace(/\{\{`(\{\{[^`{}]{0,100}\}\})`\}\}/g, "$1");
     const { text, isComplete } =
@@ -161,19 +162,14 @@ function readRelease(
   const folder = getFolder(release.at.file);
   const [name, reference = ""] = ["name", "chart"].map((key) => release.get(key).text);
   const namespace = hasPlaceholder(release.get("namespace")) ? undefined : release.get("namespace").text;
+  const fillIn = (text: string): string =>
+    text.replace(/\$‹Release_Name(space)?›/g, (whole, space) => (space ? namespace : name)?.slice(0, 63) ?? whole);
   const paths = release
     .get("values")
     .items.slice(0, MAX_VALUES_FILES)
-    .flatMap(({ text }) =>
-      text
-        ? joinPath(
-            folder,
-            text.replaceAll("$‹Release_Name›", () => name ?? ""),
-          )
-        : [],
-    );
+    .flatMap(({ text }) => (text ? joinPath(folder, fillIn(text)) : []));
   const valuesFiles = paths.filter((path) => files.has(path));
-  const fill = (tree: YamlConfigNode) => fillInRelease(tree, { Name: name, Namespace: namespace });
+  const fill = (tree: YamlConfigNode) => mapYamlTexts(tree, fillIn);
   const inline = fill(readInlineValues(release));
   const listValues = (list: readonly string[]) => list.flatMap((path) => resolve(path).documents.slice(0, 1).map(fill));
   const templates = valuesFiles.filter((path) => path.endsWith(".gotmpl"));
@@ -186,16 +182,9 @@ function readRelease(
   if (chart) {
     // Helm cannot read a template, so that and the files after it are passed as one tree.
     const count = templates[0] ? valuesFiles.indexOf(templates[0]) : valuesFiles.length;
-    const inlineValues = [...listValues(valuesFiles.slice(count)), inline].reduce(mergeValues);
-    const inlinedFiles = valuesFiles.slice(count);
-    const local = {
-      chart,
-      valuesFiles: valuesFiles.slice(0, count),
-      inlineValues,
-      inlinedFiles,
-      namespace,
-      releaseName: name,
-    };
+    const [passed, inlinedFiles] = [valuesFiles.slice(0, count), valuesFiles.slice(count)];
+    const inlineValues = [...listValues(inlinedFiles), inline].reduce(mergeValues);
+    const local = { chart, valuesFiles: passed, inlineValues, inlinedFiles, namespace, releaseName: name };
     return { valuesFiles, isPartial, local };
   }
   const repository = repositories.findLast((one) => one.get("name").text === reference.split("/")[0]);
@@ -207,16 +196,6 @@ function readRelease(
     values: [inline, ...listValues(valuesFiles.toReversed())],
   });
   return { valuesFiles, isPartial, remote };
-}
-
-/** Replaces the placeholders that stand for `.Release.Name` and `.Release.Namespace` in a tree of values. */
-function fillInRelease(node: YamlConfigNode, release: Readonly<Record<string, string | undefined>>): YamlConfigNode {
-  if (node.text === undefined) return mapYamlChildren(node, (child) => fillInRelease(child, release));
-  const text = node.text.replace(
-    /\$‹Release_(Name(?:space)?)›/g,
-    (whole, field) => release[field]?.slice(0, 63) ?? whole,
-  );
-  return text === node.text ? node : createYamlScalar(node, text);
 }
 
 const hasPlaceholder = ({ text, items, entries }: YamlConfigNode): boolean =>

@@ -1,4 +1,4 @@
-import { catchUnparsable, type LocatedConfigEntry } from "../../../input/configFiles/configFileText.js";
+import type { LocatedConfigEntry } from "../../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import {
   createYamlMapping,
@@ -6,20 +6,30 @@ import {
   measureYamlTree,
   relocateYamlTree,
   setYamlPath,
+  withYamlEntries,
 } from "../../../input/configFiles/yamlTreeEdits.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
 import type { RepositoryFiles } from "../../model/project.js";
 import { type Chart, readFirstDocument } from "./charts.js";
 
 /** A larger object is not read. Aliases can make a small file describe a vast tree. */
 export const MAX_APPLICATION_VALUES = 5000;
 
+export const isSmallTree = (tree: YamlConfigNode): boolean =>
+  measureYamlTree(tree, MAX_APPLICATION_VALUES) <= MAX_APPLICATION_VALUES;
+
 /** Returns the documents of a text that are not too large, and none if it is invalid. */
-export function parseDocuments(file: string, text: string): YamlConfigNode[] {
-  const documents = catchUnparsable(() => parseYamlConfigDocuments({ file, text }));
-  return Array.isArray(documents)
-    ? documents.filter((tree) => measureYamlTree(tree, MAX_APPLICATION_VALUES) <= MAX_APPLICATION_VALUES)
-    : [];
-}
+export const parseDocuments = (file: string, text: string): YamlConfigNode[] =>
+  ignoreUnparsable(() => parseYamlConfigDocuments({ file, text }))?.filter(isSmallTree) ?? [];
+
+/** Merges as Helm does: mappings key by key, and anything else by replacing it. */
+export const mergeValues = (base: YamlConfigNode, override: YamlConfigNode): YamlConfigNode =>
+  base.isMapping && override.isMapping
+    ? withYamlEntries(
+        base,
+        override.entries.map((entry) => mergeValues(base.get(entry.key), entry)),
+      )
+    : override;
 
 /** Parses values that are written as a block of text, or that a generator took from the whole of a file. */
 export const parseEmbeddedValues = ({ text = "", at }: LocatedConfigEntry): YamlConfigNode | undefined =>

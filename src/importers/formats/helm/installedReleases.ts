@@ -1,15 +1,14 @@
-import { catchUnparsable } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../../catalog/environments.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
 import { countSharedParts, getFileName, getFolder, isInFolder, joinPath } from "../../model/paths.js";
 import type { RepositoryFiles } from "../../model/project.js";
 import { createApplicationSetExpander } from "./applicationSets.js";
 import { type Chart, listFoldersAbove } from "./charts.js";
-import { parseDocuments, parseEmbeddedValues, readInlineValues } from "./inlineValues.js";
+import { mergeValues, parseDocuments, parseEmbeddedValues, readInlineValues } from "./inlineValues.js";
 import type { ChartRelease } from "./renderChart.js";
-import { mergeValues } from "./unmodeledRelease.js";
 
 /** A chart of the repository that Argo CD or Flux installs. */
 export interface InstalledRelease extends ChartRelease {
@@ -20,6 +19,11 @@ export interface InstalledRelease extends ChartRelease {
 
 const MAX_PATCHES = 20;
 
+function parseIfMatching(files: RepositoryFiles, file: string, pattern: RegExp): YamlConfigNode[] {
+  const text = ignoreUnparsable(() => files.read(file)) ?? "";
+  return pattern.test(text) ? parseDocuments(file, text) : [];
+}
+
 /** Finds the Applications, ApplicationSets and HelmReleases that install the repository's own charts, with the values of each. */
 export function findInstalledReleases(
   charts: readonly Chart[],
@@ -29,12 +33,7 @@ export function findInstalledReleases(
   const byFolder = new Map(charts.map((chart) => [chart.folder, chart]));
   const objects = files.paths
     .filter((file) => /\.ya?ml$/.test(file) && !claimed.has(file))
-    .flatMap((file) => {
-      const text = catchUnparsable(() => files.read(file));
-      return typeof text === "string" && /^kind: *["']?(Application(Set)?|HelmRelease)\b/m.test(text)
-        ? parseDocuments(file, text)
-        : [];
-    });
+    .flatMap((file) => parseIfMatching(files, file, /^kind: *["']?(Application(Set)?|HelmRelease)\b/m));
   const helmReleases = objects.filter((tree) => tree.get("kind").text === "HelmRelease");
   const own = findOwnRepositories(helmReleases, byFolder);
   return [
@@ -188,10 +187,7 @@ const readFolder = memoize((files: RepositoryFiles) => {
     getFolder,
   );
   return memoize((folder: string) =>
-    (byFolder.get(folder) ?? []).flatMap((file) => {
-      const text = catchUnparsable(() => files.read(file));
-      return typeof text === "string" && /configMap/i.test(text) ? parseDocuments(file, text) : [];
-    }),
+    (byFolder.get(folder) ?? []).flatMap((file) => parseIfMatching(files, file, /configMap/i)),
   );
 }, new WeakMap());
 

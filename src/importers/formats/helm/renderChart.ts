@@ -1,5 +1,4 @@
 import {
-  catchUnparsable,
   createImportedTextFile,
   type SourceLocation,
   UnparsableFileError,
@@ -21,10 +20,12 @@ import {
 import { joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
 import { getFileName } from "../../model/paths.js";
 import type { RepositoryFiles } from "../../model/project.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import { RELEASE_ANNOTATION } from "../recognized/gitOpsReleases.js";
+import { toShellWord } from "../recognized/unsupportedFiles.js";
 import { copyChart } from "./chartCopy.js";
 import type { Chart } from "./charts.js";
 import { addPassedValues } from "./inlineValues.js";
@@ -59,19 +60,19 @@ const MAX_RELEASE_NAME_LENGTH = 53;
  * @throws UnparsableFileError
  */
 export function renderChart(
-  {
-    chart,
-    valuesFiles = [],
-    inlineValues: written,
-    unreadValues,
-    environment = "prod",
-    namespace,
-    releaseName = chart.name,
-  }: ChartRelease,
+  installed: ChartRelease,
   renderer: HelmRenderer,
   files: RepositoryFiles,
   notes: ImportDiagnostics,
 ): RenderedYamlFile[] {
+  const {
+    chart,
+    valuesFiles = [],
+    unreadValues,
+    environment = "prod",
+    namespace,
+    releaseName = chart.name,
+  } = installed;
   const words = releaseName
     .slice(0, MAX_RELEASE_NAME_LENGTH)
     .toLowerCase()
@@ -84,7 +85,7 @@ export function renderChart(
       { file: chart.defaults, line: 1 },
       `The real values.yaml of the chart ${release}. This example was read instead.`,
     );
-  const inlineValues = addPassedValues(written, chart, files);
+  const inlineValues = addPassedValues(installed.inlineValues, chart, files);
   const request = {
     files: copyChart(chart, files),
     values: [
@@ -145,9 +146,9 @@ export function renderChart(
     const text = lines.join("\n");
     if (/^kind: CustomResourceDefinition\b/m.test(text)) return [];
     const locate = locator.createLineMapper(source, lines);
-    const trees = catchUnparsable(() => parseYamlConfigDocuments(createImportedTextFile(chart.file, text)));
+    const trees = ignoreUnparsable(() => parseYamlConfigDocuments(createImportedTextFile(chart.file, text)));
     const isSmall = (tree: YamlConfigNode): boolean => measureYamlTree(tree, text.length) <= text.length;
-    if (!(trees instanceof UnparsableFileError) && trees.every(isSmall))
+    if (trees?.every(isSmall))
       return trees
         .map((tree) => setNamespace(relocateYamlTree(tree, locate), namespace))
         .map((tree) => locator.nameReplicaCounts(annotateRelease(tree, release)));
@@ -178,9 +179,6 @@ export function renderChart(
 /** Names a dependency as its Services are named, or after the release if the chart only wraps it. */
 const nameDependency = (release: string, chart: string, isPart: boolean): string =>
   release.includes(chart) || !isPart ? release : `${release}-${chart}`;
-
-/** Returns a path for a suggested command, or a placeholder if a shell would give its characters a meaning. */
-const toShellWord = (path: string, placeholder: string): string => (/^[\w./][\w./-]*$/.test(path) ? path : placeholder);
 
 /** Puts an object in the release's namespace. Without one, Helm fills in `default` where the real namespace is chosen at installation. */
 const setNamespace = (tree: YamlConfigNode, namespace: string | undefined): YamlConfigNode =>

@@ -1,12 +1,7 @@
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import {
-  createYamlMapping,
-  createYamlScalar,
-  measureYamlTree,
-  setYamlPath,
-  withYamlEntries,
-} from "../../../input/configFiles/yamlTreeEdits.js";
+import { createYamlTree } from "../../../input/configFiles/yamlTreeEdits.js";
+import { isSmallTree, mergeValues } from "./inlineValues.js";
 
 /** A chart that is installed but whose templates are not among the files. */
 interface AbsentChart {
@@ -31,34 +26,13 @@ export function createHelmRelease(
   at: SourceLocation,
   { chart, alias, repository, hasUnreadValues, name, release, namespace, values, installer }: AbsentChart,
 ): YamlConfigNode {
-  const fields = {
-    apiVersion: "helm.toolkit.fluxcd.io/v2",
-    kind: "HelmRelease",
-    "metadata.name": name ?? chart,
-    "metadata.namespace": namespace,
-    "spec.releaseName": release,
-    "spec.chart.spec.chart": chart,
-    "spec.chart.spec.sourceRef.name": repository,
-    "spec.hasUnreadValues": hasUnreadValues ? "true" : undefined,
-    "spec.installer": installer,
-    "spec.alias": alias,
+  const spec = {
+    ...{ releaseName: release, installer, alias, hasUnreadValues: hasUnreadValues ? "true" : undefined },
+    chart: { spec: { chart, sourceRef: { name: repository } } },
+    values: values
+      .filter((node) => node.isMapping && isSmallTree(node))
+      .reduceRight(mergeValues, createYamlTree({}, at)),
   };
-  const merged = values
-    .filter((node) => node.isMapping && measureYamlTree(node, MAX_MERGED_VALUES) <= MAX_MERGED_VALUES)
-    .reduceRight(mergeValues, createYamlMapping({ key: "values", at }, []));
-  return Object.entries(fields).reduce(
-    (tree, [path, text]) => setYamlPath(tree, path.split("."), createYamlScalar({ key: "", at }, text)),
-    setYamlPath(createYamlMapping({ key: "", at }, []), ["spec", "values"], merged),
-  );
+  const metadata = { name: name ?? chart, namespace };
+  return createYamlTree({ apiVersion: "helm.toolkit.fluxcd.io/v2", kind: "HelmRelease", metadata, spec }, at);
 }
-
-const MAX_MERGED_VALUES = 5000;
-
-/** Merges as Helm does: mappings key by key, and anything else by replacing it. */
-export const mergeValues = (base: YamlConfigNode, override: YamlConfigNode): YamlConfigNode =>
-  base.isMapping && override.isMapping
-    ? withYamlEntries(
-        base,
-        override.entries.map((entry) => mergeValues(base.get(entry.key), entry)),
-      )
-    : override;

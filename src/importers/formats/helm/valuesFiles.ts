@@ -1,7 +1,6 @@
-import { catchUnparsable } from "../../../input/configFiles/configFileText.js";
-import { groupBy } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../../catalog/environments.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
 import { countSharedParts, getFileName, getFolder } from "../../model/paths.js";
 import type { RepositoryFiles } from "../../model/project.js";
 import { type Chart, getPathInChart } from "./charts.js";
@@ -12,8 +11,6 @@ export interface ValuesFile {
   readonly file: string;
   /** Set if the file's name does not say it, or says more. */
   readonly environment?: string | undefined;
-  /** Set if the chart is installed several times in that environment. */
-  readonly releaseName?: string | undefined;
 }
 
 /** Inside a chart: `values-prod.yaml`, `prod.values.yaml`, `values/prod.yaml`, `environments/prod/values.yaml`. */
@@ -54,11 +51,10 @@ function findOutsideValuesFiles(
     charts.flatMap((chart) => [chart.name, getFileName(chart.folder)].map((name) => [name, chart])),
   );
   const byFolder = new Map(charts.map((chart) => [chart.folder, chart]));
-  const listKeys = memoize((path: string) => {
-    const text = catchUnparsable(() => files.read(path));
-    return new Set(typeof text === "string" ? text.match(/^[\w-]+(?=:)/gm) : []);
-  });
-  const found = files.paths.flatMap((file) => {
+  const listKeys = memoize(
+    (path: string) => new Set(ignoreUnparsable(() => files.read(path))?.match(/^[\w-]+(?=:)/gm)),
+  );
+  return files.paths.flatMap((file) => {
     if (claimed.has(file) || !/\.ya?ml$/.test(file)) return [];
     const parts = file.split("/");
     const stems = parts.map(toStem);
@@ -82,9 +78,6 @@ function findOutsideValuesFiles(
     const environment = byName.has(stems[index]!)
       ? inferEnvironment([parts[index]!])
       : inferEnvironment([], "", parts[index]);
-    return { chart, file, environment, stem: stems.findLast(Boolean) };
+    return { chart, file, environment };
   });
-  return [...groupBy(found, ({ chart, environment }) => `${chart.folder} ${environment}`).values()].flatMap((group) =>
-    group.map(({ stem, ...values }) => ({ ...values, releaseName: group.length > 1 ? stem : undefined })),
-  );
 }

@@ -63,11 +63,14 @@ export function buildKafkaBrokerCluster(
   const unclean = notes.parseFlag(entries.get("unclean.leader.election.enable"));
   if (brokers.value > 3)
     notes.omit(at, "The placement of Kafka's partitions. In the model, any brokers that are down together share one.");
+  const describe = (current: (value: ImportedValueWithOrigin<number>) => number): string[] => [
+    `replication factor ${current(factor)}`,
+    `min.insync.replicas ${minInSync ? current(minInSync) : 1}`,
+    `session timeout ${formatDuration(current(session.brokerSession))}`,
+  ];
   return {
-    ...withSummary(
-      (current) =>
-        `${name}, replication factor ${current(factor)}, min.insync.replicas ${minInSync ? current(minInSync) : 1}, session timeout ${formatDuration(current(session.brokerSession))}`,
-    ),
+    ...withSummary((current) => [name, ...describe(current)].join(", ")),
+    details: describe(({ value }) => value),
     design: brokers.value > 2 ? "majorityDecides" : "standbysFollow",
     fields: { nodes: brokers, ...platform },
     timeoutPath: "platform.settings.brokerSession",

@@ -1,7 +1,8 @@
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { findSqliteSetting } from "../shared/localData.js";
-import { type KubernetesManifest, listSameNamespaceManifests } from "./manifests.js";
+import { indexManifests, type KubernetesManifest } from "./manifests.js";
+import { listVariables } from "./stateful/storeConfig.js";
 
 /** Data that an application keeps in its own pod, and that a second pod would not see. */
 export interface LocalState {
@@ -21,13 +22,8 @@ export function findLocalState(
   all: readonly KubernetesManifest[],
 ): LocalState | undefined {
   const [main, ...others] = [...pod.get("containers").items, ...pod.get("initContainers").items];
-  const imported = main!.get("envFrom").items.flatMap((item) => {
-    const name = item.get("configMapRef", "name").text;
-    const source = name && listSameNamespaceManifests(manifest, all, "ConfigMap").find((one) => one.name === name);
-    return source ? source.tree.get("data").entries : [];
-  });
-  const own = main!.get("env").items.map((item) => item.get("value").withKey(item.get("name").text ?? ""));
-  const variables = [...new Map([...imported, ...own].map((one) => [one.key, one])).values()];
+  const listed = listVariables(main!, manifest.namespace, indexManifests(all));
+  const variables = [...new Map(listed.map((one) => [one.key, one])).values()];
   const setting = findSqliteSetting(variables);
   if (setting) return { kind: "SQLite", at: setting.at };
   // What another container mounts too is handed over between them, and is filled again at every start.

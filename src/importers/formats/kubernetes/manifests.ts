@@ -73,25 +73,44 @@ function flattenList(tree: YamlConfigNode, itemKind: string): KubernetesManifest
   return kind === "" ? [] : [{ kind, name, namespace, metadata, spec: getManifestField(tree, "spec"), status, tree }];
 }
 
-/** Indexes a list of objects by kind, and by kind and namespace. */
-const indexManifests = memoize(
-  (all: readonly KubernetesManifest[]) => ({
-    byKind: groupBy(all, ({ kind }) => kind),
-    byNamespace: groupBy(all, ({ kind, namespace = "" }) => `${kind} ${namespace}`),
-  }),
-  new WeakMap(),
-);
+/** Finds objects by kind and namespace. An object without a namespace is in all of them. */
+export interface ManifestIndex {
+  list(kind: string, namespace?: string): readonly KubernetesManifest[];
+  find(kind: string, name: string | undefined, namespace?: string): KubernetesManifest | undefined;
+}
 
-/** Lists the objects of a kind that are in the same namespace as a given object. `all` is indexed on first use. */
-export function listSameNamespaceManifests(
+/** Returns the index of a list of objects, which is built on first use. */
+export const indexManifests = memoize((all: readonly KubernetesManifest[]): ManifestIndex => {
+  const byKind = groupBy(all, ({ kind }) => kind);
+  const byNamespace = groupBy(all, ({ kind, namespace = "" }) => `${kind} ${namespace}`);
+  const byName = groupBy(all, ({ kind, name }) => `${kind} ${name}`);
+  return {
+    list(kind, namespace) {
+      if (!namespace) return byKind.get(kind) ?? [];
+      const [own = [], anywhere = []] = [namespace, ""].map((name) => byNamespace.get(`${kind} ${name}`));
+      return own.length === 0 ? anywhere : anywhere.length === 0 ? own : [...own, ...anywhere];
+    },
+    find: (kind, name, namespace) =>
+      byName.get(`${kind} ${name}`)?.find((one) => !namespace || (one.namespace ?? namespace) === namespace),
+  };
+}, new WeakMap());
+
+/** Lists the objects of a kind that are in the same namespace as a given object. */
+export const listSameNamespaceManifests = (
   { namespace }: KubernetesManifest,
   all: readonly KubernetesManifest[],
   kind: string,
-): readonly KubernetesManifest[] {
-  const { byKind, byNamespace } = indexManifests(all);
-  if (!namespace) return byKind.get(kind) ?? [];
-  const [own = [], anywhere = []] = [namespace, ""].map((name) => byNamespace.get(`${kind} ${name}`));
-  return own.length === 0 ? anywhere : anywhere.length === 0 ? own : [...own, ...anywhere];
+): readonly KubernetesManifest[] => indexManifests(all).list(kind, namespace);
+
+/** Names an object, with its namespace or its kind if those of the same name need them to be told apart. */
+export function nameAmongNamesakes(
+  object: KubernetesManifest,
+  same: readonly KubernetesManifest[],
+  isTaken = false,
+): string {
+  const { name, namespace, kind } = object;
+  const neighbors = same.filter((other) => other.namespace === namespace).length;
+  return [neighbors < same.length && namespace, (isTaken || neighbors > 1) && kind, name].filter(Boolean).join("/");
 }
 
 export const hasAllLabels = (wanted: YamlConfigNode, labels: YamlConfigNode): boolean =>

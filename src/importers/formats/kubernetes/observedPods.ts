@@ -1,12 +1,12 @@
 // What the output of `kubectl get` says about the pods that run now. Pods that are not listed prove nothing.
 
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
-import { withoutYamlKeys, withYamlEntries } from "../../../input/configFiles/yamlTreeEdits.js";
+import { createYamlTree, withoutYamlKeys, withYamlEntries } from "../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, sumBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "./manifests.js";
-import { createManifest, createNode } from "./operators/operator.js";
+import { createManifest } from "./operators/operator.js";
 import { looksLikeService } from "./operators/unknownResources.js";
 import type { ResolvedWorkload } from "./stateful/dataStore.js";
 import { isOwnedByController, isWorkloadKind, type KubernetesWorkload, type ObservedPods } from "./workloads.js";
@@ -66,7 +66,7 @@ export function addMissingControllers(all: readonly KubernetesManifest[]): reado
     const volumes = groupBy(spec.get("volumes").items, (volume) =>
       Boolean(volume.get("persistentVolumeClaim", "claimName").text?.endsWith(`-${pod.name}`)),
     );
-    const shared = createNode(volumes.get(false), spec.at, "volumes");
+    const shared = createYamlTree(volumes.get(false), spec.at, "volumes");
     const template = { metadata, spec: withYamlEntries(withoutYamlKeys(spec, "nodeName"), [shared]) };
     const settings = { replicas: String(1 + others.length), template, volumeClaimTemplates: volumes.get(true) };
     return { ...createManifest({ ...findController(pod), namespace }, settings, metadata.at), isInferred: true };

@@ -91,6 +91,12 @@ export function createPodPlacer(
       Math.min(countPodsThatFit(requests, node.allocatable), Math.max(0, node.maxPods - daemons.get(node)!));
     const capacity = exclusive[0] ? Math.min(...slots) : sumBy(eligible, countFitting);
     const fit = Math.min(countPodsThatFit(requests, freePerNode), Math.max(...eligible.map(({ maxPods }) => maxPods)));
+    const room = computePodsPerNode(
+      workload,
+      nodes.value,
+      eligible[0] ? fit : UNLIMITED_PODS,
+      capacity || UNLIMITED_PODS,
+    );
     return {
       eligible,
       nodes,
@@ -100,17 +106,7 @@ export function createPodPlacer(
       currentZone,
       perNode: exclusive[0]
         ? { value: 1, origin: listHostPorts(workload.pod)[0] ? "hostPort" : "podAntiAffinity", at: exclusive[0].at }
-        : limitBySkew(
-            computePodsPerNode(
-              workload,
-              nodes.value,
-              eligible.length > 0 ? fit : UNLIMITED_PODS,
-              capacity || UNLIMITED_PODS,
-            ),
-            replicas.value,
-            nodes.value,
-            rules,
-          ),
+        : limitBySkew(room, replicas.value, nodes.value, rules),
       podCapacity: all.length > 0 ? capacity : UNLIMITED_PODS,
       scarceResource: POD_RESOURCE_NAMES.find(
         (res) =>
@@ -161,18 +157,10 @@ function limitBySkew(
   nodes: number,
   rules: readonly PodSpreadRule[],
 ): PodPlacement["perNode"] {
-  const limits = rules.flatMap(({ at, maxNodeSkew }) =>
-    maxNodeSkew
-      ? [
-          {
-            value: Math.floor((pods + (nodes - 1) * maxNodeSkew) / nodes),
-            origin: "maxSkew",
-            at,
-            isBySkew: true as const,
-          },
-        ]
-      : [],
-  );
+  const limits = rules.flatMap(({ at, maxNodeSkew = 0 }): PodPlacement["perNode"][] => {
+    const value = Math.floor((pods + (nodes - 1) * maxNodeSkew) / nodes);
+    return maxNodeSkew > 0 ? [{ value, origin: "maxSkew", at, isBySkew: true }] : [];
+  });
   return minBy([perNode, ...limits], ({ value }) => value);
 }
 

@@ -3,14 +3,13 @@ import {
   createYamlList,
   createYamlMapping,
   createYamlScalar,
-  measureYamlTree,
   relocateYamlTree,
   setYamlPath,
   withYamlEntries,
 } from "../../../input/configFiles/yamlTreeEdits.js";
 import { memoize } from "../../../kernel/memoize.js";
-import { MAX_APPLICATION_VALUES, parseEmbeddedValues, readInlineValues } from "../helm/inlineValues.js";
-import { createHelmRelease, mergeValues } from "../helm/unmodeledRelease.js";
+import { isSmallTree, mergeValues, parseEmbeddedValues, readInlineValues } from "../helm/inlineValues.js";
+import { createHelmRelease } from "../helm/unmodeledRelease.js";
 import { findChartSource, isGitOpsRelease } from "../recognized/gitOpsReleases.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import { type ConfigEntry, indexConfigSources } from "./connections/configSources.js";
@@ -72,7 +71,7 @@ export function resolveReleaseValues(written: readonly KubernetesManifest[]): re
     const { spec, namespace } = manifest;
     const helm = findChartSource(spec)?.get("helm");
     const own = helm ? readInlineValues(helm) : spec.get("values");
-    if (measureYamlTree(own, MAX_APPLICATION_VALUES) > MAX_APPLICATION_VALUES) return manifest;
+    if (!isSmallTree(own)) return manifest;
     const unread = [...(helm?.get("valueFiles").items ?? [])];
     const layers = spec.get("valuesFrom").items.flatMap((reference, i): YamlConfigNode[] => {
       const [kind, name, key = "values.yaml", path] = ["kind", "name", "valuesKey", "targetPath"].map(

@@ -94,16 +94,11 @@ export function addWebhookDeadlock(
   const path = "platform.settings.blockedByWebhook";
   const unblocked = { [path]: undefined };
   // A second pod admits the replacement of the first.
-  const withSecondPod = (other: ConfigFinding): ConfigFinding =>
-    other.effect?.fixed?.fields?.pods
-      ? {
-          ...other,
-          effect: {
-            ...other.effect,
-            fixed: { ...other.effect.fixed, fields: { ...other.effect.fixed.fields, ...unblocked } },
-          },
-        }
-      : other;
+  const withSecondPod = (other: ConfigFinding): ConfigFinding => {
+    const fixed = other.effect?.fixed;
+    if (!fixed?.fields?.pods) return other;
+    return { ...other, effect: { ...other.effect!, fixed: { ...fixed, fields: { ...fixed.fields, ...unblocked } } } };
+  };
   return {
     ...service,
     fields: { ...fields, [path]: { value: true, origin: "the webhook must admit its own pods", at: webhook.at } },

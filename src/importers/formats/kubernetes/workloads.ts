@@ -13,6 +13,7 @@ import {
   type KubernetesManifest,
   listSameNamespaceManifests,
   matchesLabelSelector,
+  nameAmongNamesakes,
   parseCpuOrMemoryQuantity,
 } from "./manifests.js";
 import { findVolume, type Volume } from "./volumes.js";
@@ -102,9 +103,15 @@ export function parseKubernetesWorkloads(
     const containers = pod.get("containers").items;
     const container = containers.find((one) => !SIDECAR_IMAGE.test(one.get("image").text ?? "")) ?? containers[0]!;
     const scale = parseScale(manifest, all, notes);
+    const countOtherPods = (budget: KubernetesManifest): number =>
+      sumBy(owners, (other) =>
+        other !== manifest && other.namespace === manifest.namespace && selectsPodsOf(budget, other)
+          ? parseScale(other, all, notes).replicas.value
+          : 0,
+      );
     return {
       manifest,
-      name: makeUniqueName(namesakes.get(manifest.name)!, manifest),
+      name: nameAmongNamesakes(manifest, namesakes.get(manifest.name)!),
       at: manifest.metadata.at,
       pod,
       labels,
@@ -113,22 +120,16 @@ export function parseKubernetesWorkloads(
       ...scale,
       requests: sumPodRequests(pod, notes),
       budgets: listSameNamespaceManifests(manifest, all, "PodDisruptionBudget")
-        .filter(({ spec }) => matchesLabelSelector(spec.get("selector"), labels))
-        .flatMap((budget) =>
-          parseBudget(budget, scale.replicas.value, countOtherPods(budget, manifest, owners, all, notes), notes),
-        ),
+        .filter((budget) => selectsPodsOf(budget, manifest))
+        .flatMap((budget) => parseBudget(budget, scale.replicas.value, countOtherPods(budget), notes)),
       volume: findVolume(manifest, pod, all, scale.replicas.value),
       localState: findLocalState(manifest, pod, all),
     };
   });
 }
 
-function makeUniqueName(same: readonly KubernetesManifest[], { name, namespace, kind }: KubernetesManifest): string {
-  const inNamespace = same.filter((manifest) => manifest.namespace === namespace);
-  return [inNamespace.length < same.length && namespace, inNamespace.length > 1 && kind, name]
-    .filter(Boolean)
-    .join("/");
-}
+const selectsPodsOf = (budget: KubernetesManifest, workload: KubernetesManifest): boolean =>
+  matchesLabelSelector(budget.spec.get("selector"), getPodTemplate(workload).metadata.get("labels"));
 
 /**
  * Parses the replica count. An autoscaler overrides `replicas`; its minimum is used, because failures may occur then.
@@ -197,21 +198,6 @@ export function sumPodRequests(pod: YamlConfigNode, notes: ImportDiagnostics): C
     const overhead = parseCpuOrMemoryQuantity(pod.get("overhead", resource), notes) ?? 0;
     return (read(pod, "requests") ?? (containers || (read(pod, "limits") ?? 0))) + overhead;
   });
-}
-
-/** Counts the pods of other workloads that a budget also selects. */
-function countOtherPods(
-  budget: KubernetesManifest,
-  manifest: KubernetesManifest,
-  owners: readonly KubernetesManifest[],
-  all: readonly KubernetesManifest[],
-  notes: ImportDiagnostics,
-) {
-  const others = owners.filter((other) => other !== manifest && other.namespace === manifest.namespace);
-  const counted = others.filter((other) =>
-    matchesLabelSelector(budget.spec.get("selector"), getPodTemplate(other).metadata.get("labels")),
-  );
-  return sumBy(counted, (other) => parseScale(other, all, notes).replicas.value);
 }
 
 /** Parses a disruption budget. Percentages round up for both `minAvailable` and `maxUnavailable`. */

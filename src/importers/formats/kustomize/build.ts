@@ -167,20 +167,16 @@ class Builder {
 
   /** Adds the manifests of a folder without a kustomization, as Flux and Argo CD do. */
   private addPlainFolder(objects: ObjectSet, way: IncludePath, source: GitOpsSource): void {
-    const {
-      isRecursive,
-      admits,
-      overlay: { at },
-    } = source;
+    const { isRecursive, admits, overlay } = source;
     const folder = way.folders.at(-1)!;
     for (const path of this.index.listYamlFiles(folder)) {
       if (admits && !admits(getRelativePath(source.folder, path))) continue;
       const text = this.context.readText(path) ?? "";
-      this.context.spend(Math.ceil(text.length / 100), at);
+      this.context.spend(Math.ceil(text.length / 100), overlay.at);
       if (looksLikeManifest(text)) this.addFile(objects, path);
     }
     for (const subfolder of isRecursive ? this.index.listSubfolders(folder) : []) {
-      const next = this.index.isChart(subfolder) ? undefined : this.enter(way, subfolder, at);
+      const next = this.index.isChart(subfolder) ? undefined : this.enter(way, subfolder, overlay.at);
       if (next && !admits && this.index.kustomizations.has(subfolder)) this.addBase(objects, next);
       else if (next) this.addPlainFolder(objects, next, source);
     }

@@ -1,4 +1,5 @@
-import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { mapYamlChildren } from "../../../input/configFiles/yamlTreeEdits.js";
 
 /** The fields of a kustomization that have capitals in them, by their lowercase form. */
 const MIXED_CASE_FIELDS = new Map(
@@ -17,11 +18,5 @@ const FREE_FORM =
 /** Gives the fields of a kustomization their usual spelling, because Kustomize ignores their case. */
 export function normalizeFieldNames(node: YamlConfigNode): YamlConfigNode {
   const key = MIXED_CASE_FIELDS.get(node.key.toLowerCase()) ?? node.key.toLowerCase();
-  if (node.isList) return new YamlConfigNode(key, node.at, node.items.map(normalizeFieldNames));
-  if (!node.isMapping || FREE_FORM.test(key)) return node.withKey(key);
-  return new YamlConfigNode(
-    key,
-    node.at,
-    new Map(node.entries.map(normalizeFieldNames).map((child) => [child.key, child])),
-  );
+  return (FREE_FORM.test(key) && !node.isList ? node : mapYamlChildren(node, normalizeFieldNames)).withKey(key);
 }

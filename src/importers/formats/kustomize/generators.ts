@@ -1,7 +1,7 @@
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import {
-  createYamlMapping,
   createYamlScalar,
+  createYamlTree,
   updateYamlPath,
   withoutYamlKeys,
   withYamlEntries,
@@ -24,11 +24,8 @@ export function runGenerators(objects: ObjectSet, kustomization: YamlConfigNode,
     for (const generator of kustomization.get(field).items) {
       const { at } = generator;
       const options = [kustomization.get("generatorOptions"), generator.get("options")];
-      const blank = createYamlMapping(generator, [
-        createYamlScalar({ key: "apiVersion", at }, "v1"),
-        createYamlScalar({ key: "kind", at }, kind),
-        createYamlMapping({ key: "metadata", at }, [generator.get("name"), generator.get("namespace")]),
-      ]);
+      const metadata = { name: generator.get("name"), namespace: generator.get("namespace") };
+      const blank = createYamlTree({ apiVersion: "v1", kind, metadata }, at);
       const behavior = generator.get("behavior").text;
       const existing = behavior === "merge" || behavior === "replace" ? objects.findSame(blank) : undefined;
       let tree = existing?.tree ?? blank;

@@ -3,8 +3,7 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import {
   createYamlList,
-  createYamlMapping,
-  createYamlScalar,
+  createYamlTree,
   setYamlPath,
   withYamlEntries,
 } from "../../../input/configFiles/yamlTreeEdits.js";
@@ -12,8 +11,7 @@ import { groupBy, unique } from "../../../kernel/collections.js";
 import { inferEnvironment } from "../../catalog/environments.js";
 import { countSharedParts, isInFolder, joinPath } from "../../model/paths.js";
 import { listFoldersAbove } from "../helm/charts.js";
-import { readInlineValues } from "../helm/inlineValues.js";
-import { mergeValues } from "../helm/unmodeledRelease.js";
+import { mergeValues, readInlineValues } from "../helm/inlineValues.js";
 import type { BuildContext } from "./buildContext.js";
 import type { FolderIndex } from "./folderIndex.js";
 import { splitAssignment } from "./generators.js";
@@ -138,11 +136,7 @@ export function inlineValueFiles(
 function toImageEntry(item: YamlConfigNode): YamlConfigNode {
   const [old, image] = splitAssignment(item.text ?? "");
   const { name, tag, digest } = parseImage(image);
-  const fields = { name: parseImage(old ?? name).name, newName: name, newTag: tag, digest };
-  return createYamlMapping(
-    item,
-    Object.entries(fields).map(([key, text]) => createYamlScalar({ key, at: item.at }, text)),
-  );
+  return createYamlTree({ name: parseImage(old ?? name).name, newName: name, newTag: tag, digest }, item.at);
 }
 
 /**

@@ -12,7 +12,10 @@ import { checkVoterCount, detectNodesOnSameHost } from "../../rules/redundancy.j
 export type ImportedCluster = Pick<
   ImportedService,
   "summary" | "summarize" | "design" | "fields" | "timeoutPath" | "findings"
->;
+> & {
+  /** What its summary says after the product's name, for a reader that writes its own summary. */
+  readonly details?: readonly string[];
+};
 
 /** A majority-quorum cluster as a config file describes it. */
 interface QuorumCluster extends Pick<ImportedService, "at" | "summary" | "summarize" | "findings"> {

@@ -4,14 +4,12 @@
  */
 
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
-import { createYamlScalar, mapYamlChildren, measureYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
+import { createYamlTree, mapYamlTexts, type YamlSource } from "../../../../input/configFiles/yamlTreeEdits.js";
+import { isSmallTree } from "../../helm/inlineValues.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import { getTargetNamespace } from "../connections/releaseValues.js";
 import type { KubernetesManifest } from "../manifests.js";
-import { createManifest, createNode, isFalse, isTrue } from "./operator.js";
-
-/** Larger values are not read. Aliases can make a small file describe a vast tree. */
-const MAX_APP_TEMPLATE_VALUES = 5000;
+import { createManifest, isFalse, isTrue } from "./operator.js";
 
 const KINDS = new Map(
   ["Deployment", "StatefulSet", "DaemonSet", "CronJob", "Job"].map((kind) => [kind.toLowerCase(), kind]),
@@ -30,23 +28,16 @@ export const expandAppTemplates = (manifests: readonly KubernetesManifest[]): Ku
     const hasImages = values
       .get("controllers")
       .entries.some((one) => one.get("containers").entries.some((item) => item.get("image", "repository").exists));
-    return hasImages && measureYamlTree(values, MAX_APP_TEMPLATE_VALUES) <= MAX_APP_TEMPLATE_VALUES
-      ? expandRelease(manifest, values)
-      : manifest;
+    return hasImages && isSmallTree(values) ? expandRelease(manifest, values) : manifest;
   });
 
 function expandRelease(manifest: KubernetesManifest, written: YamlConfigNode): KubernetesManifest[] {
   const readName = (...nodes: YamlConfigNode[]) => extractLeadingIdentifier(nodes.find(({ text }) => text)?.text);
   const release = readName(manifest.spec.get("releaseName")) ?? manifest.name;
   const namespace = getTargetNamespace(manifest);
-  const fillIn = (node: YamlConfigNode): YamlConfigNode =>
-    node.text === undefined
-      ? mapYamlChildren(node, fillIn)
-      : createYamlScalar(
-          node,
-          node.text.replace(/\$‹Release_Name›|\{\{ ?\.Release\.Name ?\}\}/g, () => release),
-        );
-  const values = fillIn(written);
+  const values = mapYamlTexts(written, (text) =>
+    text.replace(/\$‹Release_Name›|\{\{ ?\.Release\.Name ?\}\}/g, () => release),
+  );
   const fullName = readName(values.get("global", "fullnameOverride"), values.get("fullnameOverride")) ?? release;
   const listNamed = (key: string) => {
     const items = listEnabled(values.get(key));
@@ -57,7 +48,7 @@ function expandRelease(manifest: KubernetesManifest, written: YamlConfigNode): K
       return { item, name: readName(item.get("forceRename")) ?? own };
     });
   };
-  const create = (kind: string, { item, name }: Named, source: Parameters<typeof createNode>[0]): KubernetesManifest =>
+  const create = (kind: string, { item, name }: Named, source: YamlSource): KubernetesManifest =>
     createManifest({ kind, name, namespace }, source, item.at);
   const [controllers, services] = [listNamed("controllers"), listNamed("service")];
   const getLabels = (controller: string | undefined) => ({
@@ -130,15 +121,15 @@ function toContainer(container: YamlConfigNode): YamlConfigNode {
         }
       : { name: entry.key, value: entry };
   const probes = container.get("probes").entries.filter((probe) => isTrue(probe.get("enabled")));
-  return createNode(
+  return createYamlTree(
     {
       ...toRecord(container),
       ...Object.fromEntries(
-        probes.map((probe) => [`${probe.key}Probe`, createNode(toRecord(probe.get("spec")), probe.at)]),
+        probes.map((probe) => [`${probe.key}Probe`, createYamlTree(toRecord(probe.get("spec")), probe.at)]),
       ),
       name: container.key,
       image: `${image.get("repository").text}:${image.get("tag").text}`,
-      env: env.isList ? env : env.entries.map((entry) => createNode(toVariable(entry), entry.at)),
+      env: env.isList ? env : env.entries.map((entry) => createYamlTree(toVariable(entry), entry.at)),
     },
     container.at,
   );
@@ -151,5 +142,5 @@ function toVolume(volume: YamlConfigNode, controller: string): YamlConfigNode[] 
   const isClaim = (volume.get("type").text ?? "persistentVolumeClaim") === "persistentVolumeClaim";
   if (!isMounted || !isClaim || volume.get("accessMode").text?.endsWith("Many")) return [];
   const claimName = volume.get("existingClaim").text ?? volume.key;
-  return [createNode({ name: volume.key, persistentVolumeClaim: { claimName } }, volume.at)];
+  return [createYamlTree({ name: volume.key, persistentVolumeClaim: { claimName } }, volume.at)];
 }

@@ -1,9 +1,9 @@
 /** Bitnami's charts of data stores, read from their values. Source: bitnami/NAME/values.yaml of bitnami/charts. */
 
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { createYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { classifyContainerImage } from "../../../catalog/classifyContainerImage.js";
 import {
-  createNode,
   isFalse,
   isTrue,
   listTexts,
@@ -32,7 +32,7 @@ function readTopology(chart: string, values: YamlConfigNode): Pick<OperatedStore
   const architecture = values.get("architecture");
   const isReplicated = (architecture.text ?? (isRedis ? "replication" : "standalone")) !== "standalone";
   // These charts have no setting for the number of primaries.
-  const one = { count: createNode(undefined, architecture.at, "replicaCount") };
+  const one = { count: createYamlTree(undefined, architecture.at, "replicaCount") };
   if (chart === "rabbitmq") return { type: "rabbitmq", pods: [readGroup(values)] };
   if (chart === "mongodb") {
     const arbiters = isFalse(values.get("arbiter", "enabled"))
@@ -45,7 +45,7 @@ function readTopology(chart: string, values: YamlConfigNode): Pick<OperatedStore
   const replicas = values.get(isRedis ? "replica" : chart === "postgresql" ? "readReplicas" : "secondary");
   const defaultCount = isRedis ? 3 : 1;
   if (isRedis && isReplicated && isTrue(values.get("sentinel", "enabled"))) {
-    const defaults = createNode({ quorum: "2", downAfterMilliseconds: "60000" }, values.get("sentinel").at);
+    const defaults = createYamlTree({ quorum: "2", downAfterMilliseconds: "60000" }, values.get("sentinel").at);
     const config = readNestedSettings(defaults, values.get("sentinel"));
     return { type: "sentinel", pods: [readGroup(replicas, { defaultCount, votes: true, config })] };
   }

@@ -4,15 +4,15 @@
  */
 
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
-import { measureYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
+import { createYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { toWords } from "../../../catalog/words.js";
 import type { ImportDiagnostics } from "../../../model/configValueReader.js";
-import { MAX_APPLICATION_VALUES } from "../../helm/inlineValues.js";
+import { isSmallTree } from "../../helm/inlineValues.js";
 import type { ChartInstallation } from "../../recognized/gitOpsReleases.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { buildScheduling } from "./operatedPods.js";
-import { createDeployment, createManifest, createNode, getChartValue, isTrue } from "./operator.js";
+import { createDeployment, createManifest, getChartValue, isTrue } from "./operator.js";
 
 /** Whether a release is stateless and runs the user's own image, and not the product that its chart is named after. */
 function isGenericRelease(chart: string, image: string, values: YamlConfigNode): boolean {
@@ -27,7 +27,7 @@ function isGenericRelease(chart: string, image: string, values: YamlConfigNode):
 function listVariables(values: YamlConfigNode): YamlConfigNode[] {
   const plain = ["env", "extraEnv", "envVars", "extraEnvVars"].flatMap((key) => [
     ...values.get(key).items,
-    ...values.get(key).entries.map((value) => createNode({ name: value.key, value }, value.at)),
+    ...values.get(key).entries.map((value) => createYamlTree({ name: value.key, value }, value.at)),
   ]);
   const secret = values.entries
     .filter(({ key }) => /secrets$/i.test(key))
@@ -35,7 +35,7 @@ function listVariables(values: YamlConfigNode): YamlConfigNode[] {
     .flatMap(({ key: name, entries }) =>
       entries
         .filter(({ key }) => /^[A-Z][A-Z\d_]+$/.test(key))
-        .map(({ key, at }) => createNode({ name: key, valueFrom: { secretKeyRef: { name, key } } }, at)),
+        .map(({ key, at }) => createYamlTree({ name: key, valueFrom: { secretKeyRef: { name, key } } }, at)),
     );
   return [...plain, ...secret];
 }
@@ -52,7 +52,7 @@ export function expandGenericChart(
     ? getChartValue(values, "autoscaling.minReplicas")
     : firstExistingConfigNode(values.get("replicaCount"), values.get("replicas"));
   if (!image || !/^\d+$/.test(count.text ?? "") || !isGenericRelease(chart, image.text!, values)) return undefined;
-  if (measureYamlTree(values, MAX_APPLICATION_VALUES) > MAX_APPLICATION_VALUES) return undefined;
+  if (!isSmallTree(values)) return undefined;
   notes.omit(at, `The templates of the chart ${chart}. Judging by its values, ${name} is one Deployment.`);
   const labels = { "app.kubernetes.io/instance": name };
   const container = {
@@ -62,21 +62,12 @@ export function expandGenericChart(
     envFrom: values.get("envFrom"),
   };
   const [ingress, id] = [values.get("ingress"), { name, namespace }];
-  const route = {
-    ingressClassName: ingress.get("className"),
-    defaultBackend: { service: { name } },
-  };
+  const route = { ingressClassName: ingress.get("className"), defaultBackend: { service: { name } } };
+  // No pod has the key `templates`, so it is among the unread settings.
+  const pod = { ...buildScheduling({ scheduling: [values], count }), containers: [container], templates: "unread" };
   return [
     {
-      ...createDeployment(
-        { kind: "Deployment", ...id },
-        count,
-        {
-          metadata: { labels },
-          spec: { ...buildScheduling({ scheduling: [values], count }), containers: [container] },
-        },
-        image.at,
-      ),
+      ...createDeployment({ kind: "Deployment", ...id }, count, { metadata: { labels }, spec: pod }, image.at),
       isInferred: true,
     },
     createManifest({ kind: "Service", ...id }, { selector: labels, type: values.get("service", "type") }, at),

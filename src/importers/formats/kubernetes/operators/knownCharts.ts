@@ -63,16 +63,10 @@ function expandIngressController(
   const limit = maxUnavailable!.exists
     ? { maxUnavailable }
     : { minAvailable: minAvailable!.exists ? minAvailable : "1" };
+  const deployment = createDeployment({ kind, name, namespace }, count, template, at);
+  const rule = { ...limit, selector: { matchLabels: labels } };
   return [
-    createDeployment({ kind, name, namespace }, count, template, at),
-    ...(hasBudget
-      ? [
-          createManifest(
-            { kind: "PodDisruptionBudget", name, namespace },
-            { ...limit, selector: { matchLabels: labels } },
-            at,
-          ),
-        ]
-      : []),
+    deployment,
+    ...(hasBudget ? [createManifest({ kind: "PodDisruptionBudget", name, namespace }, rule, at)] : []),
   ];
 }

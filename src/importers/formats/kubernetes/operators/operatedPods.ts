@@ -1,12 +1,12 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { createYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { ImportDiagnostics } from "../../../model/configValueReader.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../../../model/importedService.js";
-import type { KubernetesManifest } from "../manifests.js";
+import type { KubernetesManifest, ManifestIndex } from "../manifests.js";
 import { HOSTNAME_LABEL_KEY } from "../nodes.js";
 import { PREFERRED, REQUIRED } from "../schedulingRules.js";
-import type { ManifestIndex } from "../stateful/manifestIndex.js";
 import { type KubernetesWorkload, parseKubernetesWorkloads } from "../workloads.js";
-import { createNode, type OperatedPods, type OperatedStore } from "./operator.js";
+import type { OperatedPods, OperatedStore } from "./operator.js";
 
 /** The scheduling keys that go into the pod as they are. */
 const COPIED_KEYS = [
@@ -31,13 +31,13 @@ export function buildOperatedWorkload(
   const { resources, storageClass, ephemeral } = pods;
   const replicas = parsePodCount(pods);
   const { at } = pods.count;
-  const image = createNode(product, (ephemeral || pods.count).at);
+  const image = createYamlTree(product, (ephemeral || pods.count).at);
   const claim = { spec: { storageClassName: storageClass } };
   const template = {
     metadata: { labels: nameLabel ? { [nameLabel]: object.name } : {} },
     spec: { ...buildScheduling(pods), containers: [{ image, resources }] },
   };
-  const spec = createNode(
+  const spec = createYamlTree(
     { replicas: String(replicas.value), template, volumeClaimTemplates: product && !ephemeral ? [claim] : undefined },
     at,
   );
@@ -56,10 +56,13 @@ export function buildScheduling({
 }: Pick<OperatedPods, "scheduling" | "antiAffinity" | "count">) {
   const get = (key: string) => firstExistingConfigNode(count.get(key), ...scheduling.map((node) => node.get(key)));
   const selectOwn = (rule: YamlConfigNode) =>
-    createNode({ ...Object.fromEntries(rule.entries.map((entry) => [entry.key, entry])), labelSelector: {} }, rule.at);
+    createYamlTree(
+      { ...Object.fromEntries(rule.entries.map((entry) => [entry.key, entry])), labelSelector: {} },
+      rule.at,
+    );
   const rules = get("affinity").get("podAntiAffinity");
   const added = antiAffinity
-    ? [createNode({ topologyKey: antiAffinity.topologyKey ?? HOSTNAME_LABEL_KEY }, count.at)]
+    ? [createYamlTree({ topologyKey: antiAffinity.topologyKey ?? HOSTNAME_LABEL_KEY }, count.at)]
     : [];
   const isRequired = antiAffinity !== false && antiAffinity?.isRequired;
   const preferred = rules.get(PREFERRED).items.map((item) => item.get("podAffinityTerm"));

@@ -1,13 +1,13 @@
 import type { LocatedConfigEntry, SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { createYamlTree, type YamlSource } from "../../../../input/configFiles/yamlTreeEdits.js";
 import type { DataProduct } from "../../../catalog/classifyContainerImage.js";
 import type { ConfigFinding } from "../../../model/importedService.js";
 import { reportMissingBackups } from "../../../rules/redundancy.js";
-import type { KubernetesManifest } from "../manifests.js";
+import type { KubernetesManifest, ManifestIndex } from "../manifests.js";
 import type { ClusterTypeName } from "../stateful/clusterTypes.js";
 import type { DataStore } from "../stateful/dataStore.js";
 import type { StoreMember } from "../stateful/detectStore.js";
-import type { ManifestIndex } from "../stateful/manifestIndex.js";
 import type { StoreConfig } from "../stateful/storeConfig.js";
 
 /** A kind of custom resource from which an operator creates a data store. */
@@ -87,38 +87,14 @@ export const appendSuffixes = (name: string, ...suffixes: readonly string[]): st
 
 export const listTexts = (...nodes: readonly YamlConfigNode[]): string[] => nodes.flatMap(({ text }) => text ?? []);
 
-type NodeSource = YamlConfigNode | string | undefined | readonly NodeSource[] | { readonly [key: string]: NodeSource };
-
-/** Builds a tree from plain values and existing nodes. The nodes keep their locations. */
-export function createNode(source: NodeSource, at: SourceLocation, key = ""): YamlConfigNode {
-  if (source instanceof YamlConfigNode) {
-    const { text, items, entries, exists } = source;
-    const children = items.length > 0 ? [...items] : new Map(entries.map((entry) => [entry.key, entry]));
-    return new YamlConfigNode(key, source.at, exists ? (text ?? children) : undefined);
-  }
-  if (typeof source !== "object") return new YamlConfigNode(key, at, source);
-  if (Array.isArray(source))
-    return new YamlConfigNode(
-      key,
-      at,
-      source.map((item) => createNode(item, at)),
-    );
-  const entries = Object.entries(source).map(([name, value]) => createNode(value, at, name));
-  return new YamlConfigNode(
-    key,
-    at,
-    new Map(entries.filter(({ exists }) => exists).map((entry) => [entry.key, entry])),
-  );
-}
-
 /** Builds an object that a chart would create. */
 export function createManifest(
   { apiVersion, ...id }: Pick<KubernetesManifest, "kind" | "name" | "namespace"> & { readonly apiVersion?: string },
-  spec: NodeSource,
+  spec: YamlSource,
   at: SourceLocation,
 ): KubernetesManifest {
   const { kind, name, namespace } = id;
-  const tree = createNode({ apiVersion, kind, metadata: { name, namespace }, spec }, at);
+  const tree = createYamlTree({ apiVersion, kind, metadata: { name, namespace }, spec }, at);
   return { ...id, tree, metadata: tree.get("metadata"), spec: tree.get("spec"), status: tree.get("status") };
 }
 
@@ -130,7 +106,7 @@ export const getChartValue = (values: YamlConfigNode, key: string): YamlConfigNo
 export function createDeployment(
   id: Parameters<typeof createManifest>[0],
   count: YamlConfigNode,
-  template: NodeSource,
+  template: YamlSource,
   at: SourceLocation,
 ): KubernetesManifest {
   const manifest = createManifest(id, { template }, at);
@@ -143,7 +119,7 @@ export function createDeployment(
 
 /** Picks children of a node under new names, given as `{newName: "oldName"}`. */
 export const pickKeys = (node: YamlConfigNode, names: Readonly<Record<string, string>>): YamlConfigNode =>
-  createNode(Object.fromEntries(Object.entries(names).map(([name, key]) => [name, node.get(key)])), node.at);
+  createYamlTree(Object.fromEntries(Object.entries(names).map(([name, key]) => [name, node.get(key)])), node.at);
 
 /** Puts the affinity rules that an object has directly in a node under `affinity`, as in a pod. */
 export const pickAffinity = (
@@ -151,7 +127,7 @@ export const pickAffinity = (
   podAntiAffinity = "podAntiAffinity",
   podAffinity = "podAffinity",
 ): YamlConfigNode =>
-  createNode({ affinity: pickKeys(node, { nodeAffinity: "nodeAffinity", podAntiAffinity, podAffinity }) }, node.at);
+  createYamlTree({ affinity: pickKeys(node, { nodeAffinity: "nodeAffinity", podAntiAffinity, podAffinity }) }, node.at);
 
 /** Nested settings are read to this depth, and up to this number. Aliases can make a small file describe a vast tree. */
 const MAX_SETTING_DEPTH = 5;

@@ -1,9 +1,9 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { createYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { listUnreadSections } from "../unreadSettings.js";
 import {
   appendSuffixes,
-  createNode,
   describeProxy,
   isFalse,
   isTrue,
@@ -204,7 +204,10 @@ function readPgo(object: KubernetesManifest): OperatedStore[] {
   const spread = isTrue(spec.get("disableDefaultPodScheduling")) ? [] : PGO_SPREAD;
   const readSet = (set: YamlConfigNode, rest?: Partial<OperatedPods>) => {
     const topologySpreadConstraints = [...set.get("topologySpreadConstraints").items, ...spread];
-    return readPods(set, "replicas", { scheduling: [createNode({ topologySpreadConstraints }, set.at), set], ...rest });
+    return readPods(set, "replicas", {
+      scheduling: [createYamlTree({ topologySpreadConstraints }, set.at), set],
+      ...rest,
+    });
   };
   const pooler = spec.get("proxy", "pgBouncer");
   return [

@@ -6,10 +6,10 @@ import type { ConfigFinding, ImportedService } from "../../../model/importedServ
 import type { RuleCode } from "../../../rules/registry.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
+import { type ManifestIndex, nameAmongNamesakes } from "../manifests.js";
 import { buildStoreWorkloads } from "../stateful/buildStores.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";
 import type { StoreMember } from "../stateful/detectStore.js";
-import type { ManifestIndex } from "../stateful/manifestIndex.js";
 import { listUnreadSections } from "../unreadSettings.js";
 import { buildOperatedWorkload } from "./operatedPods.js";
 import type { OperatedStore, Operator } from "./operator.js";
@@ -37,12 +37,8 @@ export function readOperatorObjects(
   const findOperator = (object: KubernetesManifest) => OPERATORS_BY_KIND.get(`${getApiGroup(object)}/${object.kind}`);
   const objects = manifests.filter((object) => findOperator(object) || looksLikeService(object));
   const byName = groupBy(objects, ({ name }) => name);
-  const getName = ({ name, namespace, kind }: KubernetesManifest) => {
-    const same = byName.get(name) ?? [];
-    const neighbors = same.filter((other) => other.namespace === namespace).length;
-    const needsKind = taken.has(name) || neighbors > 1;
-    return flattenAndDropFalsy(neighbors < same.length && namespace, needsKind && kind, name).join("/");
-  };
+  const getName = (object: KubernetesManifest) =>
+    nameAmongNamesakes(object, byName.get(object.name) ?? [], taken.has(object.name));
   const results = objects.map((object) => {
     const operator = findOperator(object);
     const stores = operator ? readStores(operator, object, index) : [];

@@ -1,13 +1,7 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { createYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { readEmbeddedFiles } from "../stateful/storeConfig.js";
-import {
-  appendSuffixes,
-  createNode,
-  type OperatedPods,
-  type Operator,
-  readNestedSettings,
-  readPods,
-} from "./operator.js";
+import { appendSuffixes, type OperatedPods, type Operator, readNestedSettings, readPods } from "./operator.js";
 
 /** Source of the defaults: api/redisfailover/v1/defaults.go and service/generator.go of spotahome/redis-operator. */
 const redisFailover: Operator = {
@@ -16,7 +10,7 @@ const redisFailover: Operator = {
   knownKeys: "redis sentinel",
   read({ name, spec }) {
     const [redis, sentinel] = [spec.get("redis"), spec.get("sentinel")];
-    const defaults = createNode(["down-after-milliseconds 5000", "failover-timeout 10000"], sentinel.at);
+    const defaults = createYamlTree(["down-after-milliseconds 5000", "failover-timeout 10000"], sentinel.at);
     const config = readEmbeddedFiles(firstExistingConfigNode(sentinel.get("customConfig"), defaults).items);
     const storageClass = redis.get("storage", "persistentVolumeClaim", "spec", "storageClassName");
     const ephemeral = !redis.get("storage", "persistentVolumeClaim").exists && redis;
@@ -84,7 +78,7 @@ export const REDIS_OPERATORS: readonly Operator[] = [
       .list("RedisSentinel", namespace)
       .find((item) => item.spec.get("redisSentinelConfig", "redisReplicationName").text === name);
     if (!sentinel) return [];
-    const defaults = createNode({ quorum: "2", downAfterMilliseconds: "5000" }, sentinel.spec.at);
+    const defaults = createYamlTree({ quorum: "2", downAfterMilliseconds: "5000" }, sentinel.spec.at);
     const config = readNestedSettings(defaults, sentinel.spec.get("redisSentinelConfig"));
     return [
       {

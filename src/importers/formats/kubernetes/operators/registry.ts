@@ -1,10 +1,10 @@
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { createYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { readRoles } from "../stateful/detectStore.js";
 import { readEmbeddedFiles } from "../stateful/storeConfig.js";
 import { bitnamiChart } from "./bitnami.js";
 import {
   appendSuffixes,
-  createNode,
   describeProxy,
   isTrue,
   listTexts,
@@ -93,7 +93,7 @@ function readPerconaPods(node: YamlConfigNode): OperatedPods {
   const [topologyKey, volume] = [node.get("affinity", "antiAffinityTopologyKey").text, node.get("volumeSpec")];
   const advanced = node.get("affinity", "advanced");
   return readPods(node, "size", {
-    scheduling: [createNode({ affinity: advanced }, node.at), node],
+    scheduling: [createYamlTree({ affinity: advanced }, node.at), node],
     antiAffinity: topologyKey !== "none" && !advanced.exists && { topologyKey, isRequired: true },
     storageClass: volume.get("persistentVolumeClaim", "storageClassName"),
     ephemeral: volume.get("emptyDir").exists && volume,

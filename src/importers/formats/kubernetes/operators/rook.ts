@@ -3,9 +3,8 @@ import { minBy } from "../../../../kernel/collections.js";
 import type { ConfigFinding, ImportedDependency } from "../../../model/importedService.js";
 import { createFinding } from "../../../rules/findings.js";
 import type { RuleCode } from "../../../rules/registry.js";
-import type { KubernetesManifest } from "../manifests.js";
+import type { KubernetesManifest, ManifestIndex } from "../manifests.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";
-import type { ManifestIndex } from "../stateful/manifestIndex.js";
 import { isTrue, type Operator, pickAffinity, pickKeys, readNestedSettings, readPods } from "./operator.js";
 
 /** A Ceph pool: the object that defines it, and its settings. */

@@ -1,4 +1,5 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { createYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { flattenAndDropFalsy } from "../../../../input/format/wordingHelpers.js";
 import type { ConfigFinding } from "../../../model/importedService.js";
 import { formatDistinctNames } from "../../../model/listHelpers.js";
@@ -6,7 +7,6 @@ import { createFinding } from "../../../rules/findings.js";
 import type { KubernetesManifest } from "../manifests.js";
 import {
   appendSuffixes,
-  createNode,
   listTexts,
   type OperatedPods,
   type OperatedStore,
@@ -47,11 +47,11 @@ export const strimziOperator: Operator = {
     const [kafka, zookeeper] = [spec.get("kafka"), spec.get("zookeeper")];
     const [pools, topics] = [listOwn("KafkaNodePool"), listOwn("KafkaTopic")];
     const usesZooKeeper = zookeeper.exists && !pools.some((pool) => hasRole(pool, "controller"));
-    const mode = createNode(usesZooKeeper ? { "zookeeper.connect": name } : {}, zookeeper.at);
+    const mode = createYamlTree(usesZooKeeper ? { "zookeeper.connect": name } : {}, zookeeper.at);
     const version = pickKeys(kafka, { "inter.broker.protocol.version": "version" });
     const [single] = listUnreplicatedTopics(topics);
     // The model has one replication factor, which is that of the weakest topic.
-    const weakest = createNode(
+    const weakest = createYamlTree(
       single ? { "default.replication.factor": "1", "min.insync.replicas": "1" } : {},
       single?.spec.get("replicas").at ?? kafka.at,
     );

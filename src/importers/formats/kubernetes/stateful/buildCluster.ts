@@ -53,14 +53,11 @@ export function buildCluster(name: ClusterTypeName, facts: ClusterFacts, notes: 
   const delegate = DELEGATES[name];
   if (delegate) {
     const entries = collectSettings(facts.config, delegate.keys);
-    const {
-      summary,
-      findings = [],
-      ...cluster
-    } = parseLeniently(notes, (scratch) =>
+    const built = parseLeniently(notes, (scratch) =>
       delegate.build(entries, nodes, facts.pods.at ?? facts.at, scratch, facts.controllers),
     );
-    return { ...cluster, details: summary.split(", ").slice(1), findings };
+    const { design, fields, timeoutPath, details = [], findings = [] } = built;
+    return { design, fields, timeoutPath, details, findings };
   }
   const imported = type.importer && importEmbeddedFile(facts.config, type.importer);
   const read = readClusterSettings(type, facts.config, imported, notes);

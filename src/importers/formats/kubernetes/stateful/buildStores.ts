@@ -111,7 +111,7 @@ function buildStoreWorkload(group: NamedStoreGroup, notes: ImportDiagnostics): R
       summary: [summary, ...details].join(", "),
       engine: product === "other" ? software.name : (ENGINES[product] ?? product),
       members: members.map((member) => member.workload),
-      unreadSettings: model.cluster && listUnreadCopySettings(group),
+      unreadSettings: model.cluster ? listUnreadCopySettings(group) : model.unreadSettings,
     },
   };
 }
@@ -137,7 +137,7 @@ function listUnreadCopySettings({ type, members }: StoreGroup): UnreadSetting[] 
 
 const ENGINES: Partial<Record<DataProduct, string>> = { patroni: "postgres", repmgr: "postgres", galera: "mysql" };
 
-interface StoreModel extends Pick<DataStore, "cluster" | "need" | "findings" | "waivedCodes"> {
+interface StoreModel extends Pick<DataStore, "cluster" | "need" | "findings" | "waivedCodes" | "unreadSettings"> {
   readonly details?: readonly string[];
   /** The pods to model, if not all. */
   readonly replicas?: Count;
@@ -154,7 +154,7 @@ const ONE_POD_CODES: readonly RuleCode[] = [
 function modelStore(group: NamedStoreGroup, label: string, pods: Count, notes: ImportDiagnostics): StoreModel {
   const { name, type, members } = group;
   const { at } = members[0].workload;
-  if (!type) return pods.value === 1 ? { findings: [] } : modelUnclusteredPods(group, label, pods, notes);
+  if (!type) return pods.value === 1 ? { findings: [] } : modelUnclusteredPods(group, label, pods);
   const config = mergeConfigs(members.toReversed().map((member) => member.config));
   if (pods.value === 1) return modelSinglePod(group, type, { name, at, pods, config });
   if (type === "redisCluster" && pods.value < MIN_REPLICATED_REDIS_CLUSTER) return modelBareShards(name, pods, at);
@@ -224,12 +224,7 @@ const REPLICATION =
   /replicaof|slaveof|primary_conninfo|pg_basebackup|xtrabackup|change (master|replication source) to|^\w*REPLICATION_MODE=/i;
 
 /** Models pods that form no cluster. They are as available as the one pod that takes the writes. */
-function modelUnclusteredPods(
-  group: NamedStoreGroup,
-  label: string,
-  pods: Count,
-  notes: ImportDiagnostics,
-): StoreModel {
+function modelUnclusteredPods(group: NamedStoreGroup, label: string, pods: Count): StoreModel {
   const { name, members } = group;
   const [{ workload, product, config, isReplica }] = members;
   const at = (members.find((member) => member.isReplica)?.workload.replicas ?? pods).at ?? workload.at;
@@ -250,8 +245,8 @@ function modelUnclusteredPods(
       ),
       findings: [],
     };
-  notes.omit(workload.at, `Data replication and leader election between the pods of ${name}.`);
-  return { findings: [] };
+  const risk = "decides whether one of its pods can take over from another";
+  return { findings: [], unreadSettings: [{ key: "replication", at: workload.at, risk }] };
 }
 
 const MIN_DISTRIBUTED_MINIO = 4;

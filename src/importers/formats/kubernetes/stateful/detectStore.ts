@@ -4,8 +4,8 @@ import {
   classifyContainerImage,
   type DataProduct,
 } from "../../../catalog/classifyContainerImage.js";
+import type { ManifestIndex } from "../manifests.js";
 import type { KubernetesWorkload } from "../workloads.js";
-import type { ManifestIndex } from "./manifestIndex.js";
 import { findEvidence, findSetting, listCommandWords, readPodConfig, type StoreConfig } from "./storeConfig.js";
 
 /** A workload that runs a data store, or a part of one. */

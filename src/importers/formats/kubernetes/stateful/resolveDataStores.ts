@@ -2,6 +2,7 @@ import { groupBy } from "../../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../../model/configValueReader.js";
 import type { ImportedService } from "../../../model/importedService.js";
 import type { KubernetesManifest } from "../manifests.js";
+import { indexManifests } from "../manifests.js";
 import { readOperatorObjects } from "../operators/readOperatorObjects.js";
 import { addCephDependencies } from "../operators/rook.js";
 import type { KubernetesWorkload } from "../workloads.js";
@@ -9,7 +10,6 @@ import { buildStoreWorkloads } from "./buildStores.js";
 import type { ResolvedWorkload } from "./dataStore.js";
 import { detectStoreMember } from "./detectStore.js";
 import { groupStoreMembers, type StoreGroup, stripRoleSuffixes } from "./groupMembers.js";
-import { createManifestIndex } from "./manifestIndex.js";
 
 interface ResolvedDataStores {
   /** All workloads, those of one data store merged into one, and the objects of known operators. */
@@ -26,7 +26,7 @@ export function resolveDataStores(
   manifests: readonly KubernetesManifest[],
   notes: ImportDiagnostics,
 ): ResolvedDataStores {
-  const index = createManifestIndex(manifests);
+  const index = indexManifests(manifests);
   const members = workloads.filter(isReplicable).flatMap((workload) => detectStoreMember(workload, index) ?? []);
   const orchestrators = workloads.filter(({ container }) =>
     /(openark|percona|github)\S{0,60}orchestrator|mysql\S{0,30}orchestrator/.test(container.get("image").text ?? ""),

@@ -3,15 +3,15 @@ import {
   type LocatedConfigEntry,
   normalizeLineEnds,
   type SourceLocation,
-  UnparsableFileError,
 } from "../../../../input/configFiles/configFileText.js";
-import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../../../kernel/collections.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
 import { ImportDiagnostics } from "../../../model/configValueReader.js";
+import { ignoreUnparsable } from "../../../model/ignoreUnparsable.js";
 import type { ImportedService } from "../../../model/importedService.js";
 import type { ConfigFileImporter } from "../../../model/importerInterface.js";
-import type { ManifestIndex } from "./manifestIndex.js";
+import type { ManifestIndex } from "../manifests.js";
 
 /** The configuration of a data store, wherever its manifests keep it. */
 export interface StoreConfig {
@@ -28,24 +28,34 @@ const MAX_SETTING_LINE_LENGTH = 2000;
 
 /** Reads the environment, arguments and mounted ConfigMaps of all containers of a pod. */
 export function readPodConfig(pod: YamlConfigNode, namespace: string | undefined, index: ManifestIndex): StoreConfig {
-  const getData = (name: YamlConfigNode) => index.find("ConfigMap", name.text, namespace)?.tree.get("data");
   const containers = [...pod.get("initContainers").items, ...pod.get("containers").items];
-  const variables = containers.flatMap((container) => [
-    ...container.get("envFrom").items.flatMap((source) => getData(source.get("configMapRef", "name"))?.entries ?? []),
-    ...container.get("env").items.map((variable) => {
-      const reference = variable.get("valueFrom", "configMapKeyRef");
-      const value = getData(reference.get("name"))?.get(reference.get("key").text ?? "") ?? variable.get("value");
-      return new YamlConfigNode(variable.get("name").text ?? "", value.at, value.text);
-    }),
-  ]);
+  const variables = containers.flatMap((container) => listVariables(container, namespace, index));
   const mounted = pod
     .get("volumes")
     .items.flatMap((volume) => [volume, ...volume.get("projected", "sources").items])
-    .flatMap((source) => getData(source.get("configMap", "name"))?.entries ?? []);
+    .flatMap(
+      (source) =>
+        index.find("ConfigMap", source.get("configMap", "name").text, namespace)?.tree.get("data").entries ?? [],
+    );
   const commands = containers.map(listCommandWords);
   const embedded = [...variables, ...commands.flat()].filter(({ text }) => text?.includes("\n"));
   const { entries, files } = readEmbeddedFiles([...mounted, ...embedded]);
   return { entries: [...entries, ...variables, ...commands.flatMap(parseFlags)], files };
+}
+
+/** Lists a container's variables with the values in the manifests and ConfigMaps. Of the same name, the last wins. */
+export function listVariables(container: YamlConfigNode, namespace: string | undefined, index: ManifestIndex) {
+  const getData = (source: YamlConfigNode) =>
+    index.find("ConfigMap", source.get("name").text, namespace)?.tree.get("data");
+  const own = container.get("env").items.map((variable) => {
+    const reference = variable.get("valueFrom", "configMapKeyRef");
+    const value = getData(reference)?.get(reference.get("key").text ?? "") ?? variable.get("value");
+    return value.withKey(variable.get("name").text ?? "");
+  });
+  return [
+    ...container.get("envFrom").items.flatMap((source) => getData(source.get("configMapRef"))?.entries ?? []),
+    ...own,
+  ];
 }
 
 export const listCommandWords = (container: YamlConfigNode): YamlConfigNode[] =>
@@ -139,12 +149,8 @@ export function importEmbeddedFile({ files }: StoreConfig, importer: ConfigFileI
   for (const node of files.toReversed()) {
     const source: ImportedTextFile = { file: node.at.file, text: normalizeLineEnds(node.text!) };
     if (!importer.recognizes(source)) continue;
-    try {
-      const [service] = importer.parse([source], new ImportDiagnostics());
-      if (service) return relocateService(service, node);
-    } catch (error) {
-      if (!(error instanceof UnparsableFileError)) throw error;
-    }
+    const service = ignoreUnparsable(() => importer.parse([source], new ImportDiagnostics()))?.[0];
+    if (service) return relocateService(service, node);
   }
   return undefined;
 }

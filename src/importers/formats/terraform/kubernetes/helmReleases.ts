@@ -7,7 +7,8 @@ import { classifyAuxiliaryRole, findIngressControllerKind } from "../../../catal
 import { isWorker } from "../../../catalog/serviceTraits.js";
 import { findStoreKind, isProduct } from "../../../catalog/storeKinds.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
-import { createHelmRelease, mergeValues } from "../../helm/unmodeledRelease.js";
+import { mergeValues } from "../../helm/inlineValues.js";
+import { createHelmRelease } from "../../helm/unmodeledRelease.js";
 import { listKnownNames } from "../attributes.js";
 import { listResourceSettings } from "../links/settings.js";
 import type { TerraformResource } from "../parseResources.js";
@@ -172,6 +173,8 @@ export function translateRelease(source: TerraformResource): TerraformResource[]
       }));
     const labels = { "app.kubernetes.io/instance": name };
     const pod = {
+      // No pod has this key, so it is among the unread settings.
+      templates: "unread",
       containers: [
         {
           resources: section.node.get("resources"),
