@@ -13,8 +13,12 @@ export function createFinding(
 }
 
 /** Creates the fix of changing settings: "Set `replicas: 2`." */
-export const createSettingsFix = (settings: readonly FixSetting[], separator: ": " | " = " = ": "): Fix => ({
-  change: `Set ${joinWithAnd(settings.map(({ name, value }) => `\`${name}${separator}${value}\``))}.`,
+export const createSettingsFix = (
+  settings: readonly FixSetting[],
+  separator: ": " | " = " = ": ",
+  ending = "",
+): Fix => ({
+  change: `Set ${joinWithAnd(settings.map(({ name, value }) => `\`${name}${separator}${value}\``))}${ending}.`,
   settings,
 });
 

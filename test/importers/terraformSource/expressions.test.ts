@@ -8,7 +8,7 @@ import { createValue } from "../../../src/importers/formats/terraform/source/val
 import { parser } from "./sourceHelpers.js";
 import { TOFU_RESULTS } from "./tofuResults.js";
 
-const [UNKNOWN, HOST] = ["⟦|var.u has no default⟧", '⟦aws_db_instance.a["x"]|address⟧'];
+const [UNKNOWN, HOST] = ["⟦|!var.u⟧", '⟦aws_db_instance.a["x"]|address⟧'];
 const NAMES = new Map([
   ["u", createValue(UNKNOWN)],
   ["host", createValue(HOST)],

@@ -47,6 +47,7 @@ export function linkStacks(templates: readonly Template[], notes: ImportDiagnost
   const links: StackLinks = {
     depth: 0,
     findExport: (name) => findExport(name, exports),
+    parameterAssumptions: new Set(),
     findProductionValue: createProductionValueFinder(templates),
   };
   const findTemplate = indexTemplates(templates);

@@ -10,7 +10,12 @@ import {
 import { inferEnvironment } from "../../catalog/environments.js";
 import { getFileName } from "../../model/paths.js";
 import { namesBuildArtifact } from "../terraform/buildArtifacts.js";
-import { formatResourceReference, formatUnknownValue, listResourceReferences } from "../terraform/valueMarkers.js";
+import {
+  formatMissingInput,
+  formatResourceReference,
+  formatUnknownValue,
+  listResourceReferences,
+} from "../terraform/valueMarkers.js";
 import type { ProductionValueFinder } from "./environmentParameters.js";
 import {
   createUnknownNode,
@@ -40,6 +45,8 @@ export interface StackLinks {
   depth: number;
   findExport(name: string): EvaluatedValue | undefined;
   readonly findProductionValue: ProductionValueFinder;
+  /** Those of the assumptions that give a parameter its value. */
+  readonly parameterAssumptions: Set<string>;
 }
 
 /** Names a stored parameter among the exports, whose names have no blank. Only its words count, as in a placeholder. */
@@ -66,7 +73,7 @@ export class Stack {
   constructor(
     readonly name: string,
     readonly template: Template,
-    private readonly links: StackLinks,
+    readonly links: StackLinks,
     readonly parent?: { readonly stack: Stack; readonly resource: YamlConfigNode },
   ) {
     this.budget = parent?.stack.budget ?? { values: MAX_VALUES };
@@ -137,17 +144,21 @@ export class Stack {
     if (given?.node.exists) return given;
     const compared = this.parent ? undefined : this.links.findProductionValue(this.template, declaration);
     const byDefault = declaration.get("Default");
+    const assume = (node: YamlConfigNode, assumption: string): EvaluatedValue => {
+      this.links.parameterAssumptions.add(assumption);
+      return { node, assumptions: [assumption] };
+    };
     // Staging is deployed for real, so it may be what the template is for.
     if (compared && inferEnvironment([byDefault.text ?? ""]) === "staging")
-      return { node: byDefault, assumptions: [`The parameter ${name} has its default, and is not ${compared.text}`] };
+      return assume(byDefault, `The parameter ${name} has its default, and is not ${compared.text}`);
     if (compared && byDefault.exists)
-      return { node: compared, assumptions: [`The parameter ${name} is ${compared.text}, and not its default`] };
+      return assume(compared, `The parameter ${name} is ${compared.text}, and not its default`);
     if (declaration.get("Default").exists) return flatten(this.evaluate(declaration.get("Default")));
     const production =
       declaration.get("AllowedValues").items.find(({ text = "" }) => PRODUCTION_NAME.test(text)) ?? compared;
     return production
-      ? { node: production, assumptions: [`The parameter ${name}, which has no default, is ${production.text}`] }
-      : unknown(declaration, `parameter ${name} has no default`);
+      ? assume(production, `The parameter ${name}, which has no default, is ${production.text}`)
+      : { node: createYamlScalar(declaration, formatMissingInput(`parameter ${name}`)), assumptions: [] };
   }
 
   private resolve(use: YamlConfigNode, name: string, attribute: string | undefined, scope: EvaluationScope) {

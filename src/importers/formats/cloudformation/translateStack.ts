@@ -77,7 +77,7 @@ function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: r
   );
   // The environment may decide any property, and also those of related resources, such as a scaling target's.
   const aboutParameters = evaluated.flatMap((value) =>
-    value.assumptions.filter((text) => text.startsWith("The parameter")),
+    value.assumptions.filter((text) => stack.links.parameterAssumptions.has(text)),
   );
   const [assumptions, translated] = [[...assumed, ...aboutParameters], new Set<string>()];
   const get: PropertyReader = (path, defaultValue) => {

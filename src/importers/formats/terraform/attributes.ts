@@ -1,8 +1,7 @@
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { joinWithAnd } from "../../../input/format/wordingHelpers.js";
-import { unique } from "../../../kernel/collections.js";
 import { parseInstanceName } from "../../../scenario/prices/instanceSizes.js";
-import { createAssumedValue, type ImportedValueWithOrigin } from "../../model/importedService.js";
+import { createAssumedValue, type Fix, type ImportedValueWithOrigin } from "../../model/importedService.js";
+import { createSettingsFix } from "../../rules/findings.js";
 import { listStringValues, type TerraformResource } from "./parseResources.js";
 import { getOriginalKey, RenamedScalar } from "./translatedResource.js";
 import { explainUnknownValue } from "./valueMarkers.js";
@@ -115,20 +114,19 @@ export const findSetting = ({ values }: TerraformResource, key: string): YamlCon
     .find(({ exists }) => exists);
 
 /** Returns the name under which the user sets an attribute, which may be that of a variable. */
-function getSettingName(resource: TerraformResource, key: string): string {
+export function getSettingName(resource: TerraformResource, key: string): string {
   const node = resource.translatedFrom?.syntax === "yaml" ? undefined : findSetting(resource, key);
   return (node instanceof RenamedScalar && node.originalKey) || translateName(resource, key);
 }
 
-/** Formats settings in the user's syntax and names: "`db_multi_az = true`" or "`MultiAZ: true`". */
-export function formatSettings(resource: TerraformResource, settings: Readonly<Record<string, unknown>>): string {
-  const separator = resource.translatedFrom?.syntax === "yaml" ? ": " : " = ";
+/**
+ * Creates the fix of changing settings, in the user's syntax and names: "Set `db_multi_az = true`." or "Set `MultiAZ: true`."
+ * @param ending what follows them in that sentence.
+ */
+export function createFix(resource: TerraformResource, values: Readonly<Record<string, unknown>>, ending = ""): Fix {
   const formatValue = (value: unknown): string => JSON.stringify(value).replaceAll('","', '", "');
-  return joinWithAnd(
-    unique(
-      Object.entries(settings).map(
-        ([key, value]) => `\`${getSettingName(resource, key)}${separator}${formatValue(value)}\``,
-      ),
-    ),
-  );
+  // One variable may set several arguments.
+  const named = new Map(Object.entries(values).map(([key, value]) => [getSettingName(resource, key), value]));
+  const settings = [...named].map(([name, value]) => ({ name, value: formatValue(value) }));
+  return createSettingsFix(settings, resource.translatedFrom?.syntax === "yaml" ? ": " : " = ", ending);
 }

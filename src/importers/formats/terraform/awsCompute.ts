@@ -1,17 +1,15 @@
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { memoize } from "../../../kernel/memoize.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
-import { type ConfigFinding, createAssumedValue } from "../../model/importedService.js";
+import { createAssumedValue, type Fix } from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
 import {
   assumeUnknown,
+  createFix,
   createProviderDefault,
   createSize,
   findSetting,
-  formatSettings,
   getAttribute,
-  getResourceName,
   type ImportedSize,
   listAssumptions,
   listKnownNames,
@@ -40,15 +38,15 @@ import { countRunningNodes, isAutoScalingGroup } from "./scaledToZero.js";
 export const SPREAD_FIX = "Give it subnets in two or three zones.";
 
 /** Says how to get two instances: by raising `key`, and those of the bounds that are lower. */
-function formatScaleFix(
+function createScaleFix(
   resource: TerraformResource,
   zones: TerraformMachineGroup["zones"],
   key: string,
   ...bounds: string[]
-): string {
+): Fix {
   const keys = [key, ...bounds.filter((bound) => Number(findSetting(resource, bound)?.text) < 2)];
-  const settings = formatSettings(resource, Object.fromEntries(keys.map((name) => [name, 2])));
-  return `Set ${settings}${typeof zones !== "number" && new Set(zones).size > 1 ? "" : ", with subnets in two zones"}.`;
+  const ending = typeof zones !== "number" && new Set(zones).size > 1 ? "" : ", with subnets in two zones";
+  return createFix(resource, Object.fromEntries(keys.map((name) => [name, 2])), ending);
 }
 
 /** Returns the instance type in a resource's launch template or launch configuration. */
@@ -119,21 +117,21 @@ function readAutoScalingGroup(
     zones,
     size: readInstanceType(findLaunchedType(inventory, resource)),
     isReplaced: true,
-    fix: formatScaleFix(resource, zones, "min_size", "desired_capacity", "max_size"),
+    fix: createScaleFix(resource, zones, "min_size", "desired_capacity", "max_size"),
     spreadFix: SPREAD_FIX,
     failover: (usesElbCheck ? buildReplacementFields : buildDetectionFields)(balancer, notes),
     assumed: balancer ? listAssumptions(checkType) : [],
-    findings: flattenAndDropFalsy<ConfigFinding>(
+    listFindings: (name) => [
       balancer &&
         !cluster &&
         !usesElbCheck &&
         checkType.at &&
         createFinding("health-check-unheeded", {
           at: checkType.at,
-          text: `${getResourceName(resource)} uses only EC2 status checks, so it never replaces an instance whose application has failed.`,
-          change: `Set ${formatSettings(resource, { health_check_type: "ELB" })}.`,
+          text: `${name} uses only EC2 status checks, so it never replaces an instance whose application has failed.`,
+          ...createFix(resource, { health_check_type: "ELB" }),
         }),
-    ),
+    ],
   };
 }
 
@@ -161,7 +159,7 @@ function readAppRunnerService(resource: TerraformResource, inventory: TerraformI
     size: getAttribute(instance, "cpu").exists ? readTaskSize(instance) : undefined,
     managed: { zonal: "aws-ecs-fargate" },
     isReplaced: true,
-    fix: `Set ${formatSettings(scaler, { min_size: 2, max_size: 2 })}.`,
+    fix: createFix(scaler, { min_size: 2, max_size: 2 }),
   };
 }
 
@@ -205,8 +203,8 @@ function readEcsService(
     isSpot: provider === "FARGATE_SPOT",
     fix:
       count === minimum
-        ? formatScaleFix(scaler!, zones, "min_capacity", "max_capacity")
-        : formatScaleFix(resource, zones, "desired_count"),
+        ? createScaleFix(scaler!, zones, "min_capacity", "max_capacity")
+        : createScaleFix(resource, zones, "desired_count"),
     spreadFix: SPREAD_FIX,
     failover: buildReplacementFields(balancer, notes),
   };
@@ -265,7 +263,7 @@ function readEksNodeGroup(resource: TerraformResource, inventory: TerraformInven
         origin: "the default for instance_types",
       },
     isReplaced: true,
-    fix: formatScaleFix(resource, zones, "desired_size", "min_size", "max_size"),
+    fix: createScaleFix(resource, zones, "desired_size", "min_size", "max_size"),
     spreadFix: SPREAD_FIX,
     isSpot: resource.values.get("capacity_type").text === "SPOT",
   };

@@ -1,11 +1,10 @@
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
-import { buildPlatformScenarioFields, type ConfigFinding, createAssumedValue } from "../../model/importedService.js";
-import { noFailoverFinding } from "../../rules/findings.js";
+import { buildPlatformScenarioFields, createAssumedValue } from "../../model/importedService.js";
+import { createFinding } from "../../rules/findings.js";
 import {
+  createFix,
   createProviderDefault,
   createSize,
-  formatSettings,
   getAttribute,
   getResourceName,
   listAssumptions,
@@ -21,7 +20,7 @@ import {
   assumeBackups,
   countNodesWithStandby,
   createSingleMachineGroup,
-  noBackupsFinding,
+  reportBackupsOff,
   SYNC_REPLICATION_FIELDS,
   type TerraformMachineGroup,
   type TerraformResourceReaders,
@@ -63,15 +62,15 @@ function readRdsInstance(resource: TerraformResource, inventory: TerraformInvent
     zones: hasStandby ? 2 : getAwsAvailabilityZones(resource),
     size: readInstanceType(values.get("instance_class")),
     managed: RDS,
-    fix: `Set ${formatSettings(resource, { multi_az: true })}.`,
+    fix: createFix(resource, { multi_az: true }),
     failover: RDS_FAILOVER,
     assumed: isBackedUp || isReadReplica ? [] : assumeBackups(retention),
-    findings: flattenAndDropFalsy<ConfigFinding>(
+    listFindings: (name) => [
       (retention.text ?? "0") === "0" &&
         !isBackedUp &&
         !isReadReplica &&
-        noBackupsFinding(resource, retention, `Set ${formatSettings(resource, { backup_retention_period: 7 })}.`),
-    ),
+        reportBackupsOff(name, retention, createFix(resource, { backup_retention_period: 7 })),
+    ],
   };
 }
 
@@ -142,8 +141,8 @@ function readReplicationGroup(
   notes: ImportDiagnostics,
 ): TerraformMachineGroup {
   const { values } = resource;
-  const name = getResourceName(resource);
-  const automatic = readChoice(values.get("automatic_failover_enabled"), "false");
+  const setting = values.get("automatic_failover_enabled");
+  const automatic = readChoice(setting, "false");
   const readShardSetting = (key: string) => readCount(1, values.get(key), getAttribute(values, "cluster_mode", key));
   const [replicas, shards] = ["replicas_per_node_group", "num_node_groups"].map(readShardSetting);
   const isSharded = shards !== undefined && shards.value > 1;
@@ -158,9 +157,8 @@ function readReplicationGroup(
           : createProviderDefault(clusters, 1)));
   const zones = listKnownNames(values.get("preferred_cache_cluster_azs"));
   const isManual = nodes.value > 1 && !nodes.isAssumed && automatic.value !== "true" && !automatic.isAssumed;
-  if (isSharded) notes.omit(values.at, `Outages of the other shards of ${name}. Only one shard is modeled.`);
-  const text = `${name} does not promote a replica automatically when the primary fails.`;
-  const change = `Set ${formatSettings(resource, { automatic_failover_enabled: true })}.`;
+  if (isSharded)
+    notes.omit(values.at, `Outages of the other shards of ${getResourceName(resource)}. Only one shard is modeled.`);
   return {
     label: "ElastiCache",
     role: "cache",
@@ -173,19 +171,22 @@ function readReplicationGroup(
       instances: isSharded ? { ...shards, value: shards.value * nodes.value } : undefined,
       takeover: isManual ? createAssumedValue("5min", "a failed primary is replaced in 5 minutes") : undefined,
     },
-    fix: `Set ${formatSettings(resource, {
+    fix: createFix(resource, {
       ...(replicas ? { replicas_per_node_group: 1 } : { num_cache_clusters: 2 }),
       automatic_failover_enabled: true,
       multi_az_enabled: true,
-    })}.`,
+    }),
     failover: { ...ASYNC_REPLICATION_FIELDS, coverage: isManual ? { ...automatic, value: "0%" } : undefined },
-    assumed: automatic.isAssumed && nodes.value > 1 ? [automatic.origin.replace(" is false,", " is true,")] : [],
-    findings: flattenAndDropFalsy<ConfigFinding>(
-      isManual && {
-        ...noFailoverFinding(automatic.at!, text, change),
-        effect: { metric: "downtime", fixed: { fields: { takeover: undefined } } },
-      },
-    ),
+    assumed: nodes.value > 1 ? listAssumptions(readChoice(setting, "true")) : [],
+    listFindings: (name) => [
+      isManual &&
+        createFinding("no-automatic-failover", {
+          at: automatic.at!,
+          text: `${name} does not promote a replica automatically when the primary fails.`,
+          ...createFix(resource, { automatic_failover_enabled: true }),
+          effect: { metric: "downtime", fixed: { fields: { takeover: undefined } } },
+        }),
+    ],
   };
 }
 
@@ -210,7 +211,7 @@ function readCacheCluster(resource: TerraformResource, inventory: TerraformInven
     managed: ELASTICACHE,
     assumed: listAssumptions(mode),
     fix: isMemcached
-      ? `Set ${formatSettings(resource, { num_cache_nodes: 2, az_mode: "cross-az" })}.`
+      ? createFix(resource, { num_cache_nodes: 2, az_mode: "cross-az" })
       : `Use an \`${translateName(resource, "aws_elasticache_replication_group")}\` with two nodes and automatic failover.`,
   };
 }

@@ -12,7 +12,6 @@ import { dropUnknown, explainUnknownAttribute, formatLocalName, getAttribute, li
 import type { TerraformMachineGroup } from "./machineGroup.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";
-import { ONE_INSTANCE_ASSUMED } from "./valueMarkers.js";
 
 const SUBNET = /^aws_(default_)?subnet$/;
 export const AWS_BALANCER = /^aws_(a?lb_target_group|elb)$/;
@@ -20,8 +19,7 @@ export const AWS_BALANCER = /^aws_(a?lb_target_group|elb)$/;
 export const getAwsAvailabilityZones = ({ values }: TerraformResource): string[] =>
   listKnownNames(values.get("availability_zone"));
 
-const hasAssumedCount = ({ assumptions = [] }: TerraformResource): boolean =>
-  assumptions.some((text) => text.includes(ONE_INSTANCE_ASSUMED));
+const hasAssumedCount = ({ whyCountUnknown }: TerraformResource): boolean => whyCountUnknown !== undefined;
 
 /** Returns the zones of the subnets that an attribute refers to. Each subnet is in one zone. */
 export function findSubnetZones(

@@ -2,10 +2,10 @@ import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/con
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   assumeUnknown,
+  createFix,
   createProviderDefault,
   createSize,
   explainUnknownAttribute,
-  formatSettings,
   getAttribute,
   type ImportedSize,
   isAttributeTrue,
@@ -89,7 +89,7 @@ const readScaleSet = (resource: TerraformResource, inventory: TerraformInventory
   ),
   isReplaced: true,
   fix: `Set ${formatScaleFix(listAutoscaleMinimums(resource, inventory), "instances")} and \`zones = ["1", "2"]\`.`,
-  spreadFix: 'Set `zones = ["1", "2", "3"]`.',
+  spreadFix: createFix(resource, { zones: ["1", "2", "3"] }),
   isSpot: isSpot(resource),
 });
 
@@ -148,7 +148,7 @@ function readSqlDatabase(
         "Move to a vCore or Premium `sku_name`, because Basic and Standard cannot span zones, and set `zone_redundant = true`.",
     }),
     assumed: ["an Azure SQL database has two instances: its primary, and a spare that Azure keeps"],
-    findings: checkFailoverGroup(resource, inventory, notes),
+    listFindings: (name) => checkFailoverGroup(resource, name, inventory, notes),
     size: sku.exists ? createSize(sku, cores, cores * 5) : undefined,
     managed: { zonal: "azure-sql", redundant: "azure-sql-zone-redundant", instances: { value: 1, origin: "" } },
     fix: "",
@@ -174,15 +174,16 @@ function readRedisCache(resource: TerraformResource): TerraformMachineGroup {
     zones: hasReplica && !values.get("zones").items[0] ? [] : getZones(values, resource),
     size: createSize(capacity, gigabytes / 2, gigabytes),
     managed: AZURE_REDIS,
-    fix: 'Set `sku_name = "Standard"`.',
-    spreadFix: 'Set `zones = ["1", "2"]`.',
+    fix: createFix(resource, { sku_name: "Standard" }),
+    spreadFix: createFix(resource, { zones: ["1", "2"] }),
     failover: ASYNC_REPLICATION_FIELDS,
   };
 }
 
 /** Reads Azure Managed Redis, whose replica is in another zone and exists by default, according to the provider's
  * documentation of `azurerm_managed_redis`. The number in its SKU is roughly its memory in GB. */
-function readManagedRedis({ values }: TerraformResource): TerraformMachineGroup {
+function readManagedRedis(resource: TerraformResource): TerraformMachineGroup {
+  const { values } = resource;
   const [sku, replica] = [values.get("sku_name"), readChoice(values.get("high_availability_enabled"), "true")];
   const gigabytes = Math.max(0.5, Number(/_[A-Z](\d+)$/.exec(sku.text ?? "")?.[1]));
   const nodes = countNodesWithStandby(replica, replica.value === "true");
@@ -195,7 +196,7 @@ function readManagedRedis({ values }: TerraformResource): TerraformMachineGroup 
     size: createSize(sku, gigabytes / 2, gigabytes),
     managed: AZURE_REDIS,
     assumed: ["Azure Managed Redis fails and costs like Azure Cache for Redis"],
-    fix: "Set `high_availability_enabled = true`.",
+    fix: createFix(resource, { high_availability_enabled: true }),
     failover: ASYNC_REPLICATION_FIELDS,
   };
 }
@@ -308,8 +309,8 @@ function readNodePool(resource: TerraformResource, inventory: TerraformInventory
     maxNodes: readCount(0, getAttribute(pool, "max_count"))?.value,
     zones: getZones(pool, cluster),
     size: readInstanceType(getAttribute(pool, "vm_size")),
-    fix: `Set ${formatSettings(resource, { node_count: 2, zones: ["1", "2"] })}.`,
-    spreadFix: `Set ${formatSettings(resource, { zones: ["1", "2", "3"] })}.`,
+    fix: createFix(resource, { node_count: 2, zones: ["1", "2"] }),
+    spreadFix: createFix(resource, { zones: ["1", "2", "3"] }),
     isSpot: isSpot(resource),
   };
 }

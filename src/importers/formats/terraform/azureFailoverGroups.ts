@@ -2,19 +2,20 @@ import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding } from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
-import { formatLocalName, getAttribute, getResourceName } from "./attributes.js";
+import { formatLocalName, getAttribute } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";
 
 /** Checks the failover group of an Azure SQL database, if it has one. */
 export function checkFailoverGroup(
   database: TerraformResource,
+  name: string,
   inventory: TerraformInventory,
   notes: ImportDiagnostics,
 ): ConfigFinding[] {
   const [group] = findReferringResources(inventory, database, /^azurerm_(?:ms)?sql_failover_group$/, "databases");
   if (!group) return [];
-  const [name, groupName] = [getResourceName(database), formatLocalName(group)];
+  const groupName = formatLocalName(group);
   notes.omit(group.at, `Failover to the partner server of ${groupName}. The figures are for the primary server alone.`);
   const mode = getAttribute(group.values, "read_write_endpoint_failover_policy", "mode");
   const [server] = findReferencedResources(inventory, database, /sql_server$/, "server_id");

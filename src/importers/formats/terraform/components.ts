@@ -1,5 +1,4 @@
 import { firstExistingConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { MANAGED_PRODUCTS } from "../../../scenario/managed/managedServices.js";
@@ -7,7 +6,7 @@ import { anyWord, toWords } from "../../catalog/words.js";
 import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../model/configValueReader.js";
 import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../../model/importedService.js";
 import { findTopFolder, getFileName, getFolder, getRelativePath } from "../../model/paths.js";
-import { createFinding } from "../../rules/findings.js";
+import { createFinding, replaceFix } from "../../rules/findings.js";
 import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";
 import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";
@@ -16,7 +15,7 @@ import { AZURE_TERRAFORM_READERS } from "./azure.js";
 import { nameDecidingDefault, nameIgnoredChange } from "./findingCaveats.js";
 import { GCP_TERRAFORM_READERS } from "./googleCloud.js";
 import { buildServiceFromMachineGroups, type ResourceMachineGroup } from "./groupsToService.js";
-import { findTierAddress, type TerraformMachineGroup, type TerraformResourceReaders } from "./machineGroup.js";
+import { findTierAddress, type TerraformResourceReaders } from "./machineGroup.js";
 import { buildUsageBasedForm } from "./managedForm.js";
 import { OTHER_TERRAFORM_READERS } from "./otherProviders.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
@@ -162,21 +161,20 @@ function readMachineGroups(
   notes: ImportDiagnostics,
 ): ResourceMachineGroup[] {
   return [MACHINE_GROUP_READERS.get(resource.type)?.(resource, inventory, notes) ?? []].flat().flatMap((read) => {
-    const group = typeof read === "string" ? read : { ...read, nodes: notes.countInstances(read.nodes, resource.at) };
-    const reason = typeof group === "string" ? group : findSkipReason(group, resource);
-    const kind = reason === SCALED_TO_ZERO && !isIdleTwin(resource, inventory) ? "scaledToZero" : undefined;
-    // What scales from zero is listed as background work.
-    if (reason && !scalesOnDemand(resource, inventory))
+    const omit = (reason: string, kind?: "scaledToZero"): [] => {
       notes.omit(resource.at, `${getResourceName(resource)} (${reason}).`, kind);
-    if (reason || typeof group === "string") return [];
-    const replaced = ROLE_ORDER[group.role] === 0 && checkDatabaseReplaced(resource, inventory);
-    return { ...group, resource, findings: flattenAndDropFalsy<ConfigFinding>(group.findings, replaced) };
+      return [];
+    };
+    if (typeof read === "string") return omit(read);
+    const nodes = notes.countInstances(read.nodes, resource.at);
+    if (!resource.values.exists && (read.role !== "machines" || nodes.isAssumed))
+      return omit("the file has only its name");
+    // What scales from zero is listed as background work.
+    if (nodes.value === 0 && scalesOnDemand(resource, inventory)) return [];
+    if (nodes.value === 0) return omit(SCALED_TO_ZERO, isIdleTwin(resource, inventory) ? undefined : "scaledToZero");
+    const replaced = ROLE_ORDER[read.role] === 0 && checkDatabaseReplaced(resource, inventory);
+    return { ...read, nodes, resource, listFindings: (name) => [...(read.listFindings?.(name) ?? []), replaced] };
   });
-}
-
-function findSkipReason({ nodes, role }: TerraformMachineGroup, { values }: TerraformResource): string | false {
-  if (!values.exists && (role !== "machines" || nodes.isAssumed)) return "the file has only its name";
-  return nodes.value === 0 && SCALED_TO_ZERO;
 }
 
 /** Reports a plan that destroys a database. Cluster instances are exempt, because they hold no data of their own. */
@@ -287,7 +285,6 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
   const broker = role === "machines" ? findHostedBroker(draft.address) : undefined;
   const kind = type?.kind ?? (role === "database" || role === "cache" ? role : broker ? "queue" : "application");
   const fixes = resources.map(({ translatedFrom }) => translatedFrom?.fixes).find(Boolean);
-  const address = getResourceName(resources[0]!);
   const readNames = (keys: readonly string[]): string[] =>
     unique(resources.flatMap(({ values }) => keys.flatMap((key) => listKnownNames(values.get(key)))));
   return {
@@ -303,11 +300,7 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
         "; ",
       ),
       findings: [...(service.findings ?? []), ...checkBalancerZones(resources[0]!, root.inventory, name)]
-        .map((finding) => ({
-          ...finding,
-          text: finding.text.startsWith(`${address} `) ? name + finding.text.slice(address.length) : finding.text,
-          change: fixes?.[finding.code] ?? finding.change,
-        }))
+        .map((finding) => (fixes?.[finding.code] ? replaceFix(finding, { change: fixes[finding.code]! }) : finding))
         .map((finding) => nameIgnoredChange(resources, nameDecidingDefault(root.inventory, finding))),
       ...(broker && { engine: broker }),
       hosts: readNames(["private_ip"]),

@@ -2,6 +2,8 @@
 
 import { formatSourceLocation } from "../../../input/configFiles/configFileText.js";
 import type { ConfigFinding } from "../../model/importedService.js";
+import { addCaveat } from "../../rules/findings.js";
+import { findSetting, getSettingName } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { isExampleFile } from "./source/variableFiles.js";
 
@@ -11,25 +13,17 @@ export function nameDecidingDefault({ defaults }: TerraformInventory, finding: C
   if (/\.tfvars\b/.test(finding.at.file) && isExampleFile(finding.at.file))
     return { ...finding, text: `${finding.text} This assumes that production has the values of the example file.` };
   if (!variable) return finding;
-  const { name, flag } = variable;
-  // The block that a fix would add exists, and the variable turns it on.
-  const change =
-    flag === undefined
-      ? finding.change
-      : finding.change.replace(/^Add (`\w+ \{[^`]*`)/, `Set \`${name} = ${!flag}\`, and make sure that this gives $1`);
-  return {
-    ...finding,
-    text: `${finding.text} This assumes the default of the variable \`${name}\`.`,
-    change: change.includes(`\`${name} `) ? change : `${change} The variable to change is \`${name}\`.`,
-  };
+  const { name } = variable;
+  const named = { ...finding, text: `${finding.text} This assumes the default of the variable \`${name}\`.` };
+  const isSet = finding.settings?.some((setting) => setting.name === name);
+  return isSet ? named : addCaveat(named, { kind: "decidingVariable", subject: name });
 }
 
 /** Adds a caveat to a fix that changes an argument which one of these resources lists in `ignore_changes`. */
 export function nameIgnoredChange(resources: readonly TerraformResource[], finding: ConfigFinding): ConfigFinding {
-  const ignored = resources
-    .flatMap(({ ignoredChanges = [] }) => ignoredChanges)
-    .find((name) => finding.change.includes(name === "all" ? " = " : `\`${name} `));
-  if (!ignored) return finding;
-  const caveat = `Terraform will not apply that while \`ignore_changes\` covers \`${ignored}\`, so change the running resource too.`;
-  return { ...finding, change: `${finding.change} ${caveat}` };
+  const isChanged = (resource: TerraformResource, key: string): boolean =>
+    findSetting(resource, key)?.at === finding.at ||
+    (finding.settings ?? []).some(({ name }) => key === "all" || name === getSettingName(resource, key));
+  const [subject] = resources.flatMap((one) => (one.ignoredChanges ?? []).filter((key) => isChanged(one, key)));
+  return subject ? addCaveat(finding, { kind: "ignoredChange", subject }) : finding;
 }

@@ -1,13 +1,12 @@
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { unique } from "../../../kernel/collections.js";
-import { type ConfigFinding, createAssumedValue } from "../../model/importedService.js";
+import { createAssumedValue } from "../../model/importedService.js";
 import { pickStricterLimit } from "../shared/scalingLimits.js";
 import {
+  createFix,
   createProviderDefault,
   createSize,
   dropUnknown,
-  formatSettings,
   getAttribute,
   isAttributeTrue,
   listKnownNames,
@@ -22,7 +21,7 @@ import {
   countAutoscaledInstances,
   countNodesWithStandby,
   createSingleMachineGroup,
-  noBackupsFinding,
+  reportBackupsOff,
   SYNC_REPLICATION_FIELDS,
   type TerraformMachineGroup,
   type TerraformResourceReaders,
@@ -146,18 +145,16 @@ function readCloudSql(resource: TerraformResource, inventory: TerraformInventory
     zones: isRegional ? 2 : listKnownNames(setting("location_preference", "zone")),
     size: readInstanceType(setting("tier")),
     managed: { zonal: "gcp-cloud-sql", redundant: "gcp-cloud-sql-ha" },
-    fix: `Set ${formatSettings(resource, { availability_type: "REGIONAL" })}.`,
+    fix: createFix(resource, { availability_type: "REGIONAL" }),
     failover: SYNC_REPLICATION_FIELDS,
     assumed: isReadReplica ? [] : assumeBackups(backups),
-    findings: flattenAndDropFalsy<ConfigFinding>(
+    listFindings: (name) => [
       !isReadReplica &&
         (backups.text ?? "false") === "false" &&
-        noBackupsFinding(
-          resource,
-          configuration.items[0] ? backups : configuration,
-          "Set `backup_configuration { enabled = true }`.",
-        ),
-    ),
+        reportBackupsOff(name, configuration.items[0] ? backups : configuration, {
+          change: "Set `backup_configuration { enabled = true }`.",
+        }),
+    ],
   };
 }
 
@@ -173,7 +170,7 @@ function readMemorystore(resource: TerraformResource): TerraformMachineGroup {
     zones: hasReplica ? 2 : listKnownNames(values.get("location_id")),
     size: memory.exists ? createSize(memory, Number(memory.text) / 2, Number(memory.text)) : undefined,
     managed: { zonal: "gcp-memorystore", redundant: "gcp-memorystore-ha", unit: "node" },
-    fix: `Set ${formatSettings(resource, { tier: "STANDARD_HA" })}.`,
+    fix: createFix(resource, { tier: "STANDARD_HA" }),
     failover: ASYNC_REPLICATION_FIELDS,
   };
 }
@@ -188,7 +185,7 @@ function readMemorystoreCluster(resource: TerraformResource): TerraformMachineGr
     nodes: { ...replicas, value: replicas.value + 1 },
     zones: replicas.value > 0 && !isZonal ? 2 : [],
     assumed: ["a Memorystore cluster fails and costs like one of its shards"],
-    fix: `Set ${formatSettings(resource, { replica_count: 1 })}.`,
+    fix: createFix(resource, { replica_count: 1 }),
   };
 }
 

@@ -5,6 +5,7 @@ import { parseInstanceName } from "../../../scenario/prices/instanceSizes.js";
 import {
   type ConfigFinding,
   createAssumedValue,
+  type Fix,
   type ImportedKubernetesNodes,
   type ImportedScenarioFields,
   type ImportedService,
@@ -60,14 +61,15 @@ export function buildServiceFromMachineGroups(
   const unnamedZone = first.zones === 1 && {
     text: `${name} is not spread over zones, so an outage of one zone can take all its nodes down.`,
   };
-  const oneZone = checkAllNodesInOneZone(at, name, cluster.domains!, formatSpreadFix(first));
+  const spread = toFix(first.spreadFix ?? (holdsData(first) ? first.fix : "Spread the nodes over two or three zones."));
+  const oneZone = checkAllNodesInOneZone(at, name, cluster.domains!, spread.change);
   const listRedundancyFindings = (fixed: ImportedServicePatch): ConfigFinding[] =>
     flattenAndDropFalsy<ConfigFinding>(
       reportUnknownCount(name, nodes, at),
       nodes.value === 1 && !nodes.isAssumed && reportSingleNode(name, first, usable.length > 1, fixed),
       isKnown &&
         (!nodes.isAssumed || (first.role === "containers" && first.zones === 1)) &&
-        oneZone && { ...oneZone, ...unnamedZone, effect: { metric: "downtime", fixed } },
+        oneZone && { ...oneZone, ...spread, ...unnamedZone, effect: { metric: "downtime", fixed } },
     );
   const count = Math.max(2, nodes.value);
   const findings = listRedundancyFindings(buildRedundancyPatch(main, count, region, first.managed !== undefined));
@@ -93,12 +95,14 @@ export function buildServiceFromMachineGroups(
       listAssumptions(main.size?.value === undefined ? main.size : undefined, ...groups.map((group) => group.nodes)),
       groups.flatMap(({ assumed = [] }) => assumed),
     ),
-    findings: [...findings, ...groups.flatMap((group) => group.findings ?? [])],
+    findings: flattenAndDropFalsy<ConfigFinding>(
+      findings,
+      ...groups.flatMap((group) => group.listFindings?.(name) ?? []),
+    ),
   };
 }
 
-const formatSpreadFix = (group: TerraformMachineGroup): string =>
-  group.spreadFix ?? (holdsData(group) ? group.fix : "Spread the nodes over two or three zones.");
+const toFix = (fix: Fix | string): Fix => (typeof fix === "string" ? { change: fix } : fix);
 
 /** Reports a number of instances that rests on a value that cannot be evaluated, and so is not checked. */
 export function reportUnknownCount(
@@ -123,11 +127,7 @@ function reportSingleNode(
   const at = nodes.at ?? resource.at;
   const needsStandby = holdsData(group);
   const unit = needsStandby || !canMove ? "instance" : (managed?.unit ?? (role === "kubernetes" ? "node" : "instance"));
-  return reportSingleInstance(
-    { name, at, unit, place: "zone", isReplaced: canMove, needsStandby },
-    { change: fix },
-    fixed,
-  );
+  return reportSingleInstance({ name, at, unit, place: "zone", isReplaced: canMove, needsStandby }, toFix(fix), fixed);
 }
 
 /** Builds the change to this many nodes in different zones. */

@@ -3,11 +3,12 @@ import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,
+  type Fix,
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
 } from "../../model/importedService.js";
-import { createFinding } from "../../rules/findings.js";
-import { explainUnknownAttribute, getResourceName, type ImportedSize } from "./attributes.js";
+import { reportMissingBackups } from "../../rules/redundancy.js";
+import { assumeUnknown, explainUnknownAttribute, type ImportedSize } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { getOriginalKey } from "./translatedResource.js";
 
@@ -26,9 +27,9 @@ export interface TerraformMachineGroup {
   readonly zones: readonly string[] | number;
   readonly size?: ImportedSize | undefined;
   /** What to write to get a second node in another zone. */
-  readonly fix: string;
+  readonly fix: Fix | string;
   /** What to write to spread several nodes over zones, if that is something else. */
-  readonly spreadFix?: string | undefined;
+  readonly spreadFix?: Fix | string | undefined;
   /** The fields of its cluster that apply once there is a second node. */
   readonly failover?: ImportedScenarioFields | undefined;
   /** Set if the provider runs it. The cluster is then only its standalone form. */
@@ -43,7 +44,8 @@ export interface TerraformMachineGroup {
   readonly isReplaced?: boolean;
   readonly maxNodes?: number | undefined;
   readonly assumed?: readonly string[];
-  readonly findings?: readonly ConfigFinding[];
+  /** Lists its own findings, given the name of its service. */
+  readonly listFindings?: (name: string) => readonly (ConfigFinding | false | undefined)[];
 }
 
 /** The managed services that a resource can be. Its nodes and zones decide which one it is. */
@@ -86,17 +88,16 @@ export const findTierAddress = (address: string): string =>
 
 /** Creates the group of one machine. Machines created by the same `count`, or by numbered keys, are treated as replicas. */
 export function createSingleMachineGroup(
-  { address, at, assumptions = [] }: TerraformResource,
+  { address, at, whyCountUnknown }: TerraformResource,
   label: string,
   zones: readonly string[],
 ): TerraformMachineGroup {
-  const unknownCount = assumptions.find((text) => /\b(?:count|for_each)\b/.test(text));
   return {
     label,
     role: "machines",
     partOf: findTierAddress(address),
-    nodes: unknownCount
-      ? { ...createAssumedValue(1, unknownCount), whyUnknown: / is unknown: (.*)/.exec(unknownCount)?.[1] }
+    nodes: whyCountUnknown
+      ? assumeUnknown("the instance count", 1, whyCountUnknown)
       : { value: 1, origin: "one instance", at },
     zones,
     fix: "Run a second instance in another zone, behind a load balancer.",
@@ -137,14 +138,6 @@ export function assumeBackups(setting: YamlConfigNode): string[] {
   return cause ? [`backups are on (${getOriginalKey(setting)} is unknown, because ${cause})`] : [];
 }
 
-/** Creates the finding that a setting, or its default if it is absent, turns backups off. */
-export const noBackupsFinding = (
-  resource: TerraformResource,
-  { at, key, exists }: YamlConfigNode,
-  change: string,
-): ConfigFinding =>
-  createFinding("no-backups", {
-    at,
-    text: `${getResourceName(resource)} has no automatic backups${exists ? "" : ` (${key} is not set, and they are off by default)`}, so deleted or corrupted data cannot be restored.`,
-    change,
-  });
+/** Reports that a setting, or its default if it is absent, turns backups off. */
+export const reportBackupsOff = (name: string, { at, key, exists }: YamlConfigNode, fix: Fix): ConfigFinding =>
+  reportMissingBackups(name, at, fix, exists ? undefined : `${key} is not set, and they are off by default`);

@@ -31,6 +31,8 @@ export interface TerraformResource {
   readonly isData: boolean;
   /** What had to be assumed to evaluate it, such as a `count` that is unknown. */
   readonly assumptions?: readonly string[];
+  /** Set if it is one of an unknown number of instances: why its `count` or `for_each`, or its module's, is unknown. */
+  readonly whyCountUnknown?: string;
   /** For source code: the resources that its values come from, whether or not those values are known. */
   readonly references?: readonly TerraformReference[];
   /** For source code: the arguments that `ignore_changes` lists. */
@@ -56,8 +58,6 @@ export interface TerraformResource {
 export interface VariableDefault {
   readonly name: string;
   readonly at: SourceLocation;
-  /** The default, if it is true or false. */
-  readonly flag?: boolean;
 }
 
 /** The resources of a Terraform plan or state. */

@@ -1,5 +1,5 @@
 import { firstExistingConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { formatSettings, readChoice, readCount, readInstanceType } from "./attributes.js";
+import { createFix, readChoice, readCount, readInstanceType } from "./attributes.js";
 import { countNodesWithStandby, SYNC_REPLICATION_FIELDS, type TerraformMachineGroup } from "./machineGroup.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { guessModuleKind } from "./remoteModules.js";
@@ -47,7 +47,7 @@ export function readDatabaseModule(
     size: readInstanceType(firstExistingConfigNode(values.get("instance_class"), values.get("instance_type"))),
     managed: { zonal, redundant },
     assumed: [`${module.address} is ${label}, judging by the name and the inputs of its remote module`],
-    fix: `Set ${formatSettings(module, isCounted ? { [count.key]: 2 } : { [flag!.key]: true })}.`,
+    fix: createFix(module, isCounted ? { [count.key]: 2 } : { [flag!.key]: true }),
     failover: SYNC_REPLICATION_FIELDS,
   };
 }

@@ -1,5 +1,5 @@
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { formatSettings, readCount, readNodeCount } from "./attributes.js";
+import { createFix, readCount, readNodeCount } from "./attributes.js";
 import { SPREAD_FIX } from "./awsCompute.js";
 import { findSubnetZones } from "./awsNetwork.js";
 import { readWebApp } from "./azure.js";
@@ -54,7 +54,7 @@ export function readRemoteModule(resource: TerraformResource, inventory: Terrafo
     managed: { zonal: isFargate ? "aws-ecs-fargate" : "aws-ecs", unit: "task" },
     isReplaced: true,
     assumed: ["a remote module that is named after ECS, and is given a number of tasks, is one ECS service"],
-    fix: `Set ${formatSettings(resource, { [count.key]: 2 })}.`,
+    fix: createFix(resource, { [count.key]: 2 }),
     spreadFix: SPREAD_FIX,
   };
   return [group];

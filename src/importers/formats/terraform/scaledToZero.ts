@@ -1,5 +1,5 @@
 // What an ECS service or an Auto Scaling group runs if the files give it a size of 0.
-import { createAssumedValue, type ImportedValueWithOrigin } from "../../model/importedService.js";
+import type { ImportedValueWithOrigin } from "../../model/importedService.js";
 import { assumeUnknown, formatLocalName, getResourceName, readCount } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferringResources } from "./references.js";
@@ -7,11 +7,9 @@ import { findRegion } from "./regions.js";
 
 export const isAutoScalingGroup = ({ type }: TerraformResource): boolean => type === "aws_autoscaling_group";
 
-const LISTENER = /^aws_a?lb_listener(?:_rule)?$/;
-
 /**
- * Returns the size of a service or group. Behind a load balancer, 0 is usually only the size at its creation, which a
- * deployment pipeline then raises.
+ * Returns the size of a service or group. Each apply restores a stated size of 0, unless `ignore_changes` leaves the size
+ * to a pipeline. Behind a load balancer, any other 0 is only the size at its creation too.
  * @param balancer its target group or Classic Load Balancer.
  */
 export function countRunningNodes(
@@ -20,39 +18,16 @@ export function countRunningNodes(
   balancer: TerraformResource | undefined,
   inventory: TerraformInventory,
 ): ImportedValueWithOrigin<number> {
-  if (count.value !== 0 || isIdleTwin(resource, inventory)) return count;
-  // Each apply restores a stated size of 0, unless `ignore_changes` leaves the size to a pipeline.
-  const isEnforced = resource.ignoredChanges?.every((name) => !/^(?:all$|desired_)/.test(name));
-  if (isEnforced && count.at && count.origin.startsWith("desired_")) return count;
-  const assumeOneTask = (reason: string): ImportedValueWithOrigin<number> => ({
-    ...createAssumedValue(1, `${getResourceName(resource)} runs 1 task although ${count.origin} is 0, since ${reason}`),
-    whyUnknown: "the files do not show how many tasks a deployment starts",
-  });
-  if (!balancer)
-    return isStartedWithOthers(resource, inventory) ? assumeOneTask("every service is created with 0 tasks") : count;
-  if (!isAutoScalingGroup(resource)) return assumeOneTask("a load balancer sends it traffic");
-  const getsRequests =
-    balancer.type === "aws_elb" ||
-    ["default_action", "action"].some((key) => findReferringResources(inventory, balancer, LISTENER, key).length > 0);
-  const max = readCount(2, resource.values.get("max_size"));
-  if (!getsRequests || max?.value === 0) return count;
-  return max?.value === 1
-    ? max
-    : assumeUnknown(
-        count.origin,
-        2,
-        "it starts with 0 instances behind a load balancer, and the files do not show its later size",
-      );
-}
-
-/** Whether every ECS service is created without tasks, even one that gets requests. A deployment then starts them all. */
-function isStartedWithOthers(resource: TerraformResource, inventory: TerraformInventory): boolean {
-  const services = inventory.resources.filter(({ type }) => type === resource.type);
-  return (
-    services.every(({ values }) => values.get("desired_count").text === "0") &&
-    services.some(({ values }) => values.get("load_balancer").items[0]) &&
-    !scalesOnDemand(resource, inventory)
-  );
+  if (count.value !== 0 || isIdleTwin(resource, inventory) || scalesOnDemand(resource, inventory)) return count;
+  const { values, ignoredChanges } = resource;
+  const isIgnored = ignoredChanges?.some((name) => /^(?:all$|desired_)/.test(name));
+  const isEnforced =
+    ignoredChanges && ["desired_count", "desired_capacity"].some((key) => values.get(key).text === "0");
+  const max = readCount(2, values.get("max_size"));
+  if (max?.value === 0 || !(isIgnored || (balancer && !isEnforced))) return count;
+  if (max?.value === 1) return max;
+  const cause = `${count.origin} is 0 when it is created, and the files do not show its later size`;
+  return assumeUnknown(`the size of ${getResourceName(resource)}`, isAutoScalingGroup(resource) ? 2 : 1, cause);
 }
 
 /** Whether the other half of a blue/green pair is running, or the same service in another region is. */

@@ -1,7 +1,7 @@
 import type { ConfigFinding } from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
 import type { RuleCode } from "../../rules/registry.js";
-import { dropUnknown, formatSettings, getAttribute, readChoice } from "./attributes.js";
+import { createFix, dropUnknown, getAttribute, readChoice } from "./attributes.js";
 import type { TerraformResource } from "./parseResources.js";
 
 /** Reports a store whose settings show that it is not redundant, although its figure, if it has one, does not. */
@@ -14,7 +14,7 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
     problem: string,
     fix: Record<string, unknown>,
   ): ConfigFinding[] => [
-    { code, severity: "warning", at, text: `${name} ${problem}`, change: `Set ${formatSettings(resource, fix)}.` },
+    createFinding(code, { severity: "warning", at, text: `${name} ${problem}`, ...createFix(resource, fix) }),
   ];
   const noStandby = "has no standby, so it is down whenever its one instance or that zone fails.";
   const oneZone = "so it is down whenever one zone fails.";

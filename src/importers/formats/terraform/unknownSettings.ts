@@ -3,6 +3,7 @@ import { explainUnknownAttribute } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferencedResources } from "./references.js";
 import { getOriginalKey } from "./translatedResource.js";
+import { hasMissingInput } from "./valueMarkers.js";
 
 /** The settings that can confine a resource to one zone or one instance, and that raise no finding if they are unknown. */
 const REDUNDANCY_SETTING =
@@ -10,9 +11,6 @@ const REDUNDANCY_SETTING =
 
 /** The resources that decide the zones of those that refer to them. */
 const PLACEMENT_TYPE = /^(?:azurerm_(?:service_plan|container_app_environment)|aws_subnet)$/;
-
-/** Matches a variable or parameter without a value, but not a value computed at apply time, such as a subnet ID. */
-const MISSING_INPUT = / has no default$/;
 
 /** Two nested blocks, each of which is a list with one item. */
 const MAX_DEPTH = 5;
@@ -27,6 +25,8 @@ function search(node: YamlConfigNode, type: string, depth: number): string[] {
   // The location of a GKE cluster is either a region or a zone.
   if (!REDUNDANCY_SETTING.test(node.key) && !(node.key === "location" && type.startsWith("google_container_")))
     return depth < MAX_DEPTH ? [...node.entries, ...node.items].flatMap((child) => search(child, type, depth + 1)) : [];
-  const cause = [node, ...node.items].map(explainUnknownAttribute).find((one) => MISSING_INPUT.test(one ?? ""));
+  // A value that is computed at apply time, such as a subnet ID, is not worth a note.
+  const missing = [node, ...node.items].find(({ text = "" }) => hasMissingInput(text));
+  const cause = missing && explainUnknownAttribute(missing);
   return cause ? [`no loss of redundancy from ${getOriginalKey(node)}, which is unknown because ${cause}`] : [];
 }

@@ -7,10 +7,10 @@ import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
 import { callsOthers } from "../serviceTypes.js";
+import { isAnonymousValue } from "../valueMarkers.js";
 import { type CloudProduct, findGrantedProduct } from "./cloudProducts.js";
 import type { Dependencies } from "./dependencies.js";
 import { API_TYPE, CONNECTORS, IDENTITIES, LAUNCH_SETTINGS, PERMISSIONS } from "./linkRules.js";
-import { ANY_UNKNOWN } from "./resourceLinks.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 import type { ResourceSetting } from "./settings.js";
 
@@ -72,7 +72,7 @@ export function addInvokerEdges(components: readonly CloudComponent[], graph: Se
   for (const to of services)
     for (const { text, at } of listSettings(to, /^members?$/)) {
       const account = text.replace(/^serviceAccount:/, "").replace("|member⟧", "|email⟧");
-      const [from, other] = ANY_UNKNOWN.test(account) ? [] : (byAccount.get(account) ?? []);
+      const [from, other] = isAnonymousValue(account) ? [] : (byAccount.get(account) ?? []);
       // A worker or a function is usually invoked through a queue, with the account of the service that enqueues.
       const isSoft = to.kind === "function" || isWorker(to.service);
       if (from && !other)

@@ -4,7 +4,7 @@ import { getOrCompute } from "../../../../kernel/memoize.js";
 import type { TerraformInventory, TerraformResource } from "../parseResources.js";
 import { findResourceByAddress, listDeclaredReferences } from "../references.js";
 import { findRegion } from "../regions.js";
-import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
+import { isAnonymousValue, listResourceReferences } from "../valueMarkers.js";
 import { INCIDENTAL_ATTRIBUTES, isIgnoredPath } from "./linkRules.js";
 import { listResourceSettings, locateReference, type ResourceSetting } from "./settings.js";
 
@@ -66,9 +66,6 @@ const ID_ATTRIBUTE = /(?:^|_)(?:ids?|arns?|names?|roles?|profile|groups|instance
 /** References that are the same wherever they are used, so that a name with one is still a name. */
 const CONSTANT = /\bdata\.aws_(?:caller_identity|region)\.|\brandom_\w+\./;
 
-/** An unknown value whose cause names no variable or parameter. Two such values are not the same. */
-export const ANY_UNKNOWN = /^⟦\|it [^⟦⟧]*⟧$/;
-
 function findName({ type, values }: TerraformResource): string | undefined {
   // A record in a zone whose name is not in the files is found by its first label.
   const label = type === "aws_route53_record" && /^[\w-]+(?=\.⟦)/.exec(values.get("name").text ?? "")?.[0];
@@ -76,7 +73,7 @@ function findName({ type, values }: TerraformResource): string | undefined {
     label ||
     NAME_KEYS.map((key) => values.get(key).text).find(
       (name) =>
-        name && !ANY_UNKNOWN.test(name) && listResourceReferences(name).every(({ address }) => CONSTANT.test(address)),
+        name && !isAnonymousValue(name) && listResourceReferences(name).every(({ address }) => CONSTANT.test(address)),
     )
   );
 }
@@ -122,7 +119,6 @@ export class ResourceLinks {
   private readonly inventories = new Map<TerraformResource, TerraformInventory>();
   private readonly byId = new Map<string, TerraformResource[]>();
   private readonly byName: ReadonlyMap<string | undefined, readonly TerraformResource[]>;
-  private readonly byType: ReadonlyMap<string, readonly TerraformResource[]>;
   /** The data sources that look up the same thing. The first stands for all. */
   private readonly lookups: ReadonlyMap<unknown, readonly TerraformResource[]>;
   private readonly byOutput = new Map<string, TerraformInventory[]>();
@@ -144,7 +140,6 @@ export class ResourceLinks {
     }
     const managed = this.resources.filter(({ isData }) => !isData);
     this.byName = groupBy(managed, findName);
-    this.byType = groupBy(managed, ({ type }) => type);
     this.lookups = groupBy(
       this.resources.filter(({ isData }) => isData),
       identifyLookup,
@@ -221,14 +216,11 @@ export class ResourceLinks {
       if (address.includes("terraform_remote_state.")) return this.findOutputTargets(setting, attribute, from);
       return INCIDENTAL_ATTRIBUTES.test(attribute) ? [] : (findResourceByAddress(inventory, address) ?? []);
     });
-    // Pipelines pass an output of one root to the variable of the same name in the next. One word may be a coincidence.
-    const [, unset] = /⟦\|var\.(\w{1,80}) has no default⟧/.exec(setting.text) ?? [];
-    const passed = unset?.includes("_") ? this.findOutputTargets(setting, `outputs.${unset}`, from) : [];
     // A record in a private link zone has the name of the resource that it resolves to.
     const isRecord = from.type === "azurerm_private_dns_a_record" && setting.key === "zone_name";
     const namesakes = isRecord ? (this.byName.get(from.values.get("name").text ?? "") ?? []) : [];
     const resolved = namesakes.filter(({ type }) => NAMED_TYPES.get(type)?.test(setting.text));
-    return [...marked, ...passed, ...resolved, ...this.findMentioned(setting, from)];
+    return [...marked, ...resolved, ...this.findMentioned(setting, from)];
   }
 
   /** Follows an output of remote state to the other root, if only one has an output of that name. */
@@ -302,12 +294,7 @@ export class ResourceLinks {
     const name = resource.isData ? findName(resource) : undefined;
     const type = resource.type.replace(/(?<=secret)_version$/, "");
     const namesakes = name ? (this.byName.get(name) ?? []).filter((other) => other.type === type) : [];
-    const isUnnamed = (other: TerraformResource): boolean =>
-      explainUnknownValue(findName(other) ?? "⟦|⟧") !== undefined;
-    // A name that cannot be evaluated may be that of the only such store.
-    const stores = resource.isData && LOOKED_UP_STORE.test(type) ? (this.byType.get(type) ?? []) : [];
-    const guessed = stores.length === 1 && [resource, ...stores].some(isUnnamed) ? stores : [];
-    const [found, another] = pickNearest(namesakes[0] ? namesakes : guessed, resource);
+    const [found, another] = pickNearest(namesakes, resource);
     return found && !another ? found : (this.lookups.get(identifyLookup(resource))?.[0] ?? resource);
   }
 }

@@ -1,7 +1,6 @@
 import { formatSourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { groupBy, range } from "../../../../kernel/collections.js";
 import { memoize } from "../../../../kernel/memoize.js";
-import { ONE_INSTANCE_ASSUMED } from "../valueMarkers.js";
 import { toInteger, toKeysAndElements, toText } from "./conversions.js";
 import { evaluate, evaluateOrUnknown, unknownIfInvalid } from "./evaluateExpression.js";
 import { explainUnknown } from "./operators.js";
@@ -33,6 +32,8 @@ export interface BlockInstance {
 /** The instances of a block. `combine` makes of one value for each the value that the block's name has. */
 interface ExpandedBlock {
   readonly instances: readonly BlockInstance[];
+  /** Set if their number rests on an unknown `count` or `for_each`, of this block or of another. */
+  readonly whyCountUnknown?: string | undefined;
   combine(values: readonly Value[]): Value;
 }
 
@@ -48,8 +49,9 @@ export function expandBlock({ attributes, at }: Block, address: string, scope: S
   }
   const given = count ? evaluateCount(count, scope) : evaluateCollection(forEach!, scope);
   const isKnown = typeof given.data !== "string";
-  const subject = `${address} ${ONE_INSTANCE_ASSUMED}, because its ${count ? "count" : "for_each"} is unknown`;
+  const subject = `${address} is assumed to have one instance, because its ${count ? "count" : "for_each"} is unknown`;
   const { assumptions = [] } = isKnown ? given : addAssumption(given, `${subject}: ${explainUnknown(given)}`);
+  const whyCountUnknown = isKnown ? given.whyCountUnknown : explainUnknown(given);
   const createInstance = (suffix: string, name: string, object: Record<string, Value>): BlockInstance => ({
     address: address + suffix,
     scope: bindName(scope, name, createObject(object)),
@@ -60,7 +62,8 @@ export function expandBlock({ attributes, at }: Block, address: string, scope: S
     scope.budget.addInstances(length, at);
     return {
       instances: range(length).map((i) => createInstance(`[${i}]`, "count", { index: createValue(i) })),
-      combine: (values) => ({ ...createValue(values), assumptions }),
+      combine: (values) => ({ ...createValue(values), assumptions, whyCountUnknown }),
+      whyCountUnknown,
     };
   }
   const pairs = isKnown ? toKeysAndElements(given, isList(given.data)) : [[given, given] as const];
@@ -80,7 +83,9 @@ export function expandBlock({ attributes, at }: Block, address: string, scope: S
             ),
       ),
       assumptions,
+      whyCountUnknown,
     }),
+    whyCountUnknown,
   };
 }
 

@@ -30,8 +30,8 @@ export class DecidingVariables {
   readonly defaults = new Map<string, VariableDefault>();
   private readonly turnedOff: { name: string; at: SourceLocation; cause: string }[] = [];
 
-  addDefault(name: string, { at, data }: Value): void {
-    if (at) this.defaults.set(formatSourceLocation(at), { name, at, ...(typeof data === "boolean" && { flag: data }) });
+  addDefault(name: string, { at }: Value): void {
+    if (at) this.defaults.set(formatSourceLocation(at), { name, at });
   }
 
   /** Records the conditional arguments and dynamic blocks of a resource that test a default. */

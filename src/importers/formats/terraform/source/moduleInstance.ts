@@ -3,6 +3,7 @@ import { memoize } from "../../../../kernel/memoize.js";
 import { getRelativePath, joinPath } from "../../../model/paths.js";
 import { namesBuildArtifact } from "../buildArtifacts.js";
 import type { TerraformResource } from "../parseResources.js";
+import { formatMissingInput } from "../valueMarkers.js";
 import { type BlockInstance, evaluateMember, expandBlock } from "./blocks.js";
 import type { DecidingVariables } from "./decidingVariables.js";
 import { evaluateOrUnknown, unknownIfInvalid } from "./evaluateExpression.js";
@@ -61,6 +62,7 @@ export class ModuleInstance implements EvaluatedInstance {
   readonly value: Value;
   private readonly scope: Scope;
   private readonly instances = new Map<Block, readonly EvaluatedInstance[]>();
+  private readonly unknownCounts = new Map<Block, string>();
   /** The values of the `resource`, `data` and `module` blocks, by their keys in the definition. */
   private readonly blockValues = new LazyObject(
     () => [],
@@ -109,9 +111,11 @@ export class ModuleInstance implements EvaluatedInstance {
       if (this.instances.get(block)!.length === 0)
         deciding.addTurnedOff(block, this.scope, this.listCalledTypes(block));
       else if (block.type === "resource") deciding.addConditions(block, this.scope);
+      const whyCountUnknown = this.unknownCounts.get(block);
       const resources = this.instances
         .get(block)!
         .flatMap((instance) => instance.listResources())
+        .map((resource) => (whyCountUnknown ? { whyCountUnknown, ...resource } : resource))
         .map((resource) => (block.type === "module" ? { calledAt: block.at, ...resource } : resource));
       if (assumptions.length === 0) return resources;
       return resources.map((resource) => ({
@@ -175,7 +179,7 @@ export class ModuleInstance implements EvaluatedInstance {
       isUnset ? evaluateMember(block, "default", this.scope) : given,
       block.attributes.get("type"),
     ];
-    if (!value) return createUnknown(`var.${name} has no default`, block.at);
+    if (!value) return createValue(formatMissingInput(`var.${name}`), block.at);
     if (this.inputs.depth === 0 && namesBuildArtifact(name) && (value.data ?? "") === "")
       return createUnknown(`var.${name} is empty until a deployment sets it`, value.at);
     if (isUnset && this.inputs.depth === 0) this.root.deciding.addDefault(name, value);
@@ -212,6 +216,7 @@ export class ModuleInstance implements EvaluatedInstance {
         : createResourceInstance(block, instance, (setting) => this.readProvider(provider, setting)),
     );
     this.instances.set(block, instances);
+    if (expanded.whyCountUnknown) this.unknownCounts.set(block, expanded.whyCountUnknown);
     return expanded.combine(instances.map(({ value }) => value));
   }
 

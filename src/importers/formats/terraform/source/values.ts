@@ -17,6 +17,8 @@ interface Provenance {
   /** The resources that it was read from, other than those that its markers name. */
   readonly references?: readonly ValueReference[] | undefined;
   readonly assumptions?: readonly string[] | undefined;
+  /** Set if it follows from a block that is assumed to have one instance: why that block's count is unknown. */
+  readonly whyCountUnknown?: string | undefined;
   /** The environment variables that `jsonencode` wrote into it, with the line that sets each. */
   readonly variables?: readonly (readonly [name: string, at: SourceLocation])[] | undefined;
 }
@@ -94,7 +96,7 @@ export function createValue(data: Data, at?: SourceLocation): Value {
   return size > MAX_VALUE_SIZE || depth > MAX_NESTING_DEPTH ? { ...TOO_LARGE, at } : { data, at, size, depth };
 }
 
-/** Creates an unknown value. `cause` is a phrase such as "var.size has no default". */
+/** Creates an unknown value. `cause` is a phrase such as "a value depends on itself". */
 export const createUnknown = (cause: string, at?: SourceLocation): Value => createValue(formatUnknownValue(cause), at);
 
 export const TOO_LARGE: Value = createUnknown("a value is too large to evaluate");
@@ -137,6 +139,7 @@ export function addProvenance(value: Value, sources: readonly Provenance[]): Val
     ...value,
     references: mergeLists(all.map(({ references }) => references)),
     assumptions: mergeLists(all.map(({ assumptions }) => assumptions)),
+    whyCountUnknown: all.find(({ whyCountUnknown }) => whyCountUnknown)?.whyCountUnknown,
     variables: mergeLists(all.map(({ variables }) => variables)),
   };
 }
@@ -145,7 +148,7 @@ export function addProvenance(value: Value, sources: readonly Provenance[]): Val
 export const addAssumptionsOf = (value: Value, sources: readonly Provenance[]): Value =>
   addProvenance(
     value,
-    sources.map(({ assumptions }) => ({ assumptions })),
+    sources.map(({ assumptions, whyCountUnknown }) => ({ assumptions, whyCountUnknown })),
   );
 
 export const addAssumption = (value: Value, text: string): Value => addProvenance(value, [{ assumptions: [text] }]);
