@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { importTexts } from "../repositoryImport/systemHelpers.js";
 import { read } from "./terraformSystemHelpers.js";
 
 describe("a permission that names no database", () => {
@@ -10,18 +11,16 @@ describe("a permission that names no database", () => {
     google_cloud_run_v2_service.search { template { service_account = google_service_account.web.email;} }
     google_sql_database_instance.db { database_version = "POSTGRES_16" }
     ${more}`;
-  const listGranted = (text: string) => read(text).edges.filter((edge) => edge.includes("permission"));
+  const listUsers = (text: string) => importTexts(text).edges.filter((edge) => edge.startsWith("orders"));
 
-  it("leads to the only one of that product, as an assumption", () => {
-    expect(listGranted(writeProject("roles/cloudsql.client"))).toEqual([
-      "orders -> db: assumed: it has permission to use Cloud SQL, and this is the only such database",
-    ]);
+  it("leads to the only database", () => {
+    expect(listUsers(writeProject("roles/cloudsql.client"))).toEqual(["orders -> db"]);
   });
 
-  it("leads nowhere if it gives no access to data, or if there are several", () => {
+  it("leads to an unknown database if there are several, and nowhere if it gives no access to data", () => {
     const second = 'google_sql_database_instance.other { database_version = "POSTGRES_16" }';
-    expect(listGranted(writeProject("roles/cloudsql.viewer"))).toEqual([]);
-    expect(listGranted(writeProject("roles/cloudsql.client", second))).toEqual([]);
+    expect(listUsers(writeProject("roles/cloudsql.client", second))).toEqual(["orders -> database"]);
+    expect(listUsers(writeProject("roles/cloudsql.viewer", second))).toEqual([]);
   });
 });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { importTexts, writeEcsService } from "../repositoryImport/systemHelpers.js";
 import { describeGraph } from "./graphHelpers.js";
 import { readRepository } from "./repositoryHelpers.js";
 import { read, toHcl } from "./terraformSystemHelpers.js";
@@ -13,10 +14,11 @@ describe("Cognito", () => {
     expect(read(POOL + FUNCTION).edges).toEqual(["orders -> users: CLIENT"]);
   });
 
-  it("is needed once by a gateway with an authorizer, and does not count as its backend", () => {
+  it("is needed once by a gateway with an authorizer", () => {
     const { edges } = read(`${POOL + FUNCTION}aws_api_gateway_rest_api.api { }
+      aws_api_gateway_integration.orders { rest_api_id = aws_api_gateway_rest_api.api.id; uri = aws_lambda_function.orders.invoke_arn }
       aws_api_gateway_authorizer.login { rest_api_id = aws_api_gateway_rest_api.api.id; provider_arns = [aws_cognito_user_pool.users.arn] }`);
-    expect(edges).toEqual(["api -> orders: assumed: its only likely target", "api -> users: authenticates users"]);
+    expect(edges).toEqual(["api -> orders: uri", "api -> users: authenticates users"]);
   });
 
   it("is left out if nothing uses it", () => {
@@ -42,24 +44,6 @@ describe("App Runner", () => {
       ).exposed,
     ).toEqual([]);
   });
-});
-
-it("links a shared account's SQL permission only to the services that have a database setting", () => {
-  const run = (name: string, variable: string) =>
-    `google_cloud_run_v2_service.${name} { template { service_account = google_service_account.run.email; containers { env { name = "${variable}"; value = "x"; }; }; } }`;
-  const { edges } = read(`google_service_account.run { }
-    google_project_iam_member.sql { role = "roles/cloudsql.client"; member = google_service_account.run.member }
-    google_sql_database_instance.db { }
-    ${run("orders", "DB_NAME")}
-    ${run("portal", "THEME")}`);
-  expect(edges.map((edge) => edge.split(":")[0])).toEqual(["orders -> db"]);
-});
-
-it("assumes that a service with a database setting uses the only database, even if it calls others", () => {
-  const { edges } = read(`aws_db_instance.db { }
-    aws_lambda_function.orders { environment { variables = { DB_SECRET_NAME = "orders", NEXT = aws_lambda_function.mail.arn }; } }
-    aws_lambda_function.mail { }`);
-  expect(edges).toContain("orders -> db: assumed: it is the only database");
 });
 
 it.each([
@@ -98,14 +82,19 @@ it("links a function to the topic that starts it, and to a function that it know
 });
 
 it.each([
-  [0, ["web", "worker"]],
-  [2, ["web"]],
-])("keeps an ECS worker without tasks only if the server has none either: %i", (count, names) => {
+  ["lifecycle { ignore_changes = all; }", ["web", "worker"]],
+  ["", ["web"]],
+])("keeps an ECS worker without tasks only if a pipeline sets their number: %s", (lifecycle, names) => {
   expect(
-    read(`aws_lb_target_group.web { }
-    aws_ecs_service.web { desired_count = ${count}; lifecycle { ignore_changes = [desired_count]; }; load_balancer { target_group_arn = aws_lb_target_group.web.arn; } }
-    aws_ecs_service.worker { desired_count = 0; lifecycle { ignore_changes = all; } }`).names,
+    read(`aws_ecs_service.web { desired_count = 2 }
+    aws_ecs_service.worker { desired_count = 0; ${lifecycle} }`).names,
   ).toEqual(names);
+});
+
+it("takes a size of 0 as binding, whatever the variable that sets it is called", () => {
+  const { find } = importTexts(`variable "n" {default = 0}
+    ${writeEcsService("web").replace("desired_count = 2", "desired_count = var.n")}`);
+  expect(find("web").findings).toMatchObject([{ code: "scaled-to-zero" }]);
 });
 
 it("links an app only to the database that it names on a shared Azure SQL server", () => {

@@ -34,10 +34,13 @@ describe("remote modules", () => {
     expect(edges.toSorted()).toEqual(["front -> shop: target of aws_lb_target_group.a", "shop -> db: db"]);
   });
 
-  it("takes a module named after ECS with a number of tasks for an ECS service", () => {
-    const { values, findings } = read(module("shop", "github.com/acme/modules//ecs", "desired_count = 1"));
-    expect(values).toMatchObject({ managed: "aws-ecs-fargate", nodes: 1 });
-    expect(findings.map(({ change }) => change)).toEqual(["Set `desired_count = 2`."]);
+  it.each([
+    ["ecs", "desired_count = 2"],
+    ["rds", "multi_az = true"],
+    ["cloud_run", 'image = "shop"; min_instances = 3'],
+  ])("gives no figure to a module that is only named after %s", (name, inputs) => {
+    const { system, unknown } = importTexts(module("shop", `github.com/acme/modules//${name}`, inputs));
+    expect([system.services, unknown]).toEqual([[], ["shop"]]);
   });
 
   it("does not take a folder with other variables for the module of another repository", () => {
@@ -67,18 +70,6 @@ describe("unfamiliar resources", () => {
     expect(edges).toEqual(["app -> events: user_data"]);
     expect(omissions.join()).toMatch(/google_cloud_tasks_queue.*spare.*azurerm_kubernetes_cluster\.shared/);
     expect(omissions.join()).not.toMatch(/topic|orders/);
-  });
-
-  it.each([
-    ["rds", 'engine = "aurora-mysql"; instances = 1', "aws-aurora", ["Set `instances = 2`."]],
-    ["rds", 'engine = "aurora-mysql"; instance_count = 2', "aws-aurora", []],
-    ["database", "multi_az = false", "aws-rds", ["Set `multi_az = true`."]],
-    ["postgres", 'resource_group_name = "a"; high_availability = true', "azure-postgresql-ha", []],
-    ["cloud-sql", "high_availability = true", "gcp-cloud-sql-ha", []],
-  ])("reads a remote module %s with %s", (name, inputs, managed, fixes) => {
-    const { values, findings } = read(module("db", `github.com/acme/modules//${name}`, inputs));
-    expect(values).toMatchObject({ managed });
-    expect(findings.map(({ change }) => change)).toEqual(fixes);
   });
 
   it("reports the single NAT gateway of a remote module", () => {
@@ -113,14 +104,21 @@ describe("counts and addresses", () => {
 
   it("does not take a service's own name for a call to its sibling", () => expect(read(pair(2)).edges).toEqual([]));
 
-  it.each(["var.site_domain", '"www.example.com.s3.eu-west-1.amazonaws.com"'])("finds the origin %s", (origin) => {
+  it("finds the bucket of another root module that an origin names", () => {
     const { edges } = read({
-      "storage/main.tf": `aws_s3_bucket.site { bucket = "www.example.com" }
-        output "site_domain" { value = aws_s3_bucket.site.bucket_domain_name;}`,
-      "edge/main.tf": `variable "site_domain" {}
-        aws_cloudfront_distribution.cdn { origin { domain_name = ${origin};} }`,
+      "storage/main.tf": 'aws_s3_bucket.site { bucket = "www.example.com" }',
+      "edge/main.tf":
+        'aws_cloudfront_distribution.cdn { origin { domain_name = "www.example.com.s3.eu-west-1.amazonaws.com";} }',
     });
     expect(edges).toEqual(["cdn -> site: domain_name"]);
+  });
+
+  it("doubts the number of machines only if their own count is unknown, or follows from one that is", () => {
+    const { find } = importTexts(`variable "n" {}
+      aws_subnet.a { count = var.n }
+      aws_instance.web { count = length(aws_subnet.a) }
+      aws_instance.api { subnet_id = aws_subnet.a[0].id }`);
+    expect(["web", "api"].map((name) => find(name).findings?.[0]?.code)).toEqual(["unknown-count", "single-replica"]);
   });
 });
 
@@ -179,16 +177,16 @@ describe("containers", () => {
     expect(edges).toEqual(["web -> host: its tasks run there"]);
   });
 
-  it("links container apps by their short names, and assumes that the exposed one calls the others", () => {
+  it("links container apps by their short names", () => {
     const app = (name: string, more: string) =>
       `azurerm_container_app.${name} { name = "${name}"; container_app_environment_id = azurerm_container_app_environment.a.id; ${more} }`;
     const inner = "ingress { target_port = 80;}";
-    const { edges } = read(`azurerm_container_app_environment.a { }
+    const { edges } = importTexts(`azurerm_container_app_environment.a { }
       ${app("door", "ingress { external_enabled = true;}")}
       ${app("orders", `${inner}; template { container { env { name = "TAX_URL"; value = "http://tax:80";};};}`)}
       ${app("tax", inner)}
       ${app("mailer", "")}`);
-    expect(edges).toEqual([expect.stringMatching(/^door -> orders: assumed/), "orders -> tax: TAX_URL"]);
+    expect(edges).toEqual(["orders -> tax"]);
   });
 
   it.each([
@@ -201,17 +199,8 @@ describe("containers", () => {
     expect(findings.slice(1).map(({ change }) => change)).toEqual([`Set \`account_replication_type = "${better}"\`.`]);
   });
 
-  it("does not count a machine that ends itself, and models a serverless cache", () => {
-    const { services, codes } = read(`
-      aws_launch_template.a { user_data = "aws autoscaling update-auto-scaling-group --desired-capacity 0" }
-      aws_autoscaling_group.first { min_size = 1; launch_template { id = aws_launch_template.a.id;} }
-      aws_autoscaling_group.web { min_size = 2 }
-      aws_elasticache_serverless_cache.sessions { engine = "memcached" }`);
-    expect(codes).toEqual([]);
-    expect(services.map(({ auxiliaryRole, stub }) => stub ?? auxiliaryRole)).toEqual([
-      undefined,
-      "oneOffTask",
-      undefined,
-    ]);
+  it("models a serverless cache", () => {
+    const { values, codes } = read('aws_elasticache_serverless_cache.sessions { engine = "memcached" }');
+    expect([values?.managed, codes]).toEqual(["aws-elasticache-multi-az", []]);
   });
 });

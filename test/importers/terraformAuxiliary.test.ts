@@ -16,7 +16,9 @@ describe("Terraform variables", () => {
     const { services } = read(`google_sql_database_instance.db { }
       ${cloudRun("api", `${secret("REDIS_URL")}; ${secret("DATABASE_URL")}`)}`);
     const { calls = [] } = services.find(({ name }) => name.endsWith("api"))!;
-    expect(new Set(calls.map(({ host, origin }) => `${origin} ${host}`))).toEqual(new Set(["REDIS_URL undefined"]));
+    expect(new Set(calls.map(({ host, origin }) => `${origin} ${host}`))).toEqual(
+      new Set(["REDIS_URL undefined", "DATABASE_URL undefined"]),
+    );
   });
 
   it("names a chat webhook without needing it", () => {
@@ -51,19 +53,11 @@ describe("Terraform resources beside the services", () => {
     ]);
   });
 
-  it("assumes that a public front end calls the only back end", () => {
-    expect(read(`${cloudRun("frontend")}\n${cloudRun("backend")}`).edges).toEqual([
-      "frontend -> backend: assumed: it is the only back end",
-    ]);
-  });
-
-  it("routes to the ECS service that has the HTTP port of a machine", () => {
-    const { edges, findings } = read(`
-      aws_cloudfront_distribution.cdn { origin { domain_name = aws_instance.host.public_dns;} }
+  it("says that an ECS service with the HTTP port of its machine needs more machines", () => {
+    const { findings } = read(`
       aws_instance.host { user_data = "ECS_CLUSTER=a" }
       aws_ecs_task_definition.shop { container_definitions = jsonencode([{portMappings = [{hostPort = 80}]}]) }
       aws_ecs_service.shop { launch_type = "EC2"; desired_count = 1; task_definition = aws_ecs_task_definition.shop.arn }`);
-    expect(edges).toContain("cdn -> shop: it has the HTTP port of its host");
     expect(findings.map(({ change }) => change).join()).toContain("each task needs its own machine");
   });
 
@@ -100,8 +94,14 @@ Resources:
   const notes = new ImportDiagnostics();
   const services = cloudFormationImporter.parse([createImportedTextFile("template.yml", text)], notes);
 
-  it("leaves out deployment hooks and stream consumers, and publishes a website bucket", () => {
-    expect(services.map(({ name }) => name).toSorted()).toEqual(["Api", "Orders", "ServerlessRestApi", "Site"]);
+  it("leaves out deployment hooks, and publishes a website bucket", () => {
+    expect(services.map(({ name }) => name).toSorted()).toEqual([
+      "Api",
+      "FanoutApp",
+      "Orders",
+      "ServerlessRestApi",
+      "Site",
+    ]);
     expect(services.find(({ name }) => name === "Site")!.exposedBy?.origin).toBe("hosts a website");
     expect(notes.omissions.map(({ text }) => text)).toContain("Check, a hook that runs only during a deployment.");
   });

@@ -5,6 +5,7 @@ import { cloudFormationImporter } from "../../src/importers/formats/cloudformati
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
+import { importTexts } from "../repositoryImport/systemHelpers.js";
 import { read, render } from "./terraformSystemHelpers.js";
 
 const webApp = (name: string, more = "") => `\nazurerm_linux_web_app.${name} { name = "shop-${name}"; ${more} }`;
@@ -94,8 +95,8 @@ describe("Azure systems", () => {
   });
 
   it("puts a static web app before the only function app", () => {
-    const { edges, exposed } = read("azurerm_static_web_app.site { }\nazurerm_linux_function_app.api { }");
-    expect([exposed, edges]).toEqual([["site"], ["site -> api: assumed: its only likely target"]]);
+    const { edges, entries } = importTexts("azurerm_static_web_app.site { }\nazurerm_linux_function_app.api { }");
+    expect([entries, edges]).toEqual([["site"], ["site -> api"]]);
   });
 
   it("charges a plan once, however many apps share it", () => {
@@ -141,7 +142,7 @@ describe("Google Cloud systems", () => {
       google_sql_database_instance.b { name = "users" }
       google_storage_bucket.files { name = "x" }
       google_cloud_run_v2_service.api { template { containers { env { name = "DB"; value = "/cloudsql/shop:europe-west1:users";}; env { name = "UPLOADS"; value = google_storage_bucket.files.name;};};} }`);
-    expect(edges).toEqual(["api -> b: DB", "api ~> files: UPLOADS"]);
+    expect(edges).toEqual(["api -> b: DB", "api -> files: UPLOADS"]);
   });
 });
 

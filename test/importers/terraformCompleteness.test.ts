@@ -42,14 +42,6 @@ describe("every resource is accounted for", () => {
   });
 });
 
-it("needs a bucket only if a service has no database or cache", () => {
-  const { edges } = read(`${lambda("upload", "FILES = aws_s3_bucket.files.id")}
-    ${lambda("api", "FILES = aws_s3_bucket.files.id, TABLE = aws_dynamodb_table.orders.id")}
-    aws_s3_bucket.files { }
-    aws_dynamodb_table.orders { }`);
-  expect(edges).toEqual(["api ~> files: FILES", "api -> orders: TABLE", "upload -> files: FILES"]);
-});
-
 describe("two regions", () => {
   it("are one entry point behind weighted records for custom domains", () => {
     const region = (name: string, weight: number) => `aws_api_gateway_rest_api.${name} { }
@@ -74,35 +66,6 @@ describe("two regions", () => {
     const { edges } = read(`aws_dynamodb_table.t { name = "t"; region = "eu-west-1"; ${block} }
       ${resource}\n${lambda("a", table)}${lambda("b", table, "eu-west-2")}`);
     expect(edges).toEqual(["a -> t: TABLE", `b -> ${replica}: TABLE`]);
-  });
-});
-
-describe("an address in a secret store", () => {
-  const vault = `azurerm_key_vault.v { name = "v" }
-    azurerm_redis_cache.cache { }
-    azurerm_cosmosdb_account.db { }
-    azurerm_key_vault_secret.a { name = "cache"; key_vault_id = azurerm_key_vault.v.id; value = azurerm_redis_cache.cache.hostname }
-    azurerm_key_vault_secret.b { name = "db"; key_vault_id = azurerm_key_vault.v.id; value = azurerm_cosmosdb_account.db.endpoint }\n`;
-
-  it("belongs to the service that is given the vault, and not to the back end", () => {
-    expect(read(vault + webApp("data", "VAULT = azurerm_key_vault.v.name") + webApp("backend")).edges).toEqual([
-      "data -> cache: assumed: VAULT leads to a secret with its address",
-      "data -> db: assumed: VAULT leads to a secret with its address",
-    ]);
-  });
-
-  it("belongs only to the service that names the secret", () => {
-    const use = (key: string, secret: string) =>
-      `${key} = "@Microsoft.KeyVault(SecretUri=\${azurerm_key_vault.v.vault_uri}secrets/${secret})"`;
-    const { edges } = read(vault + webApp("one", use("A", "cache")) + webApp("two", use("B", "db")));
-    expect(edges).toEqual(["one -> cache: A", "two -> db: B"]);
-  });
-
-  it("is found below a path in Parameter Store", () => {
-    const { edges } = read(`${lambda("a", 'CONFIG = "/shop/a"')}${lambda("b", 'CONFIG = "/shop/b"')}
-      aws_db_instance.db { }
-      aws_ssm_parameter.p { name = "/shop/a/host"; value = aws_db_instance.db.address }`);
-    expect(edges).toEqual(["a -> db: assumed: CONFIG leads to a secret with its address"]);
   });
 });
 
@@ -207,4 +170,16 @@ resource "aws_route53_record" "to_${name}" {
     ([, indent, name]) => `${(indent!.length - 3) / 3} ${name}`,
   );
   expect(rows).toEqual(["0 api_a", "1 api_a", "2 a", "1 api_b", "2 b"]);
+});
+
+it("gives an address in a Key Vault only to the service that names its secret", () => {
+  const use = (key: string, secret: string) =>
+    `${key} = "@Microsoft.KeyVault(SecretUri=\${azurerm_key_vault.v.vault_uri}secrets/${secret})"`;
+  const { edges } = read(`azurerm_key_vault.v { name = "v" }
+    azurerm_redis_cache.cache { }
+    azurerm_cosmosdb_account.db { }
+    azurerm_key_vault_secret.a { name = "cache"; key_vault_id = azurerm_key_vault.v.id; value = azurerm_redis_cache.cache.hostname }
+    azurerm_key_vault_secret.b { name = "db"; key_vault_id = azurerm_key_vault.v.id; value = azurerm_cosmosdb_account.db.endpoint }
+    ${webApp("one", use("A", "cache"))}${webApp("two", use("B", "db"))}`);
+  expect(edges).toEqual(["one -> cache: A", "two -> db: B"]);
 });

@@ -85,20 +85,12 @@ describe("resources that are named after another environment", () => {
 });
 
 describe("a security group that several containers share", () => {
-  it.each([
-    ["", false],
-    [variable("LOG_LEVEL", '"info"'), false],
-    ['secrets = [{name = "DATABASE_PASSWORD", valueFrom = var.secret}]', false],
-    [variable("BROKER_URL", "var.url"), true],
-    [variable("SESSIONS_URL", "var.url"), true],
-    ["environment = var.settings", true],
-    ['environmentFiles = [{type = "s3", value = "a"}]', true],
-  ])("links one with %j to a cache: %s", (container, isLinked) => {
-    const { edges } = read(`${service("api", container)}${service("site")}
+  it("links each of them to a cache that admits it", () => {
+    const { edges } = read(`${service("api")}${service("site")}
       aws_elasticache_cluster.cache { engine = "redis"; security_group_ids = [aws_security_group.cache.id] }
       aws_security_group.tasks { }
       aws_security_group.cache { ingress { from_port = 6379; security_groups = [aws_security_group.tasks.id];} }`);
-    expect(edges).toEqual(isLinked ? ["api -> cache: aws_security_group.cache lets it connect"] : []);
+    expect(edges).toEqual(["api", "site"].map((name) => `${name} -> cache: aws_security_group.cache lets it connect`));
   });
 });
 
@@ -118,9 +110,6 @@ describe("events and schedules", () => {
   it.each([
     "aws_appautoscaling_scheduled_action.night { resource_id = aws_appautoscaling_target.a.resource_id; scalable_target_action { max_capacity = SIZE;} }",
     "aws_scheduler_schedule.night { target { input = jsonencode({Service = aws_ecs_service.mail.name, DesiredCount = SIZE});} }",
-    `aws_lambda_function.night { environment { variables = {SERVICE = aws_ecs_service.mail.id, DESIRED_COUNT = "SIZE"};} }
-      aws_cloudwatch_event_rule.a { schedule_expression = "cron(0 20 * * ? *)" }
-      aws_cloudwatch_event_target.a { rule = aws_cloudwatch_event_rule.a.name; arn = aws_lambda_function.night.arn }`,
   ])("are named if they scale a service to 0: %#", (schedule) => {
     const listNotes = (size: string) =>
       read(service("mail") + scaler(5) + schedule.replace("SIZE", size)).omissions.filter((text) =>

@@ -4,7 +4,9 @@ import { terraformImporter } from "../../src/importers/formats/terraform/importe
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { HOUR } from "../../src/input/units/timeConstants.js";
+import { classifyServices } from "../../src/study/configReview/classifyServices.js";
 import { createSystemEstimator, type SystemEstimate } from "../../src/study/configReview/systemEstimator.js";
+import { importTexts } from "../repositoryImport/systemHelpers.js";
 import { importChecked } from "./importHelpers.js";
 import { read, render } from "./terraformSystemHelpers.js";
 
@@ -187,20 +189,18 @@ describe("dependencies between cloud resources", () => {
     expect(names).not.toContain("nightly");
   });
 
-  it("are assumed between the only balancer, application and database, and not among several", () => {
-    const base = `aws_lb.front { }\naws_dynamodb_table.items { }${SUBNETS}${fargate("shop", 2)}`;
-    expect(read(base).edges).toEqual([
-      "shop -> items: assumed: it is the only database",
-      "front -> shop: assumed: its only likely target",
-    ]);
-    expect(read(base + fargate("blog", 2)).edges).toEqual([]);
+  it("are assumed between the only balancer, application and database, and the balancer's not among several", () => {
+    const base = `aws_lb.front { }\naws_db_instance.items { }${SUBNETS}${fargate("shop", 2)}`;
+    expect(importTexts(base).edges).toEqual(["front -> shop", "shop -> items"]);
+    expect(importTexts(base + fargate("blog", 2)).find("front").dependsOn).toEqual([]);
   });
 
-  it("are assumed from the only application to each of several databases", () => {
-    const { edges } = read(`aws_db_instance.orders { }\naws_db_instance.users { }${SUBNETS}${fargate("shop", 2)}`);
-    expect(edges).toEqual(
-      ["orders", "users"].map((name) => `shop -> ${name}: assumed: no other application can use it`),
+  it("are not assumed for several databases, which stay unconfirmed", () => {
+    const { edges, system } = importTexts(
+      `aws_db_instance.a { }\naws_db_instance.b { }${SUBNETS}${fargate("shop", 2)}`,
     );
+    const open = [...classifyServices(system)].flatMap(([name, { isOpen }]) => (isOpen ? name : []));
+    expect([edges, open]).toEqual([[], ["aws_db_instance.a", "aws_db_instance.b"]]);
   });
 
   it("do not hide an AppSync API or a scaling schedule, which have no model", () => {

@@ -86,7 +86,7 @@ describe("entry points", () => {
   });
 
   it("include a shared Front Door, before a remote module on an App Service plan", () => {
-    const { exposed, edges, codes } = read(`
+    const { exposed, edges } = read(`
       data "azurerm_cdn_frontdoor_profile" "shared" {;name = "shared";}
       azurerm_cdn_frontdoor_origin_group.web { cdn_frontdoor_profile_id = data.azurerm_cdn_frontdoor_profile.shared.id }
       azurerm_cdn_frontdoor_origin.web { cdn_frontdoor_origin_group_id = azurerm_cdn_frontdoor_origin_group.web.id; host_name = module.web.hostname }
@@ -94,7 +94,6 @@ describe("entry points", () => {
       module "web" {;source = "github.com/acme/modules//app-service"; service_plan_id = azurerm_service_plan.apps.id;}`);
     expect(exposed).toEqual(["shared"]);
     expect(edges).toEqual(["shared -> web: target of azurerm_cdn_frontdoor_origin_group.web"]);
-    expect(codes).toEqual(["single-replica"]);
   });
 });
 
@@ -235,7 +234,7 @@ describe("a load balancer", () => {
 
   it("names its targets as a gap if the files have no application", () => {
     const { edges, services } = read(DATABASE + site("shop", "").replace(/.*aws_ecs_.*/g, ""));
-    expect(edges.map((edge) => edge.split(":")[0])).toEqual(["shop_lb -> targets", "targets -> db"]);
+    expect(edges.map((edge) => edge.split(":")[0])).toEqual(["shop_lb -> targets"]);
     expect(services.at(-1)!.stub?.isUnmodeled).toBe(true);
   });
 
@@ -250,17 +249,17 @@ describe("a load balancer", () => {
 });
 
 describe("what the files leave open", () => {
-  it("puts a CDN with a foreign origin before the only load balancer, and not before a worker", () => {
-    const { edges, exposed } = read(`${site("shop", "")}${service("sidekiq", "")}
+  it("names the origin of a CDN that is not in the files", () => {
+    const { find } = importTexts(`${site("shop", "")}
       aws_cloudfront_distribution.cdn { origin { domain_name = "lb.example.com"; custom_origin_config { http_port = 80;};} }`);
-    expect(edges).toContain("cdn -> shop_lb: assumed: its only likely target");
-    expect(exposed).toEqual(["cdn"]);
+    expect(find("cdn").otherUses).toMatchObject([{ kind: "unknownBackend" }]);
   });
 
   it.each([
-    ["var.name", ["db", "shop"]],
+    ['"orders"', ["db", "shop"]],
+    ["var.name", ["db", "shop", "found"]],
     ['"other"', ["db", "shop", "found"]],
-  ])("joins a data source that looks up %s to the only database if the name may be the same", (name, expected) => {
+  ])("joins a data source that looks up %s to a database only if the name is the same", (name, expected) => {
     const { names } = read({
       "a/main.tf": 'aws_db_instance.db { identifier = "orders" }',
       "b/main.tf": `data "aws_db_instance" "found" {;db_instance_identifier = ${name};}

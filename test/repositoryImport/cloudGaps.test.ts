@@ -54,15 +54,12 @@ describe("what a service uses besides the services of the system", () => {
     ]);
   });
 
-  it("comes from project roles, and from enabled APIs that nothing accounts for", () => {
+  it("comes from project roles", () => {
     const text = `
       google_service_account.app { }
       google_project_iam_member.ai { role = "roles/aiplatform.user"; member = google_service_account.app.member }
-      google_project_service.ai { service = "aiplatform.googleapis.com" }
-      google_project_service.kms { service = "cloudkms.googleapis.com" }
       google_cloud_run_v2_service.app { template { service_account = google_service_account.app.email;} }`;
     expect(listOtherUses(text)).toEqual(["Vertex AI"]);
-    expect(read(text).omissions).toContain("Outages of APIs that the project enables: KMS.");
   });
 });
 
@@ -126,9 +123,7 @@ resource "aws_db_instance" "db" { multi_az = var.environment == "production" }`,
     const { findings } = read(`variable "ha" {default = false}
       azurerm_postgresql_flexible_server.db { dynamic "high_availability" {;for_each = var.ha ? [1] : []; content { mode = "ZoneRedundant";};} }`);
     expect(findings[0]!.text).toMatch(/This assumes the default of the variable `ha`\.$/);
-    expect(findings[0]!.change).toBe(
-      'Set `ha = true`, and make sure that this gives `high_availability { mode = "ZoneRedundant" }`.',
-    );
+    expect(findings[0]!.caveats).toEqual([{ kind: "decidingVariable", subject: "ha" }]);
   });
 });
 

@@ -92,7 +92,7 @@ it.each([
   ["s3:GetObject", "SOURCE_BUCKET: !Ref Name", ["object storage"]],
   ["dynamodb:GetItem", "SESSION_TABLE: !Ref Name", ["DynamoDB"]],
   ["s3:GetObject", "MODE: fast", []],
-  ["s3:GetObject", "SOURCE_BUCKET: !Ref Name, DB_HOST: !Ref Name", ["database"]],
+  ["s3:GetObject", "SOURCE_BUCKET: !Ref Name, DB_HOST: !Ref Name", ["database", "object storage"]],
 ])("needs a store of another stack, given %s and %s", (action, variables, stores) => {
   const { unknown } = importTexts({
     "template.yaml": `Transform: AWS::Serverless-2016-10-31
@@ -116,11 +116,11 @@ ${writeEcsService("web").replace("container_definitions", "task_role_arn = aws_i
   expect(edges).toContain("web ~> submit");
 });
 
-it("draws a remote gateway module, and the database that a remote module creates", () => {
+it("draws a remote gateway module", () => {
   const { edges } =
-    importTexts(`module "hosting" { source = "github.com/acme/terraform-azurerm-container-apps-hosting"; image = "shop"; enable_mssql_database = true; enable_redis_cache = false; }
+    importTexts(`module "hosting" { source = "github.com/acme/terraform-azurerm-container-apps-hosting"; image = "shop"; }
 module "edge" { source = "github.com/acme/terraform-azurerm-front-door-app-gateway-waf"; domain = module.hosting.fqdn; }`);
-  expect(edges).toEqual(["edge -> hosting", "hosting -> SQL Server"]);
+  expect(edges).toEqual(["edge -> hosting"]);
 });
 
 it.each([
@@ -183,17 +183,6 @@ it("finds a nested template that is uploaded as .template, and reads one of two 
   expect(system.omissions).toMatchObject([{ at: { file: "shop-existing-vpc.yaml" } }]);
 });
 
-it.each([
-  ["min_instances = 3", 3, []],
-  ["max_instances = 1", 1, ["single-replica"]],
-])("reads a remote Cloud Run module with %s", (input, count, findings) => {
-  const { find, codes } = importTexts(
-    `module "api" { source = "github.com/acme/modules//cloud_run"; image = "shop"; ${input}; }`,
-  );
-  expect(find("api").fields).toMatchObject({ managed: { value: "gcp-cloud-run" }, nodes: { value: count } });
-  expect(codes).toEqual(findings);
-});
-
 it("finds a container app by its name in the domain of its environment", () => {
   const write = (name: string, env = "") =>
     `azurerm_container_app.${name} { name = "${name}"; ingress { external_enabled = ${env !== ""}; }; template { container { image = "shop"; ${env} }; }; }`;
@@ -227,13 +216,16 @@ Resources:
 it("does not give a Cloud Run service the permissions of those that may call it", () => {
   const write = (name: string) => `google_service_account.${name} { }
 google_cloud_run_v2_service.${name} { template { service_account = google_service_account.${name}.email; containers { image = "shop"; }; }; }`;
-  const { edges } = importTexts(`${write("web")}
+  const { find, unknown } = importTexts(`${write("web")}
 ${write("cache")}
 ${write("search")}
 google_firestore_database.db { }
 google_project_iam_member.db { role = "roles/datastore.user"; member = google_service_account.web.member; }
 google_cloud_run_v2_service_iam_member.call { name = google_cloud_run_v2_service.cache.name; role = "roles/run.invoker"; member = google_service_account.web.member; }`);
-  expect(edges.filter((edge) => edge.endsWith("db"))).toEqual(["web -> db"]);
+  const users = ["web", "cache", "search"].filter((one) =>
+    find(one).otherUses?.some(({ name }) => name === "Firestore"),
+  );
+  expect([users, unknown]).toEqual([["web"], []]);
 });
 
 it("does not read production's row of a mapping for another environment", () => {

@@ -255,19 +255,41 @@ describe("an application gives the same result as manifests and as Terraform", (
     fc.assert(property, { seed: 1, numRuns: Number(process.env.HASIM_FUZZ ?? 20), endOnFailure: true });
   });
 
-  it.each([true, false])("in its figures and exit code (cluster: %s)", async (hasCluster) => {
+  const check = async (files: Record<string, string>) => {
+    const { stdout, code } = await runIn(writeRepository(files), "check . --json");
+    const { services, endToEnd } = JSON.parse(stdout).review;
+    // The order of the services differs, and with it the rounding of the last digit.
+    const figures = [{ ...endToEnd, name: "all" }, ...services].map(({ name, downtimePerYear }) => [
+      name,
+      downtimePerYear.mean.toPrecision(12),
+    ]);
+    return {
+      code,
+      singlePoints: endToEnd.singlePoints,
+      unconfirmed: endToEnd.unconfirmedSinglePoints,
+      ...Object.fromEntries(figures),
+    };
+  };
+
+  it("in its figures, single points and exit code", async () => {
     const [application] = fc
       .sample(applications, { seed: 2, numRuns: 20 })
       .filter(({ workloads }) => workloads.length === 2);
-    const { yaml, sources } = writeNotations({ ...application!, hasCluster });
-    const check = async (files: Record<string, string>) => {
-      const { stdout, code } = await runIn(writeRepository(files), "check . --json");
-      const { services, endToEnd } = JSON.parse(stdout).review;
-      const figures = [endToEnd, ...services].map(({ name, downtimePerYear }) => [name, downtimePerYear]);
-      return { code, ...Object.fromEntries(figures) };
-    };
+    const { yaml, sources } = writeNotations({ ...application!, hasCluster: false });
     const expected = await check(yaml);
     expect(expected.web).toEqual(expect.anything());
+    expect(await check(sources[0]!)).toEqual(expected);
+  });
+
+  it("for a front end of two pods beside a service of one, on EKS", async () => {
+    const plain = { isStateful: false, calls: [], settingsIn: "env" };
+    const workloads = [
+      { ...plain, name: "frontend", replicas: 2, exposure: "LoadBalancer" },
+      { ...plain, name: "orders", replicas: 1, exposure: "ClusterIP" },
+    ] as unknown as Workload[];
+    const { yaml, sources } = writeNotations({ hasCluster: true, workloads });
+    const expected = await check(yaml);
+    expect(expected).toMatchObject({ code: 1, singlePoints: ["orders"] });
     expect(await check(sources[0]!)).toEqual(expected);
   });
 });

@@ -57,6 +57,3 @@ const WORDS = {
 /** Whether a name has a whole word of one of these kinds. */
 export const hasWord = (name: string, ...kinds: readonly (keyof typeof WORDS)[]): boolean =>
   kinds.some((kind) => WORDS[kind].test(toWords(name)));
-
-/** Words that mark a variable or a service as an API. */
-export const API_WORD = WORDS.api;

@@ -1,16 +1,7 @@
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 
 /** The guesses that can add an edge. `inference/heuristics/registry.ts` says what each assumes. */
-export type HeuristicId =
-  | "proxy-routes"
-  | "front-end-calls"
-  | "own-store"
-  | "sole-store"
-  | "neighbors"
-  | "sole-target"
-  | "sole-host"
-  | "granted-database"
-  | "secret-store";
+export type HeuristicId = "proxy-routes" | "front-end-calls" | "own-store" | "sole-store" | "neighbors" | "sole-target";
 
 /** How requests are sent to a service. A `port` is one of its host, and a `proxy` has the route in its own configuration. */
 type RouteKind = "ingress" | "loadBalancer" | "nodePort" | "port" | "proxy" | "publicAddress";
@@ -114,7 +105,13 @@ export const isStructuralEvidence = ({ basis }: WithBasis): boolean =>
 export const isGuessOfCaller = ({ basis }: WithBasis): boolean =>
   basis.kind === "assumed" && GUESSES_OF_CALLER.includes(basis.heuristic);
 
-const GUESSES_OF_CALLER: readonly HeuristicId[] = ["proxy-routes", "front-end-calls", "sole-store", "neighbors"];
+const GUESSES_OF_CALLER: readonly HeuristicId[] = [
+  "proxy-routes",
+  "sole-target",
+  "front-end-calls",
+  "sole-store",
+  "neighbors",
+];
 
 /** Returns the name of the variable that holds an address, or "" if it is shown in another way. */
 export const getVariableName = ({ basis }: WithBasis): string => (basis.kind === "variable" ? basis.name : "");

@@ -24,7 +24,6 @@ const ROLE_LABELS = {
   failoverManager: "a failover manager",
   oneOffTask: "a one-off task",
   backgroundFunction: "a background function",
-  streamConsumer: "a stream consumer",
   notProduction: "not production",
   idleStandby: "a standby that gets no traffic",
   imageSource: "the source of a machine image",

@@ -1,5 +1,5 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
-import { groupBy, unique } from "../../../kernel/collections.js";
+import { groupBy } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
@@ -11,7 +11,6 @@ import { type CloudComponent, readComponents, type TerraformRoot } from "./compo
 import { embedManifests, listKubernetesObjects, mayCallCloud } from "./kubernetes/embedManifests.js";
 import { translateRelease } from "./kubernetes/helmReleases.js";
 import { parseYamlBody } from "./kubernetes/manifests.js";
-import { findProductByPrefix, findProductByType } from "./links/cloudProducts.js";
 import { connectComponents } from "./links/connectComponents.js";
 import { noteJobs } from "./links/jobs.js";
 import type { ServiceGraph } from "./links/serviceGraph.js";
@@ -74,7 +73,6 @@ function parseServices(sources: readonly ImportedTextFile[], notes: ImportDiagno
   noteUnmodeledItems(kept, leftOut, auxiliary, notes);
   for (const work of triggered) notes.backgroundWork.push(work);
   noteJobs(roots, graph, notes);
-  noteEnabledApis(roots, kept, notes);
   if (!kept.some(({ service }) => service.kubernetesNodes)) noteExternalCluster(roots, notes);
   return withGatewayFindings(roots, kept);
 }
@@ -163,32 +161,6 @@ function noteRootLimits(
     notes.omit(
       proxied[0].at,
       `Outages of Cloudflare's proxy, which receives the requests for ${joinDistinctNames(proxied.map(getResourceName))}.`,
-    );
-}
-
-/** Names the Google Cloud APIs for applications that are enabled, but that no resource or permission accounts for. */
-function noteEnabledApis(
-  roots: readonly TerraformRoot[],
-  kept: readonly CloudComponent[],
-  notes: ImportDiagnostics,
-): void {
-  const named = new Set([
-    ...kept.flatMap(({ service }) => service.otherUses?.map(({ name }) => name) ?? []),
-    ...kept.map(({ resources }) => findProductByType(resources[0]!.type)?.title),
-  ]);
-  const enabled = roots
-    .flatMap(({ inventory }) => inventory.resources)
-    .flatMap(({ type, values }) =>
-      type === "google_project_service" ? [values.get("service")] : values.get("activate_apis").items,
-    )
-    .flatMap(({ text = "", at }) => {
-      const title = findProductByPrefix(text.replace(".googleapis.com", ""))?.title;
-      return title && title !== "Cloud Storage" && !named.has(title) ? [{ title, at }] : [];
-    });
-  if (enabled[0] && kept[0])
-    notes.omit(
-      enabled[0].at,
-      `Outages of APIs that the project enables: ${unique(enabled.map(({ title }) => title)).join(", ")}.`,
     );
 }
 

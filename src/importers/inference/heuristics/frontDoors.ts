@@ -1,5 +1,7 @@
 import {
+  getManagedName,
   isApplication,
+  isInfrastructure,
   isWorker,
   listCalledServices,
   type ServiceWithConfigFormat,
@@ -75,3 +77,19 @@ function findFrontDoor(containers: readonly Service[]): Service | undefined {
   if (gateways.length === 1) return gateways[0];
   return exposed.length === 1 && hasWord(exposed[0]!.name, "proxy") ? exposed[0] : undefined;
 }
+
+/** The only managed load balancer, gateway or CDN without targets sends requests to the only application that nothing calls. */
+export const soleTarget: Heuristic = {
+  id: "sole-target",
+  propose(services) {
+    const [caller, another] = services.filter(
+      (one) => getManagedName(one) && isInfrastructure(one) && one.exposedBy && !one.dependsOn?.[0],
+    );
+    if (!caller || another) return [];
+    const called = new Set(services.flatMap(listCalledServices));
+    const [target, other] = services.filter(
+      (one) => one.format === caller.format && isApplication(one) && !isWorker(one) && !called.has(one.name),
+    );
+    return target && !other ? [{ caller, target, reason: "its only likely target" }] : [];
+  },
+};

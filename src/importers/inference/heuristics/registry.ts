@@ -1,13 +1,20 @@
 import { groupBy } from "../../../kernel/collections.js";
 import type { ServiceWithConfigFormat } from "../../catalog/serviceTraits.js";
 import { createAssumedEvidence } from "../../model/evidence.js";
-import { frontEndCalls, proxyRoutes } from "./frontDoors.js";
+import { frontEndCalls, proxyRoutes, soleTarget } from "./frontDoors.js";
 import type { Heuristic } from "./heuristic.js";
 import { neighbors } from "./neighbors.js";
 import { ownStore, soleStore } from "./stores.js";
 
 /** All guesses about edges, the most specific first. */
-export const HEURISTICS: readonly Heuristic[] = [proxyRoutes, frontEndCalls, ownStore, soleStore, neighbors];
+export const HEURISTICS: readonly Heuristic[] = [
+  proxyRoutes,
+  soleTarget,
+  frontEndCalls,
+  ownStore,
+  soleStore,
+  neighbors,
+];
 
 /**
  * Adds the edges that the layout implies where addresses are built into the images. Without them, the estimate would cover

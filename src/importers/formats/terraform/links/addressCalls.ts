@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../kernel/collections.js";
 import { findAddressesInCommand, findAddressesInVariable } from "../../../catalog/addresses.js";
 import { getServiceLabel, isInternalHost } from "../../../catalog/hostNames.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
@@ -14,42 +13,12 @@ import { CONNECTORS, LAUNCH_SETTINGS } from "./linkRules.js";
 import { isLinkedStore, isObjectStorage } from "./referencedEdges.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 
-/** Adds the edges for addresses that hold only the short name of a service, such as `http://api:8080`. */
-export function addNamedEdges(components: readonly CloudComponent[], graph: ServiceGraph, edges: Dependencies): void {
-  const names = components.flatMap((to) => (to.service.aliases ?? []).map((alias) => ({ to, alias })));
-  const byName = groupBy(
-    names.filter(({ to }) => to.kind === "application"),
-    ({ alias }) => alias.toLowerCase(),
-  );
-  for (const from of byName.size > 0 ? components : [])
-    for (const { host = "", at, basis, origin, isSoft = false } of listCalls(from, graph, edges)) {
-      const found = byName.get(host) ?? (isInternalHost(host) ? byName.get(getServiceLabel(host)) : undefined);
-      const { to } = found?.find((other) => other.to.root === from.root) ?? found?.[0] ?? {};
-      if (to) edges.add(from, { to, at, basis, origin, isSoft });
-    }
-}
-
 const SECRET_TYPE = /_(?:ssm_parameter|secret(?:_version)?)$/;
 
 const DATABASE_SECRET = /^(?:DB|DATABASE|POSTGRES|MYSQL|RDS)_(?:\w{1,40}_)?(?:SECRET|CREDENTIALS)(?:_ARN)?$/;
 
 /** Variables for notifications to a team's chat, which requests do not need. */
 const CHAT_KEY = /(?:slack|teams|discord).{0,20}hook/i;
-
-const STORE_SWITCH =
-  /^(?:enable|create)_(mssql|postgres(?:ql)?|mysql|mariadb|redis)(?:_(?:database|db|cache|server))?$/;
-
-/** Lists the stores that a remote module creates for its application, judging by inputs such as `enable_mysql_database`. */
-const listEnabledStores = (
-  { resources: [module] }: CloudComponent,
-  linked: readonly CloudComponent[],
-): CalledAddress[] =>
-  (module?.type === "module" ? module.values.keyedEntries : [])
-    .flatMap(([key, { text, at }]) => {
-      const store = text === "true" && findStoreKind(STORE_SWITCH.exec(key)?.[1])?.name;
-      return store ? { store, ...createVariableEvidence(key, at) } : [];
-    })
-    .filter((call) => !isLinkedStore(call, linked));
 
 /** Lists the addresses in a service's variables and commands that are no references, so that they can be linked across formats. */
 export function listCalls(component: CloudComponent, graph: ServiceGraph, edges: Dependencies): CalledAddress[] {
@@ -103,7 +72,6 @@ export function listCalls(component: CloudComponent, graph: ServiceGraph, edges:
     })
     .concat(
       inCommands,
-      listEnabledStores(component, targets),
       isBuilder || targets.some(({ kind }) => kind === "database") ? [] : listGrantedStores(component, graph),
     )
     .filter(({ store }) => store !== "object storage" || !targets.some(isObjectStorage));

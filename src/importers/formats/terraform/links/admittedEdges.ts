@@ -2,19 +2,16 @@ import { isWorker } from "../../../catalog/serviceTraits.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import { callsOthers } from "../serviceTypes.js";
-import { lacksSettingFor } from "./containerSettings.js";
 import type { Dependencies } from "./dependencies.js";
 import { isPublicFront } from "./referencedEdges.js";
 import type { IngressRule } from "./securityGroups.js";
-import type { ServiceGraph } from "./serviceGraph.js";
 
 const MAX_SERVICES_OF_ONE_APPLICATION = 3;
 
 /**
  * Adds the edges that security groups allow. Where several services share the group that is admitted, and references
  * show which of them use the target, the others are not linked. None is linked if references show that they use another
- * store of the same kind in the target's group, because that explains the rule. Nor is a container whose environment
- * has no setting for the store.
+ * store of the same kind in the target's group, because that explains the rule.
  * @param hosts the services on each machine that runs containers. Only a load balancer's access to such a machine is a
  * dependency. What it may reach itself says little if it runs many services.
  */
@@ -22,7 +19,6 @@ export function addAdmittedEdges(
   rules: ReadonlyMap<CloudComponent, readonly IngressRule[]>,
   isServing: (component: CloudComponent) => boolean,
   hosts: ReadonlyMap<CloudComponent, readonly unknown[]>,
-  graph: ServiceGraph,
   edges: Dependencies,
 ): void {
   const found = [...rules].flatMap(([to, ofTarget]) =>
@@ -50,7 +46,7 @@ export function addAdmittedEdges(
         sources
           .filter((admitted) => admitted.length < 2 || !admitted.some(usesTwin))
           .filter((admitted) => !admitted.some((from) => isServing(from) && edges.has(from, to)))
-          .flatMap((admitted) => admitted.filter((from) => admitted.length < 2 || !lacksSettingFor(from, to, graph)))
+          .flat()
           .filter((from) => callsOthers(from.kind) && isServing(from) && (from.kind === "front" || !hosts.has(to)))
           // Anyone can reach a public load balancer, so a rule does not show who calls it.
           .filter((from) => from.kind === "front" || !isPublicFront(to))

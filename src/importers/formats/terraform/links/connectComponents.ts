@@ -1,41 +1,34 @@
 import { groupBy } from "../../../../kernel/collections.js";
 import { getManagedName, isWorker } from "../../../catalog/serviceTraits.js";
-import { toWords } from "../../../catalog/words.js";
 import type { BackgroundWork } from "../../../model/configValueReader.js";
 import { createRouteEvidence, type ImportEvidence } from "../../../model/evidence.js";
 import type { ImportedDependency, ImportedService } from "../../../model/importedService.js";
 import type { AuxiliaryRole } from "../../../model/roles.js";
-import { formatLocalName } from "../attributes.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import { callsOthers } from "../serviceTypes.js";
-import { addNamedEdges, listCalls } from "./addressCalls.js";
+import { listCalls } from "./addressCalls.js";
 import { addAdmittedEdges } from "./admittedEdges.js";
-import { addAssumedEdges } from "./assumedEdges.js";
 import { listContainerFindings } from "./containerFindings.js";
 import { findContainerHosts } from "./containerHosts.js";
 import { findDeadLetterQueues } from "./deadLetterQueues.js";
 import { type ComponentEdge, Dependencies } from "./dependencies.js";
 import { addDnsRouting } from "./dnsRouting.js";
-import { addGrantedDatabases, addInvokerEdges, addPermittedEdges } from "./grants.js";
+import { addInvokerEdges, addPermittedEdges } from "./grants.js";
 import { findTriggered, markBackgroundFunctions } from "./jobs.js";
 import { addMissingTargets } from "./missingTargets.js";
 import { createEvidenceLocator, type EvidenceLocator } from "./moduleCalls.js";
 import { listOtherUses } from "./otherUses.js";
 import { addProviderApiEdges } from "./providerApis.js";
-import { addReferencedEdges, isSecondaryStorage, isWebSocketApi } from "./referencedEdges.js";
+import { addReferencedEdges, isWebSocketApi } from "./referencedEdges.js";
 import { ResourceLinks } from "./resourceLinks.js";
 import {
   admitsOnlyAdmins,
-  endsItself,
   findAuxiliaryRole,
   findExposure,
   findNonProductionCopies,
   findPrivateServices,
   findPublicBuckets,
-  listensOnHost,
-  readsTableStream,
 } from "./roles.js";
-import { addSecretStoreEdges } from "./secretStores.js";
 import { readIngressRules } from "./securityGroups.js";
 import { ServiceGraph } from "./serviceGraph.js";
 
@@ -64,7 +57,6 @@ export function connectComponents(
   const rules = readIngressRules(own, graph);
   const edges = new Dependencies();
   addReferencedEdges([...own, ...clients], graph, edges);
-  addNamedEdges(own, graph, edges);
   const { dns, idle } = addDnsRouting(graph, edges);
   const added = [...dns, ...addMissingTargets(own, graph, edges)];
   const components = [...own, ...added];
@@ -81,8 +73,6 @@ export function connectComponents(
     if (copies.has(component)) return "notProduction";
     if (deadLetterQueues.has(component)) return "deadLetterQueue";
     if (imaged.has(component) && !isRouted(component)) return "imageSource";
-    if (!isRouted(component) && endsItself(component, graph)) return "oneOffTask";
-    if (!isRouted(component) && readsTableStream(component, graph)) return "streamConsumer";
     const isServed = edges.listCallers(component).some((from) => from.kind === "front" && !findAuxiliaryRole(from));
     if (component.kind === "storage" && isServed && findAuxiliaryRole(component) !== "maintenancePage")
       return undefined;
@@ -105,13 +95,15 @@ export function connectComponents(
   for (const store of sideStores) roles.delete(store);
   for (const component of listNeededOnlyBy(idle, components, edges)) roles.set(component, "idleStandby");
   const isServing = (component: CloudComponent): boolean => !roles.has(component);
-  addSecretStoreEdges(own.filter(isServing), graph, edges);
   const hosted = findContainerHosts(own, graph);
-  const hosts = groupBy(hosted, ({ edge }) => edge.to);
-  addAdmittedEdges(rules, isServing, hosts, graph, edges);
+  addAdmittedEdges(
+    rules,
+    isServing,
+    groupBy(hosted, ({ edge }) => edge.to),
+    edges,
+  );
   addPermittedEdges([...own.filter(isServing), ...clients], graph, edges);
   addInvokerEdges(own.filter(isServing), graph, edges);
-  addGrantedDatabases(own.filter(isServing), graph, edges);
 
   const exposures = new Map<CloudComponent, ImportEvidence>(
     dns.map((component) => [
@@ -144,16 +136,6 @@ export function connectComponents(
       });
   }
   markBackgroundFunctions([...components, ...clients], [...exposures.keys()], graph, edges, roles);
-  for (const { from: to, edge } of hosted)
-    for (const front of isServing(to) && !isRouted(to) && listensOnHost(to, graph) ? edges.listCallers(edge.to) : [])
-      if (front.kind === "front")
-        edges.add(front, { to, ...createRouteEvidence("port", to.service.at, "it has the HTTP port of its host") });
-  addAssumedEdges(
-    components.filter((component) => isServing(component) && !hosts.has(component)),
-    (component) => exposures.has(component),
-    graph,
-    edges,
-  );
   for (const { from, edge } of hosted) edges.add(from, edge);
   addProviderApiEdges([...own.filter(isServing), ...clients], graph, edges);
 
@@ -174,7 +156,6 @@ export function connectComponents(
     exposures.size === 0 &&
     components.every((other) => !callsOthers(other.kind) || !isServing(other) || other.service.stub);
   const reached = edges.findReachable([...exposures.keys()]);
-  const exposedRoots = new Set([...reached].map(({ root }) => root));
   const findEntry = (component: CloudComponent): ImportEvidence | undefined => {
     const { at, kubernetesNodes } = component.service;
     // A public service is an entry point even if a background job calls it too.
@@ -191,26 +172,8 @@ export function connectComponents(
     if (kubernetesNodes)
       return { at, basis: { kind: "uncalled" }, origin: "the cluster, because no manifest shows what runs on it" };
     // Otherwise the stores behind applications in remote modules would be the entry points.
-    const targets = edges.listFrom(component);
-    const hasPort = component.resources[0]!.values.get("container_port").exists;
-    const isFirst =
-      (isOnlyUnmodeled &&
-        callsOthers(component.kind) &&
-        (targets.length > 0 || hasPort) &&
-        !isWorker(component.service)) ||
-      (component.resources[0]?.type === "module" &&
-        !exposures.has(component) &&
-        !isWorker(component.service) &&
-        targets.some(({ to }) => to.kind === "database" && !reached.has(to)));
-    // A root module that exposes nothing may get its load balancer or security groups from elsewhere.
-    const isOnlyServer =
-      component.kind === "application" &&
-      isServing(component) &&
-      !component.service.stub &&
-      !exposedRoots.has(component.root) &&
-      exposedRoots.size > 0 &&
-      SERVER_NAME.test(toWords(formatLocalName(component.resources[0]!)));
-    return isFirst || isOnlyServer
+    const hasWork = edges.listFrom(component).length > 0 || component.resources[0]!.values.get("container_port").exists;
+    return isOnlyUnmodeled && callsOthers(component.kind) && hasWork && !isWorker(component.service)
       ? { at, basis: { kind: "uncalled" }, origin: "no other service calls it" }
       : exposures.get(component);
   };
@@ -222,9 +185,7 @@ export function connectComponents(
       edges
         .listFrom(from)
         .filter(({ to }) => !leftOut.has(to))
-        .map((edge) =>
-          sideStores.has(edge.to) || isSecondaryStorage(from, edge, edges) ? { ...edge, isSoft: true } : edge,
-        ),
+        .map((edge) => (sideStores.has(edge.to) ? { ...edge, isSoft: true } : edge)),
       locate,
     );
   const eventDriven = findTriggered(components, graph);
@@ -236,12 +197,6 @@ export function connectComponents(
       service: {
         ...component.service,
         dependsOn: listDependencies(component),
-        assumptions: [
-          ...(component.service.assumptions ?? []),
-          ...(edges.listFrom(component).some((edge) => !edge.isSoft && isSecondaryStorage(component, edge, edges))
-            ? [OPTIONAL_STORAGE]
-            : []),
-        ],
         calls,
         otherUses: added.includes(component) ? [] : listOtherUses(component, graph, edges, calls),
         exposedBy: locateEntry(component),
@@ -273,9 +228,6 @@ export function connectComponents(
 
 const isCdn = ({ service }: CloudComponent): boolean => /cloudfront|-cdn$/.test(getManagedName(service));
 const isRestApi = ({ resources }: CloudComponent): boolean => resources[0]!.type === "aws_api_gateway_rest_api";
-
-const SERVER_NAME = /-(?:api|web|www|(?:back|front)-?end)(?:-server)?$/;
-const OPTIONAL_STORAGE = "object storage is optional for a service that also has a database or cache";
 
 /** Lists these components together with those that no others need. */
 function listNeededOnlyBy(

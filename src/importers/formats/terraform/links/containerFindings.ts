@@ -4,7 +4,6 @@ import { addCaveat, createFinding, replaceFix } from "../../../rules/findings.js
 import { findSqliteSetting, MOVE_SQLITE } from "../../shared/localData.js";
 import type { CloudComponent } from "../components.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
-import { listensOnHost } from "./roles.js";
 import type { ServiceGraph } from "./serviceGraph.js";
 import type { ResourceSetting } from "./settings.js";
 
@@ -12,6 +11,10 @@ const CONTAINER_SERVICE = /^(?:aws_ecs_service|google_cloud_run_(?:v2_)?service|
 
 /** An image in the user's own registry, whose resource has the name of the product. */
 const MIRRORED_IMAGE = /^⟦[^⟦⟧|]*\b(\w+)(?:"\])?\|repository_url⟧/;
+
+/** Whether an ECS service takes port 80 or 443 of the machine that it runs on. */
+const listensOnHost = (members: CloudComponent["resources"]): boolean =>
+  members.some(({ values }) => /"hostPort": *(?:80|443)\b/.test(values.get("container_definitions").text ?? ""));
 
 /**
  * Lists a component's findings. For a container service, they take into account what its containers run: a second
@@ -24,9 +27,10 @@ export function listContainerFindings(
   isOnMachines: boolean,
 ): readonly ConfigFinding[] {
   const { name, findings = [] } = component.service;
-  const settings = CONTAINER_SERVICE.test(component.resources[0]!.type)
-    ? graph.listMembersWith(component, LAUNCH_SETTINGS).flatMap((member) => graph.links.listSettings(member))
+  const members = CONTAINER_SERVICE.test(component.resources[0]!.type)
+    ? graph.listMembersWith(component, LAUNCH_SETTINGS)
     : [];
+  const settings = members.flatMap((member) => graph.links.listSettings(member));
   const images = settings.filter(({ key, isVariable }) => key === "image" && !isVariable);
   const classify = (one?: ResourceSetting) => classifyContainerImage(one?.text.replace(MIRRORED_IMAGE, "$1"));
   // A cache beside the application is copied along with it, but a database cannot be.
@@ -38,7 +42,7 @@ export function listContainerFindings(
       return replaceFix(finding, {
         change: `A second container would not share the data of ${software.name}. Use a managed service, or add a standby with data replication and automatic failover.`,
       });
-    const hasFixedPort = isOnMachines && listensOnHost(component, graph);
+    const hasFixedPort = isOnMachines && listensOnHost(members);
     const change = `${finding.change} Its host port is fixed, so each task needs its own machine.`;
     const advised = hasFixedPort ? { ...finding, change } : finding;
     return sqlite ? addCaveat(advised, { kind: "moveData", subject: MOVE_SQLITE }) : advised;

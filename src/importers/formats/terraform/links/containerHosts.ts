@@ -1,4 +1,3 @@
-import { createAssumedEvidence, type ImportEvidence } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
 import type { ComponentEdge } from "./dependencies.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";
@@ -33,8 +32,6 @@ export function findContainerHosts(
   const all = machines
     .map((to) => ({ to, clusters: listClusters(to) }))
     .filter(({ to, clusters }) => clusters.length > 0 || provided.has(to) || joinsCluster(to));
-  const groups = machines.filter(({ resources }) => resources[0]!.type === "aws_autoscaling_group");
-  const guessed = all.length === 0 && groups.length === 1 ? groups : [];
   return tasks.flatMap((from) => {
     const [cluster] = listClusters(from);
     const providers = graph
@@ -46,11 +43,9 @@ export function findContainerHosts(
       cluster !== undefined && listModules(to.resources[0]!).join() === listModules(cluster).join();
     const joined = all.filter(({ clusters }) => clusters.includes(cluster!));
     const own = [chosen, joined, all.filter(isBeside)].find(({ length }) => length > 0) ?? [];
-    const describe = ({ service: { at } }: CloudComponent): ImportEvidence =>
-      guessed[0]
-        ? createAssumedEvidence("sole-host", at, "its tasks run on the only Auto Scaling group")
-        : { at, basis: { kind: "runsOn" }, origin: "its tasks run there" };
-    const hosts = [...(own.length > 0 ? own : all).map(({ to }) => to), ...guessed];
-    return hosts.map((to) => ({ from, edge: { to, ...describe(to), pool: from } }));
+    return (own.length > 0 ? own : all).map(({ to }) => ({
+      from,
+      edge: { to, at: to.service.at, basis: { kind: "runsOn" }, origin: "its tasks run there", pool: from },
+    }));
   });
 }

@@ -8,8 +8,6 @@ export interface ComponentEdge extends ImportEvidence {
   readonly isSoft?: boolean;
   /** Set if a variable of the caller leads to the target. */
   readonly isVariable?: boolean;
-  /** The first label of the host name that the caller uses. */
-  readonly hostLabel?: string | undefined;
   /** Edges with the same pool lead to interchangeable services. */
   readonly pool?: unknown;
 }

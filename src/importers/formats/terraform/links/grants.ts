@@ -1,7 +1,5 @@
 import { groupBy } from "../../../../kernel/collections.js";
 import { isWorker } from "../../../catalog/serviceTraits.js";
-import { findStoreKind } from "../../../catalog/storeKinds.js";
-import { createAssumedEvidence, type OtherUse } from "../../../model/evidence.js";
 import type { CalledAddress } from "../../../model/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
@@ -99,82 +97,33 @@ export const listGrants = (
     return product ? { product, setting } : [];
   });
 
-/** Lists the DynamoDB tables that a service's policies name in full, but that the files do not define. */
-export function listForeignTables(component: CloudComponent, graph: ServiceGraph): OtherUse[] {
-  const named = listPermissionSettings(component, graph).flatMap(({ key, text, at, isVariable }) => {
-    const [, name] =
-      (key === "table_name" ? /^([\w.-]{3,100})$/ : /:dynamodb:.*:table\/([\w.-]{3,100})$/).exec(text) ?? [];
-    return name && !isVariable ? { name, at } : [];
-  });
-  const tables = named[0] ? graph.links.resources.filter(({ type }) => type === "aws_dynamodb_table") : [];
-  // A table whose name is not known may be the one that is meant.
-  const names = tables.map(({ values }) => values.get("name").text ?? "");
-  return named
-    .filter(({ name }) => names.every((known) => known !== name && !known.includes("⟦")))
-    .map(({ name, at }) => ({ at, kind: "product", origin: `the DynamoDB table ${name}` }));
-}
-
-/** Permissions to read or write data, as opposed to those that manage a database. */
-const DATA_ACCESS =
-  /^roles\/(?:cloudsql\.(?:client|instanceUser)|datastore\.user|spanner\.database(?:User|Reader))$|^rds-(?:db|data):|^dynamodb:(?:\*|\w*Item|Query|Scan)|DynamoDBFullAccess/;
-
-/** The stores that a permission shows to be in use even if no file defines them, some only along with a variable. */
+/** The stores that a permission to use their data shows to be in use, some only along with a variable. */
 const GRANTED_STORES: readonly (readonly [action: RegExp, store: string, variable?: RegExp])[] = [
   [/^es:ESHttp|^aoss:APIAccessAll/, "Elasticsearch"],
-  [/^rds-(?:db|data):|^roles\/datastore\.user$/, "database"],
+  [/^rds-(?:db|data):|^roles\/(?:datastore\.user|cloudsql\.client)$/, "database"],
   [/^dynamodb:Query$/, "DynamoDB"],
   [/^dynamodb:GetItem$/, "DynamoDB", /table/i],
   [/^s3:GetObject$/, "object storage", /bucket/i],
 ];
 
-const listVariables = (component: CloudComponent, graph: ServiceGraph): ResourceSetting[] =>
-  graph
-    .listMembersWith(component, LAUNCH_SETTINGS)
-    .flatMap((member) => graph.links.listSettings(member))
-    .filter(({ isVariable }) => isVariable);
-
-/** Whether a service has a variable such as `DB_NAME` or `POSTGRES_PASSWORD`. */
-export const hasDatabaseSetting = (component: CloudComponent, graph: ServiceGraph): boolean =>
-  listVariables(component, graph).some(({ key }) => findStoreKind(key)?.family === "database");
-
 /** Lists the stores whose data a service may access, as addresses that the files do not hold. */
 export function listGrantedStores(component: CloudComponent, graph: ServiceGraph): CalledAddress[] {
-  const variables = listVariables(component, graph);
+  const settings = listPermissionSettings(component, graph);
   // A shared role may be for the tables of other services, which are in the files.
   const grantsKnownDatabase = graph
     .findRoutes(graph.listMembers(component).filter(isOwnSetting), [PERMISSIONS, LAUNCH_SETTINGS])
     .some(({ to }) => to.kind === "database");
   return listGrants(component, graph).flatMap(({ setting: { text, at } }) => {
+    // Firestore has no address, so one that the files define would be counted again as an unknown database.
+    if (
+      text === "roles/datastore.user" &&
+      graph.links.resources.some(({ type }) => type === "google_firestore_database")
+    )
+      return [];
     const [, store, variable] = GRANTED_STORES.find(([action]) => action.test(text)) ?? [];
-    const isNamed = !variable || variables.some(({ key }) => variable.test(key));
-    // Beside a database, a bucket mostly holds uploads.
-    const isMain = store !== "object storage" || !hasDatabaseSetting(component, graph);
-    return store && isNamed && isMain && !(store === "DynamoDB" && grantsKnownDatabase)
+    const isNamed = !variable || settings.some(({ key, isVariable }) => isVariable && variable.test(key));
+    return store && isNamed && !(store === "DynamoDB" && grantsKnownDatabase)
       ? { store, at, basis: { kind: "permission" }, origin: "an IAM permission" }
       : [];
   });
-}
-
-/** Links a service to the only database of a product whose data it may access, if the permission names no database. */
-export function addGrantedDatabases(
-  serving: readonly CloudComponent[],
-  graph: ServiceGraph,
-  edges: Dependencies,
-): void {
-  const databases = serving.filter(({ kind }) => kind === "database");
-  const grants = serving
-    .filter(({ kind }) => databases[0] && (kind === "application" || kind === "function"))
-    .flatMap((from) => listGrants(from, graph).map((grant) => ({ from, ...grant })));
-  for (const [{ text, at }, holders] of groupBy(grants, ({ setting }) => setting)) {
-    const [{ product }] = holders;
-    const [to, other] = databases.filter(({ resources }) => product.types?.test(resources[0]!.type));
-    if (!to || other || !DATA_ACCESS.test(text)) continue;
-    // A SQL server needs an address. If only some holders of a shared role have one, the permission is for those.
-    const configured = holders.filter(
-      ({ from }) => to.service.standalone && (edges.has(from, to) || hasDatabaseSetting(from, graph)),
-    );
-    const reason = `it has permission to use ${product.title}, and this is the only such database`;
-    for (const { from } of configured[0] ? configured : holders)
-      edges.add(from, { to, ...createAssumedEvidence("granted-database", at, reason) });
-  }
 }

@@ -2,12 +2,12 @@ import { groupBy } from "../../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../../catalog/addresses.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
-import { getVariableName, isAssumedEvidence, type OtherUse } from "../../../model/evidence.js";
+import { getVariableName, type OtherUse } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
 import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
 import { type CloudProduct, findProductByPrefix, findProductByType } from "./cloudProducts.js";
 import type { Dependencies } from "./dependencies.js";
-import { listForeignTables, listGrants } from "./grants.js";
+import { listGrants } from "./grants.js";
 import { CONNECTORS, LAUNCH_SETTINGS } from "./linkRules.js";
 import { isUserPool } from "./providerApis.js";
 import { isLinkedStore, NOT_CALLED } from "./referencedEdges.js";
@@ -65,7 +65,6 @@ const BUCKET_HOST = /\.s3[.-].{0,80}amazonaws\.com$|storage\.googleapis\.com$|\.
 /** Lists the identity providers of a load balancer, CDN or gateway, and its backends that are not in the files. */
 function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: Dependencies): OtherUse[] {
   const hasProvider = edges.listFrom(front).some(({ to }) => isUserPool(to));
-  const isGuessed = edges.listFrom(front).some(isAssumedEvidence);
   return graph.listMembers(front).flatMap((member) =>
     graph.links.listSettings(member).flatMap(({ key, path, text, at }): OtherUse | [] => {
       if (/^(?:issuer|provider_arns|user_pool_(?:arn|id))$/.test(key))
@@ -82,7 +81,7 @@ function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: De
               (link.path[0] === path[0] && (link.path[1] === path[1] || !/^\d/.test(link.path[1] ?? ""))),
           )
           .some(({ to }) => graph.findOwner(to) ?? graph.findRoutes([to], [CONNECTORS])[0]);
-      if (!isBackend || isGuessed || isLinked()) return [];
+      if (!isBackend || isLinked()) return [];
       return BUCKET_HOST.test(text)
         ? { at, kind: "product", origin: "a bucket that is defined elsewhere" }
         : { at, kind: "unknownBackend", origin: "a backend that hasim could not identify" };
@@ -92,7 +91,7 @@ function listOtherBackends(front: CloudComponent, graph: ServiceGraph, edges: De
 
 /**
  * Lists what the variables and permissions of a service name, apart from the services of the system. Each is named by
- * its variable, its product or its table, and never by a variable's value.
+ * its variable or its product, and never by a variable's value.
  * @param calls the addresses and permissions that count as dependencies.
  */
 export function listOtherUses(
@@ -107,11 +106,6 @@ export function listOtherUses(
   const linked = edges.listFrom(component).map(({ to }) => to.resources[0]!.type);
   const used = edges.listFrom(component).map(({ to }) => to);
   const stems = new Set(edges.listFrom(component).map((edge) => getStem(getVariableName(edge))));
-  // EXPORT_BUCKET means the bucket named export, if the service is linked to that in another way.
-  const namesLinkedStore = (key: string): boolean => {
-    const [, stem] = /^(.+)-(?:bucket|table|queue|topic)$/.exec(getStem(key)) ?? [];
-    return stem !== undefined && edges.listFrom(component).some(({ to }) => toWords(to.service.name).endsWith(stem));
-  };
   const describe = (product: CloudProduct | undefined, { at }: ResourceSetting): OtherUse[] =>
     product && !linked.some((type) => product.types?.test(type))
       ? [{ at, kind: "product", name: product.title, origin: product.title }]
@@ -134,9 +128,7 @@ export function listOtherUses(
         findProductByPrefix(text.startsWith("@Microsoft.KeyVault") ? "key-vault" : (prefix ?? ""));
       if (targets.some((target) => graph.findOwner(target))) return [];
       const isLinked =
-        stems.has(getStem(key)) ||
-        namesLinkedStore(key) ||
-        (targets.length > 0 && graph.findRoutes(targets, [CONNECTORS]).length > 0);
+        stems.has(getStem(key)) || (targets.length > 0 && graph.findRoutes(targets, [CONNECTORS]).length > 0);
       const isIndirect = setting.isSecretName || product !== undefined || explainUnknownValue(text) !== undefined;
       return [
         ...(!isLinked && pointsToService(setting, isIndirect, used)
@@ -147,9 +139,7 @@ export function listOtherUses(
     }),
   );
   const grants = listGrants(component, graph);
-  const called = grants
-    .filter(({ setting }) => calls.some(({ at }) => at === setting.at))
-    .map(({ product }) => product);
+  const called = grants.flatMap(({ product, setting }) => (calls.some(({ at }) => at === setting.at) ? product : []));
   const granted = grants.flatMap(({ product, setting }) =>
     called.includes(product) ? [] : describe(product, setting),
   );
@@ -158,5 +148,5 @@ export function listOtherUses(
   const fronts: OtherUse[] = isBehindOther
     ? [{ at: balancer.at, kind: "unknownProxy", origin: "a load balancer that is defined elsewhere" }]
     : [];
-  return dropRepeats([...fronts, ...configured, ...granted, ...listForeignTables(component, graph)]);
+  return dropRepeats([...fronts, ...configured, ...granted]);
 }

@@ -1,7 +1,7 @@
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { getStoreKind, offersProtocol } from "../../../catalog/serviceTraits.js";
 import { areCompatibleKinds, findStoreKind } from "../../../catalog/storeKinds.js";
-import { API_WORD, anyWord, listDistinctiveWords, toWords } from "../../../catalog/words.js";
+import { anyWord, toWords } from "../../../catalog/words.js";
 import { createRouteEvidence, createVariableEvidence, getVariableName } from "../../../model/evidence.js";
 import type { CalledAddress } from "../../../model/importedService.js";
 import { formatLocalName } from "../attributes.js";
@@ -61,34 +61,13 @@ export function addReferencedEdges(
   // Two sites that know each other's public address link to each other.
   for (const [from, found] of configured)
     for (const edge of found)
-      if (served.get(edge.to)?.includes(from)) addSiblingEdge(from, edge, edges);
-      else if (!isPublicFront(edge.to) || !served.get(edge.to)!.some((other) => namesFrontOf(other, from)))
+      if (!isPublicFront(edge.to) || !served.get(edge.to)!.some((other) => namesFrontOf(other, from)))
         edges.add(from, edge);
 }
 
 /** A remote module is given a security group both to join it and to admit it, so that shows no direction. */
 const isFirewallInput = ({ from, path }: ResourceLink): boolean =>
   from.type === "module" && /security_group|(?:^|_)sg(?:_|$)/.test(path[0] ?? "");
-
-/** An API's address at the caller's own load balancer means the other target there that the address is named after. */
-function addSiblingEdge(from: CloudComponent, edge: ComponentEdge, edges: Dependencies): void {
-  if (!API_WORD.test(toWords(getVariableName(edge)))) return;
-  const own = listDistinctiveWords(from.service.name);
-  const siblings = edges.listFrom(edge.to).filter(({ to }) => to !== from && to.kind === "application");
-  const findNamed = (clue: string): ComponentEdge[] =>
-    siblings.filter(({ to }) =>
-      listDistinctiveWords(to.service.name).some(
-        (word) => !own.includes(word) && listDistinctiveWords(clue).includes(word),
-      ),
-    );
-  const isApi = own.some((word) => API_WORD.test(word));
-  const [sibling, other] =
-    [edge.hostLabel ?? "", isApi ? "" : `${getVariableName(edge)} api backend`]
-      .map(findNamed)
-      .find(({ length }) => length > 0) ?? [];
-  if (sibling && !other)
-    edges.add(from, { ...edge, to: sibling.to, origin: `${edge.origin}, through their load balancer` });
-}
 
 export const isPublicFront = ({ kind, resources }: CloudComponent): boolean =>
   kind === "front" && isPublicResource(resources[0]!, kind);
@@ -145,12 +124,6 @@ const hasNoWeight = ({ from, path }: ResourceLink): boolean =>
     .reduce((node, key) => node.items[Number(key)] ?? node.get(key), from.values)
     .get("weight").text === "0";
 
-/** Products to which browsers report page views. */
-const ANALYTICS = anyWord("matomo plausible umami posthog");
-
-/** The address to which a task queue delivers what a service has enqueued. */
-const TASK_TARGET = anyWord("cloud-?tasks? cloudtasker tasks?-(?:handler|processor|target|worker)");
-
 /** Browsers connect to such an API. A service only gives them its address, or pushes messages. */
 export const isWebSocketApi = ({ resources }: CloudComponent): boolean =>
   resources[0]!.values.get("protocol_type").text === "WEBSOCKET";
@@ -173,27 +146,10 @@ function createConfiguredEdge({ to, links }: Route): ComponentEdge | undefined {
     ...(path.includes("volume") && !isVariable
       ? { at, basis: { kind: "mount" }, origin: "mounts it as a volume" }
       : createVariableEvidence(name, at)),
-    isSoft:
-      to.kind === "topic" ||
-      isReadAtBoot ||
-      isWebSocketApi(to) ||
-      (callsOthers(to.kind) && [ANALYTICS, TASK_TARGET].some((words) => words.test(toWords(key)))),
+    isSoft: to.kind === "topic" || isReadAtBoot || isWebSocketApi(to),
     isVariable: links.some((link) => link.isVariable),
-    hostLabel: links.flatMap(
-      ({ to }) => (to.type === "aws_route53_record" && to.values.get("name").text?.split(".")[0]) || [],
-    )[0],
   };
 }
 
 export const isObjectStorage = ({ service }: CloudComponent): boolean =>
   /^(?:aws-s3|azure-blob-storage|gcp-cloud-storage)$/.test(String(service.fields.managed?.value));
-
-/**
- * Whether an edge leads to object storage that a variable names beside a database or cache. Such a bucket mostly holds
- * uploads or exports, which few requests touch.
- */
-export const isSecondaryStorage = (from: CloudComponent, edge: ComponentEdge, edges: Dependencies): boolean =>
-  from.kind !== "front" &&
-  edge.isVariable === true &&
-  isObjectStorage(edge.to) &&
-  edges.listFrom(from).some(({ to, isSoft }) => !isSoft && (to.kind === "database" || to.kind === "cache"));

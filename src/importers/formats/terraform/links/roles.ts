@@ -10,7 +10,6 @@ import { findPublicInput } from "../remoteModules.js";
 import type { ServiceKind } from "../serviceKind.js";
 import { callsOthers, isPublicResource } from "../serviceTypes.js";
 import type { Dependencies } from "./dependencies.js";
-import { LAUNCH_SETTINGS } from "./linkRules.js";
 import { listModules } from "./resourceLinks.js";
 import type { IngressRule } from "./securityGroups.js";
 import type { ServiceGraph } from "./serviceGraph.js";
@@ -76,79 +75,32 @@ export function findAuxiliaryRole({ resources, kind, service }: CloudComponent):
   return role ?? (kind === "function" ? undefined : classifyAuxiliaryRole({ name: label }));
 }
 
-const PRODUCTION = anyWord("prod production prd");
-const STAGES = "dev|development|stage|staging|qa|uat";
-/** Many products have a sandbox that runs their users' code, so that word counts only beside `prod`. */
-const NOT_PRODUCTION = anyWord(`${STAGES} sandbox`);
-const STAGE_SUFFIX = new RegExp(`(?:^|-)(?:${STAGES})(?:-\\d+)?$`);
-const STAGE_FOLDER = new RegExp(`(?:^|/)(?:${STAGES})/`);
+const STAGE = /(?:^|-)(?:dev|development|stage|staging|qa|uat)(?:-\d+)?$/;
 
 /**
- * Finds the services of other environments. Beside applications that are named after production, any word of an
- * application's name shows that. Otherwise a name must end in the environment, as `api_staging` does, beside a service
- * of the same kind that does not, and no such service may need it.
+ * Finds the services of other environments: those whose name or module ends in one, as `api_staging` does, beside a service
+ * of the same kind whose does not, unless such a service needs them.
  */
 export function findNonProductionCopies(
   components: readonly CloudComponent[],
   edges: Dependencies,
 ): Set<CloudComponent> {
-  const isNamed = (words: RegExp) => (component: CloudComponent) =>
-    words.test(toWords(getResourceName(component.resources[0]!)));
-  const applications = components.filter(({ kind }) => kind === "application");
-  const others = applications.filter((application) => !isNamed(PRODUCTION)(application));
-  const production = components.filter((one) => !isNamed(STAGE_SUFFIX)(one) && !findAuxiliaryRole(one));
+  const getWords = ({ resources }: CloudComponent): string => toWords(getResourceName(resources[0]!));
+  const isStaged = (one: CloudComponent): boolean =>
+    [getWords(one), toWords(listModules(one.resources[0]!)[0] ?? "")].some((words) => STAGE.test(words)) &&
+    !one.root.file.split("/").some((folder) => STAGE.test(folder));
+  const production = components.filter((one) => !isStaged(one) && !findAuxiliaryRole(one));
+  const [kinds, names] = [new Set(production.map(({ kind }) => kind)), new Set(production.map(getWords))];
   // A load balancer may serve several environments, unless production has one of the same name.
   const needed = edges.findReachable(production.filter(({ kind }) => kind !== "front"));
-  const toWordsOf = ({ resources }: CloudComponent): string => toWords(getResourceName(resources[0]!));
-  const names = new Set(production.map(toWordsOf));
-  const hasTwin = (one: CloudComponent): boolean => names.has(toWordsOf(one).replace(STAGE_SUFFIX, ""));
-  const suffixed = components.filter(
-    (one) =>
-      isNamed(STAGE_SUFFIX)(one) &&
-      /application|front|database|cache/.test(one.kind) &&
-      !STAGE_FOLDER.test(one.root.file) &&
-      !needed.has(one) &&
-      !(
-        one.kind === "front" &&
-        !hasTwin(one) &&
-        edges.listFrom(one).some(({ to }) => callsOthers(to.kind) && needed.has(to))
-      ) &&
-      production.some(({ kind }) => kind === one.kind),
+  const servesProduction = (one: CloudComponent): boolean =>
+    one.kind === "front" &&
+    !names.has(getWords(one).replace(STAGE, "")) &&
+    edges.listFrom(one).some(({ to }) => callsOthers(to.kind) && needed.has(to));
+  return new Set(
+    components.filter((one) => isStaged(one) && kinds.has(one.kind) && !needed.has(one) && !servesProduction(one)),
   );
-  // `module "staging"` beside `module "production"` is a whole environment.
-  const getModule = ({ resources }: CloudComponent): string => toWords(listModules(resources[0]!)[0] ?? "");
-  const ofProduction = components.filter((one) => PRODUCTION.test(getModule(one)));
-  const shared = edges.findReachable(ofProduction);
-  if (ofProduction[0])
-    suffixed.push(...components.filter((one) => STAGE_SUFFIX.test(getModule(one)) && !shared.has(one)));
-  if (others.length === applications.length) return new Set(suffixed);
-  const copies = others.filter(isNamed(NOT_PRODUCTION));
-  const used = edges.findReachable(applications.filter((one) => !copies.includes(one)));
-  const stores = components.filter(
-    (one) =>
-      /database|cache/.test(one.kind) && isNamed(NOT_PRODUCTION)(one) && !isNamed(PRODUCTION)(one) && !used.has(one),
-  );
-  return new Set([...suffixed, ...copies, ...stores]);
 }
-
-/** Whether the boot script of a machine ends by scaling its group to zero. */
-export const endsItself = (component: CloudComponent, graph: ServiceGraph): boolean =>
-  component.service.isVirtualMachine === true &&
-  graph
-    .listMembersWith(component, LAUNCH_SETTINGS)
-    .some((member) => graph.links.listSettings(member).some(({ text }) => /--desired-capacity[ =]0\b/.test(text)));
-
-/** Whether a remote module or nested stack is given the stream of a table's changes. */
-export const readsTableStream = ({ kind, resources: [resource] }: CloudComponent, graph: ServiceGraph): boolean =>
-  kind === "application" &&
-  resource!.type === "module" &&
-  graph.links.listSettings(resource!).some(({ key, text }) => /(?:\||dynamo_?db_?)stream_?arn/i.test(`${key} ${text}`));
-
-/** Whether an ECS service takes port 80 or 443 of the machine that it runs on. */
-export const listensOnHost = (component: CloudComponent, graph: ServiceGraph): boolean =>
-  graph
-    .listMembersWith(component, LAUNCH_SETTINGS)
-    .some(({ values }) => /"hostPort": *(?:80|443)\b/.test(values.get("container_definitions").text ?? ""));
 
 /** Whether a machine accepts nothing but logins. */
 export const admitsOnlyAdmins = ({ service }: CloudComponent, rules: readonly IngressRule[] = []): boolean =>

@@ -1,4 +1,4 @@
-import { anyWord, toWords } from "../../../catalog/words.js";
+import { toWords } from "../../../catalog/words.js";
 import type { ImportDiagnostics } from "../../../model/configValueReader.js";
 import { formatDistinctNames } from "../../../model/listHelpers.js";
 import { getAttribute, getResourceName } from "../attributes.js";
@@ -8,42 +8,27 @@ import type { ServiceGraph } from "./serviceGraph.js";
 
 const SCALING_SCHEDULE = /^aws_(?:appautoscaling_scheduled_action|autoscaling_schedule)$/;
 const SCHEDULER = "aws_scheduler_schedule";
-const STOP = anyWord("stop shutdown");
 const ZERO_SIZE = /^(?:desired-(?:count|capacity)|max-(?:capacity|size)) 0$/;
 /** The calls of AWS APIs that EventBridge Scheduler makes to stop something. */
 const STOP_CALL = /:aws-sdk:\w+:stop|"Desired(?:Count|Capacity)": ?0\b/;
 
-/** Names the schedules that stop a needed service or scale it to 0, themselves or through a function. */
+/** Names the schedules that stop a needed service or scale it to 0. */
 export function noteShutdowns(kept: readonly CloudComponent[], graph: ServiceGraph, notes: ImportDiagnostics): void {
-  const { resources } = graph.links;
   const needed = new Set(
     kept.flatMap(({ service }) =>
       !service.auxiliaryRole && (service.design || service.standalone) ? service.name : [],
     ),
   );
-  const listTargets = (from: TerraformResource) => graph.listOutgoing(from).map(({ to }) => to);
-  const isTimer = ({ type, values }: TerraformResource): boolean =>
-    type === SCHEDULER || Boolean(values.get("schedule_expression").text);
-  const functions = resources
-    .filter((one) => isTimer(one) || (one.type === "aws_cloudwatch_event_target" && listTargets(one).some(isTimer)))
-    .flatMap(listTargets)
-    .filter(({ type }) => type === "aws_lambda_function");
   const stops = (one: TerraformResource): boolean =>
-    (functions.includes(one) && STOP.test(toWords(getResourceName(one)))) ||
     STOP_CALL.test(
       `${getAttribute(one.values, "target", "arn").text} ${getAttribute(one.values, "target", "input").text}`,
-    ) ||
-    graph.links.listSettings(one).some(({ key, text }) => ZERO_SIZE.test(`${toWords(key)} ${text}`));
+    ) || graph.links.listSettings(one).some(({ key, text }) => ZERO_SIZE.test(`${toWords(key)} ${text}`));
   let other: TerraformResource | undefined;
-  for (const one of resources) {
+  for (const one of graph.links.resources) {
     const isScaling = SCALING_SCHEDULE.test(one.type);
-    if (!isScaling && one.type !== SCHEDULER && !functions.includes(one)) continue;
+    if (!isScaling && one.type !== SCHEDULER) continue;
     const routes = stops(one) ? graph.findRoutes([one], [/^aws_appautoscaling_target$/]) : [];
-    // A function may keep its own records in a database.
-    const stopped = routes.filter(
-      ({ to }) => needed.has(to.service.name) && (to.kind === "application" || !functions.includes(one)),
-    );
-    const names = formatDistinctNames(stopped.map(({ to }) => to.service.name));
+    const names = formatDistinctNames(routes.map(({ to }) => to.service.name).filter((name) => needed.has(name)));
     if (names)
       notes.omit(
         one.at,
