@@ -48,8 +48,7 @@ function applyNodesFlag(all: readonly ImportedService[], flag: unknown): Importe
   const nodes = parseIntegerFlag("--nodes", flag, 1);
   const services = overridePoolSizes(all, nodes);
   const clusters = services.filter(({ design }) => design);
-  const targets =
-    clusters.length === 1 ? clusters : clusters.filter(({ fields }) => fields.nodes?.origin.includes("--nodes"));
+  const targets = clusters.length === 1 ? clusters : clusters.filter(({ fields }) => fields.nodes?.yieldsToFlag);
   if (targets.length === 0 && services.every((service, i) => service === all[i]))
     throw createInputError(
       "--nodes",

@@ -82,8 +82,8 @@ function scramble<T>(data: T): T {
     if (!Array.isArray(item) && item.constructor !== Object) continue;
     for (const [key, value] of Object.entries(item)) {
       const isWording = WORDING.has(key) || (key === "origin" && item.isAssumed === true && "value" in item);
-      if (typeof value === "string" && isWording) {
-        item[key] = scrambleText(value);
+      if ((typeof value === "string" && isWording) || (key === "assumptions" && Array.isArray(value))) {
+        item[key] = Array.isArray(value) ? value.map(scrambleText) : scrambleText(value);
         onTestFinished(() => void Object.assign(item, { [key]: value }));
       } else if (value instanceof Object && key !== "settings") seen.add(value);
     }

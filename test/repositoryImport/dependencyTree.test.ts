@@ -1,6 +1,7 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
-import { abridgeNameLists } from "../../src/report/configReview/nameLists.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { checkAsJson, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const CALLERS = ["cart", "orders", "prices", "search"];
@@ -77,8 +78,9 @@ describe("the dependency tree", () => {
 });
 
 it("shortens a long list of names without the reason that follows it", () => {
-  const names = [..."abcdefghijklmno"].join(", ");
-  expect(abridgeNameLists(`${names}, because they are tools.`)).toMatch(/^a, b, .* more, because they are tools\.$/);
+  const notes = new ImportDiagnostics();
+  notes.omit({ file: "a", line: 1 }, (list) => `${list([..."abcdefghijklmno"])}, because they are tools.`);
+  expect(notes.omissions[0]!.shortText).toBe("a, b, c, d and 11 more, because they are tools.");
 });
 
 it("refers to an earlier service that has the same dependencies, instead of repeating them", async () => {

@@ -19,6 +19,8 @@ export interface ImportedValueWithOrigin<T = unknown> {
   readonly formatTime?: (seconds: number) => string;
   /** Set if the file cannot determine the value. The result says so, and a value from another file takes precedence. */
   readonly isAssumed?: true;
+  /** Set for an assumed node count that `--nodes` overrides, even among several clusters. */
+  readonly yieldsToFlag?: true;
   /** Why the real value could not be evaluated. For an instance count, this gives the finding `unknown-count`. */
   readonly whyUnknown?: string | undefined;
   /** Set if it only stands in for an invalid replica count. Its service then gets no estimate. */
@@ -90,8 +92,6 @@ export interface ImportedPool {
   readonly replaces?: ImportedKubernetesNodes | undefined;
   /** Set if it gets no further hosts when its services do not fit. Only then may `hosts` be a list. */
   readonly isFixed?: boolean | undefined;
-  /** Set if its size is assumed, and `--nodes` overrides it. */
-  readonly isSwarm?: true;
   /** How many patches have changed it. */
   readonly revision?: number | undefined;
 }
@@ -262,6 +262,7 @@ export interface FixCaveat {
     | "maybeSingleton"
     | "autoscalerMaximum"
     | "valuesSection"
+    | "fixedHostPort"
     | "ignoredChange"
     | "decidingVariable";
   /** What it is about, such as a variable, or the data to move. */
@@ -326,7 +327,12 @@ export const createUnmodeledService = (name: string, at: SourceLocation, summary
 
 /** Creates an assumed node count, with the reason for it and the way to override it. */
 export const assumeNodeCount = (count: number, reason: string): ImportedValueWithOrigin<number> =>
-  createAssumedValue(count, `${formatCountWithNoun(count, "node")}, ${reason} (override with --nodes)`);
+  assumeOverridableCount(count, `${formatCountWithNoun(count, "node")}, ${reason}`);
+
+export const assumeOverridableCount = (count: number, assumption: string): ImportedValueWithOrigin<number> => ({
+  ...createAssumedValue(count, `${assumption} (override with --nodes)`),
+  yieldsToFlag: true,
+});
 
 /** Builds the fields for a platform with these settings. Undefined settings keep their presets. */
 export const buildPlatformScenarioFields = (

@@ -52,6 +52,8 @@ export interface SkippedFile {
   readonly file: string;
   /** Is only displayed. */
   readonly reason: string;
+  /** The same with FILE for its path, for a list of several such files. */
+  readonly generalReason?: string | undefined;
   /** Set for the reasons that a result depends on. */
   readonly kind?: "sideFolder" | "secondaryCompose" | "ignoredValues" | "unlistedIngress" | "unrenderedChart";
 }

@@ -144,8 +144,9 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
       }
       const known = recognizeUnsupportedFile(source);
       const reason = `It is ${known?.kind}. ${known?.advice}`;
+      const generalReason = `It is ${known?.kind}. ${known?.generalAdvice}`;
       if (known?.isReport) unused.push({ file, reason });
-      else if (known) unsupported.push({ file, reason, ...locate(file) });
+      else if (known) unsupported.push({ file, reason, generalReason, ...locate(file) });
       else if (/\.ya?ml$/.test(file) && SCENARIO_KEY.test(source.text)) scenarios.push(file);
       else if (source.text.includes("\0")) throw new UnparsableFileError({ file }, "is not text");
     } catch (error) {

@@ -273,7 +273,7 @@ export function importRepository(
 
 /** Puts FILE for the path in the advice that several files share, so that they are listed together. */
 function generalizeReasons(files: readonly SkippedFile[]): SkippedFile[] {
-  const generalize = ({ file, reason }: SkippedFile): string => reason.replace(` ${file} `, " FILE ");
+  const generalize = ({ reason, generalReason = reason }: SkippedFile): string => generalReason;
   const groups = groupBy(files, generalize);
   return files.map((item) => ({
     file: item.file,

@@ -72,9 +72,7 @@ export function overrideNodeCount(given: ImportedService, nodes: number, catalog
 export function overridePoolSizes(services: readonly ImportedService[], nodes: number): ImportedService[] {
   const resize = memoize((pool: ImportedPool) => resizeSwarm(pool, { value: nodes, origin: "set by --nodes" }));
   return services.map((service) =>
-    service.pool?.isSwarm && service.pool.fields.hosts?.isAssumed
-      ? { ...service, pool: resize(service.pool) }
-      : service,
+    service.pool?.fields.hosts?.yieldsToFlag ? { ...service, pool: resize(service.pool) } : service,
   );
 }
 

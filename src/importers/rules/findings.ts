@@ -23,11 +23,11 @@ export const createSettingsFix = (
 });
 
 /** Returns a finding with another fix, and without the settings and caveats of its own. */
-export const replaceFix = (finding: ConfigFinding, fix: Fix): ConfigFinding => ({
+export const replaceFix = (finding: ConfigFinding, fix: Fix | string): ConfigFinding => ({
   ...finding,
   settings: undefined,
   caveats: undefined,
-  ...fix,
+  ...(typeof fix === "string" ? { change: fix } : fix),
 });
 
 const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
@@ -40,6 +40,7 @@ const CAVEATS: Readonly<Record<FixCaveat["kind"], (fix: string, subject?: string
   maybeSingleton: (fix, sign) => `${sign}, so check first that it can run as several pods. Then ${lowerFirst(fix)}`,
   autoscalerMaximum: (fix) => `${fix} Raise the autoscaler's maximum too.`,
   valuesSection: (fix, section) => `Under \`${section}\` in the chart's values, ${lowerFirst(fix)}`,
+  fixedHostPort: (fix) => `${fix} Its host port is fixed, so each task needs its own machine.`,
   ignoredChange: (fix, name) =>
     `${fix} Terraform will not apply that while \`ignore_changes\` covers \`${name}\`, so change the running resource too.`,
   decidingVariable: (fix, name) => `${fix} The variable to change is \`${name}\`.`,

@@ -32,7 +32,7 @@ export function heedReplicaComments<Service extends ImportedService>(
     service.findings?.some(isForbidden)
       ? {
           ...service,
-          findings: service.findings.map((one) => (isForbidden(one) ? replaceFix(one, { change: CHANGE }) : one)),
+          findings: service.findings.map((one) => (isForbidden(one) ? replaceFix(one, CHANGE) : one)),
         }
       : service,
   );
@@ -44,9 +44,8 @@ export function cautionAboutLocalState(service: ServiceWithConfigFormat): Servic
   // An operator's proxy has no image in the files, and is made to be replicated.
   if (!isContainer || getStoreKind(service) || service.program?.image === "") return service;
   // Any other advice already begins with a condition or a first step.
-  const isPlain = ({ change, settings, caveats = [] }: ConfigFinding): boolean =>
-    (settings !== undefined || change.startsWith("Set ")) &&
-    !caveats.some(({ kind }) => kind === "moveData" || kind === "maybeSingleton");
+  const isPlain = ({ settings, caveats = [] }: ConfigFinding): boolean =>
+    settings !== undefined && !caveats.some(({ kind }) => kind === "moveData" || kind === "maybeSingleton");
   const findings = service.findings?.map((finding) =>
     finding.code === "single-replica" && isPlain(finding) ? addCaveat(finding, { kind: "localState" }) : finding,
   );

@@ -29,7 +29,6 @@ import {
   getOwnDowntime,
   markCodeSpans,
 } from "./findingText.js";
-import { abridgeNameLists } from "./nameLists.js";
 import { buildQuestionSection, listMaterialQuestions } from "./questionText.js";
 import { buildRepositoryFileSections } from "./repositoryFilesText.js";
 
@@ -78,7 +77,7 @@ export function buildImportLimitSections(
   const omitted = imported.leftOut.map((item) => [
     code(formatSourceLocation(item)),
     ": ",
-    ...markCodeSpans(isDetailed ? item.text : (item.shortText ?? abridgeNameLists(item.text)), style),
+    ...markCodeSpans(isDetailed ? item.text : (item.shortText ?? item.text), style),
   ]);
   return [
     titledSection("Assumed", list(assumed.map((text) => markCodeSpans(text, style)))),

@@ -3,7 +3,6 @@ import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.j
 import { createYamlList, createYamlMapping, createYamlScalar } from "../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
-import { joinDistinctNames } from "../../model/listHelpers.js";
 import { getFileName } from "../../model/paths.js";
 import { explainUnknownAttribute, getAttribute, getResourceName } from "../terraform/attributes.js";
 import type { TerraformResource } from "../terraform/parseResources.js";
@@ -49,8 +48,8 @@ export function translateStack(stack: Stack, notes: ImportDiagnostics): Terrafor
     return translated;
   });
   for (const [assumption, same] of groupBy(assumedAway, (item) => item.assumption)) {
-    const names = joinDistinctNames(same.map(({ declaration }) => declaration.key));
-    notes.omit(same[0].declaration.at, `${names}, which a condition turns off. ${assumption}.`);
+    const names = same.map(({ declaration }) => declaration.key);
+    notes.omit(same[0].declaration.at, (list) => `${list(names)}, which a condition turns off. ${assumption}.`);
   }
   return dropDeploymentHelpers([...new Map(resources.map((resource) => [resource.address, resource])).values()], notes);
 }

@@ -9,7 +9,11 @@ import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/con
 import { type ContainerImageTraits, classifyContainerImage } from "../../catalog/classifyContainerImage.js";
 import { hasWord } from "../../catalog/words.js";
 import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../model/configValueReader.js";
-import { createAssumedValue, type ImportedValueWithOrigin } from "../../model/importedService.js";
+import {
+  assumeOverridableCount,
+  createAssumedValue,
+  type ImportedValueWithOrigin,
+} from "../../model/importedService.js";
 import { extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeApplication } from "./loadApplication.js";
 
@@ -48,9 +52,9 @@ export interface ComposeDeployment {
 }
 
 /** The assumed size of a swarm, which no stack file states. */
-export const ASSUMED_SWARM_NODE_COUNT = createAssumedValue(
+export const ASSUMED_SWARM_NODE_COUNT = assumeOverridableCount(
   3,
-  "a 3-node swarm, because the file has swarm settings (override with --nodes)",
+  "a 3-node swarm, because the file has swarm settings",
 );
 
 export const definesContainers = ({ services }: ComposeApplication): boolean =>

@@ -1,6 +1,6 @@
 import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { maxBy, unique } from "../../../kernel/collections.js";
-import { createAssumedValue, type ImportedPool, type ImportedService } from "../../model/importedService.js";
+import { assumeOverridableCount, type ImportedPool, type ImportedService } from "../../model/importedService.js";
 import { withHosts } from "../../scenario/pooledServices.js";
 import { ASSUMED_SWARM_NODE_COUNT, type ComposeContainer } from "./containers.js";
 import { findSwarmPlacementConstraint } from "./findings.js";
@@ -25,14 +25,10 @@ export function placeOnSwarm(
       name: "Swarm nodes",
       at: pooled[0]!.at,
       summary: "",
-      isSwarm: true,
       fields: { ...HOST_FAILURES, "node.failures.application": SWARM_RESTART, detection: HEARTBEAT },
     },
     count > ASSUMED_SWARM_NODE_COUNT.value
-      ? createAssumedValue(
-          count,
-          `a ${count}-node swarm, as the placement of its services needs (override with --nodes)`,
-        )
+      ? assumeOverridableCount(count, `a ${count}-node swarm, as the placement of its services needs`)
       : ASSUMED_SWARM_NODE_COUNT,
   );
   return services.map((service) => (isPooled(service) ? { ...service, pool } : service));

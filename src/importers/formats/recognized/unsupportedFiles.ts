@@ -8,11 +8,13 @@ export interface UnsupportedFile {
   readonly kind: string;
   /** One sentence on what to do. Backticks enclose the command. */
   readonly advice: string;
+  /** The same with FILE for the file's path. */
+  readonly generalAdvice: string;
   /** Set if it only reports on a system, so that leaving it out hides nothing that is deployed. */
   readonly isReport?: true | undefined;
 }
 
-interface UnsupportedKind extends Omit<UnsupportedFile, "advice"> {
+interface UnsupportedKind extends Omit<UnsupportedFile, "advice" | "generalAdvice"> {
   /** Must not match any file that an importer can read, because this takes precedence. */
   matches(source: ImportedTextFile): boolean;
   /** @param path the file's path, or "FILE" if a shell would need it quoted. */
@@ -57,8 +59,8 @@ const HELM_SECTION_KEY =
 export const resemblesHelmValues = ({ text }: ImportedTextFile): boolean =>
   HELM_SECTION_KEY.test(text) && !API_OBJECT.test(text);
 
-export const adviseOnHelmValues = (source: ImportedTextFile): string =>
-  `Render it with its chart: \`helm template CHART -f ${toShellWord(source.file)} | hasim check -\`.`;
+export const adviseOnHelmValues = (source: ImportedTextFile, path = toShellWord(source.file)): string =>
+  `Render it with its chart: \`helm template CHART -f ${path} | hasim check -\`.`;
 
 /** Returns a path for a suggested command, or a placeholder if a shell would give its characters a meaning. */
 export const toShellWord = (path: string, placeholder = "FILE"): string =>
@@ -135,8 +137,8 @@ const KINDS: readonly UnsupportedKind[] = [
   {
     kind: "Jsonnet source code",
     matches: (source) => isNamed(source, /\.(?:j|lib)sonnet$/),
-    advise: (path) =>
-      `Check its output with \`jsonnet ${path.endsWith(".jsonnet") ? path : "main.jsonnet"} | hasim check -\`.`,
+    advise: (path, { file }) =>
+      `Check its output with \`jsonnet ${file.endsWith(".jsonnet") ? path : "main.jsonnet"} | hasim check -\`.`,
   },
   {
     kind: "Dhall source code",
@@ -202,14 +204,14 @@ const KINDS: readonly UnsupportedKind[] = [
   {
     kind: "a values file for a Helm chart",
     matches: isHelmValues,
-    advise: (_, source) => adviseOnHelmValues(source),
+    advise: (path, source) => adviseOnHelmValues(source, path),
   },
 ];
 
 /** Recognizes a file of a common tool that hasim cannot read, and says what to do instead. Never throws. */
 export function recognizeUnsupportedFile(source: ImportedTextFile): UnsupportedFile | undefined {
   const found = source.importer ? undefined : KINDS.find(({ matches }) => matches(source));
-  return (
-    found && { kind: found.kind, isReport: found.isReport, advice: found.advise(toShellWord(source.file), source) }
-  );
+  if (!found) return undefined;
+  const { kind, isReport, advise } = found;
+  return { kind, isReport, advice: advise(toShellWord(source.file), source), generalAdvice: advise("FILE", source) };
 }

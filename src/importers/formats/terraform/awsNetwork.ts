@@ -7,7 +7,7 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
 } from "../../model/importedService.js";
-import { createFinding } from "../../rules/findings.js";
+import { createFinding, replaceFix } from "../../rules/findings.js";
 import { dropUnknown, explainUnknownAttribute, formatLocalName, getAttribute, listKnownNames } from "./attributes.js";
 import type { TerraformMachineGroup } from "./machineGroup.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";
@@ -128,12 +128,12 @@ export function checkSingleNatGateway(
   const { domains = [], fields } = service;
   const region = domains[0]?.kind === "region" ? domains[0].name : domains[0]?.region;
   const confined = [{ name: zone, kind: "zone" as const, nodes: Number(fields.nodes?.value), region }];
-  return createFinding("one-gateway", {
+  const finding = createFinding("one-gateway", {
     at: gateway.at,
     text: `${formatLocalName(gateway)} ${moduleFix ? "has only one" : "is the only"} NAT gateway. If its zone fails, private subnets in the other zones lose outbound access, and ${service.name} is down if it needs that.`,
-    change: moduleFix ?? "Create a NAT gateway and a route table in each zone.",
     effect: { metric: "downtime", conditions: { domains: confined }, fixed: { domains } },
   });
+  return replaceFix(finding, moduleFix ?? "Create a NAT gateway and a route table in each zone.");
 }
 
 /** Reports a network load balancer that has only one subnet. */

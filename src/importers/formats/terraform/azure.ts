@@ -273,7 +273,11 @@ function readContainerApp(resource: TerraformResource, inventory: TerraformInven
     managed: { zonal: "azure-container-apps", unit: "replica" },
     isReplaced: true,
     assumed: listAssumptions(min, max),
-    fix: `Set \`min_replicas = 2\`${max?.value === 1 ? " and `max_replicas = 2`" : ""}, in an environment with \`zone_redundancy_enabled = true\`.`,
+    fix: createFix(
+      resource,
+      { min_replicas: 2, ...(max?.value === 1 && { max_replicas: 2 }) },
+      ", in an environment with `zone_redundancy_enabled = true`",
+    ),
   };
 }
 

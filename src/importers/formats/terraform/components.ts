@@ -298,7 +298,7 @@ function buildComponent(draft: Draft, name: string, region: CloudRegion): CloudC
         "; ",
       ),
       findings: [...(service.findings ?? []), ...checkBalancerZones(resources[0]!, root.inventory, name)]
-        .map((finding) => (fixes?.[finding.code] ? replaceFix(finding, { change: fixes[finding.code]! }) : finding))
+        .map((finding) => (fixes?.[finding.code] ? replaceFix(finding, fixes[finding.code]!) : finding))
         .map((finding) => nameIgnoredChange(resources, nameDecidingDefault(root.inventory, finding))),
       ...(broker && { engine: broker }),
       hosts: readNames(["private_ip"]),

@@ -1,9 +1,9 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { groupBy } from "../../../kernel/collections.js";
-import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportDiagnostics, OmissionWriter } from "../../model/configValueReader.js";
 import type { ImportedService } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
-import { formatDistinctNames, joinDistinctNames } from "../../model/listHelpers.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
 import { describeRole } from "../../model/roles.js";
 import { formatLocalName, getResourceName, isAttributeTrue, translateName } from "./attributes.js";
 import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
@@ -160,7 +160,7 @@ function noteRootLimits(
   if (proxied[0])
     notes.omit(
       proxied[0].at,
-      `Outages of Cloudflare's proxy, which receives the requests for ${joinDistinctNames(proxied.map(getResourceName))}.`,
+      (list) => `Outages of Cloudflare's proxy, which receives the requests for ${list(proxied.map(getResourceName))}.`,
     );
 }
 
@@ -179,20 +179,25 @@ function noteUnmodeledItems(
   auxiliary: readonly ImportedService[],
   notes: ImportDiagnostics,
 ): void {
-  const listNames = (components: readonly CloudComponent[]): string =>
-    joinDistinctNames(components.map(({ service }) => service.name));
+  const getName = ({ service }: CloudComponent): string => service.name;
   const unused = leftOut.filter(({ resources }) => !resources[0]!.isData);
   for (const service of [...leftOut.map((component) => component.service), ...auxiliary]) notes.unused.push(service);
   if (unused[0] && kept[0])
     notes.omit(
       unused[0].service.at,
-      `${listNames(unused)}, because hasim found no path from an entry point to ${unused[1] ? "them" : "it"}.`,
+      (list) =>
+        `${list(unused.map(getName))}, because hasim found no path from an entry point to ${unused[1] ? "them" : "it"}.`,
     );
-  const byRole = [...groupBy(auxiliary, ({ auxiliaryRole }) => auxiliaryRole)].map(
-    ([role, same]) => `${joinDistinctNames(same.map(({ name }) => name))} (${describeRole(role!)})`,
-  );
+  const describeRoles: OmissionWriter = (list) =>
+    [...groupBy(auxiliary, ({ auxiliaryRole }) => auxiliaryRole)]
+      .map(([role, same]) => `${list(same.map(({ name }) => name))} (${describeRole(role!)})`)
+      .join("; ");
   if (auxiliary[0] && kept[0])
-    notes.omit(auxiliary[0].at, `Resources that are assumed not to serve users: ${byRole.join("; ")}.`);
+    notes.omit(auxiliary[0].at, (list) => `Resources that are assumed not to serve users: ${describeRoles(list)}.`);
   const spot = kept.filter(({ isSpot }) => isSpot);
-  if (spot[0]) notes.omit(spot[0].service.at, `Interruptions of spot or preemptible instances (${listNames(spot)}).`);
+  if (spot[0])
+    notes.omit(
+      spot[0].service.at,
+      (list) => `Interruptions of spot or preemptible instances (${list(spot.map(getName))}).`,
+    );
 }

@@ -8,6 +8,7 @@ import {
   parseYamlConfigDocuments,
   type YamlConfigNode,
 } from "../../../input/configFiles/yamlConfigTree.js";
+import type { Fix } from "../../model/importedService.js";
 
 /** A use of one resource's attribute in the source code of another, directly or through variables, locals and modules. */
 export interface TerraformReference {
@@ -50,7 +51,7 @@ export interface TerraformResource {
     readonly syntax: "hcl" | "yaml";
     readonly attributeNames: Readonly<Record<string, string>>;
     /** Fixes that are more than one attribute in the user's syntax, by the code of their finding. */
-    readonly fixes?: Readonly<Record<string, string>> | undefined;
+    readonly fixes?: Readonly<Record<string, Fix | string>> | undefined;
   };
 }
 

@@ -1,6 +1,7 @@
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { createYamlMapping } from "../../../input/configFiles/yamlTreeEdits.js";
+import type { Fix } from "../../model/importedService.js";
 import type { TerraformResource } from "./parseResources.js";
 
 /** A value to give to a translated resource. Nodes keep their source location; anything else gets the resource's. */
@@ -65,7 +66,7 @@ export interface TranslatedResourceDraft extends Pick<TerraformResource, "addres
   readonly attributes: TranslatedAttributes;
   /** The user's words for other things that a fix may mention. */
   readonly otherNames?: Readonly<Record<string, string>> | undefined;
-  readonly fixes?: Readonly<Record<string, string>> | undefined;
+  readonly fixes?: Readonly<Record<string, Fix | string>> | undefined;
 }
 
 export function createTranslatedResource(draft: TranslatedResourceDraft): TerraformResource {

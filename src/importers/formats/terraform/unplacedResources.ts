@@ -1,4 +1,4 @@
-import { groupBy, unique } from "../../../kernel/collections.js";
+import { groupBy } from "../../../kernel/collections.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import { translateName } from "./attributes.js";
 import { MACHINE_GROUP_READERS } from "./components.js";
@@ -61,8 +61,10 @@ export function noteUnplacedResources(
     .filter(([type]) => SERVING.test(type) || !(MACHINE_GROUP_READERS.has(type) || isPart(type)))
     .flatMap(([, same]) => same.find((one) => !graph.findOwner(one) && !isBackgroundResource(one)) ?? []);
   for (const inFile of groupBy(unplaced, ({ at }) => at.file).values()) {
-    const kinds = unique(inFile.map((resource) => translateName(resource, resource.type))).join(", ");
-    notes.omit(inFile[0].at, `Outages and cost of ${kinds.replace("helm_release", "the cluster's add-ons ($&)")}.`);
+    const kinds = inFile.map((one) =>
+      one.type === "helm_release" ? "the cluster's add-ons (helm_release)" : translateName(one, one.type),
+    );
+    notes.omit(inFile[0].at, (list) => `Outages and cost of ${list(kinds)}.`);
   }
   // Nested stacks and missing local modules are named where they are looked for.
   const modules = (byType.get("module") ?? []).filter(
@@ -72,17 +74,17 @@ export function noteUnplacedResources(
       !graph.findOwner(one) &&
       !isConfigurationModule(one),
   );
-  const calls = unique(
-    modules.map(({ address }) =>
+  const calls = modules.map(
+    ({ address }) =>
       address
         .replace(/\[[^\]]*\]/g, "")
         .split(".")
-        .at(-1),
-    ),
+        .at(-1)!,
   );
   if (modules[0])
     notes.omit(
       modules[0].at,
-      `The resources of remote modules, which hasim does not download: ${calls.join(", ")}. To include them, check the result of \`${TERRAFORM_SHOW_COMMAND}\`.`,
+      (list) =>
+        `The resources of remote modules, which hasim does not download: ${list(calls)}. To include them, check the result of \`${TERRAFORM_SHOW_COMMAND}\`.`,
     );
 }

@@ -45,6 +45,6 @@ export function addDataStoreFindings(findings: readonly ConfigFinding[], { store
   const kept = findings.filter(({ code }) => !superseded.has(code));
   return [...store.findings, ...kept].map((finding) => {
     const change = store.fixes?.[finding.code];
-    return change ? replaceFix(finding, { change }) : finding;
+    return change ? replaceFix(finding, change) : finding;
   });
 }

@@ -43,8 +43,7 @@ export function listContainerFindings(
         change: `A second container would not share the data of ${software.name}. Use a managed service, or add a standby with data replication and automatic failover.`,
       });
     const hasFixedPort = isOnMachines && listensOnHost(members);
-    const change = `${finding.change} Its host port is fixed, so each task needs its own machine.`;
-    const advised = hasFixedPort ? { ...finding, change } : finding;
+    const advised = hasFixedPort ? addCaveat(finding, { kind: "fixedHostPort" }) : finding;
     return sqlite ? addCaveat(advised, { kind: "moveData", subject: MOVE_SQLITE }) : advised;
   };
   const advised = findings.map((one) => (one.code === "single-replica" ? advise(one) : one));

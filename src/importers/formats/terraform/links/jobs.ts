@@ -2,7 +2,6 @@ import { unique } from "../../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../../catalog/addresses.js";
 import type { ImportDiagnostics } from "../../../model/configValueReader.js";
 import { getVariableName } from "../../../model/evidence.js";
-import { joinDistinctNames } from "../../../model/listHelpers.js";
 import type { AuxiliaryRole } from "../../../model/roles.js";
 import { getResourceName } from "../attributes.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
@@ -95,10 +94,11 @@ export function noteJobs(roots: readonly TerraformRoot[], graph: ServiceGraph, n
     .flatMap((job) => graph.links.listSettings(job))
     .flatMap(({ key, at, isVariable }) => (isVariable ? findAddressesInVariable({ key, text: undefined, at }) : []))
     .flatMap((call) => (call.store && !isLinkedStore(call, used) ? getVariableName(call) : []));
-  const uses = joinDistinctNames([...used.map(({ service }) => service.name), ...variables]);
+  const uses = [...used.map(({ service }) => service.name), ...variables];
   notes.omit(
     jobs[0].at,
-    `Jobs that run on a schedule or on demand: ${joinDistinctNames(jobs.map(getResourceName))}.${uses && ` Their settings name ${uses}.`}`,
+    (list) =>
+      `Jobs that run on a schedule or on demand: ${list(jobs.map(getResourceName))}.${uses[0] ? ` Their settings name ${list(uses)}.` : ""}`,
   );
 }
 

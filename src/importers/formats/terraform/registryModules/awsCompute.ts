@@ -1,4 +1,5 @@
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { createSettingsFix } from "../../../rules/findings.js";
 import type { TranslatedAttributes, TranslatedValue } from "../translatedResource.js";
 import {
   createSecurityGroup,
@@ -123,9 +124,18 @@ function listEcsServiceResources(service: ModuleInputs, cluster: TranslatedValue
       min_capacity: Number(desired.text) < Number(minimum.text) ? desired : minimum,
     },
   };
-  const counts = `${Number(desired.text) >= 2 ? "" : "`desired_count = 2` and "}\`autoscaling_min_capacity = 2\``;
+  const counts = [...(Number(desired.text) >= 2 ? [] : ["desired_count"]), "autoscaling_min_capacity"].map((name) => ({
+    name,
+    value: "2",
+  }));
   const fixes = resources.aws_appautoscaling_target
-    ? { "single-replica": `Set ${counts}. By default, the module scales a quiet service in to one task.` }
+    ? {
+        "single-replica": createSettingsFix(
+          counts,
+          " = ",
+          ". By default, the module scales a quiet service in to one task",
+        ),
+      }
     : undefined;
   return Object.entries(resources).flatMap(([type, attributes]) =>
     attributes ? [{ address: address(type), attributes, at: service.call.at, key, fixes }] : [],

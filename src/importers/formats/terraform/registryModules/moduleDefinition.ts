@@ -1,4 +1,5 @@
 import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
+import type { Fix } from "../../../model/importedService.js";
 import type { TranslatedAttributes, TranslatedValue } from "../translatedResource.js";
 import type { ModuleInputs } from "./moduleInputs.js";
 
@@ -11,7 +12,7 @@ export interface ModuleResource {
   readonly at?: SourceLocation;
   readonly key?: string | undefined;
   /** The fixes, by finding code, that are not a change to one argument. */
-  readonly fixes?: Readonly<Record<string, string>> | undefined;
+  readonly fixes?: Readonly<Record<string, Fix | string>> | undefined;
 }
 
 /** The part of a registry module that matters for availability. */

@@ -1,7 +1,7 @@
 import { formatSourceLocation, type SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { groupBy, isObject, unique } from "../../../../kernel/collections.js";
-import type { ImportDiagnostics } from "../../../model/configValueReader.js";
-import { formatDistinctNames, joinDistinctNames } from "../../../model/listHelpers.js";
+import type { ImportDiagnostics, OmissionWriter } from "../../../model/configValueReader.js";
+import { formatDistinctNames } from "../../../model/listHelpers.js";
 import type { VariableDefault } from "../parseResources.js";
 import type { Scope } from "./scope.js";
 import { type Block, type Expression, getStaticText } from "./syntax/ast.js";
@@ -67,11 +67,11 @@ export class DecidingVariables {
 
   noteTurnedOff(notes: ImportDiagnostics | undefined): void {
     const sorted = this.turnedOff.toSorted((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
-    const groups = [...groupBy(sorted, ({ cause }) => cause)].map(
-      ([cause, same]) =>
-        `${joinDistinctNames(same.map(({ name }) => name))} (turned off by ${cause || "a fixed count"})`,
-    );
+    const describe: OmissionWriter = (list) =>
+      [...groupBy(sorted, ({ cause }) => cause)]
+        .map(([cause, same]) => `${list(same.map(({ name }) => name))} (turned off by ${cause || "a fixed count"})`)
+        .join("; ");
     if (sorted[0])
-      notes?.omit(sorted[0].at, `Resources that are not created with these settings: ${groups.join("; ")}.`);
+      notes?.omit(sorted[0].at, (list) => `Resources that are not created with these settings: ${describe(list)}.`);
   }
 }

@@ -1,4 +1,4 @@
-import { groupBy, unique } from "../../../../kernel/collections.js";
+import { groupBy } from "../../../../kernel/collections.js";
 import { findTopFolder, getRelativePath } from "../../../model/paths.js";
 import type { SourceLoader } from "./sourceLoader.js";
 import type { Block } from "./syntax/ast.js";
@@ -11,13 +11,13 @@ export function noteMissingModules({ files, notes }: SourceLoader, folders: Read
   const isInside = (folder: string): boolean =>
     files.isMissing?.(folder) || !getRelativePath(top, folder).startsWith("..");
   for (const [inside, calls] of groupBy([...folders], ([, folder]) => isInside(folder))) {
-    const names = unique(calls.map(([{ labels }]) => labels[0])).sort();
+    const names = calls.map(([{ labels }]) => labels[0]!).sort();
     const remedy = inside
       ? "fetch the modules first, and make sure that .gitignore does not exclude their folder"
       : "run hasim on a parent folder that includes that source";
     notes?.omit(
       calls[0][0].at,
-      `${MISSING_MODULES}: ${names.join(", ")}. To include them, ${remedy}.`,
+      (list) => `${MISSING_MODULES}: ${list(names)}. To include them, ${remedy}.`,
       "missingModule",
     );
   }
