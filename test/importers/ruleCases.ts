@@ -61,8 +61,8 @@ const keepalived = (settings: string, script = ""): Files => ({ "keepalived.conf
 const compose = (settings: string, image = "shop/web"): Files => ({
   "compose.yaml": `services:\n  web: {image: ${image}, ports: ["80:80"], ${settings}}\n`,
 });
-const swarm = (deploy: string, more = "") =>
-  compose(`deploy: {placement: {max_replicas_per_node: 1}, ${deploy}}, ${more}`);
+const swarm = (deploy: string, more = "", image?: string) =>
+  compose(`deploy: {placement: {max_replicas_per_node: 1}, ${deploy}}, ${more}`, image);
 
 const object = (apiVersion: string, kind: string, body: object, name = "web"): string =>
   `---\n${Object.entries({ apiVersion, kind, metadata: { name }, ...body })
@@ -87,6 +87,16 @@ const nodes = (zones: readonly string[], ready = "True"): string =>
       }),
     )
     .join("");
+/** A dump of the Deployment and its two pods. */
+const running = (ready: number) =>
+  beside(
+    repeat(2, (i) =>
+      object("v1", "Pod", {
+        metadata: { name: `web-x-${i}`, ownerReferences: [{ kind: "ReplicaSet", name: "web-x", controller: true }] },
+        status: { phase: "Running", conditions: [{ type: "Ready", status: i <= ready ? "True" : "False" }] },
+      }),
+    ).join(""),
+  );
 const requesting = (cpu: number) => pods({ container: { resources: { requests: { cpu } } }, more: nodes(["a", "b"]) });
 const spread = (app: string) => {
   const rule = { maxSkew: 1, topologyKey: "kubernetes.io/hostname", whenUnsatisfiable: "DoNotSchedule" };
@@ -127,7 +137,7 @@ const LISTENER = "azurerm_mssql_failover_group.a.name";
 const plan = (from: string, to: string): Case =>
   vary((text) => ({ "plan.json": readExampleFile("tfplan.json").replace(from, text) }), to, from);
 const changing = (action: string) =>
-  `"resource_changes": [{"address": "aws_db_instance.main", "change": {"actions": ["${action}"]}}], "planned_values"`;
+  `"resource_changes": [{"address": "aws_db_instance.orders", "change": {"actions": ["${action}"]}}], "planned_values"`;
 
 /** The rules that only a simulation or a second revision can decide, each with the file in this folder that tests it. */
 export const EVALUATED_RULES = {
@@ -144,6 +154,8 @@ export const RULE_CASES: Readonly<Record<Exclude<RuleCode, keyof typeof EVALUATE
     ", db.yaml",
   ),
   "cannot-be-read": add((more) => ({ ...shop(2), "api.yaml": workload("api", 2) + more }), "bad: ["),
+  "down-now": vary(running, 0, 1),
+  "pods-not-ready": vary(running, 1, 2),
   "scaled-to-zero": vary(shop, 0, 2),
 
   "does-not-start": vary(etcd3, "name: other", "name: m1"),
@@ -163,7 +175,11 @@ export const RULE_CASES: Readonly<Record<Exclude<RuleCode, keyof typeof EVALUATE
   "one-host": [compose(""), swarm("replicas: 2")],
   "one-zone": vary((zone) => beside(nodes(["a", zone])), "a", "b"),
   "zonal-storage": vary(
-    (tier) => terraform(resource("google_filestore_instance", `tier = "${tier}"`)),
+    (tier) =>
+      terraform(
+        resource("google_filestore_instance", `tier = "${tier}"`),
+        resource("google_cloud_run_service", "nfs = google_filestore_instance.a.id"),
+      ),
     "ZONAL",
     "REGIONAL",
   ),
@@ -282,5 +298,11 @@ export const RULE_CASES: Readonly<Record<Exclude<RuleCode, keyof typeof EVALUATE
   "unclean-election": add(kafka, "unclean.leader.election.enable=true"),
   "unreplicated-topics": vary(kafka, "default.replication.factor=1", "default.replication.factor=3"),
   "two-copies": vary(ceph, 2, 3),
-  "volume-stays-behind": add((volumes) => swarm("", volumes), 'volumes: ["data:/data"]'),
+  "volume-stays-behind": vary(
+    (volume) => ({
+      "compose.yaml": `${swarm("", 'volumes: ["data:/data"]', "postgres")["compose.yaml"]}volumes: {data: {${volume}}}\n`,
+    }),
+    "",
+    "driver: rexray/ebs",
+  ),
 };

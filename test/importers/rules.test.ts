@@ -1,5 +1,5 @@
 // @module-tag deep
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { explainEmptyRepository, importFileTrees } from "../../src/api/importFileTrees.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
@@ -170,6 +170,20 @@ describe("scrambling the wording of findings, fixes, summaries, omissions and re
     scrambleReaders();
     expect(await check()).toEqual({ ...expected, code: 1, isScrambled: true });
   });
+});
+
+it("no source searches the wording of a finding, fix, assumption or reason, which scrambling misses within a reader", () => {
+  const wording = String.raw`(?:change|summary|reason|whyUnknown|whyDown|(?:finding|omission)\.text)[!?]?`;
+  const search = new RegExp(
+    String.raw`\b${wording}\.(?:includes|startsWith|endsWith|match|replace|split)\w*\(|\.(?:test|exec)\([\w.]*\b${wording}\)`,
+  );
+  const readers = ["importers", "study/configReview", "report/configReview"].flatMap((name) => {
+    const folder = new URL(`../../src/${name}/`, import.meta.url);
+    return readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(
+      (file) => file.endsWith(".ts") && search.test(readFileSync(new URL(file, folder), "utf8")),
+    );
+  });
+  expect(readers).toEqual([]);
 });
 
 describe("what is left out is named", () => {

@@ -24,13 +24,13 @@ import { terraformImporter } from "../formats/terraform/importer.js";
 import type { UnmodeledConfigItem } from "../model/configValueReader.js";
 import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
 import { getFileName, getFolder, isInFolder, joinPath } from "../model/paths.js";
-import type { SkippedFile } from "../model/project.js";
 import {
   GIT_CRYPT_HEADER,
   GIT_CRYPT_REASON,
   type Project,
   type ProjectFormat,
   type RepositoryFiles,
+  type SkippedFile,
 } from "../model/project.js";
 import { isConfigFileName, type Repository } from "../model/walkTree.js";
 import { outageHistoryFileDetector } from "../outages/detectHistoryFile.js";

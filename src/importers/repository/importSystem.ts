@@ -29,10 +29,10 @@ import type { EdgeEvidence } from "../inference/inferEdges.js";
 import { mergeImportedServices } from "../inference/mergeServices.js";
 import { addRecordedEdges } from "../inference/recordedEdges.js";
 import { setAsideSecondaryServices } from "../inference/secondaryServices.js";
-import type { ImportProblem } from "../model/configValueReader.js";
 import {
   type BackgroundWork,
   ImportDiagnostics,
+  type ImportProblem,
   isEmbeddedFile,
   type UnmodeledConfigItem,
 } from "../model/configValueReader.js";

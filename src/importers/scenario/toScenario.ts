@@ -90,7 +90,7 @@ export function patchImportedService(
   const isReplaced = (path: string) => Object.keys(fields).some((other) => `${path}.`.startsWith(`${other}.`));
   const overrides = Object.entries(fields).map(([path, value]) => [
     path,
-    value === undefined ? value : { value, why: "" },
+    value === undefined ? value : { value, origin: "" },
   ]);
   const nodes = Object.fromEntries(overrides).nodes ?? service.fields.nodes;
   const kept = listImportedServiceFields(service)

@@ -4,8 +4,7 @@ import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inpu
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatSloWindow, parseSloWindow } from "../../input/units/sloWindow.js";
-import type { UnmodeledConfigItem } from "../model/configValueReader.js";
-import { ImportDiagnostics } from "../model/configValueReader.js";
+import { ImportDiagnostics, type UnmodeledConfigItem } from "../model/configValueReader.js";
 import type { SloDefinition, SloTargetAndWindow } from "./parseDefinitions.js";
 
 /** An SLO that was read from a Sloth, Pyrra or OpenSLO file. */

@@ -75,6 +75,11 @@ describe("a Prometheus range query", () => {
     expect(isSuspected([1, 1, 0.6, 0], "up")).toBe(false);
   });
 
+  it("reads an error ratio as the fraction that was down, if its name and its median agree", () => {
+    const errors = series([0, 0, 0.75, 0], { __name__: "slo:sli_error:ratio_rate1h" }, HOUR, START + HOUR);
+    expect(fitHistory(response(errors))).toMatchObject({ outages: 1, downtime: 0.75 * HOUR });
+  });
+
   it("reads a ratio as the fraction of the preceding step that was up", () => {
     const fit = fitHistory(response(series([1, 0.75, 0, 0.5, 1.001, 0.875, Number.NaN, 1, 1], {}, HOUR, START + HOUR)));
     expect(fit).toMatchObject({ outages: 2, longest: 1.75 * HOUR, downtime: 1.875 * HOUR, unknown: HOUR });

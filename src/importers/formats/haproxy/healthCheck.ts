@@ -1,6 +1,5 @@
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
-import type { ImportDiagnostics } from "../../model/configValueReader.js";
-import { createDurationWithUnit } from "../../model/configValueReader.js";
+import { createDurationWithUnit, type ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ImportedScenarioFields, ImportedValueWithOrigin } from "../../model/importedService.js";
 import { findHaproxyOption, type HaproxyServer, parseHaproxyDuration } from "./parseProxies.js";
 

@@ -5,8 +5,7 @@ import {
   tokenizeLine,
 } from "../../../input/configFiles/configFileText.js";
 import { ConfigFileDirective } from "../../../input/configFiles/directive.js";
-import type { ImportDiagnostics } from "../../model/configValueReader.js";
-import { createDurationWithUnit } from "../../model/configValueReader.js";
+import { createDurationWithUnit, type ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ImportedValueWithOrigin } from "../../model/importedService.js";
 
 const SECTION =

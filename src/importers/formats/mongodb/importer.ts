@@ -15,8 +15,7 @@ import {
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
-import type { ConfigFinding, ImportedService } from "../../model/importedService.js";
-import { withSummary } from "../../model/importedService.js";
+import { type ConfigFinding, type ImportedService, withSummary } from "../../model/importedService.js";
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { findDuplicate } from "../../model/listHelpers.js";
 import { createFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../../rules/findings.js";

@@ -3,8 +3,7 @@ import type { ConfigFileDirective } from "../../../input/configFiles/directive.j
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { maxBy } from "../../../kernel/collections.js";
-import type { ImportDiagnostics } from "../../model/configValueReader.js";
-import { createDurationWithUnit } from "../../model/configValueReader.js";
+import { createDurationWithUnit, type ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,

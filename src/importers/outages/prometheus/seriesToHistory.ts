@@ -2,8 +2,13 @@ import { type ImportedTextFile, UnparsableFileError } from "../../../input/confi
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import { sumBy } from "../../../kernel/collections.js";
-import { enclosingTimeSpan, type OutageHistory, stripSecretsFromServiceUrl, type TimeSpan } from "../historyTypes.js";
+import {
+  enclosingTimeSpan,
+  type MetricSeries,
+  type OutageHistory,
+  stripSecretsFromServiceUrl,
+  type TimeSpan,
+} from "../historyTypes.js";
 import { formatTruncatedLabelList, toLabelComparisonKey } from "../normalizeLabels.js";
 import { appendOrExtendTimeSpan, subtractTimeSpans } from "../timeSpans.js";
 import { hasPrometheusWarnings, parsePrometheusSeries } from "./parseResponse.js";
@@ -11,13 +16,23 @@ import { buildSeriesUpDownTimeline, findSampleInterval, type SeriesUpDownTimelin
 
 const isFraction = (value: number): boolean => value > 0 && value < 1;
 
+/** Whether both the name and the median of a series show that it is the share of errors, as Sloth records it. */
+const isErrorRatio = ({ labels, values }: MetricSeries): boolean =>
+  /error/i.test(labels.get("__name__") ?? "") && isMostlyLow(values);
+
+const isMostlyLow = (values: readonly number[]): boolean =>
+  values.filter((value) => value < 0.5).length > values.filter((value) => value >= 0.5).length;
+
 /**
  * Parses Prometheus responses into series. `mergeSeriesIntoIncidents` turns them into incidents once all files are
  * read.
  * @throws UnparsableFileError
  */
 export function parsePrometheusHistory(source: ImportedTextFile, documents: readonly YamlConfigNode[]): OutageHistory {
-  const series = documents.flatMap((document) => parsePrometheusSeries(source, document));
+  const given = documents.flatMap((document) => parsePrometheusSeries(source, document));
+  const series = given.map((one) =>
+    isErrorRatio(one) ? { ...one, values: one.values.map((value) => 1 - value) } : one,
+  );
   const ownSteps = series.map(findSampleInterval);
   const shortest = ownSteps.reduce<number>((min, step = min) => Math.min(min, step), Number.POSITIVE_INFINITY);
   if (series.length > 0 && !Number.isFinite(shortest))
@@ -28,8 +43,10 @@ export function parsePrometheusHistory(source: ImportedTextFile, documents: read
   // Two or three scattered samples say little about the step.
   const steps = series.map(({ times }, i) => (times.length > 3 ? ownSteps[i]! : shortest));
   const hasValue = (test: (value: number) => boolean): boolean => series.some(({ values }) => values.some(test));
-  const countValues = (test: (value: number) => boolean): number =>
-    sumBy(series, ({ values }) => values.filter(test).length);
+  const others = given.filter((one) => !isErrorRatio(one));
+  const isDoubtful =
+    others.some(({ labels }) => /error/i.test(labels.get("__name__") ?? "")) ||
+    isMostlyLow(others.flatMap(({ values }) => values));
   const metrics = formatTruncatedLabelList(series.flatMap(({ labels }) => labels.get("__name__") || []));
   const interval = formatTruncatedLabelList(steps.toSorted((a, b) => a - b).map(formatDuration));
   const details = flattenAndDropFalsy(metrics, `${series.length} series`, interval && `a sample every ${interval}`);
@@ -45,7 +62,9 @@ export function parsePrometheusHistory(source: ImportedTextFile, documents: read
       documents.some(hasPrometheusWarnings) && "The Prometheus response contains warnings, so samples may be missing.",
       hasValue(isFraction) &&
         "A sample between 0 and 1 counts as partial downtime: 0.9 means down for 10% of the step. Total downtime is exact, but the number and duration of outages are approximate.",
-      (/error/i.test(metrics) || countValues((value) => value < 0.5) > countValues((value) => value >= 0.5)) &&
+      others.length < given.length &&
+        "A series that is named after errors and is mostly near 0 was read as an error ratio: 0.1 means down for 10% of the step.",
+      isDoubtful &&
         "A sample of 1 counts as up, and 0 as down. If the query is an error ratio or a filter such as up == 0, query the availability instead.",
     ),
   };
