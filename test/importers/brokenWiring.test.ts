@@ -22,24 +22,16 @@ describe("a Service that matches no pod", () => {
   });
 });
 
-describe("an address in a namespace without that Service", () => {
-  const call = (namespace: string) =>
-    readManifests(
+it.each(["shop", "shop-dev", "billing"])(
+  "takes an address in the namespace %s for no Service of shop-prod",
+  (namespace) => {
+    const system = readManifests(
       writeApp("web", { namespace: "shop-prod", container: writeEnv({ API_URL: `http://api.${namespace}.svc` }) }),
       writeApp("api", { namespace: "shop-prod" }),
-    ).services.find(({ name }) => name === "web")!.dependsOn![0];
-
-  it("leads to the project's own Service, with a caveat", () => {
-    expect(call("shop")).toMatchObject({
-      name: "api",
-      origin: "API_URL; api.shop.svc may not resolve, because the Service is in the namespace shop-prod",
-    });
-  });
-
-  it.each(["billing", "shop-dev"])("stays unknown in %s", (namespace) => {
-    expect(call(namespace)!.name).toBe("api (external)");
-  });
-});
+    );
+    expect(describeGraph(system).unknown).toEqual(["api (external)"]);
+  },
+);
 
 it("names unknown stores briefly, and keeps those with one identifier apart", () => {
   const container = writeEnv({

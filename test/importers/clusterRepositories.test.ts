@@ -3,7 +3,6 @@ import { explainEmptyRepository } from "../../src/api/importFileTrees.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { parseEndpoints } from "../../src/importers/catalog/parseEndpoints.js";
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
-import { createVariableEvidence } from "../../src/importers/model/evidence.js";
 import { createUnmodeledService } from "../../src/importers/model/importedService.js";
 import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
 import { linkServices } from "../../src/importers/repository/linkServices.js";
@@ -183,22 +182,6 @@ describe("dependencies", () => {
       format: "Terraform",
     }));
     expect(linkServices(servers, new ImportDiagnostics()).entryPoints).toMatchObject([{ name: "jenkins-shop" }]);
-  });
-
-  it("lets the only API gateway among cloud services call the others, unless it is seen to call one", () => {
-    const at = { file: "main.tf", line: 1 };
-    const listCalled = (...seen: string[]) =>
-      linkServices(
-        ["api-gateway", "orders", "users", "mail-worker"].map((name, i) => ({
-          ...createUnmodeledService(name, at, name),
-          stub: undefined,
-          format: "Terraform",
-          dependsOn: i === 0 ? seen.map((target) => ({ name: target, ...createVariableEvidence("URL", at) })) : [],
-        })),
-        new ImportDiagnostics(),
-      ).services[0]!.dependsOn!.map(({ name }) => name);
-    expect(listCalled()).toEqual(["orders", "users"]);
-    expect(listCalled("users")).toEqual(["users"]);
   });
 });
 

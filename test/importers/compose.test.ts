@@ -20,7 +20,7 @@ describe("Compose and stack files", () => {
     const check = async (replicas: number) => {
       const deploy = `{replicas: ${replicas}, placement: {constraints: [node.hostname == a]}}`;
       const text = override(`web: {image: acme/web, ports: ["80:80"], deploy: ${deploy}}, api: {image: acme/api}`);
-      return (await runHasim(["check", "stack.yml"], { "stack.yml": text })).stdout;
+      return (await runHasim(["check", "stack.yml", "--details"], { "stack.yml": text })).stdout;
     };
     const [one, two] = [await check(1), await check(2)];
     const downtime = (output: string) => /^ +web +(\d+m) /m.exec(output)![1];
@@ -125,7 +125,10 @@ describe("Compose and stack files", () => {
 
   it.each([
     [file.replace(":-2", ""), "replicas: is a template placeholder"],
-    ["include:\n  - db/compose.yaml\n", "only includes others; pass its folder"],
+    [
+      "include:\n  - db/compose.yaml\n",
+      'only includes others; pass those too; try "hasim check file1 db/compose.yaml"',
+    ],
     [SWARM, "pass the base file before it"],
     ["services:\n  - postgres\ntest:\n  image: node\n", "nor a supported config file"],
   ])("rejects invalid input with the reason (%#)", (text, message) => {

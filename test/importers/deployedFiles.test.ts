@@ -138,9 +138,12 @@ describe("what a service needs", () => {
     expect(describeWeb({}, `${database}spec: {cluster: {name: shared}}\n`).edges).toEqual(["web -> shared"]);
   });
 
-  it("is the store that has the called name after a prefix", () => {
+  it("is unknown if a store has the called name only after a prefix", () => {
     const store = writeApp("prod-postgres", { image: "postgres:16" });
-    expect(describeWeb({ DB_HOST: "postgres" }, store)).toMatchObject({ edges: ["web -> prod-postgres"], unknown: [] });
+    expect(describeWeb({ DB_HOST: "postgres" }, store)).toMatchObject({
+      edges: ["web -> postgres"],
+      unknown: ["postgres"],
+    });
   });
 
   it("tells apart the databases of differently named Secrets", () => {
@@ -154,11 +157,11 @@ describe("what a service needs", () => {
     ]);
   });
 
-  it("excludes a spare broker, an error page and the service behind one feature", () => {
+  it("includes an exporter that it calls, but no spare broker or error page", () => {
     const brokers = ["mq", "old-mq"].map((name) => writeApp(name, { image: "rabbitmq:4" })).join("");
     const others = writeApp("web-exporter") + writeApp("http-404") + writeIngress("http-404");
     const graph = describeWeb({ AMQP_HOST: "mq", EXPORTER_URL: "http://web-exporter" }, brokers + others);
-    expect(graph).toMatchObject({ entries: ["web"], edges: ["web -> mq", "web ~> web-exporter"] });
+    expect(graph).toMatchObject({ entries: ["web"], edges: ["web -> mq", "web -> web-exporter"] });
   });
 
   it("is unknown, and not a single pod, if its replica count is a placeholder", () => {

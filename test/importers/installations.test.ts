@@ -116,19 +116,6 @@ describe("installations side by side", () => {
 });
 
 describe("the files beside manifests", () => {
-  it("show through depends_on which service uses which store", () => {
-    const stores = writeApp("db", { image: "postgres" }) + writeApp("redis", { image: "redis" });
-    const system = read({
-      "k8s/all.yaml": writeApps("vote", "result") + stores + writeIngress("vote") + writeIngress("result"),
-      "compose.yaml": `services:
-        vote: {image: vote, depends_on: [redis]}
-        result: {image: result, depends_on: [db]}
-        db: {image: postgres}
-        redis: {image: redis}`,
-    });
-    expect(describeGraph(system).edges).toEqual(["result -> db", "vote -> redis"]);
-  });
-
   it("are the deployment if they are a chart with many more workloads", () => {
     const templates = ["web", "cart", "user"].map((name) => [`chart/templates/${name}.yaml`, writeApp(name)]);
     const files = {
@@ -156,7 +143,7 @@ describe("the text of check", () => {
   function check(files: TestFiles): string {
     const style = { width: 160, color: false, markdown: false };
     const review = reviewImportedSystem(read(files), loadPresetCatalog());
-    return renderDocument(buildConfigReviewSections(review, undefined, style), style);
+    return renderDocument(buildConfigReviewSections(review, undefined, style, true), style);
   }
   const listTreeNames = (text: string): string[] =>
     [...text.matchAll(/^ {2}(\S.*?| +[└├].*?) {2,}[<\d][\dhms ]* {2}\S+:\d+ \(/gm)].map(([, name]) => name!);

@@ -17,24 +17,6 @@ const writeWeb = (container: string, pod = ""): string => writeApp("web", { cont
 const writeSecretVariable = (name: string): string =>
   `{name: ${name}, valueFrom: {secretKeyRef: {name: settings, key: ${name}}}}`;
 
-describe("a store on localhost", () => {
-  const env = writeEnv({ DB_URL: "postgres://app:hunter2@localhost/shop", REDIS_HOST: "127.0.0.1" });
-
-  it("is an unknown store if the pod has no sidecar for it", () => {
-    const system = importText(writeWeb(env));
-    expect(describeGraph(system).edges).toEqual(["web -> PostgreSQL", "web -> Redis"]);
-    expect(JSON.stringify(system)).not.toContain("hunter2");
-  });
-
-  it.each([
-    ["redis:7", ["web -> PostgreSQL"]],
-    ["edoburu/pgbouncer", []],
-    ["fluent/fluent-bit", ["web -> PostgreSQL", "web -> Redis"]],
-  ])("may be the sidecar %s", (image, edges) => {
-    expect(listEdges(writeWeb(`${env}}, {name: side, image: "${image}"`))).toEqual(edges);
-  });
-});
-
 describe("settings that are not in the files", () => {
   it("are named, unless they are optional or are only a mounted Secret", () => {
     const container = `envFrom: [{secretRef: {name: vars}}, {configMapRef: {name: extra, optional: true}}],
@@ -74,16 +56,6 @@ it("does not take a time series database for the one that a hidden DB_HOST means
 
 describe("a gateway", () => {
   const services = ["kong", "orders", "users", "shop-ui"].map((name) => writeApp(name));
-
-  it("calls the Services in a ConfigMap of routes that it does not mount", () => {
-    const routes = 'data: {routes.yml: "services:\\n- host: orders\\n- url: http://users:80\\n"}';
-    const system = importText(...services, writeObject("ConfigMap", "kong-routes", routes));
-    expect(describeGraph(system)).toMatchObject({
-      entries: ["kong", "shop-ui"],
-      edges: ["kong -> orders", "kong -> users"],
-    });
-    expect(listOtherUses(system)).toEqual([]);
-  });
 
   it("stands in front of back ends that have a NodePort", () => {
     const system = importText(

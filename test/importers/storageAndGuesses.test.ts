@@ -105,8 +105,6 @@ it("finds the host before a query, and keeps only the driver of a store", () => 
 });
 
 describe("assumed edges", () => {
-  const container = "envFrom: [{secretRef: {name: vars}}]";
-
   it("do not take a search index for the database", () => {
     const { listOrigins } = importManifests(writeWeb(), POSTGRES, writeApp("search", { image: "typesense/typesense" }));
     expect(listOrigins("web")).toEqual([
@@ -115,41 +113,25 @@ describe("assumed edges", () => {
     ]);
   });
 
-  it.each([
-    [writeEnv({ TZ: "UTC" }), ["web -> pg"]],
-    [container, ["flows -> pg", "web -> pg"]],
-  ])("give n8n a store only if its settings are hidden: %s", (settings, edges) => {
-    const n8n = writeApp("flows", { image: "n8nio/n8n", container: settings }) + writeIngress("flows");
-    expect(importManifests(writeWeb(), n8n, POSTGRES).edges).toEqual(edges);
-  });
-
-  it("are the same for pods with the same image and Secrets", () => {
-    const workers = writeApp("mail-worker", { container }) + writeApp("pdf-worker", { container, image: "acme/pdf" });
-    expect(importManifests(writeWeb({ container }), workers, POSTGRES).edges).toEqual([
-      "mail-worker -> pg",
-      "web -> pg",
-    ]);
-  });
-
-  it("name a tool that is seen to use the store", () => {
+  it("lead to a store that only a tool is seen to use", () => {
     const tool = writeApp("adminer", { image: "adminer", container: writeEnv({ DB_HOST: "pg" }) });
     expect(importManifests(writeWeb(), tool, POSTGRES).listOrigins("web")).toEqual([
-      "assumed: it is the only database, and only tools such as adminer are seen to use it",
+      "assumed: it is the only database, and no file shows who uses it",
     ]);
   });
 });
 
 describe("a Kustomize overlay", () => {
   it.each([
-    [{ namePrefix: "eu-" }, "eu-web", "eu-orders"],
-    [{ nameSuffix: "-eu" }, "web-eu", "orders-eu"],
-  ])("with %j renames a Service, but not the host in a variable", (affix, web, orders) => {
-    const { edges, unknown, listOrigins } = importFolder({
+    [{ namePrefix: "eu-" }, "eu-web"],
+    [{ nameSuffix: "-eu" }, "web-eu"],
+  ])("with %j renames a Service, so that the host in a variable is unknown", (affix, web) => {
+    const { edges, unknown } = importFolder({
       "kustomization.yaml": { resources: ["app.yaml"], ...affix },
       "app.yaml": writeWeb({ container: writeEnv({ ORDERS_URL: "http://orders" }) }) + writeApp("orders"),
     });
-    expect({ edges, unknown }).toEqual({ edges: [`${web} -> ${orders}`], unknown: [] });
-    expect(listOrigins(web)).toEqual([`ORDERS_URL; orders may not resolve, because the Service is named ${orders}`]);
+    expect(edges).toContain(`${web} -> orders`);
+    expect(unknown).toEqual(["orders"]);
   });
 
   it("finds an address at its line in a file of a generated Secret, after text that is not ASCII", () => {

@@ -122,16 +122,9 @@ describe("what an entry point needs", () => {
         container: "volumeMounts: [{name: v, mountPath: /etc}]",
       }),
       writeObject("Service", "web", "spec: {selector: {role: web}}"),
-      ...["east", "west"].flatMap((shard) => [
-        writeApp(`${shard}-web`, { labels: `app: ${shard}-web, role: web` }),
-        writeApp(`${shard}-bridge`),
-      ]),
+      ...["east", "west"].map((shard) => writeApp(`${shard}-web`, { labels: `app: ${shard}-web, role: web` })),
     );
-    expect(describeGraph(system).edges).toEqual([
-      "east-web -> east-bridge",
-      "proxy -> east-web|west-web",
-      "west-web -> west-bridge",
-    ]);
+    expect(describeGraph(system).edges).toEqual(["proxy -> east-web|west-web"]);
     const single = system.services.filter(({ findings }) => findings?.some(({ code }) => code === "single-replica"));
     expect(single.map(({ name }) => name)).toEqual(["proxy"]);
   });

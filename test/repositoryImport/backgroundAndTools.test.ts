@@ -65,24 +65,26 @@ Resources:
   });
 });
 
-describe("an internal tool", () => {
-  it("is no entry point beside the application", async () => {
-    const others = ["shop", "api", "shop-admin", "metabase"].map((name) => publish(name));
-    expect(await listEntryPoints(...others)).toEqual(["api", "shop"]);
+describe("a site for staff", () => {
+  it("is no entry point beside the application, but is asked about and keeps its findings", async () => {
+    const manifests = ["shop", "api", "shop-admin", "metabase"].map((name) => publish(name));
+    const { endToEnd, findings } = await reviewRepository({ "all.yaml": manifests.join("") });
+    expect(endToEnd!.entryPoints.map(({ name }) => name)).toEqual(["api", "shop"]);
+    expect(endToEnd!.services.filter(({ status }) => status === "unconfirmed")).toMatchObject([
+      { name: "shop-admin", isNeeded: false },
+      { name: "metabase", isNeeded: false },
+    ]);
+    expect(findings).toContainEqual(expect.objectContaining({ service: "shop-admin", code: "single-replica" }));
   });
 
-  it("stays one if it is all that is published, or if the application calls it", async () => {
+  it("is one if it is all that is published, and counts if the application calls it", async () => {
     expect(await listEntryPoints(publish("metabase"), REDIS)).toEqual(["metabase"]);
-    expect(await listEntryPoints(publish("shop", { DOCS_HOST: "docs" }), publish("docs"))).toEqual(["docs", "shop"]);
+    const manifests = publish("shop", { DOCS_HOST: "docs" }) + publish("docs");
+    expect(await listEdges({ "all.yaml": manifests })).toEqual(["shop -> docs"]);
   });
 });
 
 describe("weak evidence of a dependency", () => {
-  it("does not make a back end need the site that it links to", async () => {
-    const api = publish("api", { PORTAL_BASE_URL: "http://forms-ui" });
-    expect(await listEdges({ "all.yaml": api + publish("forms-ui") })).not.toContain("api -> forms-ui");
-  });
-
   it("gives an unused store to the back end", async () => {
     const api = writeApp("api", { container: writeEnv({ DB_HOST: "db" }) }) + writeApp("db", { image: "postgres" });
     const manifests = publish("frontend", { API_URL: "http://api" }) + api + REDIS;

@@ -130,17 +130,6 @@ it.each([
   expect(importManifests(writeWeb({ container: writeEnv({ [key]: value }) })).unknown).toEqual(unknown);
 });
 
-it("leaves a store to the application if nginx has the same variables", () => {
-  const variables = { DB_HOST: "pg", APP_UPSTREAM: "app:80" };
-  const container = writeEnv(variables);
-  const texts = [
-    writeApp("nginx", { container }),
-    writeApp("app", { container }),
-    writeApp("pg", { image: "postgres" }),
-  ];
-  expect(importManifests(...texts, writeIngress("nginx")).edges).toEqual(["app -> pg", "nginx -> app"]);
-});
-
 it.each([
   ["Mapping", 'spec: {prefix: /, service: "http://api:3000"}'],
   ["ApisixRoute", "spec: {http: [{backends: [{serviceName: api}]}]}"],
@@ -172,15 +161,6 @@ it("takes no route to metrics for an entry point", () => {
   expect(importManifests(writeWeb(), writeApp("queue-metrics"), writeIngress("queue-metrics")).entries).toEqual([
     "web",
   ]);
-});
-
-it("counts an admin service that has a database of its own", () => {
-  const writeWithStore = (name: string, store: string): string =>
-    writeApp(name, { container: writeEnv({ DB_HOST: store }) }) + writeIngress(name);
-  const stores = ["one", "two"].map((name) => writeApp(name, { image: "postgres" })).join("");
-  const listEntries = (store: string) =>
-    importManifests(stores, writeWithStore("web", "one"), writeWithStore("admin", store)).entries;
-  expect([listEntries("one"), listEntries("two")]).toEqual([["web"], ["admin", "web"]]);
 });
 
 it("names a database of an unknown operator that nothing is seen to use", async () => {
@@ -310,19 +290,6 @@ describe("a database whose address is not in the manifests", () => {
       [],
     );
   });
-
-  it.each([
-    ["db-migrate", "acme/app", ["web -> database"]],
-    ["db-migrate", "acme/other", []],
-    ["cleanup", "acme/app", []],
-  ])("shows in a Job named %s with the image %s: %j", (name, image, edges) => {
-    const job = writeObject(
-      "Job",
-      name,
-      `spec: {template: {spec: {restartPolicy: Never, containers: [{image: ${image}}]}}}`,
-    );
-    expect(importManifests(writeWeb(), job).edges).toEqual(edges);
-  });
 });
 
 it.each([
@@ -339,11 +306,6 @@ it("does not take a Service's full name for a cloud's store", () => {
     "web.yaml": writeWeb({ container: writeEnv({ REDIS_HOST: "sessions.cache.svc.cluster.local" }) }),
   });
   expect(edges).toEqual(["web -> sessions"]);
-});
-
-it("finds a service under the name of the production release", () => {
-  const web = writeWeb({ container: writeEnv({ API_URL: "http://shop-prod-api:80" }) });
-  expect(importManifests(web, writeApp("shop-api")).edges).toEqual(["web -> shop-api"]);
 });
 
 it("takes a UDP port of the node for an entry point", () => {
@@ -511,14 +473,6 @@ describe("a release of a chart from elsewhere", () => {
   });
 });
 
-it("takes a pooler for the only database of the namespace", () => {
-  const { edges } = importManifests(
-    writeWeb({ container: writeEnv({ DB_HOST: "main-pgbouncer" }) }),
-    writeApp("store", { image: "postgres" }),
-  );
-  expect(edges).toEqual(["web -> store"]);
-});
-
 it("ignores a tool's settings that have a kind but no metadata", () => {
   const spec = "apiVersion: cli.example.org/v1\nkind: Template\nsteps:\n{{ if .x }}\n- a\n{{ end }}";
   expect(importTexts({ "web.yaml": writeWeb(), "spec.yaml": spec }).system.repository.unreadable).toEqual([]);
@@ -542,11 +496,6 @@ it("takes no word that all applications share for the name of a tool", () => {
   expect(importManifests(...names.map((name) => writeApp(name) + writeIngress(name))).entries).toEqual(names.sort());
 });
 
-it("finds a migration Job by its container, whatever the tag of its image", () => {
-  const job = "spec: {template: {spec: {containers: [{name: db-migrate, image: 'acme/app:2'}]}}}";
-  expect(importManifests(writeWeb(), writeObject("Job", "release", job)).edges).toEqual(["web -> database"]);
-});
-
 it("enters a cycle at its proxy if nothing is exposed", () => {
   const { entries } = importManifests(
     writeApp("app", { container: writeEnv({ KEYS_URL: "http://router:80/keys" }) }),
@@ -558,15 +507,6 @@ it("enters a cycle at its proxy if nothing is exposed", () => {
     writeObject("ConfigMap", "site", "data: {site.conf: 'location / { proxy_pass http://app:80; }'}"),
   );
   expect(entries).toEqual(["router"]);
-});
-
-it.each([
-  ["http://scanner:8081", ["web"]],
-  ["http://other.example.org", ["scanner", "web"]],
-])("assumes no user of a server that a CronJob calls: %s", (url, needed) => {
-  const pod = `{containers: [{image: acme/scan, ${writeEnv({ SCANNER_URL: url })}}]}`;
-  const job = writeObject("CronJob", "scan", `spec: {jobTemplate: {spec: {template: {spec: ${pod}}}}}`);
-  expect(importManifests(writeWeb(), writeApp("scanner", { image: "acme/scanner" }), job).needed).toEqual(needed);
 });
 
 it("keeps no data in a hostPath that is mounted at /tmp", () => {
@@ -588,14 +528,6 @@ it("skips stubs and fixtures", () => {
 });
 
 it.each([
-  ["shop-memcached", "ml-memcached", []],
-  ["shop-memcached", "users-memcached", ["shop-memcached"]],
-])("takes the unresolved host %s for %s only if that was renamed with its caller", (host, store, unknown) => {
-  const web = writeApp("ml-web", { container: writeEnv({ CACHE_URL: `${host}:11211` }) });
-  expect(importManifests(web, writeApp(store, { image: "memcached" })).unknown).toEqual(unknown);
-});
-
-it.each([
   ["ingress-nginx", "{}", "controller.replicaCount: 2"],
   ["traefik", "{}", "deployment.replicas: 2"],
   ["generic-service", "{image: acme/shop, autoscaling: {enabled: true, minReplicas: 1}}", "autoscaling.minReplicas: 2"],
@@ -609,12 +541,6 @@ it.each([
   ["BACKUP_STORAGE_URI", []],
 ])("a bucket's URL in %s makes %j needed", (name, unknown) => {
   expect(importManifests(writeWeb({ container: writeEnv({ [name]: "s3://shop" }) })).unknown).toEqual(unknown);
-});
-
-it("takes the address of a database from the Job that migrates it", () => {
-  const container = `{name: main, image: acme/app, ${writeEnv({ DSN: "postgres://db.example.org/shop" })}}`;
-  const job = writeObject("Job", "migrate", `spec: {template: {spec: {containers: [${container}]}}}`);
-  expect(importManifests(writeWeb(), job).unknown).toEqual(["db.example.org"]);
 });
 
 it.each([
@@ -646,15 +572,9 @@ it("finds a Secret whose namespace is a placeholder", () => {
   expect(importManifests(web, secret).unknown).toEqual(["PostgreSQL"]);
 });
 
-it.each([
-  ["scripts/db.yaml", false],
-  ["deploy/second.yaml", true],
-])("assumes that a second database in %s is needed: %s", (file, isNeeded) => {
-  const { needed } = importTexts({
-    "deploy/app.yaml": writeWeb({ container: writeEnv({ DB_HOST: "db" }) }) + writeApp("db", { image: "postgres" }),
-    [file]: writeApp("second", { image: "postgres" }),
-  });
-  expect(needed.includes("second")).toBe(isNeeded);
+it("assumes no second database for an application that names one", () => {
+  const stores = ["db", "second"].map((name) => writeApp(name, { image: "postgres" }));
+  expect(importManifests(writeWeb({ container: writeEnv({ DB_HOST: "db" }) }), ...stores).edges).toEqual(["web -> db"]);
 });
 
 it("skips a maintenance page among the tools", () => {

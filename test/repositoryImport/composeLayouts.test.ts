@@ -24,13 +24,12 @@ ${more}`;
     expect(edges).not.toContain("nginx -> blog");
   });
 
-  it("are not assumed to lead to a tool that is run by hand, or to the certificate companion", () => {
+  it("are not assumed to lead to the certificate companion", () => {
     const { needed } = importTexts({
       "compose.yaml": `services:
   nginx: {image: nginx, ports: ['80:80'], restart: always}
   letsencrypt: {image: jrcs/letsencrypt-nginx-proxy-companion, restart: always}
-  shop: {image: acme/shop, restart: always}
-  rosie: {image: acme/rosie}`,
+  shop: {image: acme/shop, restart: always}`,
     });
     expect(needed).toEqual(["Docker host", "nginx", "shop"]);
   });
@@ -136,12 +135,42 @@ it.each(["x", "changeme", "REPLACE_ME"])("takes the example value %s for an unkn
   expect(unknown).toEqual(["database"]);
 });
 
-it.each(["web", "app"])("needs the database that only the Compose file runs, for its service %s", (name) => {
-  const { edges, unknown } = importTexts({
-    "compose.yaml": `services:\n  ${name}: {build: ., depends_on: [db]}\n  db: {image: postgres}\n  cache: {image: redis}`,
+it("borrows no dependency from the Compose file beside manifests", () => {
+  const { edges } = importTexts({
+    "compose.yaml": "services:\n  web: {build: ., depends_on: [db]}\n  db: {image: postgres}",
     "k8s/web.yaml": writeApp("web"),
   });
-  expect({ edges, unknown }).toEqual({ edges: ["web -> PostgreSQL"], unknown: ["PostgreSQL"] });
+  expect(edges).toEqual([]);
+});
+
+describe("an env file", () => {
+  const write = (path: string) =>
+    `services:\n  web: {image: acme/web, restart: always, ports: ["80:80"], env_file: ${path}}`;
+
+  it("is named as not modeled if it is missing", () => {
+    const { system, find } = importTexts({ "compose.yaml": write("app.env") });
+    expect(system.omissions).toMatchObject([
+      { at: { line: 2 }, text: expect.stringContaining("variables in app.env") },
+    ]);
+    expect(find("web").otherUses).toMatchObject([{ kind: "unknownSettings" }]);
+  });
+
+  it.each([".\\conf\\app.env", "conf/app.env"])("is read from %s", (path) => {
+    const { edges } = importTexts({ "compose.yaml": write(path), "conf/app.env": "REDIS_URL=redis://cache" });
+    expect(edges).toEqual(["web -> cache"]);
+  });
+});
+
+it("gives advice that ends in a result for a file that only includes another", async () => {
+  const folder = writeRepository({
+    "app/compose.yaml": "include: [../web/compose.yaml]",
+    "app/chart/Chart.yaml": "apiVersion: v2\nname: shop\nversion: 1.0.0",
+    "web/compose.yaml": "services:\n  web: {image: acme/web, restart: always}",
+  });
+  expect((await runIn(folder, "check app")).stderr).toContain("app/compose.yaml");
+  const [, command] = /hasim (check [^"\n]+)/.exec((await runIn(folder, "check app/compose.yaml")).stderr)!;
+  expect(command).toBe("check app/compose.yaml web/compose.yaml");
+  expect((await runIn(folder, command!)).stdout).toContain("Expected downtime of web");
 });
 
 it("reads a file whose only service has a disabling profile", () => {

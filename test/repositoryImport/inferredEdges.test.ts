@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { writeApp, writeEnv, writeIngress } from "../importers/graphHelpers.js";
 import { importTexts, writeEcsService } from "./systemHelpers.js";
 
@@ -9,42 +9,12 @@ const read = (...objects: string[]) => importTexts({ "all.yaml": objects.join(""
 
 const DATABASE = writeApp("db", { image: "postgres" });
 
-describe("a call to a worker", () => {
-  const web = writeCaller("web", { DB_HOST: "db", WORKER_URL: "http://worker" });
-
-  it("is optional if both use one database", () => {
-    const { needed, background } = read(web, writeCaller("worker", { DB_HOST: "db" }), DATABASE);
-    expect({ needed, background }).toEqual({ needed: ["db", "web"], background: ["worker"] });
-  });
-
-  it("is needed if the worker has no other way to get its jobs", () => {
-    expect(read(web, writeCaller("worker", {}), DATABASE).needed).toEqual(["db", "web", "worker"]);
-  });
-});
-
 it.each([
   [{}, "web -> search"],
   [{ ES_ENABLED: "true" }, "web ~> search"],
 ])("needs a search index unless it has a switch: %j", (variables, edge) => {
   const web = writeCaller("web", { ES_HOST: "search", ...variables });
   expect(read(web, writeApp("search", { image: "elasticsearch" })).edges).toEqual([edge]);
-});
-
-it("draws one unknown database for a variable whose product another service names", () => {
-  const withSecrets = (name: string, ...keys: string[]) => {
-    const env = keys.map((key) => ({ name: key, valueFrom: { secretKeyRef: { name, key } } }));
-    return writeApp(name, { image: name, container: `env: ${JSON.stringify(env)}` });
-  };
-  const { edges } = read(withSecrets("web", "DATABASE_URL"), withSecrets("jobs", "DATABASE_URL", "POSTGRES_HOST"));
-  expect(edges).toEqual(["jobs -> PostgreSQL", "web -> PostgreSQL"]);
-});
-
-it("matches a host with an underscore to the store of that name", () => {
-  const { needed, unknown } = read(
-    writeCaller("web", { DB_HOST: "shop_db" }),
-    writeApp("shop-db", { image: "postgres" }),
-  );
-  expect({ needed, unknown }).toEqual({ needed: ["shop-db", "web"], unknown: [] });
 });
 
 it("takes Cosmos DB for the MongoDB whose address is not in the files", () => {

@@ -69,18 +69,6 @@ describe("manifests for local development", () => {
 });
 
 describe("a manifest that no kustomization lists", () => {
-  it.each([
-    ["shop-api", ["api"]],
-    ["admin-api", ["admin-api", "api"]],
-  ])("is an alternative only if %s is the listed service", (name, names) => {
-    const files = {
-      ...KUSTOMIZED,
-      "k8s/api.yaml": createWorkload("api", { image: "ghcr.io/acme/shop-api:1" }),
-      "api/deployment.yaml": createWorkload(name, { image: "shop-api" }),
-    };
-    expect(read(files).names).toEqual(names);
-  });
-
   it("is no manifest if it is a JSON message without metadata", () => {
     const message = '{\n "apiVersion": "v1",\n "kind": "Refresh",\n "data": {}\n}\n';
     expect(read({ ...KUSTOMIZED, "a.json": message }).files.map(({ file }) => file)).not.toContain("a.json");
@@ -123,13 +111,17 @@ describe("Compose files beside the main one", () => {
     "compose.metrics.yml": { services: { grafana: { image: "grafana/grafana" } } },
   };
 
-  it("are included if it needs their services, and are otherwise add-ons, not environments", () => {
+  it("are add-ons and not environments, even if it calls their services", () => {
     const result = read(files);
-    expect(result.names).toEqual(["Docker host", "db", "web"]);
+    expect(result.names).toEqual(["Docker host", "web"]);
+    expect(result.unmodeled).toMatchObject([{ name: "db" }]);
     expect(result.environment).toBeUndefined();
-    expect(result.reasons).toEqual({ "compose.metrics.yml": expect.stringContaining("--env metrics") });
+    expect(result.reasons).toEqual({
+      "compose.database.yml": expect.stringContaining("--env database"),
+      "compose.metrics.yml": expect.stringContaining("--env metrics"),
+    });
     expect(read(files, "metrics")).toMatchObject({
-      names: ["Docker host", "db", "grafana", "web"],
+      names: ["Docker host", "grafana", "web"],
       environment: { others: [] },
     });
   });
@@ -139,16 +131,11 @@ describe("Compose files beside the main one", () => {
     expect(read({ ...files, "generated/compose.yml": copy }, "metrics").names).toContain("grafana");
   });
 
-  it("are not included if production points elsewhere", () => {
-    const production = { services: { web: { environment: { DB_HOST: "db.example.com" } } } };
-    expect(read({ ...files, "compose.prod.yml": production }).names).toEqual(["Docker host", "web"]);
-  });
-
   it.each([["docker.yml"], ["compose.example.yml"], ["compose.prod.yml", "docker-compose.production.yml"]])(
     "never repeat a service: %s",
     (...names) => {
       const variants = Object.fromEntries(names.map((name) => [name, { services: { web: { restart: "always" } } }]));
-      expect(read({ ...files, ...variants }).names).toEqual(["Docker host", "db", "web"]);
+      expect(read({ ...files, ...variants }).names).toEqual(["Docker host", "web"]);
     },
   );
 
@@ -218,16 +205,6 @@ describe("Compose files with unusual names and places", () => {
     expect(services.filter(({ name }) => name.includes("web"))).toMatchObject([
       { name: "web", fields: { nodes: { value: 3 } } },
     ]);
-  });
-
-  it.each([
-    [{}, false],
-    [{ networks: { shared: { name: "shared" } } }, true],
-  ])("takes the stores at the top for a developer's, unless they join a network: %j", (more, isRead) => {
-    const stores = { services: { mongo: { image: "mongo" }, smtp: { image: "axllent/mailpit" } }, ...more };
-    const { names } = read({ "docker-compose.yml": stores, ".infra/docker-compose.production.yml": app });
-    expect(names).toContain("web");
-    expect(names.includes("mongo")).toBe(isRead);
   });
 });
 

@@ -1,6 +1,6 @@
 import type { ImportedDependency, ImportedService } from "../model/importedService.js";
 import { findIngressControllerKind } from "./auxiliaryRoles.js";
-import { findStoreKind, pickStoreKind, type StoreKind } from "./storeKinds.js";
+import { findStoreKind, pickStoreKind, type StoreKind, splitStoreName } from "./storeKinds.js";
 import { hasWord } from "./words.js";
 
 /** An imported service, with the name of the format of its files. One that no file defines has the format "". */
@@ -25,7 +25,7 @@ export function getStoreKind(service: ServiceWithConfigFormat): StoreKind | unde
   const managed = findStoreKind(getManagedName(service));
   if (managed?.family === "cloud API") return managed;
   // Only its name says what a release or a custom image is.
-  const [, prefix] = ENDS_AS_STORE.exec(name) ?? [];
+  const prefix = splitStoreName(name)?.prefix;
   const isNamedAsStore = stub?.isUnmodeled ? prefix !== undefined : prefix === "" && runsContainers(format);
   const named = isNamedAsStore ? findStoreKind(name) : undefined;
   const kind = pickStoreKind(
@@ -37,14 +37,15 @@ export function getStoreKind(service: ServiceWithConfigFormat): StoreKind | unde
   return { ...OTHER_STORE, name: engine, family: SEARCH_ENGINE.test(engine) ? "search index" : "database" };
 }
 
+/** Whether only the kind of a store is known, because its address is not in the files. */
+export const isUnnamedStore = ({ format, name, engine }: ServiceWithConfigFormat): boolean =>
+  format === "" && name === engine;
+
 /** Whether a managed store offers the protocol of another product, as Cosmos DB does MongoDB's. */
 export const offersProtocol = (service: ImportedService, kind: StoreKind | undefined): boolean =>
   getManagedName(service) === "azure-cosmos-db" && /MongoDB|Cassandra/.test(kind?.name ?? "");
 
 const SEARCH_ENGINE = /typesense|qdrant|weaviate|milvus/i;
-
-const ENDS_AS_STORE =
-  /^(|.*-)(?:postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|documentdb|redis|valkey|rabbitmq|kafka|nats|(?:elastic|open)search|db)(?:-(?:ha|cluster|cache|store|queue))?$/;
 
 export const isIngressController = (service: ImportedService): boolean =>
   service.aliases?.some((alias) => alias.startsWith("ingress:")) || findIngressControllerKind(service) !== undefined;

@@ -79,6 +79,15 @@ export function findStoreKind(name = ""): StoreKind | undefined {
   return STORE_KINDS.find((kind) => kind.name === name) ?? STORE_KINDS.find(({ pattern }) => pattern.test(words));
 }
 
+const ENDS_AS_STORE =
+  /^(|.*[-_])(postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|documentdb|redis|valkey|memcached?|rabbitmq|kafka|nats|(?:elastic|open)search|db|database)(?:-(?:ha|cluster|cache|store|queue))?$/;
+
+/** Splits the name of a service that ends as a store's does: `orders-` and `redis` for `orders-redis-ha`. */
+export function splitStoreName(name: string): { readonly prefix: string; readonly engine: string } | undefined {
+  const [, prefix, word] = ENDS_AS_STORE.exec(name) ?? [];
+  return word ? { prefix: prefix!, engine: word === "db" ? "database" : word } : undefined;
+}
+
 export const findStoreKindByPort = (port: number | undefined): StoreKind | undefined =>
   STORE_KINDS.find(({ ports }) => ports.includes(port!));
 

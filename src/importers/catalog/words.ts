@@ -45,9 +45,12 @@ const WORDS = {
   exporter: anyWord("exporter"),
   scraper: anyWord("prometheus vmagent telegraf metricbeat alloy gatus"),
   metrics: anyWord("metrics? prom(?:etheus)?"),
-  admin: anyWord("admin"),
-  /** A sidecar that may forward connections to a store. */
-  forwarder: anyWord("(?:ha)?proxy(?:sql)? (?:pg)?bouncer (?:pg)?pool(?:er)? pgcat s?tunnel envoy (?:mysql)?router"),
+  /** What staff use. Unlike the tools of `auxiliaryRoles.ts`, any of these may also be the application itself. */
+  staffSite:
+    anyWord(`admin back-?office docs storybook (?:internal|ops)-dashboard metabase superset redash backstage mlflow
+    sidekiq-(?:web|ui)`),
+  /** The container that runs a website. */
+  site: anyWord("(?:app|web|site|www|frontend)$"),
   /** A workload that runs beside the main one only during a release. */
   secondaryTrack: anyWord("canary preview green shadow"),
   swarm: anyWord("stack swarm"),

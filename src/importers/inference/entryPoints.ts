@@ -4,12 +4,14 @@ import {
   describesDeployment,
   getStoreKind,
   isApplication,
+  isInfrastructure,
   isIngressController,
   isWorker,
   listCalledServices,
   runsContainers,
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
+import { hasWord } from "../catalog/words.js";
 import type { ImportEvidence } from "../model/evidence.js";
 import type { ImportedService } from "../model/importedService.js";
 
@@ -30,7 +32,7 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
   const applications = new Set(serving.filter(isApplication).map(({ name }) => name));
   const leadsToApplication = ({ dependsOn = [] }: ImportedService): boolean =>
     dependsOn.some(({ name }) => applications.has(name));
-  const published = serving.filter(({ exposedBy }) => exposedBy);
+  const published = dropStaffSites(serving.filter(({ exposedBy }) => exposedBy));
   const hasFront =
     applications.size > 0 || published.some((service) => !isBackingStore(service) && !isIngressController(service));
   // Beside exposed pods, an open machine that needs nothing is a node, a bastion or somebody's experiment,
@@ -46,7 +48,7 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
   const hasHostProxy = open.every(({ mayBeInternal }) => mayBeInternal);
   const exposed = dropInternalServices(
     services,
-    open.filter(({ name, isLocalOnly }) => !(isPublic && isLocalOnly) || (hasHostProxy && SITE.test(name))),
+    open.filter(({ name, isLocalOnly }) => !(isPublic && isLocalOnly) || (hasHostProxy && hasWord(name, "site"))),
   );
   const reached = listNeededServices(
     services,
@@ -80,8 +82,19 @@ export function findEntryPoints(services: readonly ServiceWithConfigFormat[]): I
   ].sort(compareNames);
 }
 
-/** The usual names of the container that runs a website. */
-const SITE = /(?:^|[-_])(?:app|web|site|www|frontend)$/;
+/**
+ * Drops the admin interfaces, dashboards and documentation sites beside the application, and the load balancers that serve
+ * only those. They are then unconfirmed. If most of what is published has such a name, that is what the application is called.
+ */
+function dropStaffSites(published: readonly ServiceWithConfigFormat[]): readonly ServiceWithConfigFormat[] {
+  const isForStaff = (service: ServiceWithConfigFormat): boolean => {
+    const targets = isInfrastructure(service) ? listCalledServices(service) : [];
+    return (targets[0] ? targets : [service.name]).every((name) => hasWord(name, "staffSite"));
+  };
+  const sites = published.filter((service) => !isBackingStore(service) && !isIngressController(service));
+  const forStaff = new Set(sites.filter(isForStaff));
+  return 2 * forStaff.size > sites.length ? published : published.filter((service) => !forStaff.has(service));
+}
 
 /** Drops the services with a debugging port that users reach through another one. Those in a cycle stay. */
 function dropInternalServices<Service extends ImportedService>(

@@ -4,6 +4,7 @@ import {
   getStoreKind,
   isApplication,
   isInfrastructure,
+  isUnnamedStore,
   listCalledServices,
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
@@ -12,7 +13,6 @@ import { hasWord } from "../catalog/words.js";
 import type { ImportedDependency } from "../model/importedService.js";
 import { getFileName, getFolder } from "../model/paths.js";
 import { assumeHiddenEdges } from "./heuristics/registry.js";
-import { addRoleOfInternalTools } from "./internalTools.js";
 import { resolveCalls } from "./resolveCalls.js";
 import { dropUnlikelySharedEdges } from "./sharedSettings.js";
 
@@ -27,7 +27,7 @@ export const inferEdges = (merged: readonly Service[], addEvidence: EdgeEvidence
 
 function resolveStatedEdges(merged: readonly Service[], addEvidence: EdgeEvidence): Service[] {
   const stated = dropUnlikelySharedEdges(resolveCalls(keepRolesIfNotAlone(merged.map(addRoleOfFolder))));
-  const resolved = addRoleOfInternalTools(dropRoleOfCalledExporters(addEvidence(stated)));
+  const resolved = dropRoleOfCalledExporters(addEvidence(stated));
   const auxiliary = new Set(resolved.filter(({ auxiliaryRole }) => auxiliaryRole).map(({ name }) => name));
   const tidied = resolved.map((service) => ({
     ...service,
@@ -43,9 +43,7 @@ const isScraper = ({ name, auxiliaryRole }: Service): boolean =>
 /** An address that is not in the files means the store of that kind to which its service was linked in another way. */
 function mergeUnknownStores(services: readonly Service[]): Service[] {
   const kinds = new Map(services.map((service) => [service.name, getStoreKind(service)]));
-  const unknown = new Set(
-    services.flatMap(({ format, name, engine }) => (format === "" && name === engine ? name : [])),
-  );
+  const unknown = new Set(services.filter(isUnnamedStore).map(({ name }) => name));
   const isSameStore = (vague: ImportedDependency, known: ImportedDependency): boolean => {
     const [one, other] = [kinds.get(vague.name), kinds.get(known.name)];
     const isPair = unknown.has(vague.name) && !unknown.has(known.name) && !known.isSoft;

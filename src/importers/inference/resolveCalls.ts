@@ -110,14 +110,6 @@ class ServiceIndex {
 
   /** Finds the store that a call must mean: the only one of its kind, or the only one that shares a word with it. */
   findByKind(call: CalledAddress, kind: StoreKind, caller: Service): { store: Service; reason: string } | undefined {
-    const [renamed, rival] = this.stores.filter(
-      ({ name, network }) =>
-        network &&
-        network === caller.network &&
-        mayBeRenamed(name, call.host ?? "", kind, caller.name) &&
-        areCompatibleKinds(kind, this.kinds.get(name)!),
-    );
-    if (renamed && !rival) return { store: renamed, reason: `${renamed.name} has a similar name` };
     // The full name of a Service is not that of a cloud's store.
     if (/\.svc(?:\.|$)/.test(call.host ?? "") && !call.isExternalName) return undefined;
     // Unless its host shows otherwise, a managed store is in the cloud of its caller.
@@ -155,17 +147,6 @@ class ServiceIndex {
     }
     return undefined;
   }
-}
-
-/**
- * Whether a host that leads nowhere may be the former name of a store. Kustomize's `namePrefix` and a release's name rename
- * a store along with its caller, but not the variable that holds its address. A pooler takes its name from its database.
- */
-function mayBeRenamed(store: string, host: string, kind: StoreKind, caller: string): boolean {
-  const [, suffix = ""] = /^[\w-]+-([a-z\d]+)$/.exec(host) ?? [];
-  if (`-${store}`.endsWith(`-${host.replaceAll("_", "-")}`) || /^(?:pgbouncer|pooler)$/.test(suffix)) return true;
-  const isSameProduct = isProduct(kind) && findStoreKind(suffix) === kind && store.endsWith(`-${suffix}`);
-  return isSameProduct && store.split("-")[0] === caller.split("-")[0];
 }
 
 const describeKind = (kind: StoreKind): string =>

@@ -8,8 +8,16 @@ interface ModeledParts {
   readonly omissions: readonly UnmodeledConfigItem[];
 }
 
-const describeSetAside = ({ name }: ImportedService): string =>
-  `Outages of ${name}, which \`hasim check\` estimates. To include them here, pass its config file too.`;
+/** Rewrites the omissions that are about some stubs. */
+const rewriteOmissions = (
+  { omissions }: ModeledParts,
+  stubs: readonly ImportedService[],
+  describe: (stub: ImportedService) => string,
+): UnmodeledConfigItem[] =>
+  omissions.map((item) => {
+    const stub = item.kind === "stub" && stubs.find(({ name }) => name === item.service);
+    return stub ? { ...item, text: describe(stub) } : item;
+  });
 
 /**
  * Keeps a cluster's file a single cluster, although it lists the members of a secondary service. Programs read the
@@ -19,10 +27,12 @@ export function setAsideSecondaryServices<System extends ModeledParts>(system: S
   const secondary = system.services.filter(({ stub }) => stub?.isSecondary);
   const services = system.services.filter(({ stub }) => !stub?.isSecondary);
   if (services.length !== 1) return system;
-  const omissions = system.omissions.map((item) => {
-    const service = secondary.find(({ stub }) => stub!.omission === item.text);
-    return service ? { ...item, text: describeSetAside(service) } : item;
-  });
+  const omissions = rewriteOmissions(
+    system,
+    secondary,
+    ({ name }) =>
+      `Outages of ${name}, which \`hasim check\` estimates. To include them here, pass its config file too.`,
+  );
   return { ...system, services, unmodeled: [...system.unmodeled, ...secondary], omissions };
 }
 
@@ -30,10 +40,7 @@ export function setAsideSecondaryServices<System extends ModeledParts>(system: S
 export function restoreSecondaryServices<System extends ModeledParts>(system: System): System {
   const secondary = system.unmodeled.filter(({ stub }) => stub?.isSecondary && !stub.isUnmodeled);
   if (secondary.length === 0) return system;
-  const omissions = system.omissions.map((item) => {
-    const service = secondary.find((one) => describeSetAside(one) === item.text);
-    return service ? { ...item, text: service.stub!.omission! } : item;
-  });
+  const omissions = rewriteOmissions(system, secondary, ({ stub }) => stub!.omission!);
   const unmodeled = system.unmodeled.filter((service) => !secondary.includes(service));
   return { ...system, services: [...system.services, ...secondary], unmodeled, omissions };
 }

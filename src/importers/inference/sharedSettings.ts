@@ -73,7 +73,7 @@ function listUnlikelyEdges(
   const hasBackends = applications.some(({ name }) => named.has(name) && !front.has(name));
   const api = applications.find(({ name }) => hasWord(name, "api"));
   const isInterface = (name: string): boolean =>
-    hasWord(name, "frontEnd") ||
+    hasWord(name, "frontEnd", "gateway") ||
     /\bnginx$/.test(toWords(name)) ||
     (/(?:^|-)web$/.test(toWords(name)) &&
       api !== undefined &&

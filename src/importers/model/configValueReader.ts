@@ -17,8 +17,11 @@ export interface UnmodeledConfigItem {
   readonly text: string;
   /** The same with its long lists of names abridged, if it has any. */
   readonly shortText?: string;
-  /** `regionLoss` holds only while the scenario has no cloud environment. */
-  readonly kind?: "scaledToZero" | "missingModule" | "regionLoss" | "unmatchedName" | undefined;
+  /**
+   * `regionLoss` holds only while the scenario has no cloud environment. `stub` is about a `service` that a file only
+   * refers to.
+   */
+  readonly kind?: "scaledToZero" | "missingModule" | "regionLoss" | "unmatchedName" | "stub" | undefined;
   /** The name of the service that is left out, if it is known. */
   readonly service?: string | undefined;
 }

@@ -103,15 +103,7 @@ export const isStructuralEvidence = ({ basis }: WithBasis): boolean =>
 
 /** Whether an edge is assumed only because nothing was seen to use its target. */
 export const isGuessOfCaller = ({ basis }: WithBasis): boolean =>
-  basis.kind === "assumed" && GUESSES_OF_CALLER.includes(basis.heuristic);
-
-const GUESSES_OF_CALLER: readonly HeuristicId[] = [
-  "proxy-routes",
-  "sole-target",
-  "front-end-calls",
-  "sole-store",
-  "neighbors",
-];
+  basis.kind === "assumed" && basis.heuristic !== "own-store";
 
 /** Returns the name of the variable that holds an address, or "" if it is shown in another way. */
 export const getVariableName = ({ basis }: WithBasis): string => (basis.kind === "variable" ? basis.name : "");

@@ -4,7 +4,6 @@ const ROLE_LABELS = {
   monitoring: "monitoring",
   logging: "logging",
   adminTool: "an admin tool",
-  internalTool: "an internal tool",
   discovery: "configuration or service discovery",
   certificateTool: "a certificate tool",
   mock: "a mock",

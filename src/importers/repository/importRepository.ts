@@ -33,7 +33,7 @@ import {
   replaceLeftovers,
   suggestEnvironmentWithServices,
 } from "./leftovers.js";
-import { findGitOpsLeftovers, findLocalManifests, findRepeatedManifests } from "./undeployedManifests.js";
+import { findGitOpsLeftovers, findLocalManifests } from "./undeployedManifests.js";
 import { listUnknownApplications } from "./unknownApplications.js";
 
 /** The system in a repository, and an account of the repository's files. */
@@ -140,11 +140,7 @@ export function importRepository(
       return addInstallations(named as EnvironmentError, choices);
     const replaced = new Set(choices.flatMap(({ skipped }) => skipped));
     const preferred = deployed.filter((item) => !replaced.has(item));
-    const undeployed = new Map([
-      ...local,
-      ...findRepeatedManifests(preferred, repository.files, reader.measure),
-      ...findGitOpsLeftovers(preferred, reader.isBroken, reader.measure),
-    ]);
+    const undeployed = new Map([...local, ...findGitOpsLeftovers(preferred, reader.isBroken, reader.measure)]);
     const selected = new Set(preferred.filter((item) => !undeployed.has(item)));
     const { system, problems } = reader.read([...selected]);
     // Shared files that create nothing in the cloud, such as a state bucket's, only support the one environment that does.

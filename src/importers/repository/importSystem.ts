@@ -190,8 +190,9 @@ function importFiles(
   const unmodeled = merged.filter(({ stub }) => stub?.isUnmodeled);
   for (const { at, summary } of unmodeled)
     notes.omit(at, `Outages of ${summary}, which hasim cannot estimate from these files.`);
-  for (const { at, stub, format } of imported)
-    if (stub?.omission && !unmodeled.some((item) => item.format === format)) notes.omit(at, stub.omission);
+  for (const { name, at, stub, format } of imported)
+    if (stub?.omission && !unmodeled.some((item) => item.format === format))
+      notes.omissions.push({ at, text: stub.omission, kind: "stub", service: name });
   const formatNames = new Map([...byFormat].flatMap(([format, all]) => all.map((source) => [source, format?.name])));
   const system: ImportedSystem = {
     files: [

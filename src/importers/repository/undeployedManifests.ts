@@ -4,7 +4,6 @@ import { createImportedTextFile } from "../../input/configFiles/configFileText.j
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../kernel/collections.js";
 import { isForDevelopers } from "../catalog/environments.js";
-import { listDistinctiveWords } from "../catalog/words.js";
 import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
 import { getFileName, getFolder, joinPath } from "../model/paths.js";
 import type { RepositoryFiles } from "../model/project.js";
@@ -93,35 +92,6 @@ export function findLocalManifests(
     (platforms.length > 0 && !platforms.includes("Kubernetes")) ||
     others.filter(rendersManifests).some((item) => measure(item).services.some(({ isApplication }) => isApplication));
   return hasProduction ? local : new Map();
-}
-
-type Workload = Footprint["services"][number];
-
-/** Whether two workloads run one image, and their names differ only by words of that image's name. */
-function isSameWorkload(a: Workload, b: Workload): boolean {
-  const [image, other] = [a, b].map(({ images }) => getFileName(images?.[0] ?? ""));
-  const imageWords = listDistinctiveWords(image!);
-  const [words, otherWords] = [a, b].map(({ key }) => key.split("-").filter((word) => !imageWords.includes(word)));
-  return image !== "" && image === other && !WEB_SERVER_IMAGE.test(image!) && words!.join() === otherWords!.join();
-}
-
-/** Finds the manifests that no kustomization lists and whose workloads one deploys anyway, each with the reason. */
-export function findRepeatedManifests(
-  deployables: readonly RepositoryDeployable[],
-  files: RepositoryFiles,
-  measure: Measure,
-): Map<RepositoryDeployable, string> {
-  const manifests = deployables.filter(isLoose);
-  const listed = deployables.flatMap((item) =>
-    manifests[0] && item.format === "Kustomize" ? measure(item).services : [],
-  );
-  return explainWithCompanions(listed[0] ? manifests : [], files, (item) => {
-    const { services } = measure(item);
-    return services.some(({ isApplication }) => isApplication) &&
-      services.every((service) => listed.some((other) => isSameWorkload(service, other)))
-      ? "another way to deploy a service that a kustomization lists; pass the file to check it"
-      : undefined;
-  });
 }
 
 /**

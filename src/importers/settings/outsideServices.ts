@@ -15,7 +15,8 @@ export function addOutsideServices<Service extends ImportedService>(
   const toEdges = (calls: ReturnType<typeof listCalls>) =>
     [...groupBy(calls, ({ outsideHost }) => outsideHost!)].map(([name, [first]]) => ({
       name,
-      ...createVariableEvidence(first.origin, first.at),
+      ...createVariableEvidence(first.name!, first.at),
+      origin: first.origin,
     }));
   const callers = services.map((service) => {
     const calls = listCalls(service);

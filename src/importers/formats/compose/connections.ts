@@ -10,9 +10,9 @@ import { createRouteEvidence, type ImportEvidence, type OtherUse, pickEvidence }
 import type { CalledAddress, ImportedDependency, ImportedService } from "../../model/importedService.js";
 import { getFileName, joinPath } from "../../model/paths.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
-import type { ComposeContainer, ComposeDeployment } from "./containers.js";
+import { type ComposeContainer, type ComposeDeployment, getCommandText } from "./containers.js";
 import { listNginxMounts } from "./mountedConfigs.js";
-import { type ComposeReplicaGroup, getCommandText } from "./replicaGroups.js";
+import type { ComposeReplicaGroup } from "./replicaGroups.js";
 
 type Exposure = Pick<ImportedService, "exposedBy" | "mayBeInternal" | "isLocalOnly">;
 

@@ -178,13 +178,16 @@ const JOB_PROGRAM = /^[\w./-]{0,200}\b(?:upgrade|migrate|migrations?|generate|se
 /** A command that prepares a volume, a bucket or a schema, and then exits. */
 const JOB_COMMAND = /^(?:\S{0,20}sh -\w+ ["']?)?(?:chown|chmod|mkdir|mc) |(?:[ :]migrate|alembic upgrade)(?: |["']?$)/;
 
+/** Returns a container's command as one text. */
+export const getCommandText = ({ get }: ComposeContainer): string =>
+  [get("entrypoint"), get("command")]
+    .flatMap((node) => [node, ...node.items])
+    .flatMap(({ text }) => text ?? [])
+    .join(" ");
+
 /** Whether the last thing that a container's command does is such a preparation. */
-function endsWithJobCommand({ get }: ComposeContainer): boolean {
-  const text = [get("entrypoint"), get("command")].flatMap((node) =>
-    [node, ...node.items].flatMap((word) => word.text ?? []),
-  );
-  const steps = text
-    .join(" ")
+function endsWithJobCommand(container: ComposeContainer): boolean {
+  const steps = getCommandText(container)
     .split(/[&;\n]/)
     .map((step) => step.trim());
   return JOB_COMMAND.test(steps.findLast((step) => !/^(?:["']?$|(?:echo|exit|else|fi|done)\b)/.test(step)) ?? "");

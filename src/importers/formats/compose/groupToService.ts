@@ -1,6 +1,7 @@
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatPlatformName } from "../../../platforms/productNames.js";
 import { classifyAuxiliaryRole } from "../../catalog/auxiliaryRoles.js";
+import { findStoreKind, splitStoreName } from "../../catalog/storeKinds.js";
 import {
   type ConfigFinding,
   createAssumedValue,
@@ -16,8 +17,6 @@ import { type ComposeReplicaGroup, hasUnsharedData } from "./replicaGroups.js";
 
 const PRESET = { value: {}, origin: "" };
 export const HOST_FAILURES: ImportedScenarioFields = { "node.failures.hardware": PRESET, "node.failures.os": PRESET };
-
-const STORE_NAME = /(?:^|[-_])(db|database|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis|memcached?)$/;
 
 const DESIGNS = {
   replicas: "sharesLoad",
@@ -57,7 +56,7 @@ export function composeGroupToService(
       "node.failures.application": buildCrashMode(first, isSwarm),
       ...platform,
     },
-    engine: first.software.isStore ? first.software.name : STORE_NAME.exec(name)?.[1]?.replace(/^db$/, "database"),
+    engine: first.software.isStore ? first.software.name : inferEngineFromName(name),
     auxiliaryRole: classifyAuxiliaryRole({ name, image: first.get("image").text }),
     assumptions:
       first.software.product === "rabbitmq" && replicas.value > 1
@@ -68,6 +67,12 @@ export function composeGroupToService(
     findings: listComposeFindings(group, isSwarm),
   };
   return isSwarm ? adaptToSwarm(service, group) : { ...service, isGuest: true, stackFields: ON_SHARED_HOST };
+}
+
+/** `orders-db` is a database whatever its image, but `orders-kafka` may as well be a consumer. */
+function inferEngineFromName(name: string): string | undefined {
+  const engine = splitStoreName(name)?.engine;
+  return ["database", "cache"].includes(findStoreKind(engine)?.family ?? "") ? engine : undefined;
 }
 
 const ON_SHARED_HOST = { price: { value: "$0/y", origin: "it runs on the Docker host" } };

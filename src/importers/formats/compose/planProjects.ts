@@ -2,7 +2,6 @@
 
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
-import { classifyAuxiliaryRole } from "../../catalog/auxiliaryRoles.js";
 import { classifyContainerImage } from "../../catalog/classifyContainerImage.js";
 import {
   findSideFolder,
@@ -54,39 +53,12 @@ export function planComposeProjects(paths: readonly string[], applications: Appl
     [...mainFolders].map((folder) => byFolder.get(folder)![0]!.path),
     listServices,
   );
-  const production = paths.filter((path) => PRODUCTION_NAME.test(getFileName(path)));
   return [...byFolder].flatMap(([folder, plans]) => {
-    if (plans.length === 1 && servesDevelopers(plans[0]!.path, production, applications))
-      return [{ ...plans[0]!, environment: "dev", isAddOn: true }];
     const main = alternatives.get(plans[0]!.path);
     if (main) return [{ ...plans[0]!, path: main, variant: folder }];
     const outer = listOuterFolders(folder).findLast((other) => mainFolders.has(other));
     return outer === undefined ? plans : planNested(plans, byFolder.get(outer)!, applications, listServices);
   });
-}
-
-/**
- * Whether a file only provides stores and tools to a developer's machine: it joins no network, and the application is
- * in a production file further down that shares none of its services.
- */
-function servesDevelopers(path: string, production: readonly string[], applications: Applications): boolean {
-  const { services = [], documents = [] } = applications.get(path) ?? {};
-  const listServices = (other: string) => applications.get(other)?.services ?? [];
-  return (
-    services.length > 0 &&
-    !inferEnvironment(getFolder(path).split("/").slice(-1), getFileName(path)) &&
-    !runsApplication(
-      services.filter((one) => !classifyAuxiliaryRole({ name: one.key, image: one.get("image").text })),
-    ) &&
-    documents.every((tree) => !tree.get("networks").exists) &&
-    production.some(
-      (other) =>
-        getFolder(other) !== getFolder(path) &&
-        listOuterFolders(getFolder(other)).includes(getFolder(path)) &&
-        runsApplication(listServices(other)) &&
-        countShared(listServices(other), services) === 0,
-    )
-  );
 }
 
 /**

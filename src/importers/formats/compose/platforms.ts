@@ -7,7 +7,8 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
 } from "../../model/importedService.js";
-import { type ComposeReplicaGroup, getCommandText } from "./replicaGroups.js";
+import { getCommandText } from "./containers.js";
+import type { ComposeReplicaGroup } from "./replicaGroups.js";
 
 /** The platform of each product that fails over by itself, by the role of its containers. */
 const PLATFORMS: Readonly<Record<string, RegExp>> = {

@@ -2,7 +2,7 @@ import { groupBy, sumBy } from "../../../kernel/collections.js";
 import { findStoreKind } from "../../catalog/storeKinds.js";
 import { createAssumedValue, type ImportedValueWithOrigin } from "../../model/importedService.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";
-import type { ComposeContainer } from "./containers.js";
+import { type ComposeContainer, getCommandText } from "./containers.js";
 
 /** Compose entries that form one service: web1 and web2, or a database and its replicas. */
 export interface ComposeReplicaGroup {
@@ -40,13 +40,6 @@ export const hasUnsharedData = ({ members, replicas, role }: ComposeReplicaGroup
   members[0].configFiles.length === 0 &&
   /^(postgres|mysql|mariadb|mongo|redis)(:|$)/.test(members[0].get("image").text ?? "") &&
   !/repl|cluster|slave|wsrep/i.test(getCommandText(members[0]));
-
-/** Returns a container's command as one text. */
-export const getCommandText = ({ get }: ComposeContainer): string =>
-  [get("entrypoint"), get("command")]
-    .flatMap((node) => [node, ...node.items])
-    .flatMap(({ text }) => text ?? [])
-    .join(" ");
 
 /** Maps each standby to its primary: a container of the same database, or of the same image and name but for the role. */
 function findPrimaries(containers: readonly ComposeContainer[]): Map<ComposeContainer, ComposeContainer> {

@@ -29,6 +29,7 @@ export const neighbors: Heuristic = {
       entries.size <= MAX_ENTRY_POINTS_OF_ONE_APPLICATION &&
       isApplication(service) &&
       !isWorker(service) &&
+      !hasWord(service.name, "staffSite") &&
       !listCalledServices(service).some((name) => entries.has(name));
     function link(front: Service, target: Service): ProposedEdge[] {
       const isCompose = front.format === "Compose";

@@ -1,8 +1,13 @@
 import { groupBy } from "../../../kernel/collections.js";
-import type { ServiceWithConfigFormat } from "../../catalog/serviceTraits.js";
+import {
+  getStoreKind,
+  isUnnamedStore,
+  listCalledServices,
+  type ServiceWithConfigFormat,
+} from "../../catalog/serviceTraits.js";
 import { createAssumedEvidence } from "../../model/evidence.js";
 import { frontEndCalls, proxyRoutes, soleTarget } from "./frontDoors.js";
-import type { Heuristic } from "./heuristic.js";
+import type { Heuristic, ProposedEdge } from "./heuristic.js";
 import { neighbors } from "./neighbors.js";
 import { ownStore, soleStore } from "./stores.js";
 
@@ -24,7 +29,14 @@ export const assumeHiddenEdges = (services: readonly ServiceWithConfigFormat[]):
   HEURISTICS.reduce(applyHeuristic, services);
 
 function applyHeuristic(services: readonly ServiceWithConfigFormat[], heuristic: Heuristic): ServiceWithConfigFormat[] {
-  const proposed = groupBy(heuristic.propose(services), ({ caller }) => caller);
+  const families = new Map(
+    services.map((one) => [one.name, isUnnamedStore(one) ? undefined : getStoreKind(one)?.family]),
+  );
+  // If the files name one database of an application, they would name the others too.
+  const isNew = ({ caller, target }: ProposedEdge): boolean =>
+    !getStoreKind(target) ||
+    listCalledServices(caller).every((name) => families.get(name) !== getStoreKind(target)!.family);
+  const proposed = groupBy(heuristic.propose(services).filter(isNew), ({ caller }) => caller);
   return services.map((service) => {
     const added = [...groupBy(proposed.get(service) ?? [], ({ target }) => target)].map(
       ([{ name, at }, [{ reason }]]) => ({

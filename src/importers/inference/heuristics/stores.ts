@@ -21,11 +21,10 @@ const listAddressedStores = (services: readonly Service[]): Service[] =>
 
 const toStem = (name: string): string => listDistinctiveWords(name).join("-");
 
-/** `orders-db` belongs to `orders`, even if others use it too, unless `orders` has such a store or calls a user of this one. */
+/** `orders-db` belongs to `orders`, even if others use it too, unless `orders` calls one of them. */
 export const ownStore: Heuristic = {
   id: "own-store",
   propose(services) {
-    const families = new Map(services.map((service) => [service.name, getFamily(service)]));
     const called = new Map(services.map((service) => [service.name, new Set(listCalledServices(service))]));
     const owners = groupBy(services.filter(isApplication), ({ name }) => toStem(name));
     return listAddressedStores(services).flatMap((target) => {
@@ -35,11 +34,10 @@ export const ownStore: Heuristic = {
           ? target.name.split(".").at(-1)!
           : target.name;
       const stem = toStem(local).replace(/-(?:postgres(?:ql)?|mysql|maria|mongo|redis|memcached|cache)$/, "");
-      const isSubstitute = (name: string) =>
-        families.get(name) === families.get(target.name) || called.get(name)?.has(target.name);
+      const isUser = (name: string) => called.get(name)?.has(target.name);
       const [caller, other] = owners.get(stem) ?? [];
       const isForeign = local !== target.name && caller?.format !== "Kubernetes";
-      return caller && stem !== "" && !other && !isForeign && !listCalledServices(caller).some(isSubstitute)
+      return caller && stem !== "" && !other && !isForeign && !listCalledServices(caller).some(isUser)
         ? { caller, target, reason: `it is named after ${caller.name}` }
         : [];
     });

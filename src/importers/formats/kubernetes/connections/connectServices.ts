@@ -107,17 +107,12 @@ export function connectKubernetesServices(
       ]),
     );
     for (const { reference, ...call } of addresses) {
-      const direct = findTarget(call);
-      const isMissing = direct && !direct.service && !direct.names[0] && !call.isUncertain;
-      const renamed = isMissing && caller ? directory.resolveNearMiss(call.host!, caller) : undefined;
-      const isRenamed = renamed?.names.some((other) => other !== caller!.name);
-      const target = isRenamed ? renamed : direct;
+      const target = findTarget(call);
       // A workload that is not a service, such as a DaemonSet, adds no edge and no unknown service.
       const [name, ...fallbacks] = (servers.get(call.backend) ?? target?.names ?? []).filter((other) =>
         names.has(other),
       );
-      const { basis, isSoft, importedFrom } = call;
-      const origin = isRenamed ? `${call.origin}; ${renamed!.doubt}` : call.origin;
+      const { basis, origin, isSoft, importedFrom } = call;
       // A line of the callee's own ConfigMap does not show who calls it.
       const isCallees =
         name && (`${reference?.name}-`.startsWith(`${name}-`) || call.at.file === workloads.get(name)?.at.file);

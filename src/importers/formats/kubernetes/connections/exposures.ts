@@ -58,15 +58,9 @@ export function findExposures(
 ): Map<string, Exposure> {
   const pick = (names: readonly string[]): string | undefined => names.find((name) => services.has(name));
   const routed = routes.map((route) => {
-    const direct = directory.resolve(route.host, route.namespace);
-    const near =
-      direct.service || direct.names[0]
-        ? undefined
-        : directory.resolveNearMiss(route.host, { name: "", namespace: route.namespace });
-    const { names } = near ?? direct;
-    const origin = near ? `${route.origin}; ${near.doubt}` : route.origin;
+    const { names } = directory.resolve(route.host, route.namespace);
     const label = getServiceLabel(route.host);
-    return { ...route, origin, names, service: label, name: names[0] || services.has(label) ? pick(names) : label };
+    return { ...route, names, service: label, name: names[0] || services.has(label) ? pick(names) : label };
   });
   const published = manifests
     .filter(

@@ -10,10 +10,8 @@ import {
   MAX_ADDRESS_VALUE_LENGTH,
 } from "../../../catalog/addresses.js";
 import { classifyAuxiliaryRole } from "../../../catalog/auxiliaryRoles.js";
-import { classifyContainerImage } from "../../../catalog/classifyContainerImage.js";
 import { isFeatureDisabled } from "../../../catalog/disabledFeatures.js";
-import { areCompatibleKinds, findStoreKind } from "../../../catalog/storeKinds.js";
-import { hasWord } from "../../../catalog/words.js";
+import { findStoreKind } from "../../../catalog/storeKinds.js";
 import type { ImportEvidence } from "../../../model/evidence.js";
 import type { CalledAddress } from "../../../model/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
@@ -51,21 +49,6 @@ interface Variable {
 const VARIABLE_REFERENCE = /\$\((\w{1,100})\)|\$\{([\w.]{1,100})(?::-?([^${}\n]{0,500}))?\}|\$([A-Z_][A-Z\d_]{0,100})/g;
 const MAX_SUBSTITUTED_LENGTH = 500;
 const MESH_SIDECAR = /^(?:istio|linkerd)-(?:proxy|init)$/;
-
-const LOOPBACK = /(?<=^|[/@=,])(?:localhost|127\.0\.0\.1)(?=$|[:/,;?])/g;
-
-/** Whether a container of a pod is a store of this kind, or may forward connections to one. */
-const mayServeLocally = (pod: YamlConfigNode, store: string): boolean =>
-  pod.get("hostNetwork").text === "true" ||
-  [
-    ...pod.get("containers").items,
-    ...pod.get("initContainers").items.filter((one) => one.get("restartPolicy").text === "Always"),
-  ].some((container, i) => {
-    const image = classifyContainerImage(container.get("image").text).name;
-    const clue = i === 0 ? image : `${image} ${container.get("name").text}`;
-    const kind = findStoreKind(clue);
-    return kind ? areCompatibleKinds(kind, findStoreKind(store)!) : i > 0 && hasWord(clue, "forwarder");
-  });
 
 /** Substitutes variables, except passwords: their special characters could pass for the end of a URL's user part. */
 function expand(text: string, variables: ReadonlyMap<string, Variable>): string {
@@ -128,10 +111,7 @@ export class PodAddressReader {
         ...[...variables.values()].flatMap((variable) =>
           variable.isFromPod || isFeatureDisabled(variable.name, variables)
             ? []
-            : [
-                ...doubtIfUndefined(this.searchVariable(variable, variables), variable, variables, references),
-                ...this.searchPlaceholder(variable, variables).filter(({ store }) => !mayServeLocally(pod, store!)),
-              ],
+            : doubtIfUndefined(this.searchVariable(variable, variables), variable, variables, references),
         ),
         ...findAddressesInCommand(
           ["command", "args"]
@@ -152,18 +132,6 @@ export class PodAddressReader {
       );
     });
     return { calls: [...inContainers, ...inVolumes], references };
-  }
-
-  /** Finds the stores that a variable places on localhost. Without a sidecar, the real host is set at deployment. */
-  private searchPlaceholder(variable: Variable, variables: ReadonlyMap<string, Variable>): PodAddress[] {
-    const text = variable.text?.replace(LOOPBACK, "$$host");
-    if (text === variable.text || text!.includes("\n")) return [];
-    return this.searchVariable({ ...variable, text }, variables)
-      .filter(({ host, store, isUncertain }) => !host && store && !isUncertain)
-      .map((call) => ({
-        ...call,
-        origin: `${variable.name} with localhost as a placeholder${describeSource(variable)}`,
-      }));
   }
 
   private searchVariable(variable: Variable, variables: ReadonlyMap<string, Variable>): readonly PodAddress[] {

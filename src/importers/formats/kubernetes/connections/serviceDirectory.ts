@@ -21,12 +21,9 @@ interface ResolvedHost {
 }
 
 const MAX_EXTERNAL_NAME_HOPS = 5;
-const MAX_NAME_WORDS = 12;
 
 /** Labels that name an application. Others, such as `role`, may be set while a pod runs. */
 const NAME_LABEL = /^(?:app|name|component|app\.kubernetes\.io\/(?:name|instance|component))$/;
-
-const dropStage = (namespace = ""): string => namespace.replace(/-(?:prod(?:uction)?|staging|dev)$/, "");
 
 const toStem = (name: string): string => name.replace(/-(?:service|svc|deployment|deploy|depl)$/, "");
 
@@ -96,49 +93,11 @@ export class ServiceDirectory {
       ...listNamePrefixes(parsed.service).map((prefix) =>
         pickByHost(this.byPrefix.get(namespace, prefix), parsed.service.slice(prefix.length)),
       ),
-      // A chart's values for production may use the name of its real release, such as `shop-prod`.
-      service ? [] : this.byName.get(namespace, parsed.service.replace(/-prod(?:uction)?(?=-)/, "")),
     ];
     return {
       names: unique(candidates.find((names) => names.length > 0) ?? []).slice(0, MAX_ALTERNATIVES),
       host,
       ...(service && { service }),
-    };
-  }
-
-  /**
-   * Finds the Service that an unresolvable host probably means. Kustomize's `namePrefix`, `nameSuffix` and
-   * `namespace` change objects, but not the variables that hold their addresses. So the Service may have a prefix or suffix
-   * of the caller, or be in `shop-prod` instead of `shop`.
-   */
-  resolveNearMiss(
-    host: string,
-    caller: Pick<KubernetesManifest, "name" | "namespace">,
-  ): (ResolvedHost & { readonly doubt: string }) | undefined {
-    const parsed = parseClusterHostName(host);
-    if (!parsed) return undefined;
-    const words = caller.name.split("-").slice(0, MAX_NAME_WORDS);
-    const renamed = unique(
-      words.flatMap((_, start) =>
-        words.slice(start).flatMap((_, i) => {
-          const name = [...words.slice(0, start), parsed.service, ...words.slice(start + i + 1)].join("-");
-          return this.services.get(parsed.namespace ?? caller.namespace, name);
-        }),
-      ),
-    );
-    // An address in `shop-dev` belongs to another environment, and is no mistake.
-    const project = (parsed.namespace ?? caller.namespace)?.replace(/-prod(?:uction)?$/, "");
-    const moved = this.services
-      .get(undefined, parsed.service)
-      .filter(({ namespace }) => dropStage(namespace) === project);
-    const [service, other] = renamed[0] ? renamed : moved;
-    if (!service || other) return undefined;
-    const cause = renamed[0] ? `named ${service.name}` : `in the namespace ${service.namespace}`;
-    return {
-      names: this.select(service),
-      host,
-      service,
-      doubt: `${host} may not resolve, because the Service is ${cause}`,
     };
   }
 
