@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
-import { checkAsJson, runIn, writeRepository } from "../repositoryImport/repositoryHelpers.js";
-import { importChecked } from "./importHelpers.js";
+import { checkAsJson, reviewWithoutFigures, runIn, writeRepository } from "../repositoryImport/repositoryHelpers.js";
+import { importChecked, testWithRealSample } from "./importHelpers.js";
 
 const [HOST, ZONE, REGION] = ["kubernetes.io/hostname", "topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
 const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
@@ -87,6 +87,15 @@ describe("scheduling settings", () => {
   });
 });
 
+it("says that no single point of failure was found only if every setting was read", async () => {
+  const check = async (more = {}) => {
+    const folder = writeRepository({ "web.json": toFile([web(3, podSpec({ ...spread(HOST), ...more }))]) });
+    return (await runIn(folder, "check .")).stdout;
+  };
+  expect(await check()).toMatch(/Single points of failure +none found/);
+  expect(await check({ schedulerName: "binpack" })).toMatch(/Single points of failure +unknown.*schedulerName/);
+});
+
 describe("operators' objects", () => {
   const object = (apiVersion: string, kind: string, spec: object) => ({
     apiVersion,
@@ -109,6 +118,13 @@ describe("operators' objects", () => {
     const edges = services.flatMap(({ name, dependsOn = [] }) => dependsOn.map((edge) => `${name} > ${edge.name}`));
     expect(edges).toEqual(["web > pg-pgbouncer", "pg-pgbouncer > pg"]);
     expect(codes).toEqual(["single-replica"]);
+  });
+
+  it("make a pooler as needed as its database", async () => {
+    const client = web(2, podSpec({}, { env: [{ name: "DB_HOST", value: "pg-pgbouncer" }] }));
+    const folder = writeRepository({ "all.json": toFile([client, crunchy({ proxy: { pgBouncer: {} } })]) });
+    const { services } = (await reviewWithoutFigures(folder)).endToEnd;
+    expect(services).toContainEqual(expect.objectContaining({ name: "pg-pgbouncer", status: "needed" }));
   });
 
   it("cap Zalando's pods at max_instances", () => {
@@ -168,6 +184,17 @@ describe("the output of kubectl get", () => {
   ])("reads %s", (_, codes, ...objects) => {
     expect(read(...ZONAL, ...objects).codes).toEqual(codes);
     importChecked(toFile([...ZONAL, ...objects]));
+  });
+
+  it("does not ask whether users need the control plane", async () => {
+    const planes = ["c1", "c2", "c3"].map((name) => node(name, { "node-role.kubernetes.io/control-plane": "" }));
+    expect(await review(web(2), ...planes, ...pods("a1 b1"))).toMatchObject({ questions: [], unknown: [] });
+  });
+
+  testWithRealSample("runtime/cluster-two-pods-on-one-node.json", ({ text }) => {
+    const { services, codes } = read(...JSON.parse(text).items);
+    expect(services).toMatchObject([{ name: "contour", fields: { "pods.count": { value: 1 } } }]);
+    expect(codes).toContain("one-host");
   });
 
   it("misses the target while no pod is ready", async () => {

@@ -42,6 +42,7 @@ describe("a dependency list", () => {
         .map((link) => JSON.stringify(link))
         .join("\n")}\n`,
     ],
+    ["a file with a comment", `// Last week\n${toList("api>basket")}`],
     ["other spellings", toList("API>BasketService", "api>basket_service")],
   ])("is read as %s", (_, list) => {
     expect(read(SHOP, list)).toMatchObject({ recorded: ["api>basket"], unmatched: [] });
@@ -100,6 +101,17 @@ describe("a dependency list", () => {
 });
 
 describe("other reports of a running system", () => {
+  it("include a state of which only the ids are left", () => {
+    const database = {
+      mode: "managed",
+      type: "aws_db_instance",
+      name: "db",
+      instances: [{ attributes: { id: "db" } }],
+    };
+    const state = JSON.stringify({ version: 4, terraform_version: "1.9.0", resources: [database] });
+    expect(getImportErrors(state)).toContain("export the whole state");
+  });
+
   const REPORTS = {
     "jaeger.json": '{"data": [{"traceID": "a", "spans": [{"spanID": "b"}]}]}',
     "otlp.json": '{"resourceSpans": [{"scopeSpans": [{"spans": [{"traceId": "a", "spanId": "b"}]}]}]}',

@@ -50,7 +50,12 @@ export function classifyServices(given: ServiceGraph): Map<string, ServiceNeed> 
   const links = all.flatMap((caller) =>
     (caller.dependsOn ?? []).flatMap((edge) => {
       const targets = listTargets(edge).flatMap((name) => byName.get(name) ?? []);
-      return targets.map(({ name }) => ({ name, caller, edge, isConfirmed: isConfirmed(caller, edge, targets) }));
+      return targets.map(({ name }) => ({
+        name,
+        caller,
+        edge,
+        isConfirmed: isConfirmed(caller, edge, targets, byName),
+      }));
     }),
   );
   const confirmed = new Set(links.flatMap((link) => (link.isConfirmed ? link.edge : [])));
@@ -110,14 +115,23 @@ const isTool = ({ auxiliaryRole }: ImportedService): boolean => auxiliaryRole !=
  * Whether a caller certainly fails without the targets of an edge. Only application code can catch the error of a call, and
  * it rarely serves without its database.
  */
-function isConfirmed(caller: ImportedService, edge: ImportedDependency, targets: readonly ImportedService[]): boolean {
+function isConfirmed(
+  caller: ImportedService,
+  edge: ImportedDependency,
+  targets: readonly ImportedService[],
+  byName: ReadonlyMap<string, ImportedService>,
+): boolean {
   if (edge.isSoft) return false;
   if (edge.kind || isStructuralEvidence(edge) || targets.some(({ statedNeed }) => statedNeed?.kind === "needed"))
     return true;
   if (isAssumedEvidence(edge) || edge.basis.kind === "recorded") return false;
   const { format } = { format: "Kubernetes", ...caller };
   const isDatabase = (one: ImportedService) => getStoreKind({ format, ...one })?.family === "database";
-  return !describesDeployment(format) || isStore(caller) || isCarrier(caller) || targets.every(isDatabase);
+  // A pooler that a database's operator runs is the way to that database.
+  const isPooler = ({ dependsOn = [] }: ImportedService) =>
+    dependsOn.some(({ name, basis }) => basis.kind === "member" && byName.has(name) && isDatabase(byName.get(name)!));
+  const reachesDatabase = targets.every((one) => isDatabase(one) || isPooler(one));
+  return !describesDeployment(format) || isStore(caller) || isCarrier(caller) || reachesDatabase;
 }
 
 /** Returns a system as it would be if hasim.yaml also said which of some services are optional. */

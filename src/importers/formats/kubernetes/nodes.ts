@@ -183,6 +183,7 @@ export function buildControlPlaneService(all: readonly KubernetesNode[]): Import
       at,
       summary: `the control plane (${formatCountWithNoun(nodes.length, "node")})`,
       design: "majorityDecides",
+      auxiliaryRole: "controller",
       fields: { nodes: { value: nodes.length, origin: "control plane nodes", at } },
       stub: { formats: ["etcd"], isUnmodeled: true },
       findings: checkVoterCount(nodes.length, at, "The control plane", "node"),

@@ -15,7 +15,7 @@ import { connectComponents } from "./links/connectComponents.js";
 import { noteJobs } from "./links/jobs.js";
 import type { ServiceGraph } from "./links/serviceGraph.js";
 import { noteShutdowns } from "./links/shutdowns.js";
-import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND } from "./parseResources.js";
+import { parseTerraformInventory, TERRAFORM_SHOW_COMMAND, type TerraformResource } from "./parseResources.js";
 import { addTableReplicas } from "./tableReplicas.js";
 import { listUnmodeledTiers } from "./unmodeledTiers.js";
 import { noteUnplacedResources } from "./unplacedResources.js";
@@ -142,6 +142,14 @@ function noteRootLimits(
       `Zones, sizes and settings, because this log has only resource names. To cover them, check the result of \`${TERRAFORM_SHOW_COMMAND}\`.`,
     );
   }
+  // A state has every attribute. If only the ids are left, what is absent is unknown, and not off.
+  const isStripped = ({ values }: TerraformResource): boolean => values.entries.map(({ key }) => key).join() === "id";
+  if (!isSource && own[0] && own.every(({ resources }) => isStripped(resources[0]!)))
+    throw new UnparsableFileError(
+      source,
+      "has the ids of its resources, but not their settings; export the whole state",
+      "terraform show -json",
+    );
   if (!hasServices) {
     const contents = formatDistinctNames(managed.map((one) => translateName(one, one.type))) || "no resources";
     const message = `has no supported instance, container, function, node pool or database on AWS, Azure or Google Cloud (it contains ${contents})`;

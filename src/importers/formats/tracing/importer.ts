@@ -9,7 +9,9 @@ export const dependencyListImporter: ConfigFileImporter = {
   files: "the answer of Jaeger's `/api/dependencies` or Zipkin's `/api/v2/dependencies`, beside other files",
   extracts: "which service was seen to call which",
   addsOnlyEdges: true,
-  recognizes: ({ text }) => /^\s*[[{]/.test(text) && [/"callCount"\s*:/, /"parent"\s*:/].every((key) => key.test(text)),
+  recognizes: ({ text }) =>
+    /^\s*(?:(?:\/\/|#).*\n\s*)*[[{]/.test(text) &&
+    [/"callCount"\s*:/, /"parent"\s*:/, /"child"\s*:/].every((key) => key.test(text)),
   parse(sources, notes) {
     for (const call of sources.flatMap(parseCalls)) notes.recordedCalls.push(call);
     return [];
