@@ -1,12 +1,10 @@
 // @module-tag deep
 import { readdirSync, readFileSync } from "node:fs";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { explainEmptyRepository, importFileTrees } from "../../src/api/importFileTrees.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { IMPORTERS } from "../../src/importers/formats/registry.js";
 import { openMemoryTree } from "../../src/importers/model/memoryTree.js";
 import type { ImportedRepository } from "../../src/importers/repository/importRepository.js";
-import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
 import { overridePoolSizes } from "../../src/importers/repository/serviceOverrides.js";
 import { RULES } from "../../src/importers/rules/registry.js";
 import { buildEndToEndFacts } from "../../src/report/configReview/endToEndText.js";
@@ -20,6 +18,7 @@ import { runHasim } from "../cli/runCli.js";
 import { runIn, workload, writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import { readExampleFile } from "./importHelpers.js";
 import { EVALUATED_RULES, type Files, RULE_CASES, shop } from "./ruleCases.js";
+import { scramble, scrambleReaders, WORDING } from "./scrambleWording.js";
 
 async function importFiles(files: Files): Promise<ImportedRepository> {
   const system = await importFileTrees([openMemoryTree(Object.entries(files))], { formatEnvironmentOption: String });
@@ -67,46 +66,6 @@ it("compares with a saved check that has a rule that this version lacks", async 
   const result = await runHasim(["check", "etcd.conf", "--diff", "old.json"], { ...files, "old.json": saved });
   expect(result.stdout).toMatch(/Resolved warning for etcd: constructor/);
 });
-
-/** The keys whose values are sentences for people. */
-const WORDING = new Set(["text", "shortText", "change", "summary", "reason", "message", "whyDown"]);
-
-/** Replaces every ASCII character by another one. Equal texts stay equal, and scrambling twice changes nothing more. */
-const scrambleText = (text: string): string =>
-  text.replace(/[ -~]/g, (char) => String.fromCharCode(0x4e00 + char.charCodeAt(0)));
-
-/** Scrambles the wording in plain data. It does so in place, because services share objects such as their pool. */
-function scramble<T>(data: T): T {
-  const seen = new Set<unknown>([data]);
-  for (const item of seen as Set<Record<string, unknown>>) {
-    if (!Array.isArray(item) && item.constructor !== Object) continue;
-    for (const [key, value] of Object.entries(item)) {
-      const isWording = WORDING.has(key) || (key === "origin" && item.isAssumed === true && "value" in item);
-      if ((typeof value === "string" && isWording) || (key === "assumptions" && Array.isArray(value))) {
-        item[key] = Array.isArray(value) ? value.map(scrambleText) : scrambleText(value);
-        onTestFinished(() => void Object.assign(item, { [key]: value }));
-      } else if (value instanceof Object && key !== "settings") seen.add(value);
-    }
-  }
-  return data;
-}
-
-/** Scrambles what every reader reports, until the end of the test. */
-function scrambleReaders(): void {
-  onTestFinished(() => void vi.restoreAllMocks());
-  for (const importer of IMPORTERS) {
-    const { parse } = importer;
-    vi.spyOn(importer, "parse").mockImplementation((sources, notes, ...rest) => {
-      const services = parse(sources, notes, ...rest);
-      scramble([notes.omissions, notes.problems]);
-      return scramble(services);
-    });
-  }
-  for (const format of listProjectFormats()) {
-    const { find } = format;
-    vi.spyOn(format, "find").mockImplementation((files) => scramble(find(files)));
-  }
-}
 
 /** Returns all that hasim decides about a system. Its figures follow from the values of its services and its edges. */
 function listDecisions(system: ImportedRepository, reword: <T>(data: T) => T) {
