@@ -6,7 +6,7 @@ import { parse } from "csv-parse/sync";
 import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import { INJECTED_FAULT_KINDS } from "../dist/cluster/faultInjection/injectedFault.js";
 import { IMPORTERS } from "../dist/importers/formats/registry.js";
-import { RULES } from "../dist/importers/rules/registry.js";
+import { RULES } from "../dist/importers/model/rules.js";
 import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
 import { expandPresetPlaceholders } from "../dist/input/presets/catalog.js";
 import { OPTIONAL_METRIC_DEFINITIONS } from "../dist/metrics/designSpecificMetrics.js";

@@ -3,8 +3,8 @@
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
+import { RULES } from "../../src/importers/model/rules.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
-import { RULES } from "../../src/importers/rules/registry.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { MINUTE, YEAR } from "../../src/input/units/timeConstants.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";

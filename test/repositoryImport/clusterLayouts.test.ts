@@ -544,18 +544,6 @@ it.each([
 });
 
 it.each([
-  ["-Dcache=/etc/cache-single.yaml", ["one.example.org"]],
-  ["-Xmx1g", ["many.example.org", "one.example.org"]],
-])("with the option %s, the mounted variants of a file give %j", (option, hosts) => {
-  const data = `data: {cache-single.yaml: "url: redis://one.example.org", cache-cluster.yaml: "url: redis://many.example.org"}`;
-  const web = writeWeb({
-    container: `${writeEnv({ JAVA_OPTIONS: option })}, volumeMounts: [{name: a, mountPath: /etc}]`,
-    pod: "volumes: [{name: a, configMap: {name: cache}}]",
-  });
-  expect(importManifests(web, writeObject("ConfigMap", "cache", data)).unknown).toEqual(hosts);
-});
-
-it.each([
   ["/data", false],
   ["/uploads", true],
 ])("beside a database server, an emptyDir at %s holds data: %s", (path, isData) => {

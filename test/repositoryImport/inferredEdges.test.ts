@@ -10,11 +10,10 @@ const read = (...objects: string[]) => importTexts({ "all.yaml": objects.join(""
 const DATABASE = writeApp("db", { image: "postgres" });
 
 it.each([
-  [{}, "web -> search"],
-  [{ ES_ENABLED: "true" }, "web ~> search"],
-])("needs a search index unless it has a switch: %j", (variables, edge) => {
-  const web = writeCaller("web", { ES_HOST: "search", ...variables });
-  expect(read(web, writeApp("search", { image: "elasticsearch" })).edges).toEqual([edge]);
+  ["true", ["web -> search.example.org"]],
+  ["false", []],
+])("with ES_ENABLED=%s, a search index gives %j", (ES_ENABLED, edges) => {
+  expect(read(writeCaller("web", { ES_HOST: "search.example.org", ES_ENABLED })).edges).toEqual(edges);
 });
 
 it("takes Cosmos DB for the MongoDB whose address is not in the files", () => {

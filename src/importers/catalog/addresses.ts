@@ -7,7 +7,6 @@ import {
   type ImportEvidence,
 } from "../model/evidence.js";
 import type { CalledAddress } from "../model/importedService.js";
-import { listFeatureSwitches } from "./disabledFeatures.js";
 import { type Endpoint, parseEndpoints } from "./parseEndpoints.js";
 import { findStoreKind, findStoreKindByPort, isProduct, pickStoreKind } from "./storeKinds.js";
 import { anyWord, toWords } from "./words.js";
@@ -100,17 +99,10 @@ export function findAddressesInEnvironment(
   const isAddress =
     ADDRESS_KEY.test(words) &&
     ![NOT_CALLED_KEY, PUBLIC_KEY, BROWSER_KEY, NOT_AN_ADDRESS_KEY].some((other) => other.test(words));
-  // Beside a switch such as `ES_ENABLED`, a search index serves only the search.
-  const softenSearch = (call: CalledAddress): CalledAddress =>
-    findStoreKind(call.store)?.family === "search index" && listFeatureSwitches(key, variables)[0]
-      ? { ...call, isSoft: true }
-      : call;
   if (found.length > 0)
-    return found
-      .map(softenSearch)
-      .map((call) =>
-        isAddress || call.store || (!call.isUncertain && !NOT_AN_ADDRESS_KEY.test(words)) ? { ...call, setting } : call,
-      );
+    return found.map((call) =>
+      isAddress || call.store || (!call.isUncertain && !NOT_AN_ADDRESS_KEY.test(words)) ? { ...call, setting } : call,
+    );
   if (!isAddress) return [];
   if (text?.trim() !== "") {
     const isHidden = text === undefined || parseEndpoints(text).some(({ host }) => host === undefined);

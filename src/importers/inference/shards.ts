@@ -1,6 +1,6 @@
 import { listTargets, runsOnContainerService, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { isSetInSettings } from "../model/evidence.js";
-import type { RuleCode } from "../rules/registry.js";
+import type { RuleCode } from "../model/rules.js";
 import { listNeededServices } from "./entryPoints.js";
 
 type Service = ServiceWithConfigFormat;

@@ -3,9 +3,9 @@ import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { FaultKind } from "../../platforms/platformFailoverModel.js";
-import type { RuleCode, Severity } from "../rules/registry.js";
 import type { ImportEvidence, OtherUse } from "./evidence.js";
 import type { AuxiliaryRole } from "./roles.js";
+import type { RuleCode, Severity } from "./rules.js";
 
 /** The value of a scenario field, and where it comes from. */
 export interface ImportedValueWithOrigin<T = unknown> {

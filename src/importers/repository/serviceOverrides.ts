@@ -14,9 +14,9 @@ import type {
   ImportedService,
   ImportedValueWithOrigin,
 } from "../model/importedService.js";
+import type { RuleCode } from "../model/rules.js";
 import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
 import { checkVoterCount } from "../rules/redundancy.js";
-import type { RuleCode } from "../rules/registry.js";
 import { checkWriteCopies } from "../rules/writeCopyFindings.js";
 import {
   getServiceNodeCount,

@@ -1,5 +1,5 @@
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import { findRule } from "../../importers/rules/registry.js";
+import { findRule } from "../../importers/model/rules.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatYearlyRate } from "../../input/format/numbers.js";

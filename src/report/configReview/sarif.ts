@@ -1,4 +1,4 @@
-import { findRule } from "../../importers/rules/registry.js";
+import { findRule } from "../../importers/model/rules.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";

@@ -1,8 +1,8 @@
 import { listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
+import { findRule } from "../../importers/model/rules.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
-import { findRule } from "../../importers/rules/registry.js";
 import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
 import { getStackFields } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";

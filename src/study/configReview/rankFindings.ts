@@ -1,5 +1,5 @@
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import { findRule } from "../../importers/rules/registry.js";
+import { findRule } from "../../importers/model/rules.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import { type ConfigReviewFinding, FINDING_SEVERITIES } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";

@@ -10,10 +10,10 @@ import { type EvidenceBasis, getVariableName, isAssumedEvidence } from "../../im
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { describeRole } from "../../importers/model/roles.js";
+import { RULES } from "../../importers/model/rules.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { isStore, listUnknownApplications } from "../../importers/repository/unknownApplications.js";
-import { RULES } from "../../importers/rules/registry.js";
 import { listImportedPools } from "../../importers/scenario/pooledServices.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";

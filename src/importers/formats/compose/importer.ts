@@ -9,8 +9,8 @@ import { type ConfigFinding, createAssumedValue, type ImportedService } from "..
 import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { withoutBeforeAfterSpec } from "../../model/listHelpers.js";
 import { findTopFolder, getFileName, getFolder, getRelativePath, joinPath } from "../../model/paths.js";
+import { RULES } from "../../model/rules.js";
 import { createFinding } from "../../rules/findings.js";
-import { RULES } from "../../rules/registry.js";
 import { connectComposeGroups } from "./connections.js";
 import {
   type ComposeContainer,

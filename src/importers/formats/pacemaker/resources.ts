@@ -3,8 +3,8 @@ import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
 import { formatDistinctNames } from "../../model/listHelpers.js";
+import { RULES, type RuleCode } from "../../model/rules.js";
 import { createFinding } from "../../rules/findings.js";
-import { RULES, type RuleCode } from "../../rules/registry.js";
 import { isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 
 export const listCibResources = (cib: PacemakerCib): ConfigFileDirective[] =>

@@ -1,6 +1,6 @@
 import type { ConfigFinding } from "../../model/importedService.js";
+import type { RuleCode } from "../../model/rules.js";
 import { createFinding } from "../../rules/findings.js";
-import type { RuleCode } from "../../rules/registry.js";
 import { createFix, dropUnknown, getAttribute, readChoice } from "./attributes.js";
 import type { TerraformResource } from "./parseResources.js";
 

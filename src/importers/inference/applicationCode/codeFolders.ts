@@ -3,7 +3,7 @@ import { memoize } from "../../../kernel/memoize.js";
 import { findAddressesInFile } from "../../catalog/addresses.js";
 import { classifyContainerImage } from "../../catalog/classifyContainerImage.js";
 import { findSideFolder } from "../../catalog/environments.js";
-import { hasWord, toWords } from "../../catalog/words.js";
+import { toWords } from "../../catalog/words.js";
 import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
 import type { CalledAddress, ImportedService } from "../../model/importedService.js";
 import { getFileName, getRelativePath, isInFolder, joinPath } from "../../model/paths.js";
@@ -58,13 +58,7 @@ export function listCodeFolders(files: RepositoryFiles, roots: readonly string[]
 export const toCommonName = (name: string): string =>
   toWords(name).replace(/(?:-(?:service|svc|srv|deployment|deploy|depl))+$/, "");
 
-const isBackEnd = ({ name }: { readonly name: string }): boolean =>
-  hasWord(name, "api") || toCommonName(name) === "server";
-
-/**
- * Finds the folder that each application is built from, by its Dockerfile or its name. Otherwise the only image is built
- * at the top, and the only back end in the only folder that is named like one.
- */
+/** Finds the folder that each application is built from, by its Dockerfile or its name. The only image is built at the top. */
 export function matchCodeFolders(
   applications: readonly ImportedService[],
   folders: readonly CodeFolder[],
@@ -73,9 +67,6 @@ export function matchCodeFolders(
   const byName = groupBy(folders, ({ name }) => toCommonName(name));
   const top = folders.filter(({ name, hasDockerfile }) => name === "" && hasDockerfile);
   const hasOneImage = unique(applications.map(({ program }) => program?.image)).length === 1;
-  const [backEnd, otherBackEnd] = applications.filter(isBackEnd);
-  const listUnnamed = (name: string): CodeFolder[] =>
-    hasOneImage && top[0] ? top : name === backEnd?.name && !otherBackEnd ? folders.filter(isBackEnd) : [];
   const findFolder = ({ name, program }: ImportedService): CodeFolder | undefined => {
     if (program?.dockerfile) return byDockerfile.get(program.dockerfile.replace(/[.-]prod(?:uction)?$/, ""));
     const image = toCommonName(classifyContainerImage(program?.image).name);
@@ -84,7 +75,7 @@ export function matchCodeFolders(
       .filter(Boolean)
       .map((key) => byName.get(key))
       .find(Boolean);
-    const [folder, other] = named ?? listUnnamed(name);
+    const [folder, other] = named ?? (hasOneImage ? top : []);
     return other ? undefined : folder;
   };
   return new Map(applications.map((service) => [service.name, findFolder(service)]));

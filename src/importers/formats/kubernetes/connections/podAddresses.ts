@@ -1,5 +1,4 @@
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
-import { groupBy } from "../../../../kernel/collections.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
 import {
   findAddressesInCommand,
@@ -161,7 +160,7 @@ export class PodAddressReader {
     variables: ReadonlyMap<string, Variable>,
   ): CalledAddress[] {
     const chosen = volume.get("items").items.flatMap((item) => source?.entries.get(item.get("key").text ?? "") ?? []);
-    return dropUnselectedVariants(chosen.length > 0 ? chosen : [...(source?.entries.values() ?? [])], variables)
+    return (chosen.length > 0 ? chosen : [...(source?.entries.values() ?? [])])
       .flatMap((entry) => this.search(entry, entry.key, entry.text && expand(entry.text, variables)))
       .map((call) => ({ ...call, importedFrom: chosen.length > 0 ? undefined : source!.id }));
   }
@@ -203,19 +202,6 @@ function doubtIfUndefined(
   return calls.map((call) =>
     call.host ? call : { ...call, isUncertain: true, setting: `${name} with an undefined host` },
   );
-}
-
-/** If a variable names the mounted file `cache-single.yaml`, drops its variants, such as `cache-cluster.yaml`. */
-function dropUnselectedVariants(
-  files: readonly ConfigEntry[],
-  variables: ReadonlyMap<string, Variable>,
-): ConfigEntry[] {
-  const values = [...variables.values()].map(({ text }) => text).join(" ");
-  // Spring reads `application.yaml` along with the file of a profile, so that one is no variant.
-  return [...groupBy(files, ({ key }) => key.replace(/[-_][a-z]+(?=\.\w+$)/, "-")).values()].flatMap((variants) => {
-    const named = variants.filter(({ key }) => values.includes(key));
-    return named.length > 0 ? named : variants;
-  });
 }
 
 /** Whether a pod imports variables whose names the files do not show. */

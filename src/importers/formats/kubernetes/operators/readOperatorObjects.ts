@@ -3,7 +3,7 @@ import { groupBy } from "../../../../kernel/collections.js";
 import { classifyContainerImage } from "../../../catalog/classifyContainerImage.js";
 import type { ImportDiagnostics } from "../../../model/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../../../model/importedService.js";
-import type { RuleCode } from "../../../rules/registry.js";
+import type { RuleCode } from "../../../model/rules.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { type ManifestIndex, nameAmongNamesakes } from "../manifests.js";

@@ -10,9 +10,9 @@ import {
   type ImportedValueWithOrigin,
   type UnreadSetting,
 } from "../../../model/importedService.js";
+import type { RuleCode } from "../../../model/rules.js";
 import { createFinding } from "../../../rules/findings.js";
 import { checkVoterCount, reportSingleInstance } from "../../../rules/redundancy.js";
-import type { RuleCode } from "../../../rules/registry.js";
 import { needsSeveralNodes } from "../../../rules/writeCopyFindings.js";
 import { buildCluster, type ClusterFacts } from "./buildCluster.js";
 import { CLUSTER_TYPES, type ClusterTypeName } from "./clusterTypes.js";

@@ -4,7 +4,7 @@ import type {
   ImportedValueWithOrigin,
   UnreadSetting,
 } from "../../../model/importedService.js";
-import type { RuleCode } from "../../../rules/registry.js";
+import type { RuleCode } from "../../../model/rules.js";
 import type { KubernetesWorkload } from "../workloads.js";
 
 /** Pods that replicate data and fail over by themselves, long before Kubernetes replaces one. Each pod is a node. */
