@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parse } from "yaml";
+import { parse, stringify } from "yaml";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { isGateFailed } from "../../src/cli/checkGate.js";
 import { draftSettingsFile } from "../../src/cli/init/initRepository.js";
@@ -176,6 +176,12 @@ describe("hasim init DIR", () => {
   });
 });
 
+it("says which answers hasim.yaml takes", async () => {
+  const folder = writeRepository(writeShop({ settings: "services: {ads: {optional: maybe}}" }));
+  const stderr = expect.stringMatching(/ads.optional: "maybe" .*true.*false.*unknown/);
+  expect(await runIn(folder, "check .")).toMatchObject({ code: 2, stderr });
+});
+
 it("reads a no-break space in hasim.yaml as a space", async () => {
   const { endToEnd } = await estimate(writeShop({ settings: "objectives:\n\u00a0\u00a0availability:\u00a099%" }));
   expect(endToEnd.targets).toMatchObject([{ target: 0.99 }]);
@@ -197,36 +203,45 @@ describe("generated repositories", () => {
     { seed: 1, numRuns: 12 },
   );
 
-  it.each(cases.map((one, i) => [i, one] as const))(
-    "stay in the range, which no answer widens (case %i)",
-    async (_, { names, services, choices }) => {
-      const writeService = (name: string, i: number): string => {
-        const calls = services[i]!.calls.filter(
-          (other) => !IMAGES[name] && other !== name && (names.includes(other) || other.includes(".")),
-        );
-        const env = Object.fromEntries(
-          calls.map((other) => [`${other.replace(/\W/g, "_").toUpperCase()}_URL`, `http://${other}`]),
-        );
-        return workload(name, IMAGES[name] ? 1 : services[i]!.replicas, env, IMAGES[name]);
-      };
-      const files = { "app.yaml": names.map(writeService).join("---\n") };
-      let { open, endToEnd } = await estimate(files);
-      const drafted = await estimate({ ...files, "hasim.yaml": formatSettingsFile(open, new Map()) });
-      expect(drafted.endToEnd).toEqual(endToEnd);
+  const listVariables = (calls: readonly string[]) =>
+    Object.fromEntries(calls.map((other) => [`${other.replace(/\W/g, "_").toUpperCase()}_URL`, `http://${other}`]));
 
-      const answers: Record<string, { optional: boolean }> = {};
-      for (const [choice, optional] of choices) {
-        const { questions = [], downtimeRange: before } = endToEnd;
-        if (questions.length === 0) break;
-        answers[questions[choice % questions.length]!.service] = { optional };
-        ({ endToEnd } = await estimate({ ...files, "hasim.yaml": JSON.stringify({ services: answers }) }));
-        const { downtimePerYear, downtimeRange: after } = endToEnd;
-        const figures = [before!.low, after!.low, downtimePerYear!, after!.high, before!.high];
-        for (const [i, figure] of figures.slice(1).entries())
-          expect(figure, `${figures} after ${JSON.stringify(answers)}`).toBeGreaterThan(figures[i]! - 0.5);
-      }
-      const { questions, downtimePerYear, downtimeRange } = endToEnd;
-      expect([questions, downtimeRange]).toEqual([[], { low: downtimePerYear, high: downtimePerYear }]);
-    },
-  );
+  function writeFiles({ names, services }: (typeof cases)[number], isCompose: boolean): Files {
+    const all = names.map((name, i) => {
+      const calls = services[i]!.calls.filter((other) => other !== name && [...names, "partner.io"].includes(other));
+      const image = IMAGES[name];
+      return { name, image, replicas: image ? 1 : services[i]!.replicas, env: listVariables(image ? [] : calls) };
+    });
+    if (!isCompose)
+      return {
+        "app.yaml": all.map(({ name, replicas, env, image }) => workload(name, replicas, env, image)).join("---\n"),
+      };
+    const containers = all.map(({ name, image = `shop/${name}`, replicas, env }) => [
+      name,
+      { image, restart: "always", deploy: { replicas }, environment: env, ...(name === "web" && { ports: ["80"] }) },
+    ]);
+    return { "compose.yaml": stringify({ services: Object.fromEntries(containers) }) };
+  }
+
+  it.each([...cases.keys()])("stay in the range, which no answer widens (case %i)", async (n) => {
+    const [{ choices }, files] = [cases[n]!, writeFiles(cases[n]!, n % 2 === 1)];
+    const estimateWith = (settings: string) =>
+      estimate({ ...files, "hasim.yaml": `scope: ${["cluster", "infrastructure", "production"][n % 3]}\n${settings}` });
+    let { open, endToEnd } = await estimateWith("");
+    expect((await estimateWith(formatSettingsFile(open, new Map()))).endToEnd).toEqual(endToEnd);
+
+    const answers: Record<string, { optional: boolean }> = {};
+    for (const [choice, optional] of choices) {
+      const { questions = [], downtimeRange: before } = endToEnd;
+      if (questions.length === 0) break;
+      answers[questions[choice % questions.length]!.service] = { optional };
+      ({ endToEnd } = await estimateWith(stringify({ services: answers })));
+      const { downtimePerYear, downtimeRange: after } = endToEnd;
+      const figures = [before!.low, after!.low, downtimePerYear!, after!.high, before!.high];
+      for (const [i, figure] of figures.slice(1).entries())
+        expect(figure, `${figures} after ${JSON.stringify(answers)}`).toBeGreaterThan(figures[i]! - 0.5);
+    }
+    const { questions, downtimePerYear, downtimeRange } = endToEnd;
+    expect([questions, downtimeRange]).toEqual([[], { low: downtimePerYear, high: downtimePerYear }]);
+  });
 });

@@ -37,7 +37,7 @@ const service = strictObjectSchema({
   dependsOn: z.array(dependency).max(MAX_STACK_SERVICES).optional(),
   doesNotDependOn: names.optional(),
   ignore: z.boolean().optional(),
-  optional: z.union([z.boolean(), z.literal("unknown")], "must be true, false or unknown").optional(),
+  optional: z.literal([true, false, "unknown"]).optional(),
 });
 
 /** The keys of `objectives` that may also stand at the top level. */

@@ -268,13 +268,10 @@ function describeUncounted(endToEnd: EndToEndReview, isDetailed: boolean): strin
 
 /** Says, in place of the tree, which services the single figures count, those with the most impact first. */
 export function buildCountedSection(endToEnd: EndToEndReview): Section {
-  // Their questions have a figure already.
-  const asked = new Set(endToEnd.questions?.map(({ service }) => service));
   const counted = endToEnd.services
     .filter(({ isNeeded }) => isNeeded)
-    .map(({ name, impactPerYear = 0 }) => ({ name, impact: Math.round(impactPerYear) }))
-    .sort((a, b) => b.impact - a.impact)
-    .map(({ name, impact }) => (impact > 0 && !asked.has(name) ? `${name} (${formatSeconds(impact)})` : name));
+    .sort((a, b) => Math.round(b.impactPerYear ?? 0) - Math.round(a.impactPerYear ?? 0))
+    .map(({ name }) => name);
   const sentences = flattenAndDropFalsy(
     `Counted: ${formatDistinctNames(counted)}.`,
     describeUncounted(endToEnd, false),

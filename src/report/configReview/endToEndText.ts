@@ -145,7 +145,7 @@ function describeSinglePoints(review: ConfigReview, isDetailed: boolean): string
   const certain = singlePoints.filter((name) => !possible.includes(name));
   const listed = flattenAndDropFalsy<string>(
     certain.length > 0 && `${gap ? "at least " : ""}${certain.length}: ${join(certain)}`,
-    possible.length > 0 && `${join(possible)}, if users need ${possible[1] ? "them" : "it"}`,
+    possible.length > 0 && `${formatNames(possible, isDetailed)}, if users need ${possible[1] ? "them" : "it"}`,
   );
   if (listed.length > 0)
     return flattenAndDropFalsy<string>(

@@ -37,8 +37,7 @@ const MAX_QUESTIONS = 3;
 
 function describeHowToAnswer({ repository, files }: ConfigReview, count: number): Inline[] {
   if (!repository) return ["answer in the hasim.yaml of a folder, and check that"];
-  if (files.some(({ file }) => isSettingsFile(file)))
-    return ["set ", code("optional: true"), " or ", code("false"), " in hasim.yaml"];
+  if (files.some(({ file }) => isSettingsFile(file))) return [code("optional: true/false"), " in hasim.yaml"];
   return [code(`hasim init ${quoteShellWord(repository.roots[0]!)}`), ` records ${count > 1 ? "them" : "it"}`];
 }
 
@@ -55,7 +54,7 @@ export function listMaterialQuestions({ questions = [], downtimeRange }: EndToEn
 function formatEvidence(question: OpenQuestion, room: number): string {
   const [place, evidence] = [formatSourceLocation(question), ` (${question.evidence})`];
   const short = formatSourceLocation({ ...question, file: getFileName(question.file) });
-  return [place + evidence, short + evidence, place].find(({ length }) => length <= room) ?? short;
+  return [place + evidence, short + evidence, place, short].find(({ length }) => length <= room) ?? "";
 }
 
 /**

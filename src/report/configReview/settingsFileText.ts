@@ -21,8 +21,9 @@ const quote = (name: string): string =>
   /^[a-z][\w.-]*$/i.test(name) ? stringify(name, { version: "1.1" }).trim() : JSON.stringify(name);
 
 function describeEvidence({ service, link, isOpen }: ServiceNeed): string {
-  const what = link ? `${link.evidence.origin}${link.caller ? ` of ${link.caller}` : ""}` : "no caller found";
-  return `${formatSourceLocation((link?.evidence ?? service).at)} (${service.auxiliaryRole && !isOpen ? describeRole(service.auxiliaryRole) : what})`;
+  const place = formatSourceLocation((link?.evidence ?? service).at);
+  if (service.auxiliaryRole && !isOpen) return `${place} (${describeRole(service.auxiliaryRole)})`;
+  return `${link?.caller ? `from ${link.caller}, ` : ""}${place} (${link?.evidence.origin ?? "no caller found"})`;
 }
 
 /**
