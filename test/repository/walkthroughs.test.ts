@@ -63,6 +63,7 @@ it.each([
   ["docs/guides/compare.md", [0, 0]],
   ["docs/guides/plan.md", [0]],
   ["docs/guides/capacity.md", [0, 0, 0, 0]],
+  ["docs/guides/repository.md", [1]],
   ["docs/guides/pull-requests.md", [0]],
 ])("%s shows what its commands print", { tags: "deep" }, async (page, codes) => {
   const clone = createTempFolder();

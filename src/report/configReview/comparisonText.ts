@@ -9,7 +9,7 @@ import type {
   ConfigReviewFinding,
   RevisionComparison,
 } from "../../results/configImportAndReviewSchemas.js";
-import type { ReviewedTarget } from "../../results/systemReviewSchemas.js";
+import type { OpenQuestion, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
 import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
 import {
@@ -124,7 +124,7 @@ export function buildComparisonSections(
       newFindingsSection,
     ];
   const downtime = describeDowntimeChange(comparison);
-  const questions = review.endToEnd!.questions!.filter(({ service }) => comparison.changedQuestions!.includes(service));
+  const questions = listQuestionsOnChange(review, comparison);
   const outside = questions.filter(({ isOutside }) => isOutside).length;
   const cost = formatCostChange(subtract(comparison.costPerYear), currency);
   const isNewlyKnown = (downtimePerYear.before === null) !== (downtimePerYear.after === null);
@@ -249,6 +249,16 @@ const formatRangeChanges = ({ downtimeRange: range }: RevisionComparison): (stri
     formatDowntimeChange(subtract({ before: range?.before?.[end] ?? null, after: range?.after?.[end] ?? null })),
   );
 
+/** Lists the open questions that a change touches, unless it has the same effect whatever the answer. */
+function listQuestionsOnChange({ endToEnd }: ConfigReview, comparison: RevisionComparison): OpenQuestion[] {
+  const single = formatDowntimeChange(subtract(comparison.downtimePerYear));
+  const isSettled = formatRangeChanges(comparison).every((change) => change === single);
+  return endToEnd!.questions!.filter(
+    ({ service, assumedAvailability }) =>
+      comparison.changedQuestions!.includes(service) && (!isSettled || assumedAvailability !== null),
+  );
+}
+
 /** States the change in downtime, if there is one, with the questions on which it depends. */
 function describeDowntimeChange(comparison: RevisionComparison): string | undefined {
   const [low, high] = formatRangeChanges(comparison);
@@ -347,7 +357,7 @@ function describeNewFindings(group: FindingGroup, style: TerminalStyle): Inline 
     .flatMap((other, i) => [i === 0 ? " Also " : ", ", `${other.service} (`, code(formatSourceLocation(other)), ")"]);
   const more = others.length > MAX_LISTED ? ` and ${others.length - MAX_LISTED} more` : "";
   return [
-    strong(`${severity}${first.isConditional ? `, if users need ${first.service}` : ""}:`),
+    strong(`${severity}${first.isConditional ? " (if needed)" : ""}:`),
     " ",
     ...markCodeSpans(first.text.replace(/\.$/, ""), style),
     " (",

@@ -9,7 +9,7 @@ import { sumBy } from "../../kernel/collections.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { DowntimeRange, EndToEndReview, OpenQuestion } from "../../results/systemReviewSchemas.js";
 import { quoteShellWord } from "../format/assumptionsAndProvenance.js";
-import { code, type Inline, muted, paragraph, type Section, table } from "../format/document.js";
+import { code, type Inline, list, muted, paragraph, type Section, table } from "../format/document.js";
 import type { TerminalStyle } from "../format/renderDocument.js";
 import { formatSeconds } from "./findingText.js";
 
@@ -82,9 +82,12 @@ export function buildQuestionSection(
     (format) => 2 + Math.max(...shown.map((one) => format(one).length)),
   );
   const room = isDetailed || style.markdown ? Number.POSITIVE_INFINITY : style.width - 2 - used;
+  const rows = shown.map((one) => [formatQuestion(one), formatStake(one), formatEvidence(one, room)]);
   return flattenAndDropFalsy(
     paragraph([`${heading ?? title} (`, ...describeHowToAnswer(review, questions.length).flat(), "):"]),
-    table(shown.map((one) => [formatQuestion(one), formatStake(one), formatEvidence(one, room)])),
+    style.markdown
+      ? list(rows.map(([question, stake, evidence]) => `${question} ${stake} at stake; ${evidence}`))
+      : table(rows),
     typeof assumed === "number" &&
       paragraph(muted(`~ if it is up ${formatAvailability(assumed)} of the time (assumed; not in the range).`), {
         indent: 2,
