@@ -2,11 +2,12 @@ import { restoreSecondaryServices } from "../importers/inference/secondaryServic
 import type { ImportedSystem } from "../importers/repository/importSystem.js";
 import { escapeControlCharsDeep } from "../input/diagnostics/escapeControlChars.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../input/format/wordingHelpers.js";
-import { groupBy } from "../kernel/collections.js";
+import { groupBy, unique } from "../kernel/collections.js";
 import { buildEndToEndFacts } from "../report/configReview/endToEndText.js";
 import { buildFindingSection } from "../report/configReview/findingText.js";
 import { formatNames } from "../report/configReview/nameLists.js";
-import { buildConfigReviewSections, buildImportLimitSections } from "../report/configReview/reviewText.js";
+import { formatRange, isWide } from "../report/configReview/questionText.js";
+import { buildAnswerSections, buildImportLimitSections } from "../report/configReview/reviewText.js";
 import type { Section } from "../report/format/document.js";
 import type { ConfigReview, ConfigReviewFinding } from "../results/configImportAndReviewSchemas.js";
 import { groupAlikeFindings } from "../study/configReview/rankFindings.js";
@@ -24,12 +25,14 @@ export interface DisplayedFinding extends Pick<ConfigReviewFinding, "severity" |
 
 /** What `hasim check` says about a system, as JSON data that holds none of its files. */
 export interface DisplayedReview {
-  /** The downtime with its caveats, and the key facts. */
+  /** The downtime with its caveats, the open questions and the key facts. */
   readonly answer: Section;
   readonly findings: readonly DisplayedFinding[];
   /** What is assumed, and what is not modeled. */
   readonly limits: Section;
   readonly scenario: string;
+  /** The downtime from none of the unconfirmed services being needed to all, if that makes a difference. */
+  readonly range: string | undefined;
   /** What the scenario's figures leave out or take for granted. It may be empty. */
   readonly caveat: string;
   /** The first argument of `applyFixes`. */
@@ -83,11 +86,12 @@ export function reviewForPage(system: ImportedSystem, rto?: number): DisplayedRe
   return {
     ...escapeControlCharsDeep({
       answer: [
-        ...buildConfigReviewSections(review, undefined, STYLE)[0]!,
+        ...buildAnswerSections(review, STYLE, false).flat(),
         ...(review.endToEnd ? buildEndToEndFacts(review, false) : []),
       ],
       findings,
       limits: buildImportLimitSections(review, STYLE).flat(),
+      range: describeRange(review),
       caveat: describeCaveats(system, review),
     }),
     scenario: buildImportSummaryAndScenario(system).scenario,
@@ -95,14 +99,26 @@ export function reviewForPage(system: ImportedSystem, rto?: number): DisplayedRe
   };
 }
 
+function describeRange({ endToEnd, assessment }: ConfigReview): string | undefined {
+  const range = endToEnd?.downtimeRange;
+  return range && isWide(range)
+    ? `${formatRange(range)} per year (${assessment?.scope ?? "cluster"} scope)`
+    : undefined;
+}
+
 function describeCaveats(system: ImportedSystem, { services, endToEnd }: ConfigReview): string {
-  const omitted = [
-    ...(endToEnd?.unmodeled ?? []),
-    ...services.filter(({ name }) => system.unmodeled.some((other) => other.name === name)),
-  ].map(({ name }) => name);
+  const { unmodeled = [], questions = [] } = endToEnd ?? {};
+  const setAside = services.filter(({ name }) => system.unmodeled.some((other) => other.name === name));
+  const omitted = unique([
+    ...[...unmodeled, ...setAside].map(({ name }) => name),
+    ...questions.flatMap(({ service, isCounted }) => (isCounted ? [] : service)),
+  ]);
+  const assumed = questions.map(({ service }) => service).filter((name) => !omitted.includes(name));
   const down = system.services.flatMap(({ whyDown }) => whyDown ?? []);
-  return flattenAndDropFalsy<string>(
-    omitted.length > 0 && `These figures do not count ${formatNames(omitted, false)}.`,
-    down.length > 0 && `They hold only once this is fixed: ${joinWithAnd(down)}.`,
-  ).join(" ");
+  const clauses = flattenAndDropFalsy<string>(
+    assumed.length > 0 && `assume that users need ${formatNames(assumed, false)}`,
+    omitted.length > 0 && `do not count ${formatNames(omitted, false)}`,
+    down.length > 0 && `hold only once this is fixed: ${joinWithAnd(down)}`,
+  );
+  return clauses.map((clause, i) => `${i === 0 ? "These figures" : "They"} ${clause}.`).join(" ");
 }

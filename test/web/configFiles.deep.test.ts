@@ -65,10 +65,14 @@ describe.skipIf(skipBrowserTests)("config files on the page", () => {
     expect(await readInnerText(page, ".impact")).toMatch(/^The application is down.*\s+api is scaled to 0/);
     const card = page.locator(".finding", { hasText: "scaled-to-zero" });
     expect(await card.innerText()).toContain(name);
+    expect(await readInnerText(page, ".application .caveat")).toMatch(
+      /^Until services are confirmed: .+ to .+ need api/,
+    );
     expect(await findAccessibilityViolations(page)).toEqual([]);
     await card.getByRole("button", { name: "Apply fix" }).click();
     await card.getByText("Applied").waitFor();
     expect(await readInnerText(page, ".impact")).toMatch(/^Switch off a service/);
+    expect(await readInnerText(page, ".application .caveat")).toMatch(/^Range before the fixes/);
   });
 
   it("says where a misplaced key of a scenario belongs", async () => {

@@ -90,6 +90,23 @@ describe("the review on the page of hasim explore", () => {
     }
   });
 
+  it("gives the range of check, and says what the single figure counts, until the questions are answered", async () => {
+    const env = { ADS_URL: "http://ads", RECORDS_API_URL: "https://me:hunter2@records.partner.io/hunter2" };
+    const files = { "app.yaml": `${workload("web", 2, env)}---\n${workload("ads", 1)}` };
+    const folder = writeRepository(files);
+    const { review } = await explore(folder, ". --scope cluster");
+    const { stdout } = await runIn(folder, "check . --scope cluster");
+    expect(review.range).toBe(`${/: (.+ to .+)\/year/.exec(stdout)[1]} per year (cluster scope)`);
+    expect(listTexts(review.answer)[0]).toContain(review.range.replace(" per ", "/"));
+    expect(review.caveat).toBe("These figures assume that users need ads. They do not count records.partner.io.");
+    expect(JSON.stringify(review.answer)).toContain("Does web work without ads?");
+    expect(JSON.stringify(review)).not.toContain("hunter2");
+
+    const answered = writeRepository({ ...files, "hasim.yaml": "services: {ads: {optional: true}}" });
+    const settled = (await explore(answered, ".")).review;
+    expect([settled.range, settled.caveat]).toEqual([undefined, "These figures do not count records.partner.io."]);
+  });
+
   it("follows the flags that check has, and stays that of the files under others", async () => {
     const folder = writeRepository({ "main.tf": TERRAFORM });
     const scoped = await explore(folder, ". --scope Production");

@@ -148,7 +148,8 @@ function DowntimeCauses(props: {
   return (
     <div class="ranking">
       <h2>
-        Down {formatDowntime(metrics)} per year <small>{formatAvailability(1 - unavailability.mean!)} available</small>
+        Down {unavailability.mean! >= 1 ? "all year" : `${formatDowntime(metrics)} per year`}{" "}
+        <small>{formatAvailability(1 - unavailability.mean!)} available</small>
       </h2>
       {children}
       {largest.map(({ name, kind }) => (

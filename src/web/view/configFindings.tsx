@@ -43,8 +43,11 @@ export function ConfigFindings({ review }: { review: DisplayedReview }) {
 /** Qualifies the figures of a scenario that derives from the reviewed files. */
 export function ReviewCaveat({ scenario }: { scenario: string }) {
   const review = configReview.value;
-  const isDerived = typeof review === "object" && scenario === (appliedFixes.value?.system ?? review.scenario);
-  return isDerived && review.caveat !== "" && <p class="caveat doubt">{review.caveat}</p>;
+  if (typeof review !== "object" || scenario !== (appliedFixes.value?.system ?? review.scenario)) return null;
+  // Fixes change the scenario, but the range is that of the files.
+  const label = scenario === review.scenario ? "Until services are confirmed" : "Range before the fixes";
+  const text = review.range ? `${label}: ${review.range}. ${review.caveat}` : review.caveat;
+  return text !== "" && <p class="caveat doubt">{text}</p>;
 }
 
 const FindingList = ({ review, findings }: { review: DisplayedReview; findings: readonly DisplayedFinding[] }) =>
