@@ -34,7 +34,7 @@ ${[1, 2, 3, 4].map((id) => `server.${id}=zk${id}:2888:3888`).join("\n")}\n`;
 const readScenario = (page: Page) => page.getByLabel("Scenario text").inputValue();
 
 /** Waits for the status of the files to contain a text, and for the page to finish checking them. */
-async function waitForStatus(page: Page, text: string): Promise<void> {
+async function waitForStatus(page: Page, text: string | RegExp): Promise<void> {
   await page.locator(".config-files[aria-busy=false] .review-status", { hasText: text }).waitFor();
   await waitForPlayback(page);
 }
@@ -114,7 +114,7 @@ describe.skipIf(skipBrowserTests)("config files on the page", () => {
     await page.locator("textarea:focus").waitFor();
     await page.keyboard.insertText(readExample("etcd.conf"));
     await press(page.getByRole("button", { name: "Check", exact: true }));
-    await waitForStatus(page, "in pasted-1. Checked: etcd");
+    await waitForStatus(page, /in pasted-1\.\s*Checked: etcd/);
   });
 
   it("reads dropped and pasted files, and shares their scenario without them", async () => {
@@ -129,7 +129,7 @@ describe.skipIf(skipBrowserTests)("config files on the page", () => {
       ["cib.xml", "corosync.conf"].map((name) => [name, readExample(name)]),
     );
     await page.dispatchEvent("h1", "drop", { dataTransfer });
-    await waitForStatus(page, "in cib.xml and corosync.conf. Checked: Pacemaker");
+    await waitForStatus(page, /in cib\.xml and corosync\.conf\.\s*Checked: Pacemaker/);
 
     await findButton(page, "Remove all").click();
     await page.evaluate((text) => navigator.clipboard.writeText(text), `==> zoo.cfg <==\n${EVEN_ENSEMBLE}`);

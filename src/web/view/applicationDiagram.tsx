@@ -125,16 +125,18 @@ function FailButton(props: {
   name: string;
   failed: readonly string[];
   children?: ComponentChildren;
+  /** What the button shows after the name. Voice control needs all its visible text in the label. */
+  detail?: string;
   isLost?: boolean;
 }) {
-  const { id, name, failed, children, isLost } = props;
+  const { id, name, failed, children, detail, isLost } = props;
   const isFailed = failed.includes(id);
   return (
     <button
       type="button"
       class={isLost ? "fail bad" : "fail"}
       title={`${isFailed ? "Restore" : "Fail"} ${name}`}
-      aria-label={`Fail ${name}`}
+      aria-label={detail ? `Fail ${name} ${detail}` : `Fail ${name}`}
       aria-pressed={isFailed}
       onClick={() => toggleFailure(id)}
     >
@@ -176,7 +178,14 @@ export function HostLocations(props: DiagramProps & { locations: readonly HostLo
             {hosts.length > 0 && (
               <div class="hosts">
                 {hosts.slice(0, MAX_HOSTS).map((host) => (
-                  <FailButton key={host.id} id={host.id} name={host.name} failed={failed} isLost={isLost(host.id)}>
+                  <FailButton
+                    key={host.id}
+                    id={host.id}
+                    name={host.name}
+                    detail={formatList(host.services)}
+                    failed={failed}
+                    isLost={isLost(host.id)}
+                  >
                     <span>
                       {host.name} <small>{formatList(host.services)}</small>
                     </span>
