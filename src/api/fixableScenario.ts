@@ -72,6 +72,9 @@ export interface FixedScenarios {
   readonly before: string;
 }
 
+const removesFields = ({ effect }: ConfigFinding): boolean =>
+  Object.values(effect?.fixed?.fields ?? {}).includes(undefined);
+
 /**
  * Applies fixes in order.
  * @param serialized the result of `serializeFixableScenario`.
@@ -81,16 +84,19 @@ export function applyFixes(serialized: string, indexes: readonly number[]): Fixe
   const fixable: FixableScenario = parse(serialized, YAML_OPTIONS);
   const [services, ...rest] = fixable.draft;
   const fixes = indexes.map((index) => fixable.fixes[index]!);
+  // A patch that removes a block comes last. Another one could otherwise bring back a part of it, which is invalid.
+  const steps = fixes
+    .flatMap((fix) => fix.resolves.map((one) => ({ fix, ...one })))
+    .sort((a, b) => Number(removesFields(a.finding)) - Number(removesFields(b.finding)));
   const write = (applied: readonly ScenarioFix[], standalone?: string): string => {
     const patch = (original: ImportedService): ImportedService => {
       let service = original;
-      for (const fix of fixes)
-        for (const { finding } of fix.resolves.filter((one) => one.service === original.name)) {
-          service = patchImportedService(service, finding.effect?.conditions);
-          if (!applied.includes(fix)) continue;
-          const findings = service.findings?.filter((other) => other !== finding);
-          service = patchImportedService({ ...service, findings }, finding.effect?.fixed);
-        }
+      for (const { fix, finding } of steps.filter((step) => step.service === original.name)) {
+        service = patchImportedService(service, finding.effect?.conditions);
+        if (!applied.includes(fix)) continue;
+        const findings = service.findings?.filter((other) => other !== finding);
+        service = patchImportedService({ ...service, findings }, finding.effect?.fixed);
+      }
       return service;
     };
     const comments = applied.flatMap((fix) =>

@@ -142,7 +142,7 @@ describe.skipIf(skipBrowserTests)("config files on the page", () => {
     await page.locator(".notice", { hasText: "colour" }).waitFor();
     await page.getByLabel("Scenario text").fill(readExample("patroni.yml"));
     await findButton(page, "Apply changes").click();
-    await waitForStatus(page, "Checked: Patroni");
+    await waitForStatus(page, "Expected downtime of orders");
     const scenario = await readScenario(page);
     expect(scenario).toContain("name: patroni");
 

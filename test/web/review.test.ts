@@ -90,6 +90,19 @@ describe("the review on the page of hasim explore", () => {
     }
   });
 
+  it("combines a fix that replaces a platform with one that changes its settings, in either order", async () => {
+    const database = workload("db", 1, {}, "postgres:16").replace("kind: Deployment", "kind: StatefulSet");
+    const folder = writeRepository({ "app.yaml": `${workload("web", 2, { DB_HOST: "db" })}---\n${database}` });
+    const { findings, fixable } = (await explore(folder, ".")).review;
+    const fixes = ["single-replica", "stays-on-lost-node"].map(
+      (rule) => findings.find(({ code }) => code === rule).fix.index,
+    );
+    const [first, second] = [fixes, fixes.toReversed()].map((order) =>
+      measureOwnDowntime(applyFixes(fixable, order).after, "db"),
+    );
+    expect(first).toBe(second);
+  });
+
   it("gives the range of check, and says what the single figure counts, until the questions are answered", async () => {
     const env = { ADS_URL: "http://ads", RECORDS_API_URL: "https://me:hunter2@records.partner.io/hunter2" };
     const files = { "app.yaml": `${workload("web", 2, env)}---\n${workload("ads", 1)}` };
