@@ -257,11 +257,12 @@ describe("an application gives the same result as manifests and as Terraform", (
 
   const check = async (files: Record<string, string>) => {
     const { stdout, code } = await runIn(writeRepository(files), "check . --json");
-    const { services, endToEnd } = JSON.parse(stdout).review;
     // The order of the services differs, and with it the rounding of the last digit.
+    const round = (_: string, value: unknown) => (typeof value === "number" ? Number(value.toPrecision(12)) : value);
+    const { services, endToEnd } = JSON.parse(stdout, round).review;
     const figures = [{ ...endToEnd, name: "all" }, ...services].map(({ name, downtimePerYear }) => [
       name,
-      downtimePerYear.mean.toPrecision(12),
+      downtimePerYear,
     ]);
     return {
       code,
