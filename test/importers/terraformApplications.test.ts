@@ -34,13 +34,22 @@ describe("remote modules", () => {
     expect(edges.toSorted()).toEqual(["front -> shop: target of aws_lb_target_group.a", "shop -> db: db"]);
   });
 
+  it("takes a module named after ECS with a number of tasks for an ECS service", () => {
+    const { values, findings } = read(module("shop", "github.com/acme/modules//ecs", "desired_count = 1"));
+    expect(values).toMatchObject({ managed: "aws-ecs-fargate", nodes: 1 });
+    expect(findings.map(({ change }) => change)).toEqual(["Set `desired_count = 2`."]);
+  });
+
   it.each([
-    ["ecs", "desired_count = 2"],
-    ["rds", "multi_az = true"],
-    ["cloud_run", 'image = "shop"; min_instances = 3'],
-  ])("gives no figure to a module that is only named after %s", (name, inputs) => {
-    const { system, unknown } = importTexts(module("shop", `github.com/acme/modules//${name}`, inputs));
-    expect([system.services, unknown]).toEqual([[], ["shop"]]);
+    ["rds", 'engine = "aurora-mysql"; instances = 1', "aws-aurora", ["Set `instances = 2`."]],
+    ["rds", 'engine = "aurora-mysql"; instance_count = 2', "aws-aurora", []],
+    ["database", "multi_az = false", "aws-rds", ["Set `multi_az = true`."]],
+    ["postgres", 'resource_group_name = "a"; high_availability = true', "azure-postgresql-ha", []],
+    ["cloud-sql", "high_availability = true", "gcp-cloud-sql-ha", []],
+  ])("reads a remote module %s with %s", (name, inputs, managed, fixes) => {
+    const { values, findings } = read(module("db", `github.com/acme/modules//${name}`, inputs));
+    expect(values).toMatchObject({ managed });
+    expect(findings.map(({ change }) => change)).toEqual(fixes);
   });
 
   it("does not take a folder with other variables for the module of another repository", () => {

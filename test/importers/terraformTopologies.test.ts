@@ -86,7 +86,7 @@ describe("entry points", () => {
   });
 
   it("include a shared Front Door, before a remote module on an App Service plan", () => {
-    const { exposed, edges } = read(`
+    const { exposed, edges, codes } = read(`
       data "azurerm_cdn_frontdoor_profile" "shared" {;name = "shared";}
       azurerm_cdn_frontdoor_origin_group.web { cdn_frontdoor_profile_id = data.azurerm_cdn_frontdoor_profile.shared.id }
       azurerm_cdn_frontdoor_origin.web { cdn_frontdoor_origin_group_id = azurerm_cdn_frontdoor_origin_group.web.id; host_name = module.web.hostname }
@@ -94,6 +94,7 @@ describe("entry points", () => {
       module "web" {;source = "github.com/acme/modules//app-service"; service_plan_id = azurerm_service_plan.apps.id;}`);
     expect(exposed).toEqual(["shared"]);
     expect(edges).toEqual(["shared -> web: target of azurerm_cdn_frontdoor_origin_group.web"]);
+    expect(codes).toEqual(["single-replica"]);
   });
 });
 

@@ -91,7 +91,7 @@ ${writeEcsService("web", { POSTGRES_URL: "data.aws_ssm_parameter.url.arn" })}${w
         ) +
         writeModule("web", `${source}service`, "desired_task_count = 2\ntask_definition_arn = module.task.arn"),
     );
-    expect({ edges, unknown }).toEqual({ edges: ["web -> orders"], unknown: ["web"] });
+    expect({ edges, unknown }).toEqual({ edges: ["web -> orders"], unknown: [] });
   });
 });
 
@@ -152,6 +152,10 @@ describe("redundancy", () => {
     ["google_memorystore_instance.cache { shard_count = 1 }", ["no-standby"]],
     ["google_redis_cluster.cache { shard_count = 3; replica_count = 1 }", []],
     [
+      writeModule("db", "github.com/acme/terraform-aws-postgresql-rds", "multi_availability_zone = false"),
+      ["no-standby"],
+    ],
+    [
       `azurerm_service_plan.plan { worker_count = 3; per_site_scaling_enabled = true; zone_balancing_enabled = true }
 azurerm_linux_web_app.web { service_plan_id = azurerm_service_plan.plan.id; site_config { worker_count = 1; } }`,
       ["single-replica"],
@@ -180,13 +184,13 @@ azurerm_container_app.web { template { min_replicas = 1; max_replicas = 1; volum
   expect(find("web").findings![0]!.change).toContain("`min_replicas = 2` and `max_replicas = 2`");
 });
 
-it("takes a remote module that is given a port and a number of tasks for an application, and one for Batch for none", () => {
+it("takes a remote module that is given a port and a number of tasks for an ECS service, and one for Batch for none", () => {
   const source = "git::https://example.org/acme/modules.git//";
   const { needed, unknown } = importTexts(
     writeModule("api", `${source}fargate_autoscaling`, "container_port = 80\ndesired_count = 2") +
       writeModule("aurora_writer", `${source}compute_environment`),
   );
-  expect({ needed, unknown }).toEqual({ needed: ["api"], unknown: ["api"] });
+  expect({ needed, unknown }).toEqual({ needed: ["api"], unknown: [] });
 });
 
 it("does not count the copy of a site for development, although it shares a function with production", () => {

@@ -402,3 +402,14 @@ it("reads one of two parent stacks if the larger is named after the other", () =
   });
   expect(entries).toHaveLength(1);
 });
+
+it.each([
+  ["min_instances = 3", 3, []],
+  ["max_instances = 1", 1, ["single-replica"]],
+])("reads a remote Cloud Run module with %s", (input, count, findings) => {
+  const { find, codes } = importTexts(
+    `module "api" { source = "github.com/acme/modules//cloud_run"; image = "shop"; ${input}; }`,
+  );
+  expect(find("api").fields).toMatchObject({ managed: { value: "gcp-cloud-run" }, nodes: { value: count } });
+  expect(codes).toEqual(findings);
+});

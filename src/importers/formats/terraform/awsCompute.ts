@@ -35,7 +35,7 @@ import type { TerraformInventory, TerraformResource } from "./parseResources.js"
 import { findReferencedResources, findReferringResources } from "./references.js";
 import { countRunningNodes, isAutoScalingGroup } from "./scaledToZero.js";
 
-const SPREAD_FIX = "Give it subnets in two or three zones.";
+export const SPREAD_FIX = "Give it subnets in two or three zones.";
 
 /** Says how to get two instances: by raising `key`, and those of the bounds that are lower. */
 function createScaleFix(

@@ -210,7 +210,7 @@ function readPlanSize(sku: YamlConfigNode, apps: number): ImportedSize {
 
 const PLAN_KEYS = ["service_plan_id", "app_service_plan_id"];
 
-function readWebApp(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
+export function readWebApp(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
   const [plan] = PLAN_KEYS.flatMap((key) =>
     findReferencedResources(inventory, resource, /^azurerm_(app_)?service_plan$/, key).filter(({ isData }) => !isData),
   );
@@ -241,7 +241,10 @@ function readWebApp(resource: TerraformResource, inventory: TerraformInventory):
     findReferringResources(inventory, plan, /_(web_app|app_service)$|^module$/, key),
   );
   const workers = plan.values.get("worker_count");
-  const own = getAttribute(resource.values, "site_config", "worker_count");
+  const own = firstExistingConfigNode(
+    getAttribute(resource.values, "site_config", "worker_count"),
+    resource.values.get("worker_count"),
+  );
   const ownCount = isAttributeTrue(plan.values.get("per_site_scaling_enabled")) ? readCount(2, own) : undefined;
   return {
     ...base,

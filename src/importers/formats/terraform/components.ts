@@ -28,6 +28,7 @@ import {
   isMultiRegion,
   placeInRegion,
 } from "./regions.js";
+import { readRemoteModule } from "./remoteServices.js";
 import { isIdleTwin, scalesOnDemand } from "./scaledToZero.js";
 import type { ServiceKind } from "./serviceKind.js";
 import { findServiceType, guessStoreType, type ServiceType } from "./serviceTypes.js";
@@ -73,6 +74,7 @@ export const MACHINE_GROUP_READERS = new Map(
     ...AZURE_TERRAFORM_READERS,
     ...GCP_TERRAFORM_READERS,
     ...OTHER_TERRAFORM_READERS,
+    module: readRemoteModule,
   }),
 );
 

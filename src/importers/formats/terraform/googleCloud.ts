@@ -30,7 +30,7 @@ import type { TerraformInventory, TerraformResource } from "./parseResources.js"
 import { findReferencedResources, findReferringResources } from "./references.js";
 
 /** The default number of zones of a regional resource. */
-const ZONES_PER_REGION = 3;
+export const ZONES_PER_REGION = 3;
 
 const isSpot = (block: YamlConfigNode): boolean =>
   isAttributeTrue(getAttribute(block, "preemptible")) || isAttributeTrue(getAttribute(block, "spot"));

@@ -84,8 +84,8 @@ export function guessModuleKind(module: TerraformResource, inventory: TerraformI
   const name = toWords(address.slice(address.lastIndexOf("module.") + "module.".length).split("[")[0]!);
   const { addressed, taskParts } = indexUsedOutputs(inventory);
   if (taskParts.has(address) && !addressed.has(address)) return undefined;
-  // Whatever else its name says, as in `fargate-autoscaling`, a module that is given a port runs containers.
-  if (values.get("container_port").exists && values.get("desired_count").exists)
+  // Whatever else its name says, as in `fargate-autoscaling`, a module that is given a port and a count runs tasks.
+  if (ECS.test(source) && values.get("container_port").exists && values.get("desired_count").exists)
     return { kind: "application", words: source };
   for (const words of [source, name]) {
     if (NO_SERVICE.test(words)) return undefined;
@@ -114,3 +114,18 @@ export function findPublicInput({ type, values }: TerraformResource): YamlConfig
 }
 
 const PUBLIC_SWITCH = /^(?:is_)?public$|^allow_unauthenticated$/;
+
+/** Returns the input that sets the number of tasks, if a remote module is named after ECS and has one. */
+export function findTaskCount(module: TerraformResource, inventory: TerraformInventory): YamlConfigNode | undefined {
+  const guess = module.translatedFrom ? undefined : guessModuleKind(module, inventory);
+  if (guess?.kind !== "application" || !ECS.test(guess.words)) return undefined;
+  const inputs = module.values.keyedEntries.filter(([, { text }]) => text);
+  return TASK_COUNTS.flatMap((pattern) => inputs.filter(([key]) => pattern.test(key)))[0]?.[1];
+}
+
+const ECS = anyWord("ecs fargate");
+/** An autoscaler's minimum overrides the desired count. */
+const TASK_COUNTS = [
+  /^(?:\w*scaling_)?min_(?:capacity|count|tasks|number_of_tasks)$/,
+  /^(?:\w*desired_(?:(?:task_)?count|tasks|number_of_tasks)|task_count)$/,
+];

@@ -4,6 +4,7 @@ import { findStoreKind, type StoreKind } from "../../catalog/storeKinds.js";
 import { getAttribute, isAttributeTrue, listKnownNames } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { guessModuleKind } from "./remoteModules.js";
+import { readRemoteModule } from "./remoteServices.js";
 import type { ServiceKind } from "./serviceKind.js";
 
 /** A resource type that is a service by itself, and whose instances, if it has any, are not read. */
@@ -136,7 +137,7 @@ const EXTERNAL_STORES: readonly (readonly [RegExp, ServiceKind])[] = [
 
 function classifyModule(resource: TerraformResource, inventory: TerraformInventory): ServiceType | undefined {
   const guess = guessModuleKind(resource, inventory);
-  if (!guess) return undefined;
+  if (!guess || readRemoteModule(resource, inventory).length > 0) return undefined;
   const { kind, words } = guess;
   const label = resource.translatedFrom ? "a nested stack" : "a remote module";
   const engine = callsOthers(kind) ? undefined : words;

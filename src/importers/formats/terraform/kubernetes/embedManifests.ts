@@ -14,7 +14,6 @@ import {
   type ImportedService,
 } from "../../../model/importedService.js";
 import { addCaveat, createSettingsFix, replaceFix } from "../../../rules/findings.js";
-import { HCL_NOTATION } from "../../kubernetes/fieldNotation.js";
 import { kubernetesImporter } from "../../kubernetes/importer.js";
 import { listAssumptions, readCount } from "../attributes.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
@@ -167,9 +166,10 @@ function describeInTerraform(
   counts: ReadonlyMap<unknown, readonly YamlConfigNode[]>,
 ): ImportedService {
   const release = resource!.values.get("release");
+  const isYaml = resource!.values.get("isYaml").exists || /\.ya?ml/.test(tree.get("kind").at.file);
   const translateFix = (finding: ConfigFinding): ConfigFinding => {
     const { settings, caveats = [], at } = finding;
-    if (!settings || !(tree.get(HCL_NOTATION).exists || release.exists)) return finding;
+    if (!settings || (isYaml && !release.exists)) return finding;
     const renamed = settings.map(({ name, value }) => {
       const count = counts.get(at)?.find(({ key }) => key === name);
       return { name: count ? getOriginalKey(count) : name, value };

@@ -1,17 +1,15 @@
 // Lists the Kubernetes objects that Terraform creates, as manifests that the Kubernetes importer can read.
 
-import { parseYamlConfigDocuments, YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { parseYamlConfigDocuments, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import {
   createYamlScalar,
   mapYamlChildren,
   measureYamlTree,
   relocateYamlTree,
-  withYamlEntries,
 } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { undefinedIfThrows } from "../../../../kernel/undefinedIfThrows.js";
 import { toWords } from "../../../catalog/words.js";
 import type { ImportDiagnostics } from "../../../model/configValueReader.js";
-import { HCL_NOTATION } from "../../kubernetes/fieldNotation.js";
 import type { TerraformResource } from "../parseResources.js";
 import { buildConfigNode, getOriginalKey } from "../translatedResource.js";
 import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
@@ -101,12 +99,8 @@ const HAS_DEFAULT = /^(?:namespace|\w+Seconds|\w+Threshold|minAvailable|max(?:Un
 /** Equal markers give equal placeholders, so that a selector still matches its labels. */
 const toPlaceholder = (marker: string): string => `$‹${marker.match(/\w+/g)?.join("_").slice(0, 60) ?? ""}›`;
 
-function readManifest({ type, values }: TerraformResource): YamlConfigNode | undefined {
-  if (type !== "kubernetes_manifest") return undefined;
-  const tree = values.get("manifest");
-  const isYaml = values.get("isYaml").exists || /\.ya?ml/.test(tree.get("kind").at.file);
-  return isYaml ? tree : withYamlEntries(tree, [new YamlConfigNode(HCL_NOTATION, tree.at, "object")]);
-}
+const readManifest = ({ type, values }: TerraformResource): YamlConfigNode | undefined =>
+  type === "kubernetes_manifest" ? values.get("manifest") : undefined;
 
 /** Returns a function that fills in what objects take from each other: their names, and the address of a Service. */
 function createMarkerResolver(objects: readonly TerraformManifest[]): (text: string) => string {

@@ -3,11 +3,15 @@
 
 import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { createYamlList, createYamlMapping } from "../../../../input/configFiles/yamlTreeEdits.js";
-import { HCL_NOTATION, SINGULAR_BLOCKS } from "../../kubernetes/fieldNotation.js";
 import type { TerraformResource } from "../parseResources.js";
 import { RenamedScalar } from "../translatedResource.js";
 
 const listWords = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
+
+/** The lists that the provider writes as repeated blocks with a singular name. */
+const SINGULAR_BLOCKS =
+  listWords(`container init_container port volume volume_mount toleration topology_spread_constraint
+  node_selector_term rule path volume_claim_template webhook`);
 
 /** Blocks that are lists in the API, besides `SINGULAR_BLOCKS` and those with a plural name. */
 const LIST_BLOCKS = listWords(`env env_from ingress egress from to preferred_during_scheduling_ignored_during_execution
@@ -57,8 +61,7 @@ export function translateProviderObject({ type, values, at }: TerraformResource)
     const field = kind === "Secret" ? SECRET_FIELDS.get(name) : undefined;
     return name === "status" ? [] : field ? node.withKey(field) : translateField(name, node, "", kind);
   });
-  const header = [new YamlConfigNode("kind", at, kind), new YamlConfigNode(HCL_NOTATION, at, "provider")];
-  return createYamlMapping({ key: "", at }, [...header, ...fields]);
+  return createYamlMapping({ key: "", at }, [new YamlConfigNode("kind", at, kind), ...fields]);
 }
 
 /** Translates one argument or type of block. In a plan, what is not set is an empty list, an empty text or 0. */
