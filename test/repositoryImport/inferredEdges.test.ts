@@ -53,7 +53,7 @@ azurerm_linux_function_app.api { storage_account_name = azurerm_storage_account.
   expect(edges).toEqual(["api -> host"]);
 });
 
-it("names the tables that a policy grants but the template does not define", () => {
+it("names the variable of a table that the template does not define", () => {
   const Policies = ["votes", "state"].map((TableName) => ({ DynamoDBCrudPolicy: { TableName } }));
   const { find } = importTexts({
     "template.yaml": {
@@ -67,7 +67,7 @@ it("names the tables that a policy grants but the template does not define", () 
       },
     },
   });
-  expect(find("Api").otherUses!.map(({ origin }) => origin)).toEqual(["table_name", "the DynamoDB table votes"]);
+  expect(find("Api").otherUses!.map(({ origin }) => origin)).toEqual(["table_name"]);
 });
 
 it("takes a test pod for no entry point", () => {

@@ -12,14 +12,7 @@ import { neighbors } from "./neighbors.js";
 import { ownStore, soleStore } from "./stores.js";
 
 /** All guesses about edges, the most specific first. */
-export const HEURISTICS: readonly Heuristic[] = [
-  proxyRoutes,
-  soleTarget,
-  frontEndCalls,
-  ownStore,
-  soleStore,
-  neighbors,
-];
+const HEURISTICS: readonly Heuristic[] = [proxyRoutes, soleTarget, frontEndCalls, ownStore, soleStore, neighbors];
 
 /**
  * Adds the edges that the layout implies where addresses are built into the images. Without them, the estimate would cover
