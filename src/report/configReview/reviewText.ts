@@ -39,7 +39,7 @@ export const nameConfigFiles = ({ files }: ConfigImportSummary): string =>
     : joinWithAnd(files.map(({ file }) => file));
 
 /** Counts the findings in a sentence: "Found 1 error in patroni.yml." */
-export function describeFindingCount(review: ConfigReview): string {
+function describeFindingCount(review: ConfigReview): string {
   const { findings, repository, endToEnd } = review;
   const isIncomplete =
     endToEnd?.gaps.length || (repository && (endToEnd?.unknown?.length || endToEnd?.singlePoints.length));
