@@ -132,7 +132,7 @@ describe("scrambling the wording of findings, fixes, summaries, omissions and re
 });
 
 it("no source searches the wording of a finding, fix, assumption or reason, which scrambling misses within a reader", () => {
-  const wording = String.raw`(?:change|summary|reason|whyUnknown|whyDown|(?:finding|omission)\.text)[!?]?`;
+  const wording = String.raw`(?:change|summary|reason|cause|whyUnknown|whyDown|(?:finding|omission)\.text)[!?]?`;
   const search = new RegExp(
     String.raw`\b${wording}\.(?:includes|startsWith|endsWith|match|replace|split)\w*\(|\.(?:test|exec)\([\w.]*\b${wording}\)`,
   );

@@ -126,10 +126,10 @@ export function renderChart(
   const command = `helm template ${release} ${folder}${valuesFiles.map((file) => ` -f ${toShellWord(file, "VALUES")}`).join("")}`;
   if ("failure" in result) throw new UnparsableFileError(chart, `cannot be rendered: ${result.failure}`);
   if ("helmError" in result) {
-    const { cause, source, line } = explainHelmError(result.helmError);
+    const { cause, mayLackSubchart, source, line } = explainHelmError(result.helmError);
     const { file } = locator.findTemplate(source ?? "");
     const at = file ? { file, line } : chart;
-    if (absent.length === 0 || !/dependency|not set/.test(cause))
+    if (absent.length === 0 || !mayLackSubchart)
       throw new UnparsableFileError(
         at,
         `cannot be rendered: ${cause} (Helm's own message is not shown, because it may quote secrets). Values that a pipeline passes can go under variables in hasim.yaml`,

@@ -22,11 +22,12 @@ export type HelmRenderer = (request: HelmRenderRequest) => HelmRenderResult;
 
 const MAX_ERROR_LENGTH = 4000;
 
-const ERROR_CAUSES: readonly (readonly [pattern: RegExp, cause: string])[] = [
+/** A subchart that is not among the files could explain those that are marked. */
+const ERROR_CAUSES: readonly (readonly [pattern: RegExp, cause: string, mayLackSubchart?: true])[] = [
   [/unknown flag/, "Helm 3.16 or later is needed"],
-  [/execution error at/, "a template rejects the values, probably because a required one is not set"],
-  [/nil pointer evaluating/, "a template reads a value that is not set"],
-  [/no template "|template "[^"]*" not defined|missing in charts\//, "a template or a dependency is missing"],
+  [/execution error at/, "a template rejects the values, probably because a required one is not set", true],
+  [/nil pointer evaluating/, "a template reads a value that is not set", true],
+  [/no template "|template "[^"]*" not defined|missing in charts\//, "a template or a dependency is missing", true],
   [/requires kubeVersion/, "it needs another version of Kubernetes"],
   [/YAML parse error on/, "a template produces invalid YAML"],
   [/parse error at/, "a template has a syntax error"],
@@ -35,13 +36,10 @@ const ERROR_CAUSES: readonly (readonly [pattern: RegExp, cause: string])[] = [
 ];
 
 /** Explains Helm's error in our own words, because it may quote values. Only the place is taken from it. */
-export function explainHelmError(error: string): { cause: string; source: string | undefined; line: number } {
+export function explainHelmError(error: string) {
   const text = error.slice(0, MAX_ERROR_LENGTH);
   const place = text.split(/[\s()"]+/).find((word) => word.includes("/templates/"));
   const [source, line] = place?.split(":") ?? [];
-  return {
-    cause: ERROR_CAUSES.find(([pattern]) => pattern.test(text))?.[1] ?? "Helm reports an error",
-    source,
-    line: /^\d{1,6}$/.test(line ?? "") ? Number(line) : 1,
-  };
+  const [, cause = "Helm reports an error", mayLackSubchart] = ERROR_CAUSES.find(([form]) => form.test(text)) ?? [];
+  return { cause, mayLackSubchart, source, line: /^\d{1,6}$/.test(line ?? "") ? Number(line) : 1 };
 }
