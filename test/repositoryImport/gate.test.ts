@@ -129,6 +129,25 @@ it.each([
   expect(comparison).toMatchObject({ lostServices: ["api"], newlyMissedTargets: [{ verdict: "missed" }] });
 });
 
+it("does not let a change make a service optional while it weakens it", async () => {
+  const settings = "scope: cluster\navailability: 99.999%\n";
+  const { review, comparison } = await compareFiles(
+    { ...writeShop(3), "hasim.yaml": settings },
+    { ...writeShop(1), "hasim.yaml": `${settings}services: {api: {optional: true}}` },
+  );
+  expect(comparison).toMatchObject({ usesBaseSettings: true, newlyMissedTargets: [{ verdict: "missed" }] });
+  expect(isGateFailed(["new-finding"], review, comparison)).toBe(true);
+});
+
+it("misses the target if a needed service fits on no node", async () => {
+  const writeNode = (name: string): string =>
+    `apiVersion: v1\nkind: Node\nmetadata: {name: ${name}}\nstatus: {allocatable: {cpu: "4", memory: 16Gi}}\n`;
+  const base: Files = { ...writeShop(3), "nodes.yaml": ["a", "b", "c"].map(writeNode).join("---\n") };
+  const api = base["api.yaml"]!.replace("          env:", "          resources: {requests: {cpu: 500}}\n$&");
+  const { comparison } = await compareFiles(base, { ...base, "api.yaml": api });
+  expect(comparison).toMatchObject({ lostServices: ["api"], newlyMissedTargets: [{ verdict: "missed" }] });
+});
+
 it("does not pass a Compose file whose depends_on names a deleted service", async () => {
   const files = {
     "compose.yaml": 'services:\n  web: {image: shop/web, ports: ["80:80"], depends_on: [api]}\n',
