@@ -38,13 +38,10 @@ aws_lambda_function_url.report { function_name = aws_lambda_function.report.func
   expect(system.entries).toEqual(entries);
 });
 
-it.each([
-  ["CLOUD_TASKS_URL", "web ~> renderer"],
-  ["RENDERER_URL", "web -> renderer"],
-])("a service whose address is in %s gives the edge %s", (name, edge) => {
+it.each(["CLOUD_TASKS_URL", "RENDERER_URL"])("a service whose address is in %s may be needed", (name) => {
   const { edges } = importTexts(`google_cloud_run_v2_service.renderer { }
 google_cloud_run_v2_service.web { template { containers { env { name = "${name}"; value = google_cloud_run_v2_service.renderer.uri; }; }; }; }`);
-  expect(edges).toEqual([edge]);
+  expect(edges).toEqual(["web -> renderer"]);
 });
 
 it.each([

@@ -93,31 +93,26 @@ describe("an availability above six nines", () => {
 });
 
 describe("a database that no application is seen to use", () => {
-  const listEdges = async (files: Record<string, string>) =>
-    (await reviewWithoutFigures(writeRepository(files))).endToEnd.dependencies.map(
-      ({ from, to }) => `${from} -> ${to}`,
-    );
+  const listQuestions = async (files: Record<string, string>) =>
+    (await reviewWithoutFigures(writeRepository(files))).endToEnd.questions.map(({ service }) => service);
   const postgres = (name: string) => workload(name, 1, {}, "postgres:17");
 
-  it.each([
-    ["postgres", true],
-    ["grafana-db", false],
-  ])("and that only Grafana calls, named %s, counts: %s", async (name, isNeeded) => {
-    const edges = await listEdges({
+  it("is asked about, even if Grafana calls it", async () => {
+    const questions = await listQuestions({
       "web.yaml": workload("web", 2),
-      "db.yaml": postgres(name),
+      "db.yaml": postgres("postgres"),
       "broker.yaml": workload("rabbit", 1, {}, "rabbitmq:4"),
-      "grafana.yaml": workload("grafana", 1, { GF_DATABASE_HOST: `${name}:5432` }, "grafana/grafana"),
+      "grafana.yaml": workload("grafana", 1, { GF_DATABASE_HOST: "postgres:5432" }, "grafana/grafana"),
     });
-    expect(edges.includes(`web -> ${name}`)).toBe(isNeeded);
+    expect(questions.sort()).toEqual(["postgres", "rabbit"]);
   });
 
-  it("belongs to the service that it is named after, even if that is not in the files", async () => {
-    const edges = await listEdges({
+  it("is asked about if it is named after a service that is not in the files", async () => {
+    const questions = await listQuestions({
       "web.yaml": workload("web", 2, { BILLING_URL: "http://billing" }),
       "db.yaml": postgres("billing-db"),
     });
-    expect(edges.sort()).toEqual(["billing -> billing-db", "web -> billing"]);
+    expect(questions.sort()).toEqual(["billing", "billing-db"]);
   });
 });
 
