@@ -96,6 +96,10 @@ describe("the conclusion of a comparison on downtime and cost", () => {
       expect(conclude(listed)).toMatch(
         /^n\+1 is the cheapest design with failover\. It matches active-passive on downtime and costs 37% less\. active-active has less/,
       );
+    // It also comes first where it has the second lowest downtime.
+    expect(conclude(designs.with(2, design("n+1", 80, 46_160)))).toMatch(
+      /^n\+1 is the cheapest design with failover\. active-active has less downtime than n\+1/,
+    );
   });
 
   it.each([

@@ -130,13 +130,15 @@ function describeDowntimeAndCost(comparison: StackComparisonResult, designs: rea
       ? []
       : designs.filter(hasFailover);
   const cheapest = getCost && eligible.length > 0 ? minBy(eligible, getCost) : subject;
-  const isUnnamed = getCost && [subject, rival].every((named) => getCost(cheapest) < getCost(named));
+  const isCheaperThan = (named: ComparedDesign) => getCost !== undefined && getCost(cheapest) < getCost(named);
+  // Of two designs, the sentence that contrasts them already says which is cheaper.
+  const comesFirst = designs.length > 2 && isCheaperThan(subject);
   const title = isPriced ? "has the lowest total cost" : "is the cheapest design with failover";
   const [first, ...rest] = flattenAndDropFalsy(
-    isUnnamed && [
-      `${cheapest.name} ${title}.`,
+    comesFirst && `${cheapest.name} ${title}.`,
+    comesFirst &&
+      isCheaperThan(rival) &&
       `It ${contrast(cheapest, relateDowntime(comparison, cheapest, rival), rival)}`,
-    ],
     `${subject.name} ${contrast(subject, relation, rival)}`,
     describeServiceDifferences(rival, subject),
   );
