@@ -2,6 +2,7 @@ import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { getComplianceUnit, isSharePrecise } from "../../objectives/formatRtoRpoCompliance.js";
+import { formatShareResult } from "../../objectives/formatShareResult.js";
 import type { ObjectiveAssessment } from "../../objectives/objectiveDefinition.js";
 import type { Objectives } from "../../objectives/objectivesSchema.js";
 import { getRequiredComplianceShare, type RtoRpoComplianceTarget } from "../../objectives/verdict.js";
@@ -9,8 +10,8 @@ import type { CloseCall } from "../../results/planResultSchema.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
 
 /*
- * A design can lie so close to an availability target or an RTO that one seed confirms it and another does not, however long
- * both simulate. The plan then says so, whichever way its own seed decides.
+ * A design can lie so close to an availability target or an RTO that one seed confirms it and another does not,
+ * however long both simulate. The plan then says so, whichever way its own seed decides.
  */
 
 /** A confidence interval within this share of its estimate is narrow enough to place a design at the target. */
@@ -54,7 +55,7 @@ function compareWithRto(
   const required = getRequiredComplianceShare(compliance);
   const kept = rto?.kept;
   if (!kept?.mean || !isSharePrecise(kept, required) || kept.low - (kept.mean - kept.low) >= required) return undefined;
-  const range = `${formatPercent(kept.low, 1)} to ${formatPercent(kept.high, 1)}`;
+  const range = formatShareResult({ ...kept, mean: null }, required, { format: (share) => formatPercent(share, 1) });
   const figures = `It recovers in time in ${range} of ${getComplianceUnit(compliance)} (${formatPercent(required)} required).`;
   return { target: "the RTO", isMet: kept.low >= required, figures };
 }

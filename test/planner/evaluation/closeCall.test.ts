@@ -27,3 +27,25 @@ test("a design at the availability target is recommended on the right side of it
   expect(probable.comparison.rows[0].verdicts.availability).toBe("undecided");
   expect(planFor(mean - 0.5 * margin).recommendation).toBeNull();
 });
+
+/** Plans a single server for the RTO that exactly this share of its exponential repairs meets. */
+const recommendForShare = (share: number) =>
+  plan({
+    environment: "none",
+    state: "stateless",
+    repair: { exponential: "20h" },
+    node: { failures: { hardware: { life: { exponential: "1y" } } } },
+    needs: {
+      objectives: { rto: `${(-20 * Math.log(1 - share)).toFixed(3)}h` },
+      constraints: { architectures: ["single"], settings: false },
+    },
+  }).recommendation;
+
+test("a design at the RTO is recommended on the right side of it, and the plan says how close it is", () => {
+  expect(recommendForShare(0.97)).not.toHaveProperty("closeCall");
+  expect(recommendForShare(0.904).closeCall).toEqual({
+    verdict: "undecided",
+    text: expect.stringMatching(/^It probably meets the RTO.* in 89\.\d+% to /),
+  });
+  expect(recommendForShare(0.89)).toBeNull();
+});
