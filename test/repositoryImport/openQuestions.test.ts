@@ -56,6 +56,13 @@ describe("a repository with unconfirmed services", () => {
     expect([code, stdout.trimEnd().split("\n").length <= 36]).toEqual([1, true]);
   });
 
+  it("does not call a service needed only because it is down", async () => {
+    const check = async (settings: string) =>
+      (await runIn(writeRepository(writeShop({ ads: 0, settings })), "check . --scope cluster")).stdout;
+    expect(await check("")).toMatch(/Down +ads \(if needed\)/);
+    expect(await check("services: {ads: {optional: false}}")).toMatch(/Down +ads \(needed\)/);
+  });
+
   it("has all questions in JSON, and keeps the single figure a number", async () => {
     const { endToEnd, findings } = (await checkAsJson(writeRepository(writeShop()), "--scope cluster")).review;
     const { downtimePerYear, downtimeRange, questions } = endToEnd;

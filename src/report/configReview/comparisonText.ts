@@ -223,7 +223,7 @@ export function buildComparisonSections(
       { ...review, endToEnd: { ...review.endToEnd!, questions } },
       style,
       false,
-      "Open questions on this change",
+      `Open ${questions[1] ? "questions" : "question"} on this change`,
     ),
     newFindingsSection,
     titledSection("Resolved findings", list(listFindings(resolvedFindings, (group) => summarizeFindings(group, base)))),

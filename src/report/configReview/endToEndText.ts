@@ -135,10 +135,18 @@ function describeUnknownPart(review: ConfigReview, isDetailed: boolean): string 
   )[0];
 }
 
+/** Qualifies a statement about some services by whether it is confirmed that users need any of them. */
+function describeNeed(names: readonly string[], { services, questions = [] }: EndToEndReview): string {
+  const isUnconfirmed = (name: string): boolean =>
+    questions.some(({ service }) => service === name) ||
+    services.some((service) => service.name === name && service.status === "unconfirmed");
+  return names.every(isUnconfirmed) ? "if needed" : "needed";
+}
+
 /** Lists the single points of failure. It says that there is none only if everything that users may need was modeled. */
 function describeSinglePoints(review: ConfigReview, isDetailed: boolean): string {
   const { singlePoints, singlePointSites: sites = [], unconfirmedSinglePoints: possible = [], down } = review.endToEnd!;
-  if (down?.length) return "unknown, because a needed service is down";
+  if (down?.length) return `unknown, because ${formatNames(down, isDetailed)} ${down[1] ? "are" : "is"} down`;
   const gap = describeUnknownPart(review, isDetailed);
   const join = (names: readonly string[]): string =>
     names.length > 10 ? formatNames(names, isDetailed) : names.join(", ");
@@ -206,6 +214,7 @@ function describeAvailability({ downtimePerYear, unmodeled, entryPoints, gaps }:
 export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): Section {
   const endToEnd = review.endToEnd!;
   const { unmodeled, pools, targets, entryPoints, gaps, downtimePerYear } = endToEnd;
+  const unmodeledNames = unmodeled.map(({ name }) => name);
   const isQualified = entryPoints.length > 1 || unmodeled.length + gaps.length > 0;
   const { environment } = review.repository ?? {};
   const row = (label: string, value: Inline | false | null | undefined): Inline[][] => (value ? [[label, value]] : []);
@@ -227,7 +236,11 @@ export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): S
             )} (see the first finding)`,
           ),
       ),
-      ...row("Down", Boolean(endToEnd.down?.length) && warning(`${formatNames(endToEnd.down!, isDetailed)} (needed)`)),
+      ...row(
+        "Down",
+        Boolean(endToEnd.down?.length) &&
+          warning(`${formatNames(endToEnd.down!, isDetailed)} (${describeNeed(endToEnd.down!, endToEnd)})`),
+      ),
       ...row(
         "Availability",
         (isDetailed || isQualified) && !isMostlyUnknown(endToEnd) && describeAvailability(endToEnd),
@@ -244,10 +257,7 @@ export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): S
         "Not modeled",
         unmodeled.length > 0 &&
           warning(
-            `${formatNames(
-              unmodeled.map(({ name }) => name),
-              isDetailed,
-            )} (needed; ${adviseOnUnmodeled(review)})`,
+            `${formatNames(unmodeledNames, isDetailed)} (${describeNeed(unmodeledNames, endToEnd)}; ${adviseOnUnmodeled(review)})`,
           ),
       ),
       ...row(

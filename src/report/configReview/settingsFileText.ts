@@ -40,7 +40,7 @@ export function formatSettingsFile(
   const formatLine = (name: string, value: string, comment: string): string => {
     // A line whose name hasim.yaml cannot hold becomes a comment.
     const entry = `${nameSchema.safeParse(name).success ? "" : "# "}${quote(name)}: ${value}`;
-    return `  ${escapeControlChars(`${entry.padEnd(38)}  # ${comment}`).replace(/[\r\n\u2028\u2029]/g, " ")}`;
+    return `  ${escapeControlChars(`${entry.padEnd(39)}  # ${comment}`).replace(/[\r\n\u2028\u2029]/g, " ")}`;
   };
   const formatOpen = (question: OpenQuestion): string =>
     formatLine(
