@@ -59,7 +59,9 @@ function describeGitHub() {
           env: { ...env, GH_TOKEN: token, GH_ENTERPRISE_TOKEN: token, GH_HOST: env.GITHUB_SERVER_URL?.split("/")[2] },
         },
       );
-      if (error) throw new Error("gh is not installed");
+      // If gh fails before it has read its input, its own message says why.
+      if (error && error.code !== "EPIPE")
+        throw new Error(error.code === "ENOENT" ? "gh is not installed" : error.message);
       const [head] = /^HTTP\/[\s\S]*?\n\r?\n/.exec(stdout) ?? [""];
       return {
         failure: status === 0 ? undefined : stderr.trim().split("\n")[0],
