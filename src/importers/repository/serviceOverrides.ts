@@ -8,11 +8,12 @@ import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocumen
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { resizeSwarm } from "../formats/compose/swarmPool.js";
 import { checkSentinelCount } from "../formats/sentinel/importer.js";
-import type {
-  ConfigFinding,
-  ImportedPool,
-  ImportedService,
-  ImportedValueWithOrigin,
+import {
+  type ConfigFinding,
+  type ImportedPool,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+  withSummary,
 } from "../model/importedService.js";
 import type { RuleCode } from "../model/rules.js";
 import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
@@ -106,14 +107,20 @@ export function overridePlatformSettings(
   }
   const paths = new Map(listImportedServiceFields(service).map(([path, field]) => [field, path]));
   const changes = Object.entries(overrides).map((pair) => pair.join("="));
-  const summary =
-    service.summarize?.((setting) => Number(parsed.get(paths.get(setting) ?? "") ?? setting.value)) ??
-    `${service.summary} (overridden: ${changes.join(", ")})`;
+  const { summarize } = service;
+  // The next `--set` knows each setting by its new field.
+  const summary = summarize
+    ? withSummary((current) =>
+        summarize((setting) =>
+          Number(current((fields[paths.get(setting) ?? ""] ?? setting) as ImportedValueWithOrigin<number>)),
+        ),
+      )
+    : { summary: `${service.summary} (overridden: ${changes.join(", ")})` };
   const isCorrected = ({ code, effect }: ConfigFinding): boolean =>
     code === "setting-rewritten" ||
     (code === "setting-refused" && Object.keys(effect!.fixed!.fields!).some((path) => parsed.has(path)));
   const findings = recheckSentinels({ ...service, fields }).filter((finding) => !isCorrected(finding));
-  return checkWriteCopies(applyDaemonSettingLimits({ ...service, summary, fields, findings }, catalog), catalog);
+  return checkWriteCopies(applyDaemonSettingLimits({ ...service, ...summary, fields, findings }, catalog), catalog);
 }
 
 const listLeaves = (value: unknown, path: string): [path: string, value: unknown][] =>
