@@ -28,6 +28,11 @@ function cruise(tree: string): Cruise {
 
 /** The folders of src/cluster, lowest layer first. */
 const clusterLayers = rules.flatMap(({ name }) => /^cluster-(\w+)-imports-down-only$/.exec(name)?.[1] ?? []);
+/** The folders of src/importers, lowest layer first. The highest needs no rule. */
+const importerLayers = [
+  ...rules.flatMap(({ name }) => /^importers-(\w+)-imports-down-only$/.exec(name)?.[1] ?? []),
+  "inventory",
+];
 
 const INDEX = `export { a } from "./cli/a.js"; export { lib } from "./report/bundled.js";`;
 
@@ -38,6 +43,14 @@ const violatingFiles: [rule: string, file: string, text: string][] = [
     `cluster/${layer}/up.ts`,
     `export type { A } from "../${i + 1 < clusterLayers.length ? `${clusterLayers[i + 1]}/a` : "clusterModel"}.js";`,
   ]),
+  ...importerLayers
+    .slice(0, -1)
+    .map((layer, i): [string, string, string] => [
+      `importers-${layer}-imports-down-only`,
+      `importers/${layer}/up.ts`,
+      `export type { A } from "../${importerLayers[i + 1]}/a.js";`,
+    ]),
+  ["every-importer-folder-in-a-layer", "importers/model/strange.ts", `export type { A } from "../elsewhere/a.js";`],
   ["cluster-root-imports-types-only", "cluster/config.ts", `export { a } from "./node/a.js";`],
   ["every-cluster-folder-in-a-layer", "cluster/strange.ts", `export type { A } from "./elsewhere/a.js";`],
   ["kernel-imports-down-only", "kernel/up.ts", `import type { A } from "../cluster/a.js"; export type B = A;`],
@@ -94,6 +107,7 @@ const validFiles: [file: string, text: string][] = [
     "elsewhere",
     "cluster/elsewhere",
     ...clusterLayers.map((layer) => `cluster/${layer}`),
+    ...[...importerLayers, "elsewhere"].map((layer) => `importers/${layer}`),
   ].map((folder): [string, string] => [`src/${folder}/a.ts`, `export type A = number; export const a = 1;`]),
   ["src/study/ring2.ts", `import { one } from "./ring.js"; export const two = () => one;`],
   ["src/scenario/down.ts", `import { a } from "../architectures/a.js"; export const registered = a;`],
