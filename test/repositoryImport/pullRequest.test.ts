@@ -157,15 +157,16 @@ describe("check --base", () => {
   });
 
   it.each([
-    ["scales an entry point to 0", { "k8s/web.yaml": workload("web", 0, { API_URL: "http://api" }) }, "web"],
-    ["scales a called service to 0", { "k8s/api.yaml": workload("api", 0) }, "api"],
-    ["removes a service that is still called", { "k8s/api.yaml": null }, "api"],
-  ])("warns first about a change that %s", async (_, files, name) => {
+    [
+      "scales an entry point to 0",
+      { "k8s/web.yaml": workload("web", 0, { API_URL: "http://api" }) },
+      "web, which users need",
+    ],
+    ["scales a called service to 0", { "k8s/api.yaml": workload("api", 0) }, "api, which users may need"],
+    ["removes a service that is still called", { "k8s/api.yaml": null }, "api, which users may need"],
+  ])("warns first about a change that %s", async (_, files, loss) => {
     const { code, stdout } = await comment(change(files), "--fail-on new-finding");
-    expect([code, stdout]).toEqual([
-      1,
-      expect.stringContaining(`### hasim: this change takes away ${name}, which users need;`),
-    ]);
+    expect([code, stdout]).toEqual([1, expect.stringContaining(`### hasim: this change takes away ${loss};`)]);
     expect(stdout).not.toContain("Resolved");
   });
 

@@ -35,7 +35,7 @@ import {
 } from "./endToEndText.js";
 import { countFindings, formatSeconds, getRuleTitle, markCodeSpans } from "./findingText.js";
 import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
-import { buildQuestionSection, formatRange, isWide } from "./questionText.js";
+import { areUnconfirmed, buildQuestionSection, formatRange, isWide } from "./questionText.js";
 import { describeDevelopmentCompose } from "./reviewText.js";
 
 /** Smaller changes are not reported: half a second and half a unit of currency per month. */
@@ -185,7 +185,9 @@ export function buildComparisonSections(
       ),
     resolvedFindings.length > 0 && `${formatCountWithNoun(resolvedFindings.length, "finding")} resolved`,
   );
-  const lostNotice = lost.length > 0 ? `this change takes away ${formatDistinctNames(lost)}, which users need; ` : "";
+  const nameNeeded = (names: readonly string[]): string =>
+    `${formatDistinctNames(names)}, which users ${areUnconfirmed(names, review.endToEnd!) ? "may " : ""}need`;
+  const lostNotice = lost.length > 0 ? `this change takes away ${nameNeeded(lost)}; ` : "";
   const known = review.findings.length - newFindings.length;
   const footer = flattenAndDropFalsy(
     `Estimates for ${nameEntryPoints(review.endToEnd!) || "the system"}${where}${scope}, from default failure rates and prices.`,
@@ -199,11 +201,7 @@ export function buildComparisonSections(
     flattenAndDropFalsy(
       targetList,
       assumed !== undefined && paragraph([strong(ASSUMED), " ", ...markCodeSpans(assumed, style)]),
-      unknown.size > 0 &&
-        paragraph([
-          strong("Not included:"),
-          ` ${formatDistinctNames([...unknown])}, which users need but hasim cannot model.`,
-        ]),
+      unknown.size > 0 && paragraph([strong("Not included:"), ` ${nameNeeded([...unknown])} but hasim cannot model.`]),
       [downtimePerYear.before, downtimePerYear.after].some(isBelowModelLimit) &&
         paragraph(
           `A figure above 99.9999% is no forecast. Real downtime then comes from what is not modeled: ${describeUnmodeledCauses(review)}.`,

@@ -20,7 +20,7 @@ import { formatTargetName } from "../format/labels.js";
 import { formatSeconds } from "./findingText.js";
 import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
 import { formatNames } from "./nameLists.js";
-import { formatRange, isWide } from "./questionText.js";
+import { areUnconfirmed, formatRange, isWide } from "./questionText.js";
 
 export const formatMonthlyCost = (perYear: number, currency: string): string =>
   `${formatRoughMoney(perYear / 12, currency)}/month`;
@@ -135,13 +135,8 @@ function describeUnknownPart(review: ConfigReview, isDetailed: boolean): string 
   )[0];
 }
 
-/** Qualifies a statement about some services by whether it is confirmed that users need any of them. */
-function describeNeed(names: readonly string[], { services, questions = [] }: EndToEndReview): string {
-  const isUnconfirmed = (name: string): boolean =>
-    questions.some(({ service }) => service === name) ||
-    services.some((service) => service.name === name && service.status === "unconfirmed");
-  return names.every(isUnconfirmed) ? "if needed" : "needed";
-}
+const describeNeed = (names: readonly string[], endToEnd: EndToEndReview): string =>
+  areUnconfirmed(names, endToEnd) ? "if needed" : "needed";
 
 /** Lists the single points of failure. It says that there is none only if everything that users may need was modeled. */
 function describeSinglePoints(review: ConfigReview, isDetailed: boolean): string {

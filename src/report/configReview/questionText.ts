@@ -23,6 +23,14 @@ export function formatRange(range: DowntimeRange, format = formatSeconds): strin
   return [low, high].map((end) => (format(low) === format(high) ? formatDuration(end) : format(end))).join(" to ");
 }
 
+/** Whether it is still open, for each of these services, whether users need it. */
+export const areUnconfirmed = (names: readonly string[], { services, questions = [] }: EndToEndReview): boolean =>
+  names.every(
+    (name) =>
+      questions.some(({ service }) => service === name) ||
+      services.some((service) => service.name === name && service.status === "unconfirmed"),
+  );
+
 export const formatQuestion = ({ service, caller }: OpenQuestion): string =>
   caller === null ? `Do users need ${service}?` : `Does ${caller} work without ${service}?`;
 
