@@ -24,6 +24,7 @@ describe("statements about the candidates that lost", () => {
     const seen = new Set<string>();
     // A third node costs more, so it gets only a quick assessment.
     for (const [rto, nodes] of [
+      ["55s", 2],
       ["55.8s", 2],
       ["60s", 2],
       ["60s", 3],
@@ -46,12 +47,13 @@ describe("statements about the candidates that lost", () => {
   test("if nothing is known to be feasible, the obstacle separates excluded from inconclusive candidates", {
     tags: "deep",
   }, () => {
-    const { obstacle, candidates } = at("55.8s");
+    // The estimates lie just below the target, so none is a last resort.
+    const { obstacle, candidates } = at("55s");
     const [rto] = obstacle?.excludes ?? [];
     expect(rto?.unclear).toBe(candidates.filter(({ unclear }) => unclear).length);
     expect(rto?.unclear).toBeGreaterThan(0);
-    expect(formatDetails(at("55.8s"))).toMatch(/^No option is known to meet the requirements\./);
-    expect(formatDetails(at("55.8s"))).toContain(`inconclusive for ${rto?.unclear} `);
+    expect(formatDetails(at("55s"))).toMatch(/^No option is known to meet the requirements\./);
+    expect(formatDetails(at("55s"))).toContain(`inconclusive for ${rto?.unclear} `);
   });
 });
 
