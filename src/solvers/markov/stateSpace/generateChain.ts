@@ -5,14 +5,11 @@ import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/stochastic
 import type { WorldState } from "../../../kernel/worldStateLayout.js";
 import { ACTIVITY_NOT_PENDING, ActivityPhaseInterner } from "./activityPhaseInterner.js";
 import { failedUnitsRewardName, type MarkovChain } from "./markovChain.js";
+import type { ActivityIdTable, PackedMarkovStates } from "./outcomeEnumerator.js";
+import { buildActivityIdTable } from "./outcomeEnumerator.js";
 import type { ErlangPhaseCountByActivity, PhaseTypeFitsByDistribution } from "./phaseTypeApproximation.js";
 import { probeExceedsStateLimit, type StateSpaceOptions } from "./stateLimitProbe.js";
-import {
-  type ActivityIdTable,
-  buildActivityIdTable,
-  type PackedMarkovStates,
-  SuccessorStateGenerator,
-} from "./successorGenerator.js";
+import { SuccessorStateGenerator } from "./successorGenerator.js";
 import { StateCanonicalizer } from "./symmetryReduction.js";
 import { TransitionKindInterner } from "./transitionKindInterner.js";
 

@@ -2,8 +2,9 @@ import { RandomStream } from "../../../kernel/random/randomStream.js";
 import type { Model } from "../../../kernel/stochasticModel.js";
 import type { WorldState } from "../../../kernel/worldStateLayout.js";
 import { ACTIVITY_NOT_PENDING, ActivityPhaseInterner } from "./activityPhaseInterner.js";
+import { buildActivityIdTable } from "./outcomeEnumerator.js";
 import type { ErlangPhaseCountByActivity, PhaseTypeFitsByDistribution } from "./phaseTypeApproximation.js";
-import { buildActivityIdTable, SuccessorStateGenerator } from "./successorGenerator.js";
+import { SuccessorStateGenerator } from "./successorGenerator.js";
 import { StateCanonicalizer } from "./symmetryReduction.js";
 
 /** The settings besides the model that determine a chain, and a way to interrupt its generation. */

@@ -1,42 +1,14 @@
 import { ObserverEventKind } from "../../../cluster/nodeRolesAndEventKinds.js";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
-import type { ActivityScheduler, Model } from "../../../kernel/stochasticModel.js";
+import type { Model } from "../../../kernel/stochasticModel.js";
 import type { WorldState } from "../../../kernel/worldStateLayout.js";
 import { ACTIVITY_NOT_PENDING, type ActivityPhaseInterner } from "./activityPhaseInterner.js";
+import type { ActivityIdTable } from "./outcomeEnumerator.js";
+import { OutcomeEnumerator } from "./outcomeEnumerator.js";
 import type { StateCanonicalizer } from "./symmetryReduction.js";
 
-const IMMEDIATE_LIMIT = 100_000;
-
-/** States stored consecutively, each as its cells followed by its clocks. */
-export type PackedMarkovStates = Int16Array | Int32Array;
-
-/**
- * Assigns an id to every activity instance of a model. Those of one kind are consecutive, one per member of its group.
- */
-export interface ActivityIdTable {
-  readonly firstOf: Int32Array;
-  readonly kindOf: Int32Array;
-  readonly subjectOf: Int32Array;
-}
-
-export function buildActivityIdTable({ activities, layout }: Model): ActivityIdTable {
-  const sizes = activities.map((kind) => layout.groups[kind.group]!.size);
-  return {
-    firstOf: Int32Array.from(sizes, (_, k) => sizes.slice(0, k).reduce((a, b) => a + b, 0)),
-    kindOf: Int32Array.from(sizes.flatMap((size, k) => new Array<number>(size).fill(k))),
-    subjectOf: Int32Array.from(sizes.flatMap((size) => Array.from({ length: size }, (_, i) => i))),
-  };
-}
-
-/**
- * Executes one activity once for every combination of branches, and reports each outcome with its probability. The
- * resulting state is in `world` and `clocks`, and the emitted marks in `marks`. A script lists the branches to take in
- * one execution.
- */
-export class SuccessorStateGenerator<W extends WorldState> implements ActivityScheduler {
-  readonly world: W;
-  /** The pending clock of each activity, or `ACTIVITY_NOT_PENDING`. */
-  readonly clocks: Int32Array;
+/** Enumerates the transitions of a Markov chain, whose clocks are exponential phases. */
+export class SuccessorStateGenerator<W extends WorldState> extends OutcomeEnumerator<W> {
   /** The marks emitted in this execution and their subjects. A loss that is restored at the same instant is omitted. */
   readonly marks: number[] = [];
   private readonly markSubjects: number[] = [];
@@ -45,101 +17,21 @@ export class SuccessorStateGenerator<W extends WorldState> implements ActivitySc
    * weight.
    */
   readonly choices: number[] = [];
-  private readonly immediates: number[] = [];
-  private script: readonly number[] = [];
-  private step = 0;
-  private probability = 1;
-  private readonly pendingScripts: (readonly number[])[] = [];
 
   constructor(
-    private readonly model: Model<W>,
-    private readonly ids: ActivityIdTable,
+    model: Model<W>,
+    ids: ActivityIdTable,
     private readonly clockTable: ActivityPhaseInterner,
-    private readonly canonicalizer: StateCanonicalizer,
-    private readonly onOutcome: (probability: number) => void,
+    canonicalizer: StateCanonicalizer,
+    protected readonly onOutcome: (probability: number) => void,
   ) {
-    this.world = model.newWorld();
-    this.clocks = new Int32Array(ids.kindOf.length).fill(ACTIVITY_NOT_PENDING);
+    super(model, ids, canonicalizer);
   }
 
-  /** Enumerates the possible initial states of a new world. */
-  begin(): void {
-    const { cells } = this.world;
-    const initial = new Int16Array(cells.length + this.clocks.length);
-    initial.set(cells);
-    initial.set(this.clocks, cells.length);
-    this.enumerateOutcomes(initial, 0, () => this.model.begin(this.world, this));
-  }
-
-  /**
-   * Enumerates the outcomes when activity `id` of the state at `states[at]` advances to clock `next`, or completes if
-   * that is `ACTIVITY_NOT_PENDING`.
-   */
-  expand(states: PackedMarkovStates, at: number, id: number, next: number): void {
-    this.enumerateOutcomes(states, at, () => {
-      if (next === ACTIVITY_NOT_PENDING) this.fire(id);
-      else this.clocks[id] = next;
-    });
-  }
-
-  /** Loads a stored state: its cells, then its clocks. */
-  load(states: PackedMarkovStates, at: number): void {
-    const { cells } = this.world;
-    const { clocks } = this;
-    for (let i = 0; i < cells.length; i++) cells[i] = states[at + i]!;
-    const from = at + cells.length;
-    for (let i = 0; i < clocks.length; i++) clocks[i] = states[from + i]!;
-  }
-
-  start(activity: number, subject: number, distribution: Distribution, speed = 1): void {
-    const id = this.ids.firstOf[activity]! + subject;
-    if (distribution.kind === "immediate") {
-      this.immediates.push(id);
-      return;
-    }
-    if (distribution.mean === Number.POSITIVE_INFINITY) {
-      this.clocks[id] = ACTIVITY_NOT_PENDING;
-      return;
-    }
-    const entry = this.clockTable.entry(activity, distribution);
-    this.clocks[id] = this.clockTable.clock(
-      entry,
-      this.branch(this.clockTable.entries[entry]!.substitute.phases.start),
-      speed,
-    );
-  }
-
-  cancel(activity: number, subject: number): void {
-    const id = this.ids.firstOf[activity]! + subject;
-    this.clocks[id] = ACTIVITY_NOT_PENDING;
-    for (let i = this.immediates.length - 1; i >= 0; i--) if (this.immediates[i] === id) this.immediates.splice(i, 1);
-  }
-
-  scale(activity: number, subject: number, speed: number): void {
-    const id = this.ids.firstOf[activity]! + subject;
-    if (this.clocks[id] !== ACTIVITY_NOT_PENDING) this.clocks[id] = this.clockTable.atSpeed(this.clocks[id]!, speed);
-  }
-
-  choose(choice: number, _subject: number, weights: readonly number[]): number {
+  override choose(choice: number, _subject: number, weights: readonly number[]): number {
     const taken = this.branch(weights);
     if (weights[taken] !== 1) this.choices.push(choice, taken, weights[taken]!);
     return taken;
-  }
-
-  /** Among equivalent members only the number selected matters, so n members give n + 1 outcomes instead of 2ⁿ. */
-  draw(choice: number, subjects: readonly number[], probability: number): readonly number[] {
-    const { group } = this.model.choices[choice]!;
-    this.canonicalizer.updateRecords(this.world.cells, this.clocks);
-    const classes: number[][] = [];
-    for (const subject of subjects) {
-      const peers = classes.find(([first]) => this.canonicalizer.areEquivalent(group, first!, subject));
-      if (peers) peers.push(subject);
-      else classes.push([subject]);
-    }
-    const drawn = new Set(
-      classes.flatMap((members) => members.slice(0, this.branch(binomialWeights(members.length, probability)))),
-    );
-    return subjects.filter((subject) => drawn.has(subject));
   }
 
   mark(mark: number, subject: number): void {
@@ -156,65 +48,18 @@ export class SuccessorStateGenerator<W extends WorldState> implements ActivitySc
     this.markSubjects.push(subject);
   }
 
-  private enumerateOutcomes(states: PackedMarkovStates, at: number, move: () => void): void {
-    this.script = [];
-    for (let more = true; more; more = this.nextScript()) {
-      this.load(states, at);
-      if (this.marks.length > 0) this.marks.length = this.markSubjects.length = 0;
-      if (this.choices.length > 0) this.choices.length = 0;
-      this.step = 0;
-      this.probability = 1;
-      move();
-      this.fireImmediates();
-      this.onOutcome(this.probability);
-    }
+  protected startClock(activity: number, distribution: Distribution, speed: number): number {
+    if (distribution.mean === Number.POSITIVE_INFINITY) return ACTIVITY_NOT_PENDING;
+    const entry = this.clockTable.entry(activity, distribution);
+    return this.clockTable.clock(entry, this.branch(this.clockTable.entries[entry]!.substitute.phases.start), speed);
   }
 
-  private nextScript(): boolean {
-    const next = this.pendingScripts.pop();
-    if (next) this.script = next;
-    return next !== undefined;
+  protected scaleClock(clock: number, speed: number): number {
+    return this.clockTable.atSpeed(clock, speed);
   }
 
-  private fireImmediates(): void {
-    for (let fired = 0; this.immediates.length > 0; fired++) {
-      if (fired > IMMEDIATE_LIMIT) throw new Error("a loop of immediate activities: time cannot move on");
-      this.fire(this.immediates.shift()!);
-    }
+  protected onExecution(): void {
+    if (this.marks.length > 0) this.marks.length = this.markSubjects.length = 0;
+    if (this.choices.length > 0) this.choices.length = 0;
   }
-
-  private fire(id: number): void {
-    this.clocks[id] = ACTIVITY_NOT_PENDING;
-    this.model.fire(this.ids.kindOf[id]!, this.ids.subjectOf[id]!, this.world, this);
-  }
-
-  /**
-   * Takes the branch given by the script, or else the first possible one, and queues the others for later executions.
-   */
-  private branch(weights: readonly number[]): number {
-    const first = firstPossible(weights);
-    if (weights[first] === 1) return first;
-    if (this.step === this.script.length) {
-      for (let other = first + 1; other < weights.length; other++)
-        if (weights[other]! > 0) this.pendingScripts.push([...this.script, other]);
-      this.script = [...this.script, first];
-    }
-    const taken = this.script[this.step++]!;
-    this.probability *= weights[taken]!;
-    return taken;
-  }
-}
-
-/** Returns the binomial probabilities of 0, 1 … `count` successes. */
-function binomialWeights(count: number, probability: number): number[] {
-  let weights = [1];
-  for (let trial = 0; trial < count; trial++)
-    weights = [...weights, 0].map((weight, k) => weight * (1 - probability) + (weights[k - 1] ?? 0) * probability);
-  return weights;
-}
-
-function firstPossible(weights: readonly number[]): number {
-  let first = 0;
-  while (!(weights[first]! > 0)) first++;
-  return first;
 }

@@ -83,6 +83,17 @@ export class StateCanonicalizer {
   }
 
   /**
+   * Orders two members of a group by their records in the most recently examined state, and then by those of their
+   * containers. Equivalent states list their members in corresponding order.
+   */
+  compareMembers(group: number, first: number, second: number): number {
+    if (first === second) return 0;
+    const { within, parent } = this.schemas[group]!;
+    const records = this.records[group]!;
+    return records[first]! - records[second]! || this.compareMembers(within, parent[first]!, parent[second]!);
+  }
+
+  /**
    * Returns how many states the most recently numbered state expands to, after symmetry reduction, if each clock can be
    * in any of `phases[clock]` phases. It is an upper bound, and rarely far above the reachable number.
    */
