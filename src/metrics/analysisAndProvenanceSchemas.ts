@@ -53,6 +53,10 @@ export type MarkovSensitivityAnalysis = InferReadonlySchemaType<typeof markovSen
 /** How a result was computed: the method, the sample size, and any notes and warnings. */
 export const solverProvenanceSchema = z.object({
   method: z.enum(["crude", "exact", "accelerated"]),
+  solver: z
+    .enum(["monte-carlo", "rare-event", "markov", "episodes"])
+    .exactOptional()
+    .describe("The solver. The method of both that do not sample, markov and episodes, is exact."),
   replications: numberSchema.describe(
     "Number of simulation runs. For the exact solver, the runs that measured outage durations, if any.",
   ),

@@ -86,6 +86,7 @@ export function computeExactMetrics(model: Model, horizon: number, options: Exac
       ...serviceOutageRates(model, (at) => exactEstimate(riseRate(chain, pi, at) * YEAR)),
     },
     method: "exact",
+    solver: "markov",
     replications: 0,
     simulatedYears: 0,
     cut: false,

@@ -80,6 +80,7 @@ export function computeMonteCarloMetrics(
   return {
     ...metrics,
     method: "crude",
+    solver: "monte-carlo",
     replications: sample.replications,
     simulatedYears: (sample.replications * horizon) / YEAR,
     cut: sample.isTruncated,

@@ -90,6 +90,7 @@ export function computeRareEventMetrics(
     ...metrics,
     ...NULL_PER_OUTAGE_METRICS,
     method: "accelerated",
+    solver: "rare-event",
     replications: sample.replications,
     simulatedYears: (sample.replications * horizon) / YEAR,
     cut: sample.isTruncated,

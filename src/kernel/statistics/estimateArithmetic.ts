@@ -109,3 +109,10 @@ export function addIndependentEstimates(a: ConfidenceInterval, b: ConfidenceInte
 }
 
 export const square = (x: number): number => x * x;
+
+/** Estimates the least of several quantities. Its mean is that of the lowest one that has a mean. */
+export function takeLowestEstimate(estimates: readonly ConfidenceInterval[]): ConfidenceInterval {
+  const least = (key: "low" | "high" | "level") => Math.min(...estimates.map((estimate) => estimate[key]));
+  const mean = Math.min(...estimates.flatMap((estimate) => estimate.mean ?? []));
+  return { mean: mean <= least("high") ? mean : null, low: least("low"), high: least("high"), level: least("level") };
+}

@@ -109,19 +109,19 @@ export class OutageTracker<D extends DurationCollector> {
   private readonly faultAt: Float64Array;
   /** When each fault that node monitoring does not cover happened, by the subject of the `WIDE_FAULT` mark. */
   private readonly unnoticedAt: Float64Array;
-  private readonly lostAt: Float64Array;
-  private readonly declaredAt: Float64Array;
+  readonly lostAt: Float64Array;
+  readonly declaredAt: Float64Array;
   /** When each service last violated the RTO, followed by the same for each disruption class. */
   private readonly violatedAt: Float64Array;
   /** When planned work last began before each service was lost. A loss at that same instant is not a violation. */
-  private readonly plannedAt: Float64Array;
+  readonly plannedAt: Float64Array;
   /** When an incident was last marked, with its disruption class and its impact. */
   private markedAt: number = NEVER;
   private disruption: int = NODE_DISRUPTION_CLASS;
   private impact: int = SERVICE_OUTAGE;
   /** For each service that is down, the disruption class and the impact of the incident that took it down. */
-  private readonly lostTo: Int32Array;
-  private readonly lostWith: Int32Array;
+  readonly lostTo: Int32Array;
+  readonly lostWith: Int32Array;
   /** When an incident was last counted, and its kind. */
   private countedAt: number = NEVER;
   private countedKind: int = NODE_DISRUPTION_CLASS;

@@ -1,0 +1,137 @@
+import {
+  effectAndDisruptionClassIndex,
+  INCIDENT_EFFECT_BUCKET_COUNT,
+  IncidentEffectKind,
+} from "../cluster/disruption/incidentEffectKind.js";
+import { YEAR } from "../input/units/timeConstants.js";
+import { range, sumBy } from "../kernel/collections.js";
+import { memoize } from "../kernel/memoize.js";
+import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
+import {
+  addDependentEstimates,
+  exactEstimate,
+  scaleEstimate,
+  takeLowestEstimate,
+} from "../kernel/statistics/estimateArithmetic.js";
+import type { RtoViolationStats } from "../objectives/rtoResult.js";
+import { incidentFreeYearProbability } from "../objectives/verdict.js";
+import { findDurationExceededBy, sumRateLongerThan } from "../solvers/episodes/durationTable.js";
+import { NEGLIGIBLE_KIND_SHARE, sumIncidentRateOfClass } from "../solvers/episodes/episodeExpansion.js";
+import type { EpisodeFigures, EpisodeSolution } from "../solvers/episodes/solveEpisodes.js";
+import { PLANNED_OUTAGE } from "../solvers/episodes/stepEnumerator.js";
+import type { SimulationMeasurementSpec } from "../solvers/simulation/observers/measurementSpec.js";
+import { DISRUPTION_CLASS_COUNT, ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
+
+/** The least relative error of a figure, since two resolutions can agree by chance. */
+export const EPISODE_TOLERANCE = 0.005;
+
+/**
+ * Estimates a non-negative figure from both resolutions.
+ * @param leftOut what the episodes that were not followed could add to it.
+ */
+export function estimateFromEpisodes(
+  { fine, coarse }: EpisodeSolution,
+  read: (figures: EpisodeFigures) => number,
+  leftOut = 0,
+): Estimate {
+  const mean = read(fine);
+  const error = Math.abs(mean - read(coarse)) + EPISODE_TOLERANCE * mean;
+  return { mean, low: Math.max(0, mean - error), high: mean + error + leftOut, level: 1 };
+}
+
+/** Returns the rate per second of the incidents of some kinds, over all services. */
+export const sumIncidentRate = ({ eventRates }: EpisodeFigures, kinds: readonly number[]): number =>
+  sumBy(kinds, (kind) => eventRates[ReplicationResultColumn.INCIDENTS_BY_KIND + kind]);
+
+/** Whether incidents of a kind are common enough within their class to test a target. */
+export const isKindTested = ({ fine }: EpisodeSolution, kind: number): boolean =>
+  sumIncidentRate(fine, [kind]) > NEGLIGIBLE_KIND_SHARE * sumIncidentRateOfClass(fine.eventRates, kind);
+
+/** The error of a lattice, as a share of the standard error that as many random points would have. */
+const LATTICE_ERROR = 0.55;
+
+/** Answers questions about recovery times for any RTO, without solving again. */
+export class EpisodeRecoveries {
+  private readonly tables: "outages" | "recoveries";
+
+  constructor(
+    private readonly solution: EpisodeSolution,
+    private readonly services: number,
+    rtoFrom: SimulationMeasurementSpec["rtoFrom"],
+  ) {
+    this.tables = rtoFrom === "disruption" ? "outages" : "recoveries";
+  }
+
+  /**
+   * Estimates how often a service exceeds its RTO.
+   * @param classes numbers of the disruption classes to pool.
+   * @param getRto returns the RTO of a class, in seconds.
+   */
+  estimateViolations(classes: readonly number[], getRto: (disruptionClass: number) => number): RtoViolationStats {
+    const { fine } = this.solution;
+    const kinds = ALL_KINDS.filter((kind) => classes.includes(kind % DISRUPTION_CLASS_COUNT));
+    const late = this.sumLateRates(kinds, getRto);
+    const perYear = scaleEstimate(late, YEAR / this.services);
+    const outages = sumBy(kinds, (kind) => sumRateLongerThan([fine.outages[kind]], 0) + fine.unfinishedRates[kind]);
+    return {
+      perYear,
+      yearWithout: incidentFreeYearProbability(perYear),
+      withinShare: outages > 0 ? toOnTimeShare(late, outages) : null,
+      kept: this.estimateCompliance(classes, getRto),
+    };
+  }
+
+  /** Estimates the share of the incidents of some classes that meet their RTO; null if none tests it. */
+  estimateCompliance(classes: readonly number[], getRto: (disruptionClass: number) => number): Estimate | null {
+    const shares = range(INCIDENT_EFFECT_BUCKET_COUNT).flatMap((impact) => {
+      const kinds = classes
+        .map((of) => effectAndDisruptionClassIndex(impact, of))
+        .filter((kind) => isKindTested(this.solution, kind));
+      if (kinds.length === 0) return [];
+      const share = toOnTimeShare(this.sumLateRates(kinds, getRto), sumIncidentRate(this.solution.fine, kinds));
+      // A pause needs no recovery, so it counts only against the RTO.
+      return impact === IncidentEffectKind.STALL && share.mean === 1 ? [] : [share];
+    });
+    return shares.length === 0 ? null : takeLowestEstimate(shares);
+  }
+
+  private sumLateRates(kinds: readonly number[], getRto: (disruptionClass: number) => number): Estimate {
+    return kinds
+      .map((kind) => this.estimateLateRate(kind, getRto(kind % DISRUPTION_CLASS_COUNT)))
+      .reduce(addDependentEstimates);
+  }
+
+  /** Both ends of the interval fall as the RTO grows, so that a laxer RTO never gets a worse verdict. */
+  private estimateLateRate(kind: number, rto: number): Estimate {
+    const { fine, coarse } = this.solution;
+    const incidents = sumIncidentRate(fine, [kind]);
+    if (incidents === 0 || rto === Number.POSITIVE_INFINITY) return exactEstimate(0);
+    const table = fine[this.tables][kind];
+    const all = sumRateLongerThan([table], 0);
+    const mean = sumRateLongerThan([table], rto);
+    const other = sumRateLongerThan([coarse[this.tables][kind]], rto);
+    // The mean of the last slice may hide longer recoveries, but no more than Markov's inequality allows.
+    const hidden = (all / fine.points) * Math.min(1, this.getLastSlice(kind) / rto || 0);
+    const ripple = (rate: number) => LATTICE_ERROR * Math.sqrt((rate * Math.max(0, all - rate)) / fine.points);
+    const [least, most] = [Math.min(mean, other), Math.max(mean, other)];
+    // An outage that was not followed to its end counts as late, and so does an incident that was left out.
+    const unknown = fine.unfinishedRates[kind] + incidents * fine.leftOutEpisodes;
+    return {
+      mean,
+      low: Math.max(0, least - ripple(least) - (rto > 0 ? all / fine.points : 0)),
+      high: Math.max(mean, Math.min(all, most + ripple(most) + hidden)) + unknown,
+      level: 1,
+    };
+  }
+
+  private readonly getLastSlice = memoize((kind: number) =>
+    findDurationExceededBy([this.solution.fine[this.tables][kind]], 0.5 / this.solution.fine.points),
+  );
+}
+
+const ALL_KINDS = range(PLANNED_OUTAGE);
+
+function toOnTimeShare({ mean, low, high }: Estimate, rate: number): Estimate {
+  const share = (late: number) => Math.max(0, 1 - late / rate);
+  return { mean: share(mean!), low: share(high), high: share(low), level: 1 };
+}

@@ -1,0 +1,245 @@
+import { YEAR } from "../../input/units/timeConstants.js";
+import { minBy, range, sumBy } from "../../kernel/collections.js";
+import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { DISRUPTION_CLASS_COUNT, ReplicationResultColumn } from "../simulation/observers/measurementSpec.js";
+import type { WeightedDurations } from "./durationTable.js";
+import type { EpisodeGraph, EpisodeState, Exit, Timer } from "./episodeGraph.js";
+import { EpisodeRefusalError } from "./episodeRefusal.js";
+import type { Flow } from "./pointCloud.js";
+import { BY_FAILURE, PointCloud } from "./pointCloud.js";
+import { PLANNED_OUTAGE } from "./stepEnumerator.js";
+
+/** How finely episodes are followed. */
+export interface Resolution {
+  /** The number of points in a state that matters most. */
+  readonly points: number;
+  /** A flow is left out if it could cause less than this share of the downtime, and of the incidents of its kind. */
+  readonly tolerance: number;
+}
+
+/** What flows are compared with: the figures of a coarser solution, or zeros. */
+export interface FigureScales {
+  readonly unavailability: number;
+  /** Events per second, by `ReplicationResultColumn`. */
+  readonly eventRates: ArrayLike<number>;
+}
+
+/** The flows that wait to enter a state. */
+interface Arrivals {
+  readonly state: EpisodeState;
+  /** Roughly the seconds until the state is healthy again. */
+  readonly reach: number;
+  flows: Flow[];
+  rate: number;
+  /** The probability of getting here after a single failure, summed over the failures. */
+  firstOrder: number;
+  isQueued: boolean;
+}
+
+/** A smaller unavailability, 5 seconds a year, is resolved no more finely than this one. */
+const MIN_DOWNTIME_SCALE = 5 / YEAR;
+
+/** An incident kind with less than this share of the incidents of its class does not test an RTO. */
+export const NEGLIGIBLE_KIND_SHARE = 1e-3;
+
+const MIN_POINTS = 4;
+const MIN_REACH = 60;
+
+/** Episodes that take more visits than this hardly ever end. */
+const MAX_VISITS = 20_000;
+
+const findQuickestTimer = ({ timers }: EpisodeState): Timer =>
+  minBy(timers, ({ distribution, speed }) => distribution.mean / speed);
+
+const listDurationsByKind = (): WeightedDurations[] =>
+  range(PLANNED_OUTAGE + 1).map(() => ({ seconds: [], rates: [] }));
+
+/** Returns the rate of all incidents of the class that an incident kind belongs to. */
+export function sumIncidentRateOfClass(eventRates: ArrayLike<number>, kind: number): number {
+  let rate = 0;
+  for (let other = kind % DISRUPTION_CLASS_COUNT; other < PLANNED_OUTAGE; other += DISRUPTION_CLASS_COUNT)
+    rate += eventRates[ReplicationResultColumn.INCIDENTS_BY_KIND + other];
+  return rate;
+}
+
+/** Follows the episodes that begin in one healthy state, until each is healthy again or too unlikely to matter. */
+export class EpisodeExpansion {
+  /** The share of time with each reward vector. */
+  readonly timeShares = new Map<Float64Array, number>();
+  readonly eventRates = new Float64Array(ReplicationResultColumn.REWARDS);
+  /** By kind of outage: their lengths, the times since their declaration, and the rate of those not followed to the end. */
+  readonly outages = listDurationsByKind();
+  readonly recoveries = listDurationsByKind();
+  readonly unfinishedRates = new Float64Array(PLANNED_OUTAGE + 1);
+  /** The rate at which episodes end in each healthy state. */
+  readonly endRates = new Map<EpisodeState, number>();
+  /** The rate of the flows that were left out, and the share of time that they could take. */
+  leftOutRate = 0;
+  leftOutShare = 0;
+  private unavailability = 0;
+  private troubleShare = 0;
+  private readonly arrivals = new Map<EpisodeState, Arrivals>();
+  private readonly queue: Arrivals[] = [];
+  private readonly outageLeft = new Map<EpisodeState, number>();
+  private readonly reachByMode = new Map<number, number>();
+
+  /**
+   * @param rate the episodes per second.
+   * @throws EpisodeRefusalError if the model does not suit the method.
+   */
+  constructor(
+    private readonly graph: EpisodeGraph,
+    root: EpisodeState,
+    readonly rate: number,
+    private readonly resolution: Resolution,
+    private readonly scales: FigureScales,
+  ) {
+    this.leave(PointCloud.start(root, rate), 0);
+    for (const one of this.arrivals.values()) this.troubleShare += one.rate * one.reach;
+    for (let visits = 0; this.queue.length > 0; visits++) {
+      if (visits > MAX_VISITS) throw new EpisodeRefusalError("size");
+      this.visit(this.takeNext());
+    }
+    for (const one of this.arrivals.values()) this.leaveOut(one.state, one.rate, one.reach);
+    this.arrivals.clear();
+  }
+
+  private get downtimeScale(): number {
+    return Math.max(MIN_DOWNTIME_SCALE, this.unavailability, this.scales.unavailability);
+  }
+
+  /** Returns the largest share that a flow has of the incidents of a kind, over its open outages. */
+  private getIncidentShare({ outages }: EpisodeState, rate: number): number {
+    let share = 0;
+    for (const { kind } of outages) {
+      if (kind === PLANNED_OUTAGE) continue;
+      const column = ReplicationResultColumn.INCIDENTS_BY_KIND + kind;
+      const least = NEGLIGIBLE_KIND_SHARE * sumIncidentRateOfClass(this.eventRates, kind);
+      share = Math.max(share, rate / Math.max(least, this.eventRates[column], this.scales.eventRates[column]));
+    }
+    return share;
+  }
+
+  private matters(state: EpisodeState, rate: number, reach: number, firstOrder: number): boolean {
+    return (
+      (rate * reach) / this.downtimeScale + this.getIncidentShare(state, rate) + firstOrder >= this.resolution.tolerance
+    );
+  }
+
+  /** Brief states go first, so that their flows have merged by the time that a lasting state is visited. */
+  private takeNext(): Arrivals {
+    const { queue } = this;
+    let best = 0;
+    let most = 0;
+    for (let i = 0; i < queue.length; i++) {
+      const urgency = (queue[i].rate * queue[i].reach) / queue[i].state.shortest;
+      if (urgency <= most) continue;
+      best = i;
+      most = urgency;
+    }
+    const next = queue[best];
+    queue[best] = queue[queue.length - 1];
+    queue.pop();
+    next.isQueued = false;
+    return next;
+  }
+
+  private visit(arrivals: Arrivals): void {
+    const { state, flows, rate, reach, firstOrder } = arrivals;
+    if (!this.matters(state, rate, reach, firstOrder)) return;
+    arrivals.flows = [];
+    arrivals.rate = arrivals.firstOrder = 0;
+    const stake = (rate * reach) / this.troubleShare + (rate * this.estimateOutageLeft(state)) / this.downtimeScale;
+    const points = this.resolution.points * Math.sqrt(Math.min(1, stake + this.getIncidentShare(state, rate)));
+    this.leave(PointCloud.merge(state, flows, Math.max(MIN_POINTS, points) / rate), firstOrder / rate);
+  }
+
+  /** Counts the time that a cloud spends in its state, and sends it on through every exit. */
+  private leave(cloud: PointCloud, firstOrderPerRate: number): void {
+    const { state, timeShare, timerRates } = cloud;
+    this.timeShares.set(state.rewards, (this.timeShares.get(state.rewards) ?? 0) + timeShare);
+    this.unavailability += timeShare * state.rewards[SERVICE_DOWN_SHARE_REWARD_INDEX];
+    for (let k = 0; k < timerRates.length; k++)
+      if (timerRates[k] > 0) this.send(cloud, k, state.timers[k], timerRates[k], firstOrderPerRate * timerRates[k]);
+    const ownReach = this.arrivals.get(state)?.reach ?? 0;
+    for (const clock of state.failureClocks) {
+      const rate = timeShare * clock.rate;
+      const modeReach = this.reachByMode.get(clock.mode);
+      const reach = Math.max(ownReach, modeReach ?? YEAR);
+      if (state.width > 0 && !this.matters(state, rate, reach, 0)) this.leaveOut(state, rate, reach);
+      else {
+        const found = this.send(cloud, BY_FAILURE, clock, rate, state.width > 0 ? 0 : 1);
+        if (state.width === 0 || modeReach === undefined)
+          this.reachByMode.set(clock.mode, Math.max(modeReach ?? 0, found));
+      }
+    }
+  }
+
+  /** Sends a cloud through the transitions of one activity, and returns the mean reach of where they lead. */
+  private send(cloud: PointCloud, exit: number, activity: Exit, exitRate: number, firstOrder: number): number {
+    const { state } = cloud;
+    let reach = 0;
+    for (const transition of this.graph.getTransitions(state, activity)) {
+      const { to, probability } = transition;
+      const flow = { cloud, exit, transition, rate: exitRate * probability };
+      if (flow.rate === 0) continue;
+      for (const column of transition.events) this.eventRates[column] += flow.rate;
+      for (const outage of transition.ended) {
+        const { kind } = state.outages[outage];
+        cloud.recordAge(flow, state.timers.length + 2 * outage, this.outages[kind]);
+        cloud.recordAge(flow, state.timers.length + 2 * outage + 1, this.recoveries[kind]);
+      }
+      if (to.width === 0) this.endRates.set(to, (this.endRates.get(to) ?? 0) + flow.rate);
+      else reach += probability * this.arrive(flow, firstOrder * probability).reach;
+    }
+    return reach;
+  }
+
+  private arrive(flow: Flow, firstOrder: number): Arrivals {
+    const state = flow.transition.to;
+    let arrivals = this.arrivals.get(state);
+    if (!arrivals) {
+      arrivals = { state, reach: this.estimateReach(state, 1), flows: [], rate: 0, firstOrder: 0, isQueued: false };
+      this.arrivals.set(state, arrivals);
+    }
+    arrivals.flows.push(flow);
+    arrivals.rate += flow.rate;
+    arrivals.firstOrder += firstOrder;
+    if (!arrivals.isQueued && this.matters(state, arrivals.rate, arrivals.reach, arrivals.firstOrder)) {
+      arrivals.isQueued = true;
+      this.queue.push(arrivals);
+    }
+    return arrivals;
+  }
+
+  /** Returns the longest mean of a state's timers, or of those that its quickest timer starts within some steps. */
+  private estimateReach(state: EpisodeState, steps: number): number {
+    if (state.timers.length === 0) return state.width === 0 ? 0 : YEAR;
+    const own = Math.max(MIN_REACH, state.longest);
+    if (steps === 0) return own;
+    const next = this.graph.getTransitions(state, findQuickestTimer(state));
+    return Math.max(
+      own,
+      sumBy(next, ({ to, probability }) => probability * this.estimateReach(to, steps - 1)),
+    );
+  }
+
+  /** Estimates the seconds of outage from a state on, along the known transitions of the quickest timers. */
+  private estimateOutageLeft(state: EpisodeState): number {
+    let seconds = this.outageLeft.get(state);
+    if (seconds !== undefined) return seconds;
+    seconds = state.outages.length > 0 ? state.shortest : 0;
+    // This ends the recursion in a cycle of retries.
+    this.outageLeft.set(state, seconds);
+    const next = state.timers.length > 0 ? findQuickestTimer(state).transitions : null;
+    for (const { to, probability } of next ?? []) seconds += probability * this.estimateOutageLeft(to);
+    this.outageLeft.set(state, seconds);
+    return seconds;
+  }
+
+  private leaveOut({ outages }: EpisodeState, rate: number, reach: number): void {
+    this.leftOutRate += rate;
+    this.leftOutShare += rate * reach;
+    for (const { kind } of outages) this.unfinishedRates[kind] += rate;
+  }
+}
