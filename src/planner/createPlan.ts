@@ -225,7 +225,7 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
       ...candidateSet,
       candidates: applyCheapestPracticesToEach(candidateSet, requirements),
     }),
-    unfit: rejected,
+    unfit: rejected.map(({ architecture, why }) => ({ architecture, why })),
     warnings: warnOfUnusedInputs(unused),
     notes: [
       ...listShortlistNotes(search),

@@ -11,6 +11,7 @@ import { withCustomRepairContracts } from "../scenario/prices/customRepairContra
 import { buildDemandGrowthCurve, type DemandGrowthCurve, findPeakDemand } from "../scenario/prices/demandGrowth.js";
 import type { PlanRequirementsSection } from "../scenario/prices/planRequirementsSchema.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { createSectionValidator, type SectionValidator } from "../scenario/sectionValidator.js";
 import type { PlanExternalOutageSources } from "./environment/externalOutageProfile.js";
 import { computeRestoreTime, inferOmittedScenarioFields, inferRestoreTimes } from "./inferScenarioFields.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "./rawScenarioFields.js";
@@ -51,6 +52,8 @@ export interface ParsedPlanRequest {
   readonly environment?: PlanExternalOutageSources;
   /** Parsed scenarios by their text. Dropping a constraint regenerates mostly the same candidates. */
   readonly scenarioCache: Map<string, ReturnType<typeof parseScenario>>;
+  /** Validates the sections that candidates have in common only once. */
+  readonly validateSections: SectionValidator;
   /** Locates a finding in the source text. */
   readonly problemAt: (finding: ValidationFinding) => Problem;
 }
@@ -109,6 +112,7 @@ export function parsePlanRequest(request: PlanRequest): ParsedPlanRequest | Inva
     nodesPerService,
     notes: listRequestNotes(needs),
     scenarioCache: new Map(),
+    validateSections: createSectionValidator(),
     problemAt: toProblem,
   };
 }
@@ -158,7 +162,8 @@ export function deriveCandidateScenario(
   const text = JSON.stringify(
     load ? { ...merged, service: { ...(merged.service as object), ...demandToScenarioFields(load) } } : merged,
   );
-  const parsed = context.scenarioCache.get(text) ?? parseScenario(text, fileName, catalog);
+  const parsed =
+    context.scenarioCache.get(text) ?? parseScenario(text, fileName, catalog, {}, context.validateSections);
   context.scenarioCache.set(text, parsed);
   // A tuned backup schedule takes precedence over the one in the needs.
   const stated = changes.backup === undefined ? context.needs : { ...context.needs, backup: undefined };

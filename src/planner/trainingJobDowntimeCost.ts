@@ -6,6 +6,7 @@ import { HOUR, YEAR } from "../input/units/timeConstants.js";
 import { explainArchitectureExclusion } from "./candidates/designExclusionRules.js";
 import { buildCandidatesWithNodeCount } from "./candidates/generateCandidates.js";
 import { countJobWorkers } from "./candidates/initialNodeCounts.js";
+import { isRefusal } from "./candidates/refusal.js";
 import { type ParsedPlanRequest, parsePlanRequest } from "./planRequest.js";
 
 /**
@@ -20,7 +21,7 @@ export function defaultDowntimeCostToNodePrice(context: ParsedPlanRequest): Pars
   if (base.downtimeCost || !allowed.every(runsSingleJob)) return context;
   const withoutSpares = allowed
     .flatMap((architecture) => buildCandidatesWithNodeCount(context, architecture, countJobWorkers(base)))
-    .flatMap((built) => (typeof built === "string" ? [] : [built.infrastructure]));
+    .flatMap((built) => (isRefusal(built) ? [] : [built.infrastructure]));
   const perHour = Number(((Math.min(...withoutSpares) * HOUR) / YEAR).toFixed(2));
   if (!(perHour > 0 && Number.isFinite(perHour))) return context;
   const value = `${perHour} ${base.prices.currency}/h`;

@@ -37,6 +37,7 @@ import { resolveRepairPrices } from "./prices/repairPrices.js";
 import { redactSecretsInProblems } from "./redactSecretsInErrors.js";
 import type { Scenario } from "./resolvedScenarioTypes.js";
 import { type RawScenario, scenarioSchema } from "./schema.js";
+import type { SectionValidator } from "./sectionValidator.js";
 import {
   checkScenarioSemantics,
   countTotalNodes,
@@ -73,12 +74,14 @@ export type ScenarioParseResult =
 /**
  * Parses a scenario from YAML or JSON, applies the overrides from flags, and fills in defaults from the preset catalog.
  * Returns all problems at once: those in flags first, then the others in file order. Never throws on invalid input.
+ * @param validateSections saves time if many similar JSON documents are parsed.
  */
 export function parseScenario(
   text: string,
   fileName: string,
   catalog: PresetCatalog,
   overrides: ScenarioOverrides = {},
+  validateSections?: SectionValidator,
 ): ScenarioParseResult {
   const {
     data,
@@ -88,7 +91,7 @@ export function parseScenario(
   } = parseAndNormalizeScenario(text, fileName, catalog, overrides);
   if (data === undefined) return { problems: redactSecretsInProblems(unreadable, text, fileName, catalog) };
   const withOwn = (presets: PresetCatalog) => withCustomRepairContracts(presets, data);
-  const { raw, found } = validateDocument(data, withOwn(catalog));
+  const { raw, found } = validateDocument(data, withOwn(catalog), validateSections);
   const problems = dedupeByLocation([...unreadable, ...dropMisnamedAsMissing(found, data).map(toProblem)]);
   if (problems.length > 0 || raw === undefined)
     return { problems: redactSecretsInProblems(problems, text, fileName, catalog) };
@@ -138,8 +141,15 @@ interface StackContext {
 }
 
 /** Validates a document, returning the raw scenario (if well formed) and all findings. */
-function validateDocument(data: unknown, catalog: PresetCatalog): { raw?: RawScenario; found: ValidationFinding[] } {
-  const parsed = scenarioSchema.safeParse(data, { reportInput: true });
+function validateDocument(
+  data: unknown,
+  catalog: PresetCatalog,
+  validateSections?: SectionValidator,
+): { raw?: RawScenario; found: ValidationFinding[] } {
+  const valid = validateSections?.(data);
+  const parsed = valid
+    ? { success: true as const, data: valid }
+    : scenarioSchema.safeParse(data, { reportInput: true });
   if (parsed.success) {
     const raw = withStackDefaults(parsed.data);
     return { raw, found: checkScenarioSemantics(raw, catalog) };

@@ -4,9 +4,19 @@ import { formatInteger } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { CandidateIdentity } from "../../results/planResultSchema.js";
 import { formatOperatingPractices } from "../environment/operatingPractices.js";
-import { BACKUP_PROTECTION_LABEL, formatRepairContract, listSettingsForDisplay } from "./settingLabels.js";
+import { type DesignFeature, isBackupProtection, isPlacement } from "./choices/designFeature.js";
+import {
+  describeFeature,
+  describeRepairContract,
+  formatFeature,
+  formatRepairContract,
+  formatSettingsLabel,
+  getFeatures,
+  subtractFeatures,
+} from "./settingLabels.js";
 
-type Design = Omit<CandidateIdentity, "id">;
+/** A candidate, or its identity in a result. If it has `features`, they are named instead of `settings`. */
+type Design = Omit<CandidateIdentity, "id"> & { readonly features?: readonly DesignFeature[] };
 
 /**
  * Names a candidate for a table or a title: "2-node active-passive, in 2 racks, 4-hour hardware support".
@@ -38,29 +48,23 @@ export function describeCandidate(candidate: Design, reference?: Design): string
  */
 export function describeAlternative(candidate: Design, recommended: Design): string {
   if (formatDesignName(candidate) !== formatDesignName(recommended)) return describeCandidate(candidate, recommended);
-  const [own, others] = [listSettingsForDisplay(candidate.settings), listSettingsForDisplay(recommended.settings)];
-  const [added, dropped] = [subtract(own, others), subtract(others, own)];
-  const isPlacement = (detail: string): boolean => detail.startsWith("in ");
-  // A cluster that the plan has not spread out has no placement among its settings.
-  const placement = added.find(isPlacement) ?? dropped.find(isPlacement)?.replace(/^in \d+ (\w+)s\b.*/, "in one $1");
-  const [gains, losses] = [added, dropped].map((details) => details.filter((detail) => !isPlacement(detail)));
-  const features = [...gains!, ...listContractDetails(candidate, recommended)].map(asFeature);
+  const [own, others] = [getFeatures(candidate), getFeatures(recommended)];
+  const [added, dropped] = [subtractFeatures(own, others), subtractFeatures(others, own)];
+  // A cluster that the plan has not spread out has no placement among its features.
+  const placement = added.find(isPlacement) ?? dropped.filter(isPlacement).map(toColocated)[0];
+  const [gains, losses] = [added, dropped].map((all) => all.filter((one) => !isPlacement(one)).map(describeFeature));
+  const features = [...gains!, ...listDifferingContract(candidate, recommended).map(describeRepairContract)];
   const changes = [
-    ...(placement ? [placement] : []),
+    ...(placement ? [formatFeature(placement)] : []),
     ...(features.length > 0 ? [`with ${joinWithAnd(features)}`] : []),
-    ...(gains!.length === 0 && losses!.length > 0 ? [`without ${joinWithAnd(losses!.map(asFeature))}`] : []),
+    ...(gains!.length === 0 && losses!.length > 0 ? [`without ${joinWithAnd(losses!)}`] : []),
     ...listPracticeDetails(candidate, recommended),
   ];
   return changes.length === 0 ? describeCandidate(candidate) : `the same design ${joinWithAnd(changes)}`;
 }
 
-/** Turns a detail of a name into the object of "with" or "without": "in 2 racks" becomes "nodes in 2 racks". */
-export function asFeature(detail: string): string {
-  if (detail.startsWith("in ")) return `nodes ${detail}`;
-  if (detail.startsWith("on ")) return detail.slice("on ".length);
-  const isCountable = /replica$|^witness|^off-site backup|^immutable copy|^yearly|^runbook|^spare server/.test(detail);
-  return isCountable ? `${/^[aeiou]/.test(detail) ? "an" : "a"} ${detail}` : detail;
-}
+const toColocated = (placement: DesignFeature): DesignFeature =>
+  placement.kind === "spread" && placement.count > 1 ? { kind: "colocated", domain: placement.domain } : placement;
 
 /** Returns the name of a design, and the noun phrases for one and for several of it. */
 function describeDesign({ architecture, nodes }: Design): { name: string; one: string; many: string } {
@@ -84,21 +88,22 @@ function describeDesign({ architecture, nodes }: Design): { name: string; one: s
 
 const listDetails = (candidate: Design, reference: Design | undefined): string[] => [
   ...listSettingDetails(candidate, reference),
-  ...listContractDetails(candidate, reference),
+  ...listDifferingContract(candidate, reference).map(formatRepairContract),
   ...listPracticeDetails(candidate, reference),
 ];
 
 /** Lists a candidate's settings. Most options have the same backup protection, so it is named only where it differs. */
-function listSettingDetails({ settings }: Design, reference: Design | undefined): string[] {
-  const own = listSettingsForDisplay(settings);
-  const isProtection = (detail: string): boolean => BACKUP_PROTECTION_LABEL.test(detail);
-  const expected = listSettingsForDisplay(reference?.settings ?? null).filter(isProtection);
-  if (expected.length > 0 && !own.some(isProtection)) return [...own, "backups unchanged"];
-  return own.filter(isProtection).join() === expected.join() ? subtract(own, expected) : own;
+function listSettingDetails(candidate: Design, reference: Design | undefined): string[] {
+  const own = getFeatures(candidate);
+  const protection = own.filter(isBackupProtection);
+  const expected = reference ? getFeatures(reference).filter(isBackupProtection) : [];
+  if (expected.length > 0 && protection.length === 0) return [...own.map(formatFeature), "backups unchanged"];
+  const isAsExpected = formatSettingsLabel(protection) === formatSettingsLabel(expected);
+  return (isAsExpected ? subtractFeatures(own, expected) : own).map(formatFeature);
 }
 
-const listContractDetails = ({ repairContract }: Design, reference: Design | undefined): string[] =>
-  repairContract === null || repairContract === reference?.repairContract ? [] : [formatRepairContract(repairContract)];
+const listDifferingContract = ({ repairContract }: Design, reference: Design | undefined): string[] =>
+  repairContract === null || repairContract === reference?.repairContract ? [] : [repairContract];
 
 /** More practices than this are counted, not named. */
 const MAX_NAMED_PRACTICES = 2;

@@ -10,13 +10,14 @@ import type { PlanRequirements } from "../evaluation/assessCandidate.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
 import { listTunedCandidateVariants } from "../settings/tuneSettings.js";
 import { slugifyPhrase } from "./candidateNames.js";
-import type { DesignChoice } from "./choices/designChoice.js";
+import type { RepairContractChoice } from "./choices/designChoice.js";
 import {
   buildCandidatesWithNodeCount,
   buildRepairContractChoice,
   listRepairContractChoices,
   type PlanCandidate,
 } from "./generateCandidates.js";
+import { dropRefusals, isRefusal } from "./refusal.js";
 import { hostsMultipleServices } from "./servicesPerArchitecture.js";
 
 /** The cluster that the user runs now (`needs.today`), expressed as a candidate. */
@@ -49,7 +50,7 @@ export function resolveCurrentDeployment(
   const contracts =
     contract === undefined ? listAssumedContracts(unconstrained) : [buildRepairContractChoice(context, contract)];
   const attempts = buildCandidatesWithNodeCount(unconstrained, architecture, nodes, contracts);
-  const fit = attempts.filter((candidate): candidate is PlanCandidate => typeof candidate !== "string");
+  const fit = dropRefusals(attempts);
   const match = findBestMatch(fit, context.base, settings);
   // Settings that an earlier plan recommended may be in place by now.
   const matchTuned = () =>
@@ -61,7 +62,7 @@ export function resolveCurrentDeployment(
   return {
     name: candidate ?? name,
     candidate: candidate ?? null,
-    reason: candidate ? null : String(attempts[0]),
+    reason: candidate ? null : attempts.find(isRefusal)!.why,
     nearby: listNearbySizes(context, architecture, nodes),
   };
 }
@@ -70,9 +71,9 @@ const countCopies = ({ base, services }: ParsedPlanRequest, architecture: Archit
   hostsMultipleServices(architecture, base) ? 1 : services;
 
 /** Lists the contract that `run` assumes for the scenario, or else all that the plan's price lists have. */
-function listAssumedContracts(context: ParsedPlanRequest): readonly DesignChoice[] {
+function listAssumedContracts(context: ParsedPlanRequest): readonly RepairContractChoice[] {
   const choices = listRepairContractChoices(context);
-  const assumed = choices.filter(({ label }) => label === context.base.contract?.name);
+  const assumed = choices.filter(({ name }) => name === context.base.contract?.name);
   return assumed.length > 0 ? assumed : choices;
 }
 
@@ -130,8 +131,7 @@ export function addCurrentDeploymentCandidates(
 function listNearbySizes(context: ParsedPlanRequest, architecture: Architecture, nodes: number): PlanCandidate[] {
   if (context.request.overrides?.nodes !== undefined) return [];
   const sizes = Array.from({ length: MAX_EXTRA_NODES + 1 }, (_, more) => nodes + more);
-  const all = sizes.flatMap((size) => buildCandidatesWithNodeCount(context, architecture, size));
-  return all.filter((candidate): candidate is PlanCandidate => typeof candidate !== "string");
+  return dropRefusals(sizes.flatMap((size) => buildCandidatesWithNodeCount(context, architecture, size)));
 }
 
 function reportUnknownSettings(context: ParsedPlanRequest, fit: readonly PlanCandidate[]): Problem {

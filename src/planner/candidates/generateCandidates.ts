@@ -29,7 +29,7 @@ import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.
 import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
 import { addMissingDataSafeguards } from "../safeguards/addSafeguards.js";
 import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
-import { explainSplitBrainRejection, isSplitBrainRejectionReason } from "../safeguards/splitBrainRisk.js";
+import { explainSplitBrainRejection } from "../safeguards/splitBrainRisk.js";
 import { summarizeDataSafeguards } from "../safeguards/summarizeDataSafeguards.js";
 import { slugifyPhrase } from "./candidateNames.js";
 import { listDataReplicationChoices } from "./choices/dataReplication.js";
@@ -38,7 +38,9 @@ import {
   type DesignChoice,
   mergeDesignChoices,
   NO_CHANGE_DESIGN_CHOICE,
+  type RepairContractChoice,
 } from "./choices/designChoice.js";
+import type { DesignFeature } from "./choices/designFeature.js";
 import { listCheckpointIntervalChoices } from "./choices/jobCheckpointIntervals.js";
 import {
   countPlacementFailureDomains,
@@ -56,13 +58,17 @@ import {
   listExcludedDesignChoices,
 } from "./designExclusionRules.js";
 import { countJobWorkers, listInitialNodeCounts, listNodeCountsSurvivingDomainLoss } from "./initialNodeCounts.js";
+import { dropRefusals, isRefusal, type Refusal } from "./refusal.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
+import { formatSettingsLabel } from "./settingLabels.js";
 
 /**
  * One purchase that a plan could recommend: a design with a repair contract, in as many copies as the services require.
  */
 export interface PlanCandidate extends CandidateIdentity {
   readonly strategy: Architecture["strategy"];
+  /** What the plan has chosen for it, tuning included. `settings` is their label. */
+  readonly features: readonly DesignFeature[];
   /** The scenario of one copy. */
   readonly scenario: Scenario;
   /** The fields in which `scenario` differs from the request. */
@@ -91,9 +97,8 @@ export interface PlanCandidate extends CandidateIdentity {
 }
 
 /** An architecture, or some of its design choices, that a plan does not consider, with the reason. */
-export interface ExcludedDesign {
+export interface ExcludedDesign extends Refusal {
   readonly architecture: string;
-  readonly why: string;
 }
 
 /** Tolerance, so that rounding error in a demand that exactly fills its nodes does not add a node. */
@@ -114,18 +119,26 @@ export function generateCandidates(context: ParsedPlanRequest): {
     const exclusion =
       explainArchitectureExclusion(context, architecture) ?? explainMultiWriterExclusion(context, architecture);
     const attempts = exclusion === undefined ? listForArchitecture(context, architecture, contracts) : [];
-    const built = attempts.filter((entry): entry is PlanCandidate => typeof entry !== "string");
-    const reasons = attempts.filter((entry): entry is string => typeof entry === "string");
+    const built = dropRefusals(attempts);
+    const refusals = exclusion === undefined ? attempts.filter(isRefusal) : [toExclusion(exclusion)];
     candidates.push(...built);
-    const unsafe = [...new Set(reasons.filter(isSplitBrainRejectionReason))];
+    const unsafe = refusals.filter(({ kind }) => kind === "splitBrain");
     const missing =
       built.length > 0
-        ? [...listExcludedDesignChoices(context, architecture), ...unsafe]
-        : [exclusion ?? unsafe[0] ?? reasons[0] ?? "no node count fits the requirements"];
-    unfit.push(...missing.map((why) => ({ architecture: architecture.name, why })));
+        ? [...listExcludedDesignChoices(context, architecture).map(toExclusion), ...dropRepeats(unsafe)]
+        : [unsafe[0] ?? refusals[0] ?? NO_NODE_COUNT_FITS];
+    unfit.push(...missing.map((refusal) => ({ architecture: architecture.name, ...refusal })));
   }
   return { candidates, unfit };
 }
+
+const NO_NODE_COUNT_FITS: Refusal = { kind: "nodeCount", why: "no node count fits the requirements" };
+
+const toExclusion = (why: string): Refusal => ({ kind: "excluded", why });
+
+const dropRepeats = (refusals: readonly Refusal[]): Refusal[] => [
+  ...new Map(refusals.map((refusal) => [refusal.why, refusal])).values(),
+];
 
 /**
  * Finds the rejected design that came closest: one excluded only for having multiple writers, else one that was tried
@@ -146,15 +159,12 @@ export function findClosestExcludedDesign(
   );
 }
 
-/**
- * Builds an architecture's candidates for every size, design choice and contract. A string explains why one does not
- * fit.
- */
+/** Builds an architecture's candidates for every size, design choice and contract. */
 function listForArchitecture(
   context: ParsedPlanRequest,
   architecture: Architecture,
-  contracts: readonly DesignChoice[],
-): (PlanCandidate | string)[] {
+  contracts: readonly RepairContractChoice[],
+): (PlanCandidate | Refusal)[] {
   // Slower repairs require more spares.
   const sized = contracts.flatMap((contract) => {
     const derived = deriveCandidateScenario(context, contract.changes);
@@ -172,22 +182,23 @@ function listForArchitecture(
   });
 }
 
-/**
- * Builds an architecture's candidates of one size, spread over at least `domainCount` failure domains. A string
- * explains why one does not fit.
- */
+/** Builds an architecture's candidates of one size, spread over at least `domainCount` failure domains. */
 export function buildCandidatesWithNodeCount(
   context: ParsedPlanRequest,
   architecture: Architecture,
   nodes: number,
   contracts = listRepairContractChoices(context),
   domainCount = 0,
-): (PlanCandidate | string)[] {
+): (PlanCandidate | Refusal)[] {
   const choices = listDesignChoices(context, architecture, nodes, domainCount);
-  if (choices.length === 0) return ["its nodes are too far apart to share storage, and it has no replication"];
+  if (choices.length === 0)
+    return [{ kind: "placement", why: "its nodes are too far apart to share storage, and it has no replication" }];
   return choices
     .flatMap((choice) => contracts.map((contract) => buildCandidate(context, architecture, nodes, choice, contract)))
-    .map((built) => (typeof built === "string" ? built : (explainOverloadExclusion(context, built) ?? built)));
+    .map((built) => {
+      const why = isRefusal(built) ? undefined : explainOverloadExclusion(context, built);
+      return why === undefined ? built : { kind: "overload", why };
+    });
 }
 
 /** Returns the candidate with changed settings; undefined if the result is invalid. */
@@ -196,12 +207,12 @@ export function applyTuningToCandidate(
   untuned: PlanCandidate,
   tuning: DesignChoice,
 ): PlanCandidate | undefined {
-  const { architecture, nodes, settings: label, changes, roundTrip, repairContract } = untuned;
-  const choice = mergeDesignChoices({ label, changes, roundTrip }, tuning);
-  const contract = { label: repairContract, changes: {} };
+  const { architecture, nodes, features, changes, roundTrip, repairContract } = untuned;
+  const choice = mergeDesignChoices({ features, changes, roundTrip }, tuning);
+  const contract = { name: repairContract, changes: {} };
   const added = untuned.safeguards.included.filter((entry) => entry.added).map(({ name }) => name);
   const built = buildCandidate(context, findArchitecture(architecture)!, nodes, choice, contract, added);
-  return typeof built === "string" ? undefined : { ...built, untuned, tuning };
+  return isRefusal(built) ? undefined : { ...built, untuned, tuning };
 }
 
 /**
@@ -221,11 +232,14 @@ export function resizeCandidate(
   }
   const reduced = withDemandForNodes(context, need);
   const architecture = findArchitecture(candidate.architecture)!;
-  const choice = listDesignChoices(reduced, architecture, nodes).find(({ label }) => label === candidate.settings);
-  const contract = listRepairContractChoices(context).find(({ label }) => label === candidate.repairContract);
-  const built = choice && contract ? buildCandidate(reduced, architecture, nodes, choice, contract) : "";
+  const choice = listDesignChoices(reduced, architecture, nodes).find(
+    ({ features }) => formatSettingsLabel(features) === candidate.settings,
+  );
+  const contract = listRepairContractChoices(context).find(({ name }) => name === candidate.repairContract);
+  if (!choice || !contract) return null;
+  const built = buildCandidate(reduced, architecture, nodes, choice, contract);
   // Candidates of the same size may carry different demands, so the id includes the need.
-  return typeof built === "string" ? null : { ...built, id: `${built.id}, ${need} serving` };
+  return isRefusal(built) ? null : { ...built, id: `${built.id}, ${need} serving` };
 }
 
 /** Returns the context with the highest demand that `need` nodes may carry. */
@@ -244,13 +258,15 @@ function withDemandForNodes(context: ParsedPlanRequest, need: number): ParsedPla
   };
 }
 
+const OWN_REPAIR_TIMES: RepairContractChoice = { name: null, changes: {} };
+
 /**
  * Lists the repair contracts to consider: those that the needs allow, else the scenario's, else all that match the
- * price lists. A null label stands for the scenario's own repair times.
+ * price lists.
  */
-export function listRepairContractChoices(context: ParsedPlanRequest): readonly DesignChoice[] {
+export function listRepairContractChoices(context: ParsedPlanRequest): readonly RepairContractChoice[] {
   const names = context.needs.constraints?.repairContracts ?? listDefaultContracts(context);
-  return names.length === 0 ? [NO_CHANGE_DESIGN_CHOICE] : names.map((name) => buildRepairContractChoice(context, name));
+  return names.length === 0 ? [OWN_REPAIR_TIMES] : names.map((name) => buildRepairContractChoice(context, name));
 }
 
 function listDefaultContracts({
@@ -266,21 +282,21 @@ function listDefaultContracts({
   );
 }
 
-/** Returns the design choice for a repair contract, together with its price list. */
-export function buildRepairContractChoice(context: ParsedPlanRequest, name: string): DesignChoice {
+/** Returns the choice of a repair contract, together with its price list. */
+export function buildRepairContractChoice(context: ParsedPlanRequest, name: string): RepairContractChoice {
   const { needs, base, document, request } = context;
   const list = findPriceListOfRepairContract(request.catalog, name) ?? base.prices.name;
   const index = needs.prices?.findIndex((prices) => getPriceListName(prices) === list) ?? -1;
   const prices =
     index < 0 ? resolvePriceList(list, base, document) : (document.needs as { prices: unknown[] }).prices[index];
-  return { label: name, changes: { repairContract: name, ...(prices !== document.prices && { prices }) } };
+  return { name, changes: { repairContract: name, ...(prices !== document.prices && { prices }) } };
 }
 
 /** Lists the price lists to choose from if the scenario has its own repair times, so that no contract selects one. */
 function listPriceChoices({ needs, base, document }: ParsedPlanRequest): readonly DesignChoice[] {
   if (!needs.prices || base.contract || needs.constraints?.repairContracts) return [NO_CHANGE_DESIGN_CHOICE];
   return needs.prices.map((list, i, all) => ({
-    label: all.length > 1 ? `${getPriceListName(list)} prices` : null,
+    features: all.length > 1 ? [{ kind: "prices", list: getPriceListName(list)! }] : [],
     changes: { prices: (asMappingOrEmpty(document.needs).prices as unknown[])[i] },
   }));
 }
@@ -308,7 +324,7 @@ export function listDesignChoices(
   if (runsSingleJob(architecture)) {
     const spares = nodes - countJobWorkers(context.base);
     const service = { ...(context.document.service as object), spares };
-    const idle = { label: `${spares === 0 ? "no" : spares} spare${spares > 1 ? "s" : ""}`, changes: { service } };
+    const idle: DesignChoice = { features: [{ kind: "spares", count: spares }], changes: { service } };
     return crossProductOfDesignChoices(
       crossProductOfDesignChoices([idle], listPriceChoices(context)),
       listCheckpointIntervalChoices(context, { architecture: architecture.name, nodes, service }),
@@ -352,44 +368,55 @@ function hostServices(
   nodes: number,
 ): DesignChoice {
   if (architecture.placesPods && base.spec.pods?.are === "services")
-    return { label: null, changes: { pods: { ...asMappingOrEmpty(document.pods), count: services } } };
+    return { features: [], changes: { pods: { ...asMappingOrEmpty(document.pods), count: services } } };
   const spares = nodes - services;
   if (!architecture.namesWithSpares || spares <= DEFAULT_SPARES || base.spec.spares !== undefined)
     return NO_CHANGE_DESIGN_CHOICE;
-  return { label: `${spares} spares`, changes: { service: { ...asMappingOrEmpty(document.service), spares } } };
+  return {
+    features: [{ kind: "spares", count: spares }],
+    changes: { service: { ...asMappingOrEmpty(document.service), spares } },
+  };
 }
 
-/** Builds the candidate for one design choice and contract, with its safeguards. A string explains why it does not fit. */
+/** Builds the candidate for one design choice and contract, with its safeguards, or refuses it. */
 export function buildCandidate(
   context: ParsedPlanRequest,
   architecture: Architecture,
   nodes: number,
   choice: DesignChoice,
-  contract: DesignChoice,
+  contract: RepairContractChoice = OWN_REPAIR_TIMES,
   alreadyAdded: readonly DataSafeguardKind[] = [],
-): PlanCandidate | string {
+): PlanCandidate | Refusal {
   const { name } = architecture;
   const zones = expandSiteZones(context, architecture, nodes, choice.changes);
   const chosen = { ...choice.changes, ...zones, ...contract.changes, architecture: name, nodes };
   const { changes, added } = addMissingDataSafeguards(context, architecture, nodes, chosen);
   const parsed = deriveCandidateScenario(context, changes);
-  if ("problems" in parsed) return parsed.problems[0]?.message ?? "its scenario is invalid";
+  if ("problems" in parsed)
+    return { kind: "invalidScenario", why: parsed.problems[0]?.message ?? "its scenario is invalid" };
   const derived = { ...parsed, needs: { ...parsed.needs, safeguards: findRequiredDataSafeguards(context) } };
   const resolved = buildDesignFromScenario(
     allNodesServeOneService(architecture, context.base) ? withDefaultNeed(derived, context) : derived,
   );
   if ("validationErrors" in resolved)
-    return resolved.validationErrors.at(-1)?.message ?? "it does not fit the scenario";
+    return {
+      kind: "invalidScenario",
+      why: resolved.validationErrors.at(-1)?.message ?? "it does not fit the scenario",
+    };
   const { scenario, design } = resolved;
   const copyCount = context.services / design.model.services.count;
   if (!Number.isInteger(copyCount))
-    return `it runs ${design.model.services.count} services on ${nodes} nodes, and you need ${context.services}`;
+    return {
+      kind: "serviceCount",
+      why: `it runs ${design.model.services.count} services on ${nodes} nodes, and you need ${context.services}`,
+    };
   if (hostsMultipleServices(architecture, context.base) && copyCount > 1)
-    return "one larger cluster shares its spares better than several small ones";
+    return { kind: "serviceCount", why: "one larger cluster shares its spares better than several small ones" };
   const max = context.needs.constraints?.maxNodes ?? Number.POSITIVE_INFINITY;
-  if (copyCount * nodes > max) return `it needs ${copyCount * nodes} nodes, and you allow ${max}`;
+  if (copyCount * nodes > max)
+    return { kind: "nodeCount", why: `it needs ${copyCount * nodes} nodes, and you allow ${max}` };
   const unsafe = explainSplitBrainRejection(scenario);
-  if (unsafe) return unsafe;
+  if (unsafe) return { kind: "splitBrain", why: unsafe };
   const outageProfile = computeExternalOutageProfile(context, changes, scenario);
   const [domain] =
     countPlacementFailureDomains(context) === 0 && !isMultiSiteArchitecture(architecture)
@@ -398,16 +425,18 @@ export function buildCandidate(
   const environment = domain && outageProfile?.name;
   const isWide = environment !== undefined && domain?.kind === findWideDomainKind(environment);
   if (domain && outageProfile?.name && !isWide && domain.kind !== findSpreadDomainKind(outageProfile.name))
-    return `a ${outageProfile.name} environment has no ${domain.kind}s to choose from`;
+    return { kind: "placement", why: `a ${outageProfile.name} environment has no ${domain.kind}s to choose from` };
   const infrastructure = sumCostOfClusters(copyCount, scenario, design);
-  const labels = [contract.label, choice.label].filter((text) => text !== null);
+  const settings = formatSettingsLabel(choice.features);
+  const labels = [contract.name, settings].filter((text) => text !== null);
   return {
     id: slugifyPhrase([copyCount > 1 ? `${copyCount}x-${name}` : name, nodes, ...labels].join("/")),
     architecture: name,
     nodes,
     copies: copyCount,
-    repairContract: contract.label,
-    settings: choice.label,
+    repairContract: contract.name,
+    settings,
+    features: choice.features,
     strategy: classifyStrategy(architecture, scenario, design),
     scenario,
     changes,

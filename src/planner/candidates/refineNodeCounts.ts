@@ -15,6 +15,7 @@ import { MAX_PLAN_NODES, type ParsedPlanRequest } from "../planRequest.js";
 import { isTwoSitePair } from "./designExclusionRules.js";
 import { buildCandidatesWithNodeCount, listRepairContractChoices, type PlanCandidate } from "./generateCandidates.js";
 import { createNodeCountFilter, listNodeCountsSurvivingDomainLoss } from "./initialNodeCounts.js";
+import { isRefusal } from "./refusal.js";
 
 /**
  * Finds the sizes that are still worth evaluating. For each design and repair contract it searches around the best size
@@ -60,7 +61,7 @@ export function findNextNodeCountsToEvaluate(
       ...(goesUp ? [nodes + step, halfway(above)] : []),
       ...(goesDown ? [nodes - step, halfway(below)] : []),
     ];
-    const contracts = listRepairContractChoices(context).filter(({ label }) => label === candidate.repairContract);
+    const contracts = listRepairContractChoices(context).filter(({ name }) => name === candidate.repairContract);
     return [...new Set(next)]
       .filter((size) => size > smallest && size <= MAX_PLAN_NODES && !sizes.includes(size))
       .filter(createNodeCountFilter(context, architecture))
@@ -73,7 +74,7 @@ export function findNextNodeCountsToEvaluate(
           Math.min(domainCount ?? 0, countDomains(candidate)),
         ),
       )
-      .filter((other) => typeof other !== "string");
+      .flatMap((other) => (isRefusal(other) ? [] : other));
   });
 }
 

@@ -1,10 +1,12 @@
+import { FAILURE_DOMAIN_KINDS, type FailureDomainKind } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { formatDuration, parseDuration } from "../../input/units/duration.js";
 import { DAY, HOUR, MINUTE, YEAR } from "../../input/units/timeConstants.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
+import { type DesignFeature, isPlacement, REPLICATION_MODES, type TimedFeatureKind } from "./choices/designFeature.js";
 
 /*
- * The label of a design choice identifies it: candidate ids are made from it, saved plans store it, and
- * `needs.today.settings` refers to it. So labels keep their released wording, and are translated for display.
+ * The label of a design feature identifies it: candidate ids are made from it, saved plans store it, and
+ * `needs.today.settings` refers to it. So labels keep their released wording, and display text has its own.
  */
 
 /** The units of a duration in a label, each with the duration from which the next one is used. */
@@ -17,47 +19,191 @@ const LABEL_UNITS = [
   { symbol: "y", seconds: YEAR, below: Number.POSITIVE_INFINITY },
 ] as const;
 
-/** Formats a positive duration for the label of a design choice: "6 h". Unlike display text, this never changes. */
-export function formatDurationForLabel(seconds: number): string {
+function roundForLabel(seconds: number): { readonly label: string; readonly seconds: number } {
   const unit = LABEL_UNITS.find(({ below }) => seconds < below)!;
-  return `${Number((seconds / unit.seconds).toPrecision(3))} ${unit.symbol}`;
+  const count = Number((seconds / unit.seconds).toPrecision(3));
+  return { label: `${count} ${unit.symbol}`, seconds: count * unit.seconds };
 }
 
-function redisplayDuration(text: string): string {
-  const parsed = parseDuration(text);
-  return "value" in parsed ? formatDuration(parsed.value) : text;
+/** Formats a positive duration for the label of a design feature: "6 h". Unlike display text, this never changes. */
+export const formatDurationForLabel = (seconds: number): string => roundForLabel(seconds).label;
+
+interface Wording {
+  readonly label: string;
+  /** The display text, if it differs from the label. */
+  readonly text?: string;
+  /** The article that the display text takes within a sentence. */
+  readonly article?: "a" | "an";
 }
 
-/** Matches the labels of longer retention and of an immutable copy, also as they are displayed. */
-export const BACKUP_PROTECTION_LABEL = /^(backups|(an )?immutable copy) kept /;
+const REPLICATION_WORDINGS = {
+  sync: { label: "synchronous copy", text: "sync replica", article: "a" },
+  "semi-sync": { label: "semi-synchronous copy", text: "semi-sync replica", article: "a" },
+  async: { label: "copy that lags", text: "async replica", article: "an" },
+} as const;
 
-const DISPLAY_RULES: readonly (readonly [label: RegExp, display: (variable: string) => string])[] = [
-  [/^synchronous copy$/, () => "sync replica"],
-  [/^semi-synchronous copy$/, () => "semi-sync replica"],
-  [/^copy that lags$/, () => "async replica"],
-  [/^a witness$/, () => "witness"],
-  [/^a vote at a third site$/, () => "witness at a third site"],
-  [/^the backup at another place$/, () => "off-site backup"],
-  [/^a drill a year$/, () => "yearly failover drill"],
-  [/^(\d+) drills a year$/, (count) => `${count} failover drills a year`],
-  [/^on (.+)$/, (platform) => `on ${formatPlatformName(platform)}`],
-  [/^short timeouts of (.+)$/, (platform) => `shorter ${formatPlatformName(platform)} timeouts`],
-  [/^a backup every (.+)$/, (every) => `backups every ${redisplayDuration(every)}`],
-  [/^backups kept (.+)$/, (time) => `backups kept ${redisplayDuration(time)}`],
-  [/^an immutable copy kept (.+)$/, (time) => `immutable copy kept ${redisplayDuration(time)}`],
-  [/^a snapshot every (.+)$/, (every) => `snapshots every ${redisplayDuration(every)}`],
-  [/^a checkpoint every (.+)$/, (every) => `checkpoints every ${redisplayDuration(every)}`],
-  [/^logs shipped every (.+)$/, (every) => `log shipping every ${redisplayDuration(every)}`],
-  [/^declared within (.+) by a written rule$/, (time) => `runbook to declare a disaster in ${redisplayDuration(time)}`],
-  [/^(.+) restarted in place$/, (modes) => `restart in place for ${modes.replace(/\bos\b/, "OS")} failures`],
+/** `{}` stands for the duration. */
+const TIMED_WORDINGS: Readonly<Record<TimedFeatureKind, Wording>> = {
+  backupInterval: { label: "a backup every {}", text: "backups every {}" },
+  snapshots: { label: "a snapshot every {}", text: "snapshots every {}" },
+  logShipping: { label: "logs shipped every {}", text: "log shipping every {}" },
+  backupRetention: { label: "backups kept {}" },
+  immutableCopy: { label: "an immutable copy kept {}", text: "immutable copy kept {}", article: "an" },
+  fastDeclaration: {
+    label: "declared within {} by a written rule",
+    text: "runbook to declare a disaster in {}",
+    article: "a",
+  },
+};
+
+function getWording(feature: DesignFeature): Wording {
+  switch (feature.kind) {
+    case "spread": {
+      const within = feature.within ? ` of 1 ${feature.within}` : "";
+      return { label: `in ${formatCountForLabel(feature.count, feature.domain)}${within}` };
+    }
+    case "namedDomains":
+      return { label: `in ${feature.names.join(" and ")}` };
+    case "colocated":
+      return { label: `in one ${feature.domain}` };
+    case "replication":
+      return REPLICATION_WORDINGS[feature.mode];
+    case "witness":
+      return { label: "a witness", text: "witness", article: "a" };
+    case "thirdSiteWitness":
+      return { label: "a vote at a third site", text: "witness at a third site", article: "a" };
+    case "fencing":
+      return { label: "fencing" };
+    case "offsiteBackup":
+      return { label: "the backup at another place", text: "off-site backup", article: "an" };
+    case "restartInPlace": {
+      const modes = feature.failureModes.join(" and ");
+      return {
+        label: `${modes} restarted in place`,
+        text: `restart in place for ${modes.replace(/\bos\b/, "OS")} failures`,
+      };
+    }
+    case "platform":
+      return { label: `on ${feature.platform}`, text: `on ${formatPlatformName(feature.platform)}` };
+    case "shortTimeouts":
+      return {
+        label: `short timeouts of ${feature.platform}`,
+        text: `shorter ${formatPlatformName(feature.platform)} timeouts`,
+      };
+    case "prices":
+      return { label: `${feature.list} prices` };
+    case "spares":
+      return { label: formatCountForLabel(feature.count, "spare") };
+    case "failoverDrills":
+      return feature.perYear === 1
+        ? { label: "a drill a year", text: "yearly failover drill", article: "a" }
+        : { label: `${feature.perYear} drills a year`, text: `${feature.perYear} failover drills a year` };
+    case "noCheckpoints":
+      return { label: "no checkpoints" };
+    case "checkpoints": {
+      const parsed = parseDuration(feature.every);
+      const every = "value" in parsed ? formatDuration(parsed.value) : feature.every;
+      return { label: `a checkpoint every ${feature.every}`, text: `checkpoints every ${every}` };
+    }
+    case "unknown":
+      return feature;
+    default: {
+      const { label, text = label, ...rest } = TIMED_WORDINGS[feature.kind];
+      // The display text has the precision of the label, so that a saved plan reads the same.
+      const time = roundForLabel(feature.seconds);
+      return {
+        ...rest,
+        label: label.replace("{}", time.label),
+        text: text.replace("{}", formatDuration(time.seconds)),
+      };
+    }
+  }
+}
+
+const formatCountForLabel = (count: number, noun: string): string => `${count || "no"} ${noun}${count > 1 ? "s" : ""}`;
+
+/** Returns the released label of a feature: "copy that lags". */
+export const formatFeatureLabel = (feature: DesignFeature): string => getWording(feature).label;
+
+/** Returns the `settings` of a candidate with these features: "in 2 zones, copy that lags"; null if there are none. */
+export const formatSettingsLabel = (features: readonly DesignFeature[]): string | null =>
+  features.map(formatFeatureLabel).join(", ") || null;
+
+/** Names a feature for a table or a list: "async replica", "in 2 racks". */
+export function formatFeature(feature: DesignFeature): string {
+  const { label, text = label } = getWording(feature);
+  return text;
+}
+
+/** Names a feature as the object of "with" or "without": "an async replica", "nodes in 2 racks". */
+export function describeFeature(feature: DesignFeature): string {
+  if (feature.kind === "platform") return formatPlatformName(feature.platform);
+  const prefix = isPlacement(feature) ? "nodes" : getWording(feature).article;
+  return prefix ? `${prefix} ${formatFeature(feature)}` : formatFeature(feature);
+}
+
+/** Returns the features that `others` lacks. Features that a reader cannot tell apart count as equal. */
+export function subtractFeatures(
+  features: readonly DesignFeature[],
+  others: readonly DesignFeature[],
+): DesignFeature[] {
+  const names = others.map(formatFeature);
+  return features.filter((feature) => !names.includes(formatFeature(feature)));
+}
+
+/** Returns the features of a candidate. One from a result or a saved plan has only their labels, which this parses. */
+export const getFeatures = (candidate: {
+  readonly settings: string | null;
+  readonly features?: readonly DesignFeature[];
+}): readonly DesignFeature[] => candidate.features ?? candidate.settings?.split(", ").map(parseFeatureLabel) ?? [];
+
+/** The features whose label has no variable part. */
+const FIXED_FEATURES: readonly DesignFeature[] = [
+  ...(["witness", "thirdSiteWitness", "fencing", "offsiteBackup", "noCheckpoints"] as const).map((kind) => ({ kind })),
+  ...REPLICATION_MODES.map((mode) => ({ kind: "replication" as const, mode })),
+  ...FAILURE_DOMAIN_KINDS.map((domain) => ({ kind: "colocated" as const, domain })),
+  { kind: "spares", count: 0 },
+  { kind: "failoverDrills", perYear: 1 },
 ];
 
-/** Lists the design choices in a candidate's `settings` for display: "copy that lags" becomes "async replica". */
-export const listSettingsForDisplay = (settings: string | null): string[] =>
-  (settings?.split(", ") ?? []).map((label) => {
-    const [pattern, display] = DISPLAY_RULES.find(([pattern]) => pattern.test(label)) ?? [];
-    return pattern && display ? display(pattern.exec(label)![1] ?? "") : label;
-  });
+type LabelParser = readonly [pattern: RegExp, parse: (...groups: string[]) => DesignFeature | undefined];
+
+const DOMAIN_KIND = `(${FAILURE_DOMAIN_KINDS.join("|")})`;
+
+const LABEL_PARSERS: readonly LabelParser[] = [
+  [
+    new RegExp(`^in (\\d+) ${DOMAIN_KIND}s?(?: of 1 ${DOMAIN_KIND})?$`),
+    (count, domain, within) => ({
+      kind: "spread",
+      count: Number(count),
+      domain: domain as FailureDomainKind,
+      ...(within && { within: within as FailureDomainKind }),
+    }),
+  ],
+  [/^(.+) restarted in place$/, (modes) => ({ kind: "restartInPlace", failureModes: modes.split(" and ") })],
+  [/^in (.+)$/, (names) => ({ kind: "namedDomains", names: names.split(" and ") })],
+  [/^on (.+)$/, (platform) => ({ kind: "platform", platform })],
+  [/^short timeouts of (.+)$/, (platform) => ({ kind: "shortTimeouts", platform })],
+  [/^(.+) prices$/, (list) => ({ kind: "prices", list })],
+  [/^(\d+) spares?$/, (count) => ({ kind: "spares", count: Number(count) })],
+  [/^(\d+) drills a year$/, (count) => ({ kind: "failoverDrills", perYear: Number(count) })],
+  [/^a checkpoint every (.+)$/, (every) => ({ kind: "checkpoints", every })],
+  ...Object.entries(TIMED_WORDINGS).map(
+    ([kind, { label }]): LabelParser => [
+      new RegExp(`^${label.replace("{}", "(.+)")}$`),
+      (time) => {
+        const parsed = parseDuration(time);
+        return "value" in parsed ? { kind: kind as TimedFeatureKind, seconds: parsed.value } : undefined;
+      },
+    ],
+  ),
+];
+
+function parseFeatureLabel(label: string): DesignFeature {
+  const fixed = FIXED_FEATURES.find((feature) => formatFeatureLabel(feature) === label);
+  const [pattern, parse] = LABEL_PARSERS.find(([pattern]) => pattern.test(label)) ?? [];
+  return fixed ?? parse?.(...pattern!.exec(label)!.slice(1)) ?? { kind: "unknown", label };
+}
 
 const REPAIR_CONTRACT_NAMES: ReadonlyMap<string, string> = new Map([
   ["next-business-day", "next-business-day hardware support"],
@@ -68,3 +214,7 @@ const REPAIR_CONTRACT_NAMES: ReadonlyMap<string, string> = new Map([
 
 /** Names a repair contract for display: "4-hour hardware support". */
 export const formatRepairContract = (name: string): string => REPAIR_CONTRACT_NAMES.get(name) ?? `${name} repair`;
+
+/** Names a repair contract as the object of "with": "a spare server on site". */
+export const describeRepairContract = (name: string): string =>
+  `${name === "spare-on-shelf" ? "a " : ""}${formatRepairContract(name)}`;

@@ -6,9 +6,10 @@ import { formatRoughMoney } from "../../input/format/numbers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
-import { asFeature, describeCandidate } from "../candidates/candidateNames.js";
+import { describeCandidate } from "../candidates/candidateNames.js";
+import type { DesignFeature } from "../candidates/choices/designFeature.js";
 import { applyTuningToCandidate, type PlanCandidate } from "../candidates/generateCandidates.js";
-import { listSettingsForDisplay } from "../candidates/settingLabels.js";
+import { describeFeature } from "../candidates/settingLabels.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { computeOutagesUnderPractices } from "../environment/computeExternalOutages.js";
 import { sumPracticeStaffHours } from "../environment/externalOutageProfile.js";
@@ -71,8 +72,15 @@ export function listUncoveredDisruptions(
 }
 
 /** What is a region in the cloud is a site elsewhere. */
-const nameWidestDomain = (chosen: PlanCandidate): string =>
+const nameWidestDomain = (chosen: PlanCandidate): FailureDomainKind =>
   getCandidateHostingEnvironment(chosen) === "cloud" ? "region" : "site";
+
+/** Returns a feature with another kind of failure domain in place of its regions. */
+function renameRegions(feature: DesignFeature, kind: FailureDomainKind): DesignFeature {
+  if (feature.kind !== "spread") return feature;
+  if (feature.within === "region") return { ...feature, within: kind };
+  return feature.domain === "region" ? { ...feature, domain: kind } : feature;
+}
 
 const covers = ({ rto, rpo }: CoverageQuery, { recoveryTime, dataAge }: RecoveryTimeAndDataLoss): boolean =>
   recoveryTime <= rto && dataAge <= rpo;
@@ -113,7 +121,7 @@ function listCorruptionRemedies({ context, requirements, chosen }: CoverageQuery
   const seconds = computeRestoreTime(context.needs);
   const changes = { corruption: seconds === undefined ? {} : { restore: `${seconds}s` } };
   const cluster = getCandidateBeforePractices(chosen);
-  const candidate = applyTuningToCandidate(context, cluster, { label: null, changes });
+  const candidate = applyTuningToCandidate(context, cluster, { features: [], changes });
   if (!candidate) return [];
   const document = { ...context.document, ...candidate.changes };
   const choices = (
@@ -123,10 +131,7 @@ function listCorruptionRemedies({ context, requirements, chosen }: CoverageQuery
     (option) => {
       const extraCost = option.infrastructure - cluster.infrastructure;
       return {
-        name:
-          listSettingsForDisplay(option.tuning?.label ?? null)
-            .map(asFeature)
-            .join(", ") || (extraCost < 1 ? AS_RECOMMENDED : "a backup"),
+        name: option.tuning?.features.map(describeFeature).join(", ") || (extraCost < 1 ? AS_RECOMMENDED : "a backup"),
         extraCost,
         ...estimateCorruptionRecovery(option, requirements.objectives),
       };
@@ -143,8 +148,8 @@ function summarizeSiteLoss(query: CoverageQuery, kind: "zone" | "region", label:
     return { ...common, isEstimate: true, text: `No option covers ${label}.${explainShortfall(query, estimates)}` };
   const { candidate, metrics } = found;
   const { state, prices, spec } = candidate.scenario;
-  const settings = candidate.settings?.replace("region", nameWidestDomain(chosen)) ?? null;
-  const name = describeCandidate({ ...candidate, settings }, chosen);
+  const features = candidate.features.map((feature) => renameRegions(feature, nameWidestDomain(chosen)));
+  const name = describeCandidate({ ...candidate, features }, chosen);
   const extraCost = Math.max(0, candidate.infrastructure - chosen.infrastructure);
   const isReplicated = state === "stateful" && listSitesWithNodes(spec.sites ?? []).length > 1;
   const plusTraffic = isReplicated && "crossRegionTraffic" in prices.items && !context.needs.data?.writeRate;

@@ -10,6 +10,8 @@ import {
   type PlanCandidate,
 } from "../candidates/generateCandidates.js";
 import type { CandidatesWithEvaluator } from "../candidates/recommendationSearch.js";
+import { dropRefusals } from "../candidates/refusal.js";
+import { subtractFeatures } from "../candidates/settingLabels.js";
 import { annualDowntime } from "../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
 import { getCandidateBeforePractices } from "./candidateBeforePractices.js";
@@ -83,8 +85,8 @@ export function comparePracticesWithHardware(
 
 /** Scores how much two clusters differ, apart from their size. */
 function countDifferences(candidate: PlanCandidate, other: PlanCandidate): number {
-  const [own, others] = [candidate, other].map(({ settings }) => settings?.split(", ") ?? []);
-  const settings = own!.length + others!.length - 2 * own!.filter((label) => others!.includes(label)).length;
+  const [own, others] = [candidate.features, other.features];
+  const settings = subtractFeatures(own, others).length + subtractFeatures(others, own).length;
   return 100 * Number(candidate.architecture !== other.architecture) + settings;
 }
 
@@ -128,16 +130,14 @@ function findLarger(
     (cluster.nodes === 1 || candidate.architecture === cluster.architecture);
   const existing = findNearest(considered.filter(isNext), cluster);
   if (existing) return existing;
-  const contracts = listRepairContractChoices(context).filter(({ label }) => label === cluster.repairContract);
+  const contracts = listRepairContractChoices(context).filter(({ name }) => name === cluster.repairContract);
   const domainCount = listSitesWithNodes(cluster.scenario.spec.sites ?? []).length;
   // The table says what another node would buy even if the constraints rule it out.
   const unconstrained = {
     ...context,
     needs: { ...context.needs, constraints: { ...context.needs.constraints, maxNodes: undefined } },
   };
-  const more = buildCandidatesWithNodeCount(unconstrained, architecture, nodes, contracts, domainCount).filter(
-    (candidate) => typeof candidate !== "string",
-  );
+  const more = dropRefusals(buildCandidatesWithNodeCount(unconstrained, architecture, nodes, contracts, domainCount));
   return findNearest(more.filter(isNext), cluster);
 }
 

@@ -1,3 +1,5 @@
+import { isBackupProtection } from "../candidates/choices/designFeature.js";
+import { formatFeatureLabel } from "../candidates/settingLabels.js";
 /*
  * Ransomware is so rare and its outages so long that sampling error would swamp the differences between candidates. So a
  * cluster is measured without its data threats, and their outages are added in closed form.
@@ -13,7 +15,6 @@ import { addDependentEstimates, exactEstimate } from "../../kernel/statistics/es
 import { computeCostWeightedOutage } from "../../study/dataThreats/dataLossCost.js";
 import { listResultWarnings } from "../../study/resultWarnings.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import { BACKUP_PROTECTION_LABEL } from "../candidates/settingLabels.js";
 import { addExternalOutagesToMetrics } from "./addExternalOutages.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
 
@@ -25,7 +26,7 @@ export const withoutDataThreats: (cluster: PlanCandidate) => PlanCandidate = mem
   const { scenario, architecture, untuned = cluster, tuning } = cluster;
   if (listDataThreats(scenario.spec).length === 0) return cluster;
   const spec = { ...scenario.spec, ransomware: undefined, silentCorruption: undefined };
-  const settings = (tuning?.label?.split(", ") ?? []).filter((label) => !BACKUP_PROTECTION_LABEL.test(label));
+  const settings = (tuning?.features ?? []).filter((feature) => !isBackupProtection(feature)).map(formatFeatureLabel);
   return {
     ...cluster,
     id: [untuned.id, ...settings, "no data threats"].join(", "),

@@ -6,7 +6,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { maxBy } from "../../kernel/collections.js";
 import { scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { RecommendationDecidingFactor } from "../../results/planResultSchema.js";
-import { asFeature, describeAlternative } from "../candidates/candidateNames.js";
+import { describeAlternative } from "../candidates/candidateNames.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   applyCheapestPracticesToEach,
@@ -14,7 +14,7 @@ import {
   estimateTotalAnnualCost,
   findCheapestFeasible,
 } from "../candidates/recommendationSearch.js";
-import { listSettingsForDisplay } from "../candidates/settingLabels.js";
+import { describeFeature } from "../candidates/settingLabels.js";
 import { explainSmallestSafeSize } from "../capacity/safeSizes.js";
 import { withOperatingPractices } from "../environment/practiceVariants.js";
 import {
@@ -239,8 +239,7 @@ function explainJointExclusion(
   return [{ decides: misses[0]!.objective, instead: other.id, rival, text }];
 }
 
-const describeSettings = (settings: string | null): string =>
-  joinWithAnd(listSettingsForDisplay(settings).map(asFeature));
+const describeSettings = (features: PlanCandidate["features"]): string => joinWithAnd(features.map(describeFeature));
 
 /** Explains the benefit of tuning: what the untuned candidate misses, or how much more it costs. */
 function explainTuning(
@@ -256,7 +255,7 @@ function explainTuning(
   const saving = subtractRoundedTotals(candidateSet, untuned!, candidate, requirements);
   const without =
     misses.length > 0 ? joinShortfalls(misses) : `the total cost is ${formatRoughMoney(saving, currency)}/year higher`;
-  const text = `Why ${describeSettings(tuning!.label)}? This costs ${price}. Without it, ${without}.`;
+  const text = `Why ${describeSettings(tuning!.features)}? This costs ${price}. Without it, ${without}.`;
   return [{ decides: "settings", instead: untuned!.id, text }];
 }
 
@@ -279,6 +278,6 @@ function explainDesignChoice(
   const splitBrains = other.splitBrains.mean ?? 0;
   const splitNote =
     splitBrains > 0.001 ? ` Without it, split brain occurs ${formatNumber(splitBrains, 2)} times a year.` : "";
-  const text = `Why ${describeSettings(settings)}? Downtime is ${down(metrics)}/year with this choice and ${down(other)} without it.${splitNote}`;
+  const text = `Why ${describeSettings(candidate.features)}? Downtime is ${down(metrics)}/year with this choice and ${down(other)} without it.${splitNote}`;
   return [{ decides: "settings", instead: untuned.id, text }];
 }

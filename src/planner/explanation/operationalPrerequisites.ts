@@ -5,7 +5,7 @@ import { formatInteger } from "../../input/format/numbers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { writeLatencyObjective } from "../../objectives/writeLatency.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import { listSettingsForDisplay } from "../candidates/settingLabels.js";
+import { formatFeature } from "../candidates/settingLabels.js";
 import { describeHeadroom } from "../capacity/safeSizes.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
 
@@ -34,7 +34,9 @@ export function listOperationalPrerequisites(context: ParsedPlanRequest, candida
     ...(design.recoveryPoint === "backup" && isUntuned
       ? [byOperator("rebuild the server from backup", backup.declare.mean)]
       : []),
-    ...(tuning?.label ? [`These settings are in place: ${listSettingsForDisplay(tuning.label).join(", ")}.`] : []),
+    ...(tuning?.features.length
+      ? [`These settings are in place: ${tuning.features.map(formatFeature).join(", ")}.`]
+      : []),
   ];
 }
 

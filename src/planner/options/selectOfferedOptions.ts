@@ -7,7 +7,6 @@ import type {
   OfferedPlanOption,
 } from "../../results/planResultSchema.js";
 import { PRODUCTION_CAUSES } from "../../scenario/environment/scope.js";
-import { asFeature } from "../candidates/candidateNames.js";
 import type { CurrentDeployment } from "../candidates/currentDeployment.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
@@ -17,7 +16,7 @@ import {
   rankByTotalCost,
   requirementsWithRto,
 } from "../candidates/recommendationSearch.js";
-import { formatRepairContract, listSettingsForDisplay } from "../candidates/settingLabels.js";
+import { describeFeature, describeRepairContract, getFeatures, subtractFeatures } from "../candidates/settingLabels.js";
 import { formatOperatingPractices } from "../environment/operatingPractices.js";
 import { withOperatingPractices } from "../environment/practiceVariants.js";
 import {
@@ -185,7 +184,7 @@ interface MigrationSteps {
  */
 function listMigrationSteps(from: DesignSummary, to: DesignSummary): MigrationSteps {
   const nodes = to.copies * to.nodes - from.copies * from.nodes;
-  const [removed, added] = [subtractSettings(from.settings, to.settings), subtractSettings(to.settings, from.settings)];
+  const [removed, added] = [subtractSettings(from, to), subtractSettings(to, from)];
   const isNewDesign = to.architecture !== from.architecture;
   const contracts = [to.repairContract, from.repairContract].flatMap((name) => name ?? []);
   const isNewContract = new Set(contracts).size > 1;
@@ -195,7 +194,7 @@ function listMigrationSteps(from: DesignSummary, to: DesignSummary): MigrationSt
     isNewDesign ? `switch to ${to.architecture}` : "",
     formatReplacement(added, removed),
     isNewContract
-      ? formatReplacement([formatRepairContract(contracts[0]!)], [formatRepairContract(contracts[1]!)])
+      ? formatReplacement([describeRepairContract(contracts[0]!)], [describeRepairContract(contracts[1]!)])
       : "",
     practices.length > 0 ? `adopt ${formatOperatingPractices(practices)}` : "",
   ].filter((text) => text !== "");
@@ -212,13 +211,12 @@ function formatNodeChange(nodes: number): string {
 }
 
 /** Returns the settings that `others` lacks, for display. */
-function subtractSettings(settings: string | null, others: string | null): string[] {
-  const labels = listSettingsForDisplay(others);
-  return listSettingsForDisplay(settings).filter((label) => !labels.includes(label));
+function subtractSettings(design: DesignSummary, others: DesignSummary): string[] {
+  return subtractFeatures(getFeatures(design), getFeatures(others)).map(describeFeature);
 }
 
 function formatReplacement(added: readonly string[], removed: readonly string[]): string {
-  const [to, from] = [added, removed].map((details) => details.map(asFeature).join(" and "));
+  const [to, from] = [added, removed].map((details) => details.join(" and "));
   if (to === from) return "";
   if (to === "") return `stop using ${from}`;
   return from === "" ? `use ${to}` : `use ${to} instead of ${from}`;

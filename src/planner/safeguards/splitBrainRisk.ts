@@ -10,9 +10,6 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 /** The suffix of every reason for rejecting an unsafe design. */
 const WAIVER_HINT = " (--waive fencing accepts that risk)";
 
-/** Whether a rejection reason says that the design is unsafe in a partition. */
-export const isSplitBrainRejectionReason = (why: string): boolean => why.endsWith(WAIVER_HINT);
-
 /**
  * Explains why a design that has all the safeguards it can have must still not be recommended. Returns undefined if it
  * is safe.

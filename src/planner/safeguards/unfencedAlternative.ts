@@ -9,7 +9,6 @@ import type { ParsedPlanRequest } from "../planRequest.js";
 import { shortlistCandidates } from "../selection/shortlist.js";
 import { planRequestIfTuningAllowed } from "../settings/tuneSettings.js";
 import { findRequiredDataSafeguards } from "./requiredSafeguards.js";
-import { isSplitBrainRejectionReason } from "./splitBrainRisk.js";
 
 /**
  * Finds the design that would meet the requirements if fencing were waived. It searches only if a constraint rules out
@@ -21,8 +20,7 @@ export function findUnfencedAlternative(
   requirements: PlanRequirements,
 ): Pick<InfeasibilityReport, "waiver"> {
   const required = findRequiredDataSafeguards(context);
-  const isConstrained =
-    context.needs.sites?.third === false || unfit.some(({ why }) => isSplitBrainRejectionReason(why));
+  const isConstrained = context.needs.sites?.third === false || unfit.some(({ kind }) => kind === "splitBrain");
   if (!requiresDataSafeguard(required, "fencing") || !isConstrained) return {};
   const safeguards = { ...required, waive: [...(required?.waive ?? []), "fencing" as const] };
   const waived = { ...context, needs: { ...context.needs, safeguards } };

@@ -140,6 +140,6 @@ export const backupProtectionSetting: TunableSetting = {
     choices.set(candidate, best);
     const rawCopy = asMappingOrEmpty(document.backup).immutable ?? asMappingOrEmpty(document.needs).immutableCopy;
     const change = describeBackupProtectionChange(options[0]!.backup, best.backup, rawCopy);
-    return change && { label: change.label, changes: withBackup(target, change.changes) };
+    return change && { features: change.features, changes: withBackup(target, change.changes) };
   },
 };

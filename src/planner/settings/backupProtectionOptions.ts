@@ -9,7 +9,6 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { listInfrastructureItems } from "../../study/annualCost.js";
 import { computeCostWeightedOutage, priceDataThreat } from "../../study/dataThreats/dataLossCost.js";
 import type { DesignChoice } from "../candidates/choices/designChoice.js";
-import { formatDurationForLabel } from "../candidates/settingLabels.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
 
 /** The retentions that a plan considers, in seconds. */
@@ -91,8 +90,8 @@ export function computeExpectedLoss(outcome: DataThreatOutcome, { downtimeCost, 
 const formatRetention = (seconds: number): string => `${seconds / DAY}d`;
 
 /**
- * Returns the label of a change from the current backups, and the keys of `backup:` that make it; undefined if nothing
- * changes.
+ * Returns the features of a change from the current backups, and the keys of `backup:` that make it; undefined if
+ * nothing changes.
  * @param rawCopy the immutable copy that the scenario has or offers, as written.
  */
 export function describeBackupProtectionChange(
@@ -103,15 +102,15 @@ export function describeBackupProtectionChange(
   const longer = retention === current.retention ? undefined : retention;
   const locked = immutable?.retention === current.immutable?.retention ? undefined : immutable?.retention;
   if (!longer && !locked) return undefined;
-  const labels = [
-    ...(longer ? [`backups kept ${formatDurationForLabel(longer)}`] : []),
-    ...(locked ? [`an immutable copy kept ${formatDurationForLabel(locked)}`] : []),
+  const features = [
+    ...(longer ? [{ kind: "backupRetention" as const, seconds: longer }] : []),
+    ...(locked ? [{ kind: "immutableCopy" as const, seconds: locked }] : []),
   ];
   const changes: RawScenarioFields = {
     ...(longer && { retention: formatRetention(longer) }),
     ...(locked && { immutable: { ...asMappingOrEmpty(rawCopy), retention: formatRetention(locked) } }),
   };
-  return { label: labels.join(", "), changes };
+  return { features, changes };
 }
 
 /** Finds the option whose price and expected loss add up to the least. */

@@ -4,7 +4,6 @@ import { HOUR, MINUTE } from "../../input/units/timeConstants.js";
 import { listRestoreSources } from "../../objectives/dataLoss/lossModes.js";
 import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import { formatDurationForLabel } from "../candidates/settingLabels.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
 import { createPlanPresetReader } from "./planPresetReader.js";
 import type { CandidateBeingTuned, TunableSetting } from "./tunableSetting.js";
@@ -64,7 +63,7 @@ export const backupIntervalSetting: TunableSetting = {
     const interval = chooseBackupInterval(allowed, takes);
     if (areBackupsFresh(target.candidate, allowed) || interval === undefined || interval >= every) return undefined;
     return {
-      label: `a backup every ${formatDurationForLabel(interval)}`,
+      features: [{ kind: "backupInterval", seconds: interval }],
       changes: withBackup(target, { every: formatInterval(interval) }),
     };
   },
@@ -78,7 +77,7 @@ export const offsiteBackupSetting: TunableSetting = {
     const { backup, nodes, ...spec } = target.candidate.scenario.spec;
     const isColocated = backup.domain !== undefined && domainHoldsAllData(spec, nodes, backup.domain);
     return isColocated
-      ? { label: "the backup at another place", changes: withBackup(target, { in: undefined }) }
+      ? { features: [{ kind: "offsiteBackup" }], changes: withBackup(target, { in: undefined }) }
       : undefined;
   },
 };
@@ -93,7 +92,7 @@ export const snapshotSetting: TunableSetting = {
     const interval = findLongestInterval(allowed, 0);
     if (areBackupsFresh(target.candidate, allowed) || !spec.corruption || interval === undefined) return undefined;
     return {
-      label: `a snapshot every ${formatDurationForLabel(interval)}`,
+      features: [{ kind: "snapshots", seconds: interval }],
       changes: withBackup(target, { snapshots: formatInterval(interval) }),
     };
   },
@@ -117,7 +116,7 @@ export const logShippingSetting: TunableSetting = {
     );
     if (areBackupsFresh(target.candidate, allowed) || interval === undefined) return undefined;
     return {
-      label: `logs shipped every ${formatDurationForLabel(interval)}`,
+      features: [{ kind: "logShipping", seconds: interval }],
       changes: withBackup(target, { logs: formatInterval(interval) }),
     };
   },

@@ -17,7 +17,7 @@ export const failoverDrillSetting: TunableSetting = {
     const perYear = Math.max(1, Math.round(YEAR / presets.seconds("a drill every", "settings.drill.every")));
     const hours = perYear * presets.count("hours of a drill", "settings.drill.hours");
     return {
-      label: perYear === 1 ? "a drill a year" : `${perYear} drills a year`,
+      features: [{ kind: "failoverDrills", perYear }],
       changes: { ...changes, ...addStaffHours(target.document, hours) },
     };
   },

@@ -1,6 +1,5 @@
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
-import { formatDurationForLabel } from "../candidates/settingLabels.js";
 import { asMappingOrEmpty } from "../rawScenarioFields.js";
 import { createPlanPresetReader } from "./planPresetReader.js";
 import { addStaffHours, type TunableSetting } from "./tunableSetting.js";
@@ -25,7 +24,7 @@ export const fastDisasterDeclarationSetting: TunableSetting = {
     if (meanDelay >= (recovery ?? backup).declare.mean) return undefined;
     const hours = presets.count("hours for the rule", "settings.declaration.hours");
     return {
-      label: `declared within ${formatDurationForLabel(meanDelay)} by a written rule`,
+      features: [{ kind: "fastDeclaration", seconds: meanDelay }],
       changes: {
         [section]: { ...asMappingOrEmpty(document[section]), declare: presets.rawValue("settings.declaration.takes") },
         ...addStaffHours(document, hours),

@@ -21,7 +21,7 @@ export const shortTimeoutsSetting: TunableSetting = {
     const given = asMappingOrEmpty(raw.settings);
     if (shorter.length === 0 || shorter.every(([name]) => given[String(name)] !== undefined)) return undefined;
     return {
-      label: `short timeouts of ${platform.name}`,
+      features: [{ kind: "shortTimeouts", platform: platform.name }],
       changes: { platform: { ...raw, settings: { ...Object.fromEntries(shorter), ...given } } },
     };
   },

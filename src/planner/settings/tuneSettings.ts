@@ -3,6 +3,7 @@ import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { type DesignChoice, mergeDesignChoices, NO_CHANGE_DESIGN_CHOICE } from "../candidates/choices/designChoice.js";
 import { applyTuningToCandidate, type PlanCandidate } from "../candidates/generateCandidates.js";
 import { conservativeTotalCost } from "../candidates/refineNodeCounts.js";
+import { formatSettingsLabel } from "../candidates/settingLabels.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { chooseCheapestPractices, totalCostLowerBound } from "../environment/practiceVariants.js";
 import {
@@ -187,8 +188,9 @@ function applySettings(
     const change = setting.apply({ context, requirements, candidate: untuned, document });
     return change ? mergeDesignChoices(merged, change) : merged;
   }, NO_CHANGE_DESIGN_CHOICE);
-  if (choice.label === null) return undefined;
-  return getOrCompute(tunedCache(untuned), choice.label, () => applyTuningToCandidate(context, untuned, choice));
+  const label = formatSettingsLabel(choice.features);
+  if (label === null) return undefined;
+  return getOrCompute(tunedCache(untuned), label, () => applyTuningToCandidate(context, untuned, choice));
 }
 
 /**

@@ -2,8 +2,8 @@ import { formatDurationEstimate, formatMoneyEstimate, formatNinesEstimate } from
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatP99Latency } from "../../objectives/latencyP99.js";
-import { asFeature, describeCandidate, formatCandidate } from "../../planner/candidates/candidateNames.js";
-import { formatRepairContract } from "../../planner/candidates/settingLabels.js";
+import { describeCandidate, formatCandidate } from "../../planner/candidates/candidateNames.js";
+import { describeRepairContract } from "../../planner/candidates/settingLabels.js";
 import { toSentence } from "../../planner/explanation/sentences.js";
 import { formatAddedDataSafeguards } from "../../planner/safeguards/explainSafeguards.js";
 import type {
@@ -77,7 +77,7 @@ function describeRebuildRequirement(plan: PlanResult): string[] {
 export function describeAssumedSafeguards(plan: PlanResult): string {
   const today = findToday(plan);
   const safeguards = formatAddedDataSafeguards(today?.safeguards);
-  const contract = today?.repairContract ? `${asFeature(formatRepairContract(today.repairContract))}, plus ` : "";
+  const contract = today?.repairContract ? `${describeRepairContract(today.repairContract)}, plus ` : "";
   return safeguards && `The plan assumes that the current setup has ${contract}${safeguards}.`;
 }
 

@@ -3,8 +3,9 @@ import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
-import { asFeature, formatCandidate } from "../../planner/candidates/candidateNames.js";
-import { BACKUP_PROTECTION_LABEL, formatRepairContract } from "../../planner/candidates/settingLabels.js";
+import { formatCandidate } from "../../planner/candidates/candidateNames.js";
+import { type DesignFeature, isBackupProtection, isPlacement } from "../../planner/candidates/choices/designFeature.js";
+import { describeRepairContract, getFeatures, subtractFeatures } from "../../planner/candidates/settingLabels.js";
 import type { CandidateIdentity, ComparedOption, PlanResult } from "../../results/planResultSchema.js";
 import { type Inline, muted, paragraph, type Section, table } from "../format/document.js";
 import { capitalize, formatWholePercent } from "../format/labels.js";
@@ -28,15 +29,16 @@ export interface ComparisonRow {
 export function listComparisonRows(plan: PlanResult): ComparisonRow[] {
   const { comparison, recommendation, currency } = plan;
   const today = findTodayId(plan);
-  const domain = /\bin \d+ (rack|zone)s/.exec(recommendation?.candidate.settings ?? "")?.[1];
+  const spread = recommendation && getFeatures(recommendation.candidate).find((feature) => feature.kind === "spread");
+  const contrast: DesignFeature[] =
+    spread && spread.count > 1 && ["rack", "zone"].includes(spread.domain)
+      ? [{ kind: "colocated", domain: spread.domain }]
+      : [];
   const name = (option: ComparedOption): string => {
-    const shown = withoutSharedSettings(option, comparison!.rows);
-    // A cluster that the plan has not spread out has no placement among its settings.
-    const isTogether = option.strategy === "ha" && option.id !== today && !/(^|, )in /.test(option.settings ?? "");
-    const settings = flattenAndDropFalsy(isTogether && domain ? `in one ${domain}` : [], shown.settings ?? []).join(
-      ", ",
-    );
-    return formatCandidate({ ...shown, settings: settings || null }, { ...findReference(plan)!, practices: [] });
+    // A cluster that the plan has not spread out has no placement among its features.
+    const isTogether = option.strategy === "ha" && option.id !== today && !getFeatures(option).some(isPlacement);
+    const features = [...(isTogether ? contrast : []), ...listDistinctiveFeatures(option, comparison!.rows)];
+    return formatCandidate({ ...option, features }, { ...findReference(plan)!, practices: [] });
   };
   const named = flattenAndDropFalsy<NamedOption>(
     comparison?.rows.map((option) => ({ ...option, name: name(option) })),
@@ -52,15 +54,12 @@ export function listComparisonRows(plan: PlanResult): ComparisonRow[] {
   }));
 }
 
-/** Leaves out the settings that three or more rows of one architecture all have, since they tell none apart. */
-function withoutSharedSettings(option: ComparedOption, rows: readonly ComparedOption[]): ComparedOption {
-  const labels = ({ settings }: ComparedOption): string[] => settings?.split(", ") ?? [];
-  const alike = rows.filter(({ architecture }) => architecture === option.architecture);
-  const own = labels(option).filter(
-    (label) =>
-      alike.length < 3 || BACKUP_PROTECTION_LABEL.test(label) || !alike.every((row) => labels(row).includes(label)),
-  );
-  return { ...option, settings: own.join(", ") || null };
+/** Leaves out the features that three or more rows of one architecture all have, since they tell none apart. */
+function listDistinctiveFeatures(option: ComparedOption, rows: readonly ComparedOption[]): DesignFeature[] {
+  const alike = rows.filter(({ architecture }) => architecture === option.architecture).map(getFeatures);
+  const isShared = (feature: DesignFeature) =>
+    alike.every((others) => subtractFeatures([feature], others).length === 0);
+  return getFeatures(option).filter((feature) => alike.length < 3 || isBackupProtection(feature) || !isShared(feature));
 }
 
 /** Returns the option whose repair contract the names of all rows leave out. */
@@ -71,7 +70,7 @@ const findReference = ({ recommendation, comparison }: PlanResult): CandidateIde
 function listComparisonNotes(plan: PlanResult, rows: readonly ComparisonRow[]): string[] {
   const contract = !plan.recommendation && findReference(plan)?.repairContract;
   return flattenAndDropFalsy(
-    contract ? `Unless noted, options include ${asFeature(formatRepairContract(contract))}.` : [],
+    contract ? `Unless noted, options include ${describeRepairContract(contract)}.` : [],
     plan.services > 1 &&
       `Costs are for ${plan.services === 2 ? "both" : `all ${formatInteger(plan.services)}`} services, and downtime is per service.`,
     explainSharedOutages(rows),

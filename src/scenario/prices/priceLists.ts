@@ -4,6 +4,7 @@ import { parseDuration } from "../../input/units/duration.js";
 import { parseMoney, parseMoneyRate } from "../../input/units/money.js";
 import { parseWithFirstSuccessfulParser } from "../../input/units/quantityParser.js";
 import { YEAR } from "../../input/units/timeConstants.js";
+import { BoundedCache, getOrCompute, memoize } from "../../kernel/memoize.js";
 import type { PriceList, PriceListItem, RepairContract } from "../resolvedScenarioTypes.js";
 import type { RawPriceListValue } from "./pricesSchema.js";
 
@@ -19,6 +20,13 @@ export const PRICES_EXCHANGE_RATE_KEY = "exchange";
  * @throws Error if a preset is not a price.
  */
 export function resolvePriceList(catalog: PresetCatalog, given: PriceListNameOrOverrides): PriceList {
+  return getOrCompute(getPriceListCache(catalog), JSON.stringify(given), () => buildPriceList(catalog, given));
+}
+
+/** A plan resolves the same few lists for hundreds of designs. */
+const getPriceListCache = memoize((_: PresetCatalog) => new BoundedCache<PriceList>(), new WeakMap());
+
+function buildPriceList(catalog: PresetCatalog, given: PriceListNameOrOverrides): PriceList {
   const name = getPriceListName(given) ?? "";
   const items = listPresetNames(catalog, `prices.${name}`).map((item) => {
     return [item, applyPriceOverride(item, convertCurrency(getPricePreset(catalog, name, item), given), given)];

@@ -8,6 +8,7 @@ import type { RawDataReplication } from "../../../cluster/replication/replicatio
 import type { ParsedPlanRequest } from "../../planRequest.js";
 import type { RawScenarioFields } from "../../rawScenarioFields.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
+import { REPLICATION_MODES } from "./designFeature.js";
 import type { NodePlacement } from "./nodePlacement.js";
 
 export const REPLICATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
@@ -15,16 +16,6 @@ export const REPLICATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
   costs: "`dataStorage`, `crossZoneTraffic`, `crossRegionTraffic`",
   fixedBy: "`sites.writeWithin`",
 };
-
-/**
- * Replication modes, safest first. Multi-site designs do not distinguish semi-sync from sync, since the other site
- * takes over only when told to.
- */
-const MODE_LABELS = {
-  sync: "synchronous copy",
-  "semi-sync": "semi-synchronous copy",
-  async: "copy that lags",
-} as const;
 
 /**
  * Lists the ways in which data reaches a standby: shared storage if the nodes are close together, or synchronous or
@@ -38,7 +29,7 @@ export function listDataReplicationChoices(
   const { distance: meters } = placement;
   const raw = document.replication as RawDataReplication | undefined;
   const unreplicated: DesignChoice = raw
-    ? { label: null, changes: { replication: undefined } }
+    ? { features: [], changes: { replication: undefined } }
     : NO_CHANGE_DESIGN_CHOICE;
   if (base.state === "stateless") return [unreplicated];
   if (design.majorityDecides) return [{ ...unreplicated, roundTrip: meters && 2 * meters * FIBER_SECONDS_PER_METER }];
@@ -47,13 +38,16 @@ export function listDataReplicationChoices(
   const { distance = meters && `${meters / 1000}km`, line, writeWithin = readWriteWithin(document) } = raw ?? {};
   // Within one failure domain the replica is close, however far away the other domains are.
   const link = placement.domainCount === 1 ? {} : { distance, line };
-  // The zones of a region are close enough for synchronous replication.
+  // The zones of a region are close enough for synchronous replication. Multi-site designs do not distinguish
+  // semi-sync from sync, since the other site takes over only when told to.
   const isAllowed = (mode: string): boolean =>
     placement.isSpread && !raw ? mode === "sync" : mode !== "semi-sync" || !isMultiSiteArchitecture(design);
-  const modes = Object.entries(MODE_LABELS).filter(([mode]) => isAllowed(mode));
-  return modes.map(([mode, label]) => {
+  return REPLICATION_MODES.filter(isAllowed).map((mode) => {
     const settings = raw?.mode === mode ? raw : { mode, ...(mode !== "async" && { writeWithin }) };
-    return { label, changes: { replication: { ...settings, distance: undefined, line: undefined, ...link } } };
+    return {
+      features: [{ kind: "replication", mode }],
+      changes: { replication: { ...settings, distance: undefined, line: undefined, ...link } },
+    };
   });
 }
 

@@ -1,15 +1,23 @@
 import type { RawScenarioFields } from "../../rawScenarioFields.js";
+import type { DesignFeature } from "./designFeature.js";
 
-/** One value of a design variable: its label, and the scenario fields that it changes (undefined removes a field). */
+/** One value of a design variable: its features, and the scenario fields that it changes (undefined removes one). */
 export interface DesignChoice {
-  /** Null for the default. */
-  readonly label: string | null;
+  /** Empty for the default. */
+  readonly features: readonly DesignFeature[];
   readonly changes: RawScenarioFields;
   /**
    * The round trip to another failure domain that each write waits for, in seconds, if the scenario has no replication
    * to specify it.
    */
   readonly roundTrip?: number | undefined;
+}
+
+/** A repair contract, and the scenario fields that select it and its price list. */
+export interface RepairContractChoice {
+  /** Null for the scenario's own repair times. */
+  readonly name: string | null;
+  readonly changes: RawScenarioFields;
 }
 
 /** A row in the docs: something that a plan varies, the prices that it involves, and the need that fixes it. */
@@ -20,7 +28,7 @@ export interface DesignVariableDocRow {
 }
 
 /** The design choice that leaves the scenario unchanged. */
-export const NO_CHANGE_DESIGN_CHOICE: DesignChoice = { label: null, changes: {} };
+export const NO_CHANGE_DESIGN_CHOICE: DesignChoice = { features: [], changes: {} };
 
 /** Returns the Cartesian product of two lists of design choices. */
 export const crossProductOfDesignChoices = (
@@ -30,9 +38,8 @@ export const crossProductOfDesignChoices = (
 
 /** Combines two design choices into one. */
 export function mergeDesignChoices(choice: DesignChoice, other: DesignChoice): DesignChoice {
-  const labels = [choice.label, other.label].filter((text) => text !== null);
   return {
-    label: labels.length === 0 ? null : labels.join(", "),
+    features: [...choice.features, ...other.features],
     changes: { ...choice.changes, ...other.changes },
     roundTrip: choice.roundTrip ?? other.roundTrip,
   };

@@ -22,11 +22,14 @@ export function listCheckpointIntervalChoices(
 ): readonly DesignChoice[] {
   const raw = (context.document.checkpoints ?? {}) as RawScenarioFields;
   const { every = "optimal" } = raw;
-  const own = { label: every === "never" ? "no checkpoints" : `a checkpoint every ${every}`, changes: {} };
-  const best = { label: null, changes: { checkpoints: { ...raw, every: "optimal" } } };
+  const own: DesignChoice = {
+    features: [every === "never" ? { kind: "noCheckpoints" } : { kind: "checkpoints", every: String(every) }],
+    changes: {},
+  };
+  const best = { features: [], changes: { checkpoints: { ...raw, every: "optimal" } } };
   const within = findMaxIntervalForRpo(context, { ...job, ...best.changes });
-  const short = within !== undefined && {
-    label: `a checkpoint every ${formatDurationForLabel(within)}`,
+  const short: DesignChoice | false = within !== undefined && {
+    features: [{ kind: "checkpoints", every: formatDurationForLabel(within) }],
     changes: { checkpoints: { ...raw, every: `${within}s` } },
   };
   return [...(every === "optimal" ? [] : [own]), short || best];

@@ -12,6 +12,7 @@ import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { findWideDomainKind, listSpreadDomainKinds } from "../../environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest } from "../../planRequest.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
+import type { DesignFeature } from "./designFeature.js";
 import { findMaxAllowedSites } from "./siteLimit.js";
 
 export const PLACEMENT_CHOICE_DOC_ROW: DesignVariableDocRow = {
@@ -186,7 +187,10 @@ function adaptToObjectives(
   });
   return {
     ...placement,
-    ...(zones > 1 && { label: `in ${zones} zones of 1 region`, spansFacilities: true }),
+    ...(zones > 1 && {
+      features: [{ kind: "spread", count: zones, domain: "zone", within: "region" }],
+      spansFacilities: true,
+    }),
     changes: { sites: (hasZones ? sites.map(zoned) : sites).map(markDestructive) },
   };
 }
@@ -247,11 +251,11 @@ function buildPlacement(
   const kinds = new Set(chosen.map(({ kind = "site" }) => kind));
   const alike = new Set(all.map(equivalenceKey)).size === 1;
   const [kind = "site"] = kinds;
-  const what = alike
-    ? `${chosen.length} ${kind}${chosen.length > 1 ? "s" : ""}`
-    : listFailureDomainNames(chosen).join(" and ");
+  const feature: DesignFeature = alike
+    ? { kind: "spread", count: chosen.length, domain: kind }
+    : { kind: "namedDomains", names: listFailureDomainNames(chosen) };
   return {
-    label: all.length === 1 ? null : `in ${what}`,
+    features: all.length === 1 ? [] : [feature],
     changes: { sites: sites.filter((site) => countNodesInDomain(site) > 0) },
     domainCount: chosen.length,
     spansFacilities: spansFacilities(chosen),

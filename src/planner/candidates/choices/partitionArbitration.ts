@@ -32,20 +32,22 @@ export function listArbitrationChoices(
   const { automaticSiteFailover, cloud } = needs.constraints ?? {};
   if (design.secondSite && third && automaticSiteFailover !== false) {
     const recovery = { ...(document.recovery as RawScenarioFields | undefined), declare: "automatic", thirdSite: true };
-    return [NO_CHANGE_DESIGN_CHOICE, { label: "a vote at a third site", changes: { recovery } }];
+    return [NO_CHANGE_DESIGN_CHOICE, { features: [{ kind: "thirdSiteWitness" }], changes: { recovery } }];
   }
   const alone = { network: undefined, quorum: undefined, fencing: undefined };
-  if (nodes === 1) return [{ label: null, changes: alone }];
+  if (nodes === 1) return [{ features: [], changes: alone }];
   if (document.network === undefined) return [NO_CHANGE_DESIGN_CHOICE];
   const network = spreadOverRacks(document.network as RawScenarioFields, nodes);
   const isUnspecified = document.quorum === undefined && document.fencing === undefined;
-  if (!isUnspecified || nodes !== 2) return [{ label: null, changes: { network } }];
+  if (!isUnspecified || nodes !== 2) return [{ features: [], changes: { network } }];
   const witness = { policy: "majority", witness: { kind: cloud === false ? "node" : "cloud" } };
   const mustDecide = requiresDataSafeguard(findRequiredDataSafeguards(context), "fencing");
   return [
-    ...(mustDecide ? [] : [{ label: null, changes: { network } }]),
-    ...(third === false ? [] : [{ label: "a witness", changes: { network, quorum: witness } }]),
-    ...(mustDecide && design.majorityDecides ? [] : [{ label: "fencing", changes: { network, fencing: {} } }]),
+    ...(mustDecide ? [] : [{ features: [], changes: { network } }]),
+    ...(third === false ? [] : [{ features: [{ kind: "witness" as const }], changes: { network, quorum: witness } }]),
+    ...(mustDecide && design.majorityDecides
+      ? []
+      : [{ features: [{ kind: "fencing" as const }], changes: { network, fencing: {} } }]),
   ];
 }
 

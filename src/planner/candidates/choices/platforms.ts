@@ -35,7 +35,7 @@ export function listPlatformChoices(context: ParsedPlanRequest, design: Architec
   const raw = context.document.platform as RawScenarioFields | undefined;
   return (
     listAllowedPlatforms(context, design)?.map((name) => ({
-      label: `on ${name}`,
+      features: [{ kind: "platform", platform: name }],
       changes: { platform: raw?.name === name ? raw : { name } },
     })) ?? [NO_CHANGE_DESIGN_CHOICE]
   );

@@ -3,6 +3,7 @@ import type { ClusterSpec, FailureModeSpec } from "../../../cluster/clusterSpec.
 import type { ParsedPlanRequest } from "../../planRequest.js";
 import type { RawScenarioFields } from "../../rawScenarioFields.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
+import type { DesignFeature } from "./designFeature.js";
 
 export const RESTART_CHOICE_DOC_ROW: DesignVariableDocRow = {
   varies: "which failures get a restart in place instead of a failover",
@@ -33,8 +34,8 @@ export function listRestartInPlaceChoices(
       { ...(raw[mode.name] as object), ...(quicker.includes(mode) && { recovery: "in-place" }) },
     ]),
   );
-  const label = `${quicker.map(({ name }) => name).join(" and ")} restarted in place`;
-  return [NO_CHANGE_DESIGN_CHOICE, { label, changes: { node: { ...node, failures } } }];
+  const feature: DesignFeature = { kind: "restartInPlace", failureModes: quicker.map(({ name }) => name) };
+  return [NO_CHANGE_DESIGN_CHOICE, { features: [feature], changes: { node: { ...node, failures } } }];
 }
 
 /** Lists the failure modes that fail over now but would on average recover sooner by restarting in place. */

@@ -3,6 +3,7 @@ import type { AssumedDefault } from "../../../input/presets/assumedDefault.js";
 import { overridePreset } from "../../../input/presets/catalog.js";
 import { listDefaultsUsedByDesign } from "../../../study/evaluateDesign.js";
 import { buildCandidate, type PlanCandidate } from "../../candidates/generateCandidates.js";
+import { isRefusal } from "../../candidates/refusal.js";
 import { createExternalOutageSources } from "../../environment/externalOutageProfile.js";
 import type { ParsedPlanRequest } from "../../planRequest.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../rawScenarioFields.js";
@@ -72,13 +73,13 @@ export function rebuildWithPresets(
     scenarioCache: new Map(),
     ...(environment && isShared && { environment: createExternalOutageSources(environment.name, environment.scope) }),
   };
-  const { architecture, nodes, settings, roundTrip, repairContract } = candidate;
-  const choice = { label: settings, changes, roundTrip };
+  const { architecture, nodes, features, roundTrip, repairContract } = candidate;
+  const choice = { features, changes, roundTrip };
   const built = buildCandidate(varied, findArchitecture(architecture)!, nodes, choice, {
-    label: repairContract,
+    name: repairContract,
     changes: {},
   });
-  if (typeof built === "string") return candidate;
+  if (isRefusal(built)) return candidate;
   const { scenario, design, outageProfile } = built;
   return { ...candidate, scenario, design, ...(outageProfile && { outageProfile }) };
 }

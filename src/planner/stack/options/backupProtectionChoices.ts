@@ -31,7 +31,7 @@ export function listBackupProtectionChoices({ context, today, document, stack }:
     const eligible = listEligibleProtectionOptions(alike, today, requirements);
     const best = isPriced ? findCheapestBackupProtection(eligible, prices) : findCheapestNearLeastDowntime(eligible);
     const change = describeBackupProtectionChange(current.backup, best.backup, rawCopy);
-    return change ? [{ label: change.label, changes: { backup: { ...backup, ...change.changes } } }] : [];
+    return change ? [{ features: change.features, changes: { backup: { ...backup, ...change.changes } } }] : [];
   });
 }
 

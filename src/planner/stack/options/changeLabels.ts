@@ -1,28 +1,24 @@
 import type { RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
-import { asFeature, formatCandidate } from "../../candidates/candidateNames.js";
+import { formatCandidate } from "../../candidates/candidateNames.js";
+import { type DesignFeature, isPlacement } from "../../candidates/choices/designFeature.js";
 import type { PlanCandidate } from "../../candidates/generateCandidates.js";
-import { listSettingsForDisplay } from "../../candidates/settingLabels.js";
+import { describeFeature, formatFeature } from "../../candidates/settingLabels.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 import { isEqual } from "./serviceOption.js";
 import { getDomainKind, listOccupiedDomains } from "./servicePlacement.js";
 
 /** Lists what distinguishes a design from today's, in phrases: ["add a third node", "spread over 3 zones"]. */
-export function describeDesign({ today, document }: ServiceAlone, candidate: PlanCandidate): string[] {
+export function describeDesign(service: ServiceAlone, candidate: PlanCandidate): string[] {
+  const { today, document } = service;
   const [before, after] = [listOccupiedDomains(document), listOccupiedDomains(candidate.changes)];
   const kind = getDomainKind(after.at(-1) ?? { name: "" });
   const wider = after.length > Math.max(1, before.length) && formatCountWithNoun(after.length, kind);
-  // Designs that share spares among services differ only in how many they have.
-  const isNew = candidate.architecture !== today.architecture && today.design.model.services.count === 1;
-  const isImplied = (detail: string): boolean =>
-    /^in |^\d+ spares$/.test(detail) ||
-    (detail.startsWith("on ") && today.scenario.platform !== undefined) ||
-    (detail.endsWith(" replica") && (document.replication !== undefined || (isNew && detail === "sync replica")));
-  const details = listSettingsForDisplay(candidate.settings).filter((detail) => !isImplied(detail));
-  if (isNew) {
+  const details = listNamedFeatures(service, candidate);
+  if (isNewDesign(service, candidate)) {
     const hasNothingToRestore = candidate.design.recoveryPoint === "backup" && candidate.scenario.state === "stateless";
-    const name = hasNothingToRestore ? "rebuild instead of repair" : formatCandidate({ ...candidate, settings: null });
-    return [wider ? `${name} in ${wider}` : name, ...details];
+    const name = hasNothingToRestore ? "rebuild instead of repair" : formatCandidate({ ...candidate, features: [] });
+    return [wider ? `${name} in ${wider}` : name, ...details.map(formatFeature)];
   }
   const added = candidate.nodes - today.nodes;
   const isRebalanced = added === 0 && after.length > 0 && !isEqual(sortCounts(before), sortCounts(after));
@@ -30,11 +26,29 @@ export function describeDesign({ today, document }: ServiceAlone, candidate: Pla
     added > 0 && describeAddition(added, candidate.nodes, "node"),
     added < 0 && `reduce to ${candidate.nodes} nodes`,
     wider ? `spread over ${wider}` : isRebalanced && `spread evenly over its ${kind}s`,
-    details.map((detail) => (SAFEGUARDS.includes(detail) ? `add ${asFeature(detail)}` : detail)),
+    details.map((detail) =>
+      SAFEGUARDS.includes(detail.kind) ? `add ${describeFeature(detail)}` : formatFeature(detail),
+    ),
   );
 }
 
-const SAFEGUARDS = ["witness", "witness at a third site", "fencing"];
+/** Whether a design replaces today's. Designs that share spares among services differ only in how many they have. */
+export const isNewDesign = ({ today }: ServiceAlone, candidate: PlanCandidate): boolean =>
+  candidate.architecture !== today.architecture && today.design.model.services.count === 1;
+
+/** Lists the features of a design that its label names. Today's design or the rest of the label implies the others. */
+export function listNamedFeatures(service: ServiceAlone, candidate: PlanCandidate): DesignFeature[] {
+  const { today, document } = service;
+  const isNew = isNewDesign(service, candidate);
+  const isImplied = (feature: DesignFeature): boolean =>
+    isPlacement(feature) ||
+    (feature.kind === "spares" && feature.count > 1) ||
+    (feature.kind === "platform" && today.scenario.platform !== undefined) ||
+    (feature.kind === "replication" && (document.replication !== undefined || (isNew && feature.mode === "sync")));
+  return candidate.features.filter((feature) => !isImplied(feature));
+}
+
+const SAFEGUARDS: readonly DesignFeature["kind"][] = ["witness", "thirdSiteWitness", "fencing"];
 
 const sortCounts = (domains: readonly RawFailureDomain[]): number[] =>
   domains.map(({ nodes = 0 }) => nodes).sort((a, b) => a - b);

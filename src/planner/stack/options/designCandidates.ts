@@ -3,10 +3,11 @@ import { ARCHITECTURES } from "../../../architectures/registry.js";
 import { isMultiSiteArchitecture, servesFromAllSites } from "../../../cluster/architectureTraits.js";
 import { countNodesInDomain, type RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
 import { groupBy, omitUndefined } from "../../../kernel/collections.js";
-import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE } from "../../candidates/choices/designChoice.js";
+import type { DesignChoice } from "../../candidates/choices/designChoice.js";
 import { listAllowedPlatforms } from "../../candidates/choices/platforms.js";
 import { explainArchitectureExclusion, explainMultiWriterExclusion } from "../../candidates/designExclusionRules.js";
 import { buildCandidate, listDesignChoices, type PlanCandidate } from "../../candidates/generateCandidates.js";
+import { isRefusal } from "../../candidates/refusal.js";
 import { hostsMultipleServices } from "../../candidates/servicesPerArchitecture.js";
 import { explainOverloadExclusion } from "../../capacity/safeSizes.js";
 import { createExternalOutageSources } from "../../environment/externalOutageProfile.js";
@@ -186,8 +187,8 @@ function buildSizes(
     return keepNarrowestAndWidest(drafts).flatMap((draft) => {
       const { context } = draft;
       const choice = withUsualReplication(service, architecture, draft);
-      const candidate = choice && buildCandidate(context, architecture, nodes, choice, NO_CHANGE_DESIGN_CHOICE);
-      if (typeof candidate !== "object" || candidate.copies !== 1) return [];
+      const candidate = choice && buildCandidate(context, architecture, nodes, choice);
+      if (!candidate || isRefusal(candidate) || candidate.copies !== 1) return [];
       const isUnsafeSize = nodes !== service.today.nodes && explainOverloadExclusion(context, candidate);
       return isUnsafeSize ? [] : [{ context, architecture, candidate }];
     });

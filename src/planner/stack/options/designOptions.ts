@@ -1,10 +1,11 @@
 import { formatMoneyAmount } from "../../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { groupBy, minBy, omitUndefined } from "../../../kernel/collections.js";
-import { asFeature } from "../../candidates/candidateNames.js";
+import { type DesignFeature, REPLICATION_MODES } from "../../candidates/choices/designFeature.js";
 import type { PlanCandidate } from "../../candidates/generateCandidates.js";
+import { describeFeature, subtractFeatures } from "../../candidates/settingLabels.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../rawScenarioFields.js";
-import { describeDesign } from "./changeLabels.js";
+import { describeDesign, isNewDesign, listNamedFeatures } from "./changeLabels.js";
 import { type DesignCandidate, listDesignCandidates } from "./designCandidates.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 import { type ServiceOption, toEntryPatch } from "./serviceOption.js";
@@ -43,7 +44,7 @@ export function listDesignOptions(service: ServiceAlone): ServiceOption[] {
     const fields = { ...toEntryPatch(service, changes), nodes: candidate.nodes, ...priced?.fields };
     const isSpread = service.isSpreadByDefault && nodes === 1 && candidate.nodes > 1;
     const notes = flattenAndDropFalsy(
-      describeSafeguards(service, changes, label),
+      describeSafeguards(service, candidate, changes),
       warnOfLostWrites(service, candidate),
       isSpread && "Its nodes are in different zones.",
       priced?.note,
@@ -60,13 +61,13 @@ const SIZE_KEYS = ["nodes", "in", "sites"];
  * separately. It comes with the cheapest design of each strategy that it applies to, in its widest placement.
  */
 function listTunedDesigns(service: ServiceAlone, designs: readonly DesignCandidate[]): DesignCandidate[] {
-  const separate = listTunings(service.context, service.today, service).map(({ choice }) => choice.label);
+  const separate = listTunings(service.context, service.today, service).flatMap(({ choice }) => choice.features);
   const tunable = designs
     .filter(({ architecture }) => architecture !== service.architecture)
     .map((design) => ({
       design,
       tunings: listTunings(design.context, design.candidate, service).filter(
-        ({ choice }) => !separate.includes(choice.label),
+        ({ choice }) => subtractFeatures(choice.features, separate).length > 0,
       ),
     }))
     .filter(({ tunings }) => tunings.length > 0);
@@ -103,17 +104,28 @@ function selectRelevantChanges(service: ServiceAlone, candidate: PlanCandidate):
 }
 
 /** Says which safeguards a design comes with besides those in its label, since its price includes them. */
-function describeSafeguards({ document }: ServiceAlone, changes: RawScenarioFields, label: string): string | undefined {
+function describeSafeguards(
+  service: ServiceAlone,
+  candidate: PlanCandidate,
+  changes: RawScenarioFields,
+): string | undefined {
+  const { document } = service;
+  const named = listNamedFeatures(service, candidate);
   const isNew = (key: string): boolean => document[key] === undefined && changes[key] !== undefined;
   const { witness, device } = asMappingOrEmpty(changes.quorum);
+  const names = (...kinds: DesignFeature["kind"][]): boolean => named.some(({ kind }) => kinds.includes(kind));
+  const mode = REPLICATION_MODES.find((mode) => mode === asMappingOrEmpty(changes.replication).mode);
+  const isBackupDesign = candidate.design.recoveryPoint === "backup" && candidate.scenario.state === "stateful";
+  const namesBackup =
+    (isBackupDesign && isNewDesign(service, candidate)) || names("backupInterval", "offsiteBackup", "backupRetention");
   const added = flattenAndDropFalsy(
-    isNew("replication") && `${asMappingOrEmpty(changes.replication).mode} replica`,
-    isNew("quorum") && (witness ?? device) !== undefined && "witness",
-    isNew("fencing") && "fencing",
-    isNew("backup") && "backup",
-  ).filter((safeguard) => !label.includes(safeguard));
+    isNew("replication") && mode && !names("replication") && describeFeature({ kind: "replication", mode }),
+    isNew("quorum") && (witness ?? device) !== undefined && !names("witness", "thirdSiteWitness") && "a witness",
+    isNew("fencing") && !names("fencing") && "fencing",
+    isNew("backup") && !namesBackup && "backup",
+  );
   const unpriced = isNew("replication") || isNew("backup") ? " The price leaves out the storage for the copies." : "";
-  return added.length > 0 ? `Includes ${joinWithAnd(added.map(asFeature))}.${unpriced}` : undefined;
+  return added.length > 0 ? `Includes ${joinWithAnd(added)}.${unpriced}` : undefined;
 }
 
 /** Says that a design loses writes that today's keeps, which its downtime does not show. */

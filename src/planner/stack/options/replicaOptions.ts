@@ -1,6 +1,6 @@
 import { isClusterModel } from "../../../cluster/clusterModel.js";
-import { NO_CHANGE_DESIGN_CHOICE } from "../../candidates/choices/designChoice.js";
 import { buildCandidate } from "../../candidates/generateCandidates.js";
+import { isRefusal } from "../../candidates/refusal.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../rawScenarioFields.js";
 import { describeAddition } from "./changeLabels.js";
 import type { ServiceAlone } from "./serviceAlone.js";
@@ -18,8 +18,8 @@ export function listPodOptions(service: ServiceAlone): ServiceOption[] {
   const { slots, need } = design.model.cluster.config;
   if (slots - need >= ENOUGH_SPARE_REPLICAS) return [];
   const changes = { pods: { ...asMappingOrEmpty(context.document.pods), count: slots + 1, need } };
-  const more = buildCandidate(context, architecture, today.nodes, { label: null, changes }, NO_CHANGE_DESIGN_CHOICE);
-  if (typeof more === "string") return [];
+  const more = buildCandidate(context, architecture, today.nodes, { features: [], changes });
+  if (isRefusal(more)) return [];
   return [{ label: describeAddition(1, slots + 1, "pod"), fields: toEntryPatch(service, changes) }];
 }
 

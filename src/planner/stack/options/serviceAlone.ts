@@ -9,6 +9,7 @@ import { extractServiceScenario } from "../../../scenario/stack/stackSpec.js";
 import type { ScenarioWithDesign } from "../../../study/evaluateDesign.js";
 import { NO_CHANGE_DESIGN_CHOICE } from "../../candidates/choices/designChoice.js";
 import { buildCandidate, type PlanCandidate } from "../../candidates/generateCandidates.js";
+import { isRefusal } from "../../candidates/refusal.js";
 import { allNodesServeOneService } from "../../candidates/servicesPerArchitecture.js";
 import { type ParsedPlanRequest, parsePlanRequest } from "../../planRequest.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../rawScenarioFields.js";
@@ -55,8 +56,8 @@ export function isolateService(
     needs: omitUndefined({ dataLossCost: stack.needs.dataLossCost, immutableCopy: stack.needs.immutableCopy }),
     services: cluster.design.model.services.count,
   };
-  const today = buildCandidate(context, architecture, nodes, NO_CHANGE_DESIGN_CHOICE, NO_CHANGE_DESIGN_CHOICE);
-  if (typeof today === "string") return undefined;
+  const today = buildCandidate(context, architecture, nodes, NO_CHANGE_DESIGN_CHOICE);
+  if (isRefusal(today)) return undefined;
   const domains = cluster.scenario.spec.sites?.length ?? 0;
   const isSpreadByDefault = domains > (parsed.base.spec.sites?.length ?? 0);
   return { stack, entry, statedPrice: member.price, document, context, architecture, today, isSpreadByDefault };

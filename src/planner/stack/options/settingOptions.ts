@@ -8,7 +8,8 @@ import {
   buildRepairContractChoice,
   type PlanCandidate,
 } from "../../candidates/generateCandidates.js";
-import { formatRepairContract, listSettingsForDisplay } from "../../candidates/settingLabels.js";
+import { isRefusal } from "../../candidates/refusal.js";
+import { formatFeature, formatRepairContract } from "../../candidates/settingLabels.js";
 import { extractPlanRequirements } from "../../createPlan.js";
 import type { ParsedPlanRequest } from "../../planRequest.js";
 import { backupProtectionSetting } from "../../settings/backupProtection.js";
@@ -27,7 +28,7 @@ export function listSettingOptions(service: ServiceAlone): ServiceOption[] {
     return tuned ? [{ setting: backupProtectionSetting, choice, tuned }] : [];
   });
   return [...listTunings(context, today, service), ...protections].map(({ setting, choice, tuned }) => ({
-    label: listSettingsForDisplay(choice.label).join(", "),
+    label: choice.features.map(formatFeature).join(", "),
     fields: toEntryPatch(service, choice.changes),
     // A stated price replaces the cost lines, so the staff hours or storage that a setting takes come on top of it.
     price: statedPrice === undefined ? undefined : tuned.infrastructure - today.infrastructure,
@@ -71,7 +72,7 @@ export function listRepairContractOptions(service: ServiceAlone): ServiceOption[
     .flatMap((name) => {
       const choice = buildRepairContractChoice(context, name);
       const other = buildCandidate(context, architecture, today.nodes, NO_CHANGE_DESIGN_CHOICE, choice);
-      if (typeof other === "string") return [];
+      if (isRefusal(other)) return [];
       const saved = sumRepairTimes(today) - sumRepairTimes(other);
       const isUseful = saved > 0 || (downgrades && other.infrastructure < today.infrastructure);
       return isUseful ? [{ label: formatRepairContract(name), fields: { repairContract: name } }] : [];
