@@ -4,7 +4,7 @@ import { serializeTask } from "../src/parallel/serializedTask.js";
 import type { TaskResultCache } from "../src/parallel/taskDispatcher.js";
 
 /** The tasks of plans, sizings and stacks that different questions have in common. */
-const STORED_TASKS = ["chain", "stage", "rare events", "years", "levers", "flip", "size", "service"];
+const STORED_TASKS = ["chain", "episodes", "rare events", "years", "levers", "flip", "size", "service"];
 /** A quicker task is not worth a file. */
 const MIN_STORED_MS = 10;
 

@@ -9,13 +9,12 @@ import { complementEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import { NEEDS_SIMULATION_TEXT } from "./formatRtoRpoCompliance.js";
 import { compareWithMinimum, formatAchievableAvailability, formatShareResult } from "./formatShareResult.js";
 import { defineMetricLimitObjective } from "./metricLimitObjective.js";
-import {
-  type CandidateWithMetrics,
-  CONSTRAINT_INDIFFERENCE_ZONES,
-  type MetricsWithRtoRpoResults,
-  type ObjectiveAssessment,
-  type ObjectiveComplianceOptions,
-  type ObjectiveDefinition,
+import type {
+  CandidateWithMetrics,
+  MetricsWithRtoRpoResults,
+  ObjectiveAssessment,
+  ObjectiveComplianceOptions,
+  ObjectiveDefinition,
 } from "./objectiveDefinition.js";
 import {
   createSmallSampleShortfall,
@@ -106,13 +105,6 @@ export const availabilityObjective = {
       },
     ];
   },
-  raceConstraints: (min) => [
-    {
-      indifference: CONSTRAINT_INDIFFERENCE_ZONES.time * (1 - min),
-      unseen: ({ down }) => down,
-      excess: ({ down }) => down - (1 - min),
-    },
-  ],
 } satisfies ObjectiveDefinition<number>;
 
 type Hours = {

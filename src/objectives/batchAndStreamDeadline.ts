@@ -5,7 +5,7 @@ import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval
 import { formatComplianceTarget } from "./formatRtoRpoCompliance.js";
 import { formatShareResult } from "./formatShareResult.js";
 import { createObjectiveShortfall } from "./metricLimitObjective.js";
-import { CONSTRAINT_INDIFFERENCE_ZONES, type ObjectiveDefinition } from "./objectiveDefinition.js";
+import type { ObjectiveDefinition } from "./objectiveDefinition.js";
 import type { ObjectiveRow } from "./objectiveResultSchemas.js";
 import { combineVerdicts, getRequiredComplianceShare, judgeAgainstLowerLimit } from "./verdict.js";
 
@@ -19,12 +19,8 @@ export const workloadDeadlineObjective = {
   rows: (_, { figures }, { compliance }, spec) => judgeDeadlines(spec, figures, getRequiredComplianceShare(compliance)),
 
   basis: "years",
-  judge(_, { scenario: { spec }, workloadMetrics, stages }, { compliance }) {
-    let rows: ObjectiveRow[] = [];
-    for (let stage = 0; stage < stages; stage++) {
-      rows = judgeDeadlines(spec, workloadMetrics(stage), getRequiredComplianceShare(compliance));
-      if (rows.every(({ verdict }) => verdict !== "undecided")) break;
-    }
+  judge(_, { scenario: { spec }, workloadMetrics }, { compliance }) {
+    const rows = judgeDeadlines(spec, workloadMetrics(), getRequiredComplianceShare(compliance));
     const describe = ({ asked, got }: ObjectiveRow) => `the deadline is ${got} (target: ${asked})`;
     const late = rows
       .filter(({ verdict }) => verdict !== "met")
@@ -35,18 +31,9 @@ export const workloadDeadlineObjective = {
       misses: rows.length === 0 ? [untracked] : late,
       rows: () => rows,
       reasons: () => rows.map(describe),
-      isSimulated: true,
     };
   },
   relaxation: { to: "drop", text: "a later deadline" },
-  raceConstraints: (_, { compliance }) => [
-    {
-      indifference: CONSTRAINT_INDIFFERENCE_ZONES.years,
-      unseen: ({ year }) => year,
-      needsWorkload: true,
-      excess: ({ onTimeShare }) => getRequiredComplianceShare(compliance) - onTimeShare(),
-    },
-  ],
 } satisfies ObjectiveDefinition<true>;
 
 /** Returns a row for each deadline of the workload; none if work is not tracked. */

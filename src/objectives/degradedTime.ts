@@ -4,7 +4,7 @@ import { YEAR } from "../input/units/timeConstants.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import { formatIntervalLabel } from "./formatShareResult.js";
 import { defineMetricLimitObjective } from "./metricLimitObjective.js";
-import { CONSTRAINT_INDIFFERENCE_ZONES, type ObjectiveDefinition } from "./objectiveDefinition.js";
+import type { ObjectiveDefinition } from "./objectiveDefinition.js";
 import type { ObjectiveVerdict } from "./objectiveResultSchemas.js";
 
 /** The degraded-time objective: the maximum time in which the service is up but serves less than the demand. */
@@ -26,13 +26,6 @@ export const degradedTimeObjective = {
     },
     describeRelaxed: (max) => `a degraded-time limit of ${formatPerMonth(max)}`,
   }),
-  raceConstraints: (max) => [
-    {
-      indifference: CONSTRAINT_INDIFFERENCE_ZONES.time * max,
-      unseen: ({ degraded: share }) => share,
-      excess: ({ degraded: share }) => share - max,
-    },
-  ],
 } satisfies ObjectiveDefinition<number>;
 
 const formatMonthlyDuration = (share: number): string => formatDuration((share * YEAR) / 12);

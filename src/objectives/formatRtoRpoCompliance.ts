@@ -42,16 +42,16 @@ export function formatAchievedCompliance(
   return `in ${formatShareResult(kept, getRequiredComplianceShare(compliance), { unit }) ?? `an unknown share${unit}`}`;
 }
 
-/** Says that the simulation was too short to confirm a target, with the range that it left open. */
+/** Says that a result is not precise enough to confirm a target, with the range that it leaves open. */
 export function explainUnconfirmedTarget(
   target: string,
   kept: ConfidenceInterval,
   compliance: RtoRpoComplianceTarget,
 ): string {
   const required = getRequiredComplianceShare(compliance);
-  // A plan adjusts its confidence level for repeated tests, so the result is shown as a plain range.
+
   const range = formatShareResult({ ...kept, mean: null }, required, { format: (share) => formatPercent(share, 1) });
-  if (range && isSharePrecise(kept, required))
+  if (range && (isSharePrecise(kept, required) || (kept.level === 1 && kept.mean !== null)))
     return `it lies at the limit of ${target}, which ${range} of ${getComplianceUnit(compliance)} meet (${formatPercent(required)} required)`;
   return `too few ${getComplianceUnit(compliance)} were simulated to confirm ${target} (${range ? `${range} meet it; ` : ""}${formatPercent(required)} required)`;
 }

@@ -9,7 +9,7 @@ import type {
 import type { ObjectiveRow, ObjectiveVerdict } from "./objectiveResultSchemas.js";
 import { judgeAgainstUpperLimit } from "./verdict.js";
 
-/** A relaxed limit leaves this much room, so that it is still met when the plan is made again with more precise figures. */
+/** A relaxed limit leaves this much room, so that it is still met after rounding, or with another seed. */
 const REACH_MARGIN = 1.01;
 
 /** The texts for an objective's outcome: the cells of its row, and sentences for missing and for meeting it. */

@@ -39,10 +39,6 @@ interface ObjectiveBase<Value> {
     | { readonly to: "search"; readonly text: string }
     /** It is dropped entirely, without saying by how much it is missed. */
     | { readonly to: "drop"; readonly text: string };
-  /** The constraints that represent it in the planner's race, which samples ten years at a time. */
-  raceConstraints?(value: Value, options: ObjectiveComplianceOptions): StochasticConstraint[];
-  /** If a race cannot check it, candidates with different keys race separately. */
-  raceGroupKey?(candidate: PricedDesign): string;
 }
 
 /** An objective that is stated under `objectives:`, for both results and plans. */
@@ -73,8 +69,8 @@ interface StatedElsewhere<Value> extends Partial<Pick<StatedInObjectives<Value>,
 }
 
 /**
- * What a plan needs to judge it: only the priced design (`candidate`), its metrics (`figures`), or simulated years
- * (`years`), which take the longest.
+ * What a plan needs to judge it: only the priced design (`candidate`), its metrics (`figures`), or single recoveries
+ * and years (`years`), which may take a simulation.
  */
 interface JudgedStatically<Value> {
   readonly basis: "purchase";
@@ -115,8 +111,6 @@ export interface ObjectiveAssessment {
   reasons(): string[];
   /** The fraction of disruptions or years in which it is met, if it is judged that way. */
   readonly kept?: ConfidenceInterval | null;
-  /** Whether judging it required simulated years. */
-  readonly isSimulated?: boolean;
 }
 
 /**
@@ -180,16 +174,10 @@ export interface CandidateWithMetrics extends PricedDesign {
    * How often per year it loses data, in incidents and by split brain; for a job, how much work an interruption undoes.
    */
   readonly lossRates: DataLossRates;
-  /** Estimates compliance with a recovery time, simulating more years until the verdict is conclusive. */
+  /** Estimates compliance with a recovery time. */
   recovery(time: RtoRpoTarget, compliance: RtoRpoComplianceTarget): RtoCompliance;
-  /**
-   * Returns the compliance to report. A bound may be enough for a verdict, but a few simulated years are more
-   * informative.
-   */
-  reportedCompliance(recovery: RtoCompliance, compliance: RtoRpoComplianceTarget): ConfidenceInterval;
-  /** Returns the workload metrics of a stage. Each of the `stages` has more years than the one before. */
-  workloadMetrics(stage: number): Readonly<Record<string, ConfidenceInterval>>;
-  readonly stages: number;
+  /** Returns the workload metrics of its simulated years. */
+  workloadMetrics(): Readonly<Record<string, ConfidenceInterval>>;
 }
 
 export interface DataLossRates {
@@ -220,34 +208,4 @@ export interface BestAttainableRelaxationRule<Value> {
   text(value: number, evidence: CandidateWithMetrics, options: Value): string;
   /** Returns additional fields for the relaxation in the result. */
   extraFields?(options: Value): { readonly distance: number };
-}
-
-/** A stochastic constraint in the planner's race (ranking and selection), on a fraction of time or of years. */
-export interface StochasticConstraint {
-  /** The distance from the limit that is too small to matter. */
-  readonly indifference: number;
-  /**
-   * Returns the effect of one incident that has not been observed yet, given its fractions of ten years: time down,
-   * time degraded, and one year.
-   */
-  unseen(incident: { readonly down: number; readonly degraded: number; readonly year: number }): number;
-  /** Whether it requires workload accounting. */
-  readonly needsWorkload?: boolean;
-  /** Returns by how much a ten-year sample exceeds the limit. The limit is met if the mean is at most 0. */
-  excess(sample: TenYearSimulationSample): number;
-}
-
-/** The indifference zones of race constraints: 5% of the allowed time, and one year in fifty. */
-export const CONSTRAINT_INDIFFERENCE_ZONES = { time: 0.05, years: 0.02 } as const;
-
-/** Ten simulated years of a candidate, as fractions of time and of years. */
-export interface TenYearSimulationSample {
-  readonly down: number;
-  readonly degraded: number;
-  /** Returns the fraction of years with a recovery longer than the target. */
-  lateYearShare(time: RtoRpoTarget): number;
-  /** Returns by how much the fraction of late recoveries exceeds `share`. */
-  excessLateShare(time: RtoRpoTarget, share: number): number;
-  /** Returns the fraction of years in which work finished, or caught up, on time. */
-  onTimeShare(): number;
 }

@@ -90,3 +90,6 @@ export const OBJECTIVE_FLAG_HELP: Readonly<Record<string, string>> = Object.assi
   {},
   ...Object.values(UNTYPED).map(({ flags }) => flags),
 );
+
+/** Returns the name of an objective for use in a sentence, such as "the RTO". */
+export const getObjectiveLabel = (objective: ObjectiveName): string => getObjectiveDefinition(objective).label;

@@ -95,17 +95,6 @@ export const rpoObjective = {
     };
   },
   relaxation: { to: "search", text: "an RPO" },
-  raceGroupKey({ design, scenario: { spec } }) {
-    const { replication, quorum, fencing } = spec;
-    return [
-      design.recoveryPoint,
-      spec.sites?.some(({ fails }, domain) => fails?.destroys && domainHoldsAllData(spec, spec.nodes, domain)),
-      replication?.lag?.mean,
-      replication?.stale,
-      quorum && "votes",
-      fencing && "shots",
-    ].join();
-  },
 } satisfies ObjectiveDefinition<RtoRpoObjective>;
 
 function listShortfalls(

@@ -13,14 +13,13 @@ import {
 } from "./formatRtoRpoCompliance.js";
 import { compareWithMinimum } from "./formatShareResult.js";
 import { createObjectiveShortfall } from "./metricLimitObjective.js";
-import {
-  type CandidateWithMetrics,
-  CONSTRAINT_INDIFFERENCE_ZONES,
-  type ObjectiveComplianceOptions,
-  type ObjectiveDefinition,
-  type ObjectiveShortfall,
-  type PricedDesign,
-  type RtoCompliance,
+import type {
+  CandidateWithMetrics,
+  ObjectiveComplianceOptions,
+  ObjectiveDefinition,
+  ObjectiveShortfall,
+  PricedDesign,
+  RtoCompliance,
 } from "./objectiveDefinition.js";
 import type { RtoResult } from "./objectiveResultSchemas.js";
 import { explainSlowRerouting } from "./reroutingRtoCompliance.js";
@@ -106,8 +105,7 @@ export const rtoObjective = {
     const recoveries = listRtoRpoTargets(objective).map((time) => evidence.recovery(time, compliance));
     const { kept } = recoveries.reduce((min, recovery) => (recovery.kept.low < min.kept.low ? recovery : min));
     const describe = (recovery: RtoCompliance) =>
-      formatAchievedCompliance(evidence.reportedCompliance(recovery, compliance), compliance) +
-      formatSmallSampleCaveat(recovery.fewObservations);
+      formatAchievedCompliance(recovery.kept, compliance) + formatSmallSampleCaveat(recovery.fewObservations);
     return {
       verdict: combineVerdicts(recoveries.map(({ verdict }) => verdict)),
       misses: recoveries.flatMap((recovery) =>
@@ -126,19 +124,9 @@ export const rtoObjective = {
             `the RTO of ${formatRtoRpoTarget(recovery.time)} is met ${describe(recovery)}${compareWithMinimum("met", getRequiredComplianceShare(compliance))}`,
         ),
       kept,
-      isSimulated: recoveries.some((recovery) => recovery.kept.mean !== null),
     };
   },
   relaxation: { to: "search", text: "an RTO" },
-  raceConstraints: (objective, { compliance }) =>
-    listRtoRpoTargets(objective).map((time) => ({
-      indifference: CONSTRAINT_INDIFFERENCE_ZONES.years,
-      unseen: ({ year }) => year,
-      excess: ({ lateYearShare, excessLateShare }) =>
-        typeof compliance === "number"
-          ? excessLateShare(time, 1 - compliance)
-          : lateYearShare(time) - (1 - compliance.years),
-    })),
 } satisfies ObjectiveDefinition<RtoRpoObjective>;
 
 function explainShortfall(

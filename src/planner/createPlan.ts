@@ -1,47 +1,23 @@
 import type { InvalidInputResult } from "../input/diagnostics/inputProblem.js";
-import { memoize } from "../kernel/memoize.js";
 import { currentTaskPool } from "../kernel/tasks/taskPool.js";
-import { readTargetsFromOtherSections } from "../objectives/registry.js";
 import { describeDefaultCounts, reportDefaults } from "../results/assumptionSchemas.js";
 import { CURRENT_RELEASE } from "../results/formatVersions.js";
-import type { PlanResult, ShortlistingStatistics } from "../results/planResultSchema.js";
-import { findFirstNonzeroCostRate } from "../scenario/prices/escalatingDowntimeCost.js";
+import type { PlanResult } from "../results/planResultSchema.js";
 import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../study/ambiguousInputWarnings.js";
 import { listDefaultPricesOfDesign } from "../study/defaultPrices.js";
 import type { ProgressCallback } from "../study/method/solverRunOptions.js";
 import { explainDowntimePricing } from "../study/modelingAssumptionNotes.js";
 import { warnOfUnusedInputs, withUncheckedTargets } from "../study/unusedInputs/findUnusedInputs.js";
 import { formatBestCandidateProgress } from "./candidates/candidateNames.js";
-import {
-  addCurrentDeploymentCandidates,
-  type CurrentDeployment,
-  countOwnedServers,
-  resolveCurrentDeployment,
-} from "./candidates/currentDeployment.js";
-import {
-  type ExcludedDesign,
-  findClosestExcludedDesign,
-  generateCandidates,
-  type PlanCandidate,
-} from "./candidates/generateCandidates.js";
-import { pruneExpensiveCandidates } from "./candidates/pruneExpensive.js";
+import { countOwnedServers } from "./candidates/currentDeployment.js";
+import { findClosestExcludedDesign, type PlanCandidate } from "./candidates/generateCandidates.js";
 import {
   applyCheapestPracticesToEach,
   type CandidatesWithEvaluator,
-  estimateCandidateCost,
-  estimateTotalAnnualCost,
-  findCheapestFeasible,
   rankByTotalCost,
 } from "./candidates/recommendationSearch.js";
-import { findNextNodeCountsToEvaluate } from "./candidates/refineNodeCounts.js";
-import { selectWideCandidates } from "./candidates/wideCandidates.js";
 import { listUncoveredDisruptions } from "./coverageGaps/uncoveredDisruptions.js";
-import {
-  chooseExternalOutageSources,
-  getPlanScope,
-  rejectRtoRpoOnExternalOutages,
-} from "./environment/assumedHostingEnvironment.js";
-import { getCandidateBeforePractices } from "./environment/candidateBeforePractices.js";
+import { getPlanScope } from "./environment/assumedHostingEnvironment.js";
 import { listPracticesForProduction } from "./environment/practicesForProduction.js";
 import { comparePracticesWithHardware } from "./environment/practicesVersusHardware.js";
 import {
@@ -49,14 +25,8 @@ import {
   listExternalOutageNotes,
   summarizeHostingEnvironment,
 } from "./environment/reportHostingEnvironment.js";
-import {
-  assessCandidate,
-  type CandidateAssessment,
-  type PlanRequirements,
-  withoutObjective,
-} from "./evaluation/assessCandidate.js";
-import { createCandidateEvaluator, meanOrUpperBound } from "./evaluation/candidateEvaluator.js";
-import { downtimeSensitivityTask } from "./evaluation/candidateSolver.js";
+import { assessCandidate, type CandidateAssessment } from "./evaluation/assessCandidate.js";
+import { meanOrUpperBound } from "./evaluation/candidateEvaluator.js";
 import { describeCloseCall } from "./evaluation/closeCall.js";
 import { findJobCheckpointSchedule } from "./evaluation/jobCheckpointSchedule.js";
 import { listAddedHazards } from "./explanation/addedHazards.js";
@@ -66,49 +36,40 @@ import {
   extractCandidateIdentity,
   isTiedWithRecommendation,
 } from "./explanation/candidateResult.js";
+import { crossCheckBySimulation } from "./explanation/crossCheck.js";
 import { type DecidingFactor, findDecidingFactors } from "./explanation/decidingFactors.js";
 import { explainBackupProtection } from "./explanation/explainBackupProtection.js";
 import { explainRecommendation } from "./explanation/explainRecommendation.js";
+import { describeNearMiss, findNearMiss } from "./explanation/nearMiss.js";
 import { listOperationalPrerequisites } from "./explanation/operationalPrerequisites.js";
 import {
   describeNodeCountSearchLimit,
   listPlanCaveats,
   listPrunedCandidateNotes,
   listSensitivityNotes,
-  listShortlistNotes,
+  summarizeSearch,
 } from "./explanation/planCaveats.js";
 import { listUnusedPlanInputs } from "./explanation/unusedPlanInputs.js";
 import { compareOptions } from "./options/compareOptions.js";
-import {
-  buildOfferedOptionDetails,
-  selectOfferedOptions,
-  sortByMigrationStepCount,
-} from "./options/selectOfferedOptions.js";
-import {
-  checkDemandWithinPlanLimits,
-  type ParsedPlanRequest,
-  type PlanRequest,
-  parsePlanRequest,
-} from "./planRequest.js";
+import { buildOfferedOptionDetails, selectOfferedOptions } from "./options/selectOfferedOptions.js";
+import { selectShortlist } from "./options/selectShortlist.js";
+import type { ParsedPlanRequest, PlanRequest } from "./planRequest.js";
+import type { PlanRequirements } from "./planRequirements.js";
 import { listBillOfMaterials } from "./purchase/billOfMaterials.js";
 import { exportCandidateScenario, parseExportedScenario } from "./purchase/exportScenario.js";
 import { scheduleNodePurchases } from "./purchase/purchaseSchedule.js";
 import { explainDataSafeguardAssumptions } from "./safeguards/explainSafeguards.js";
 import { findUnfencedAlternative } from "./safeguards/unfencedAlternative.js";
-import { refineContenders } from "./selection/refineContenders.js";
-import { readmitEliminatedKinds, shortlistCandidates } from "./selection/shortlist.js";
+import type { Choice } from "./search/choose.js";
+import { recommend } from "./search/choose.js";
+import type { PlanProblem } from "./search/planProblem.js";
+import { createPlanProblem } from "./search/planProblem.js";
 import { assessRobustness } from "./sensitivity/assumptions/assessRobustness.js";
 import { listCandidateDefaults } from "./sensitivity/assumptions/candidateDefaults.js";
 import { findBreakEvenPoints } from "./sensitivity/breakEvenPoints.js";
-import { analyzeClusterAloneSensitivity } from "./sensitivity/clusterAloneSensitivity.js";
+import { analyzeClusterAloneSensitivity, downtimeSensitivityTask } from "./sensitivity/clusterAloneSensitivity.js";
 import { explainInfeasibility } from "./sensitivity/explainInfeasibility.js";
 import { findConstraintRelaxations } from "./sensitivity/relaxConstraints.js";
-import {
-  addBackupProtectionVariants,
-  findBestTunedCandidate,
-  planRequestIfTuningAllowed,
-} from "./settings/tuneSettings.js";
-import { defaultDowntimeCostToNodePrice } from "./trainingJobDowntimeCost.js";
 
 /**
  * Recommends what to buy for a scenario's `needs:`: the candidate with the lowest total cost (infrastructure, plus
@@ -127,26 +88,28 @@ export function createPlan(
 
 /** Builds the plan from the outcome of its search. */
 export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback = () => {}): PlanResult {
-  const { context, requirements, current, considered, rejected, search, evaluated, prunedCount, untuned, chosen } =
-    outcome;
-  const isTuned = chosen?.candidate.untuned !== undefined && !untuned.includes(chosen);
-  const extra = isTuned ? [chosen] : chosen ? [] : findCheapestOverBudget(evaluated, considered, requirements);
-  const candidateSet = {
-    ...evaluated,
-    candidates: [...evaluated.candidates, ...extra.map(({ candidate }) => getCandidateBeforePractices(candidate))],
-  };
-  const assessed = extra.length > 0 ? sortByTotalCost(candidateSet, requirements, [...untuned, ...extra]) : untuned;
+  const { context, requirements, current, considered, rejected, space, chosen } = outcome;
+  const { evaluator } = space;
+  const nearMiss = chosen && findNearMiss(space, chosen, requirements);
+  const candidateSet = selectShortlist(outcome, nearMiss);
+  const assess = (candidate: PlanCandidate) =>
+    candidate.id === chosen?.candidate.id ? chosen : assessCandidate(evaluator, candidate, requirements);
+  const assessments = [...rankByTotalCost(candidateSet, requirements)].map(assess);
+  // It has won any tie, so it comes before the other feasible candidates.
+  const firstFeasible = assessments.findIndex(({ feasible }) => feasible);
+  if (chosen) assessments.splice(firstFeasible, 0, ...assessments.splice(assessments.indexOf(chosen), 1));
+  const skipped = considered.filter((cluster) => !candidateSet.candidates.includes(cluster)).length;
   const infeasibility = chosen
     ? null
     : explainInfeasibility(
         candidateSet,
         requirements,
-        findConstraintRelaxations(context, considered, candidateSet, requirements),
+        findConstraintRelaxations(context, evaluator, requirements),
         findClosestExcludedDesign(context, rejected),
       );
   const obstacle = infeasibility && {
     ...infeasibility.report,
-    ...findUnfencedAlternative(context, rejected, requirements),
+    ...findUnfencedAlternative(context, evaluator, rejected, requirements),
     searchEnd: describeNodeCountSearchLimit(context, considered),
   };
   const options = selectOfferedOptions({
@@ -156,11 +119,6 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
     closestInBudget: infeasibility?.closestInBudget ?? [],
     today: current,
   });
-  const assessThoroughly = (candidate: PlanCandidate) =>
-    assessCandidate(candidateSet.evaluator, candidate, requirements, "thorough");
-  const assessments = assessed.map((assessment) =>
-    assessment !== chosen && options.has(assessment.candidate) ? assessThoroughly(assessment.candidate) : assessment,
-  );
   const others = assessments.filter((assessment) => assessment !== chosen);
   const onProgress = (done: number, total: number) =>
     progress(
@@ -171,9 +129,17 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
     );
   const factors = chosen ? findDecidingFactors(candidateSet, chosen, requirements) : [];
   const recommendation =
-    chosen && buildRecommendation(context, candidateSet, requirements, chosen, others, factors, onProgress);
+    chosen && buildRecommendation(context, candidateSet, requirements, chosen, others, factors, nearMiss, onProgress);
+  const closest = assessments.find(({ candidate }) => candidate.id === obstacle?.relaxations[0]?.to) ?? nearMiss;
+  const mentioned = [
+    ...factors.flatMap(({ rival }) => rival ?? []),
+    ...options.keys(),
+    ...(closest ? [closest.candidate] : []),
+  ];
+  const comparison = compareOptions({ candidateSet, requirements, considered, assessments, chosen, mentioned });
+  const displayed = new Set(comparison.rows.map(({ id }) => id));
   const summarize = (assessment: CandidateAssessment) =>
-    buildCandidateResult(candidateSet, assessment, chosen, requirements);
+    buildCandidateResult(candidateSet, assessment, chosen, requirements, displayed.has(assessment.candidate.id));
   const results = new Map(assessments.map((assessment) => [assessment.candidate, summarize(assessment)]));
   const losesData = [...results.values()].some(({ dataLossCost }) => dataLossCost);
   const unused = listUnusedPlanInputs(context, considered, losesData);
@@ -188,11 +154,12 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
   const practices = exported ? listPracticesForProduction(context, recommendation.scenario, exported) : [];
   const measures =
     chosen && comparePracticesWithHardware(context, candidateSet, considered, chosen.candidate, practices);
-  const notCovered = chosen ? listUncoveredDisruptions(context, requirements, chosen.candidate) : [];
+  const notCovered = chosen
+    ? listUncoveredDisruptions({ context, requirements, evaluator, chosen: chosen.candidate })
+    : [];
   const hazards = listAddedHazards(context, considered);
   const backupProtection = subject && explainBackupProtection(context, subject, requirements, chosen !== null);
-  const closest = assessments.find(({ candidate }) => candidate.id === obstacle?.relaxations[0]?.to)?.candidate;
-  const mentioned = [...factors.flatMap(({ rival }) => rival ?? []), ...options.keys(), ...(closest ? [closest] : [])];
+
   return {
     formatVersion: "1.0",
     release: CURRENT_RELEASE,
@@ -212,15 +179,15 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
     ...(notCovered.length > 0 && { notCovered }),
     ...(hazards.length > 0 && { hazards }),
     options: [...options].map(([candidate, kinds]) => ({
-      ...(results.get(candidate) ?? summarize(assessThoroughly(candidate))),
+      ...(results.get(candidate) ?? summarize(assess(candidate))),
       ...buildOfferedOptionDetails(candidateSet.evaluator, candidate, requirements, current),
       is: kinds,
     })),
-    comparison: compareOptions({ candidateSet, requirements, considered, assessments, chosen, mentioned }),
+    comparison,
     todayUnfit: current?.reason ?? null,
     obstacle,
     candidates: [...results.values()],
-    search: search && { ...search, excluded: search.excluded + prunedCount },
+    search: summarizeSearch(considered.length, skipped, assessments),
     pareto: findParetoFront({
       ...candidateSet,
       candidates: applyCheapestPracticesToEach(candidateSet, requirements),
@@ -228,8 +195,7 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
     unfit: rejected.map(({ architecture, why }) => ({ architecture, why })),
     warnings: warnOfUnusedInputs(unused),
     notes: [
-      ...listShortlistNotes(search),
-      ...listPrunedCandidateNotes(prunedCount),
+      ...listPrunedCandidateNotes(skipped),
       ...listSensitivityNotes(recommendation),
       ...listPlanCaveats(context, assessments),
       ...(subject ? listExternalOutageNotes(subject) : []),
@@ -244,103 +210,15 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
 }
 
 /** The outcome of the search, before it is explained. */
-interface SearchOutcome {
-  readonly context: ParsedPlanRequest;
-  readonly requirements: PlanRequirements;
-  readonly current: CurrentDeployment | null;
-  /** Every candidate that was considered; `rejected` lists the designs that were not. */
-  readonly considered: readonly PlanCandidate[];
-  readonly rejected: readonly ExcludedDesign[];
-  readonly search: ShortlistingStatistics | null;
-  /** The candidates that were evaluated in full; `prunedCount` more were skipped on price alone. */
-  readonly evaluated: CandidatesWithEvaluator;
-  readonly prunedCount: number;
-  /** Assessments of the evaluated candidates, with no tuning but backup protection, lowest total cost first. */
-  readonly untuned: readonly CandidateAssessment[];
-  /** Null if nothing meets the requirements. */
-  readonly chosen: CandidateAssessment | null;
-}
+type SearchOutcome = PlanProblem & Choice;
 
-/**
- * Chooses the candidate to recommend. The choice is repeated with more cluster sizes while these could be better, and
- * with simulated metrics whenever a simulation contradicts the approximate Markov solution behind it.
- */
+/** Chooses the candidate to recommend, without explaining it. */
 export function chooseRecommendation(
   request: PlanRequest,
-  progress: ProgressCallback = () => {},
+  progress?: ProgressCallback,
 ): SearchOutcome | InvalidInputResult {
-  const parsed = parsePlanRequest(request);
-  if ("problems" in parsed) return parsed;
-  const tooLarge = checkDemandWithinPlanLimits(parsed);
-  if (tooLarge) return { problems: [parsed.problemAt(tooLarge)] };
-  const withPrice = defaultDowntimeCostToNodePrice(parsed);
-  if ("problems" in withPrice) return withPrice;
-  const context = { ...chooseExternalOutageSources(withPrice), spreadsWide: true };
-  const uncoverable = rejectRtoRpoOnExternalOutages(context);
-  if (uncoverable) return { problems: [context.problemAt(uncoverable)] };
-  let requirements = extractPlanRequirements(context);
-  const current = resolveCurrentDeployment(context, requirements);
-  if (current && "problem" in current) return { problems: [current.problem] };
-  const { candidates: generated, unfit: rejected } = generateCandidates(context);
-  const evaluatorAt = memoize((level: number | undefined) => createCandidateEvaluator(level));
-  // The best option for a budget, or the smallest change, may be any of the more expensive candidates.
-  const takesAll = requirements.objectives.budget !== undefined || context.needs.thorough;
-  const keepsAll = current !== null || takesAll;
-  const near = generated.filter(({ isWide }) => takesAll || !isWide);
-  const first = current ? addCurrentDeploymentCandidates(near, current) : near;
-  let shortlisted = shortlistCandidates(
-    first,
-    requirements,
-    progress,
-    current ? sortByMigrationStepCount(current, first) : [],
-  );
-  for (let considered = first; ; ) {
-    const { candidates, search, level } = shortlisted;
-    const listed: CandidatesWithEvaluator = {
-      candidates,
-      evaluator: evaluatorAt(level),
-      isShortlist:
-        search !== null || generated.some((candidate) => candidate.isWide && !considered.includes(candidate)),
-      tuningContext: planRequestIfTuningAllowed(context),
-    };
-    const pruned = keepsAll ? listed : pruneExpensiveCandidates(listed, requirements, progress);
-    const plain = assessAll(pruned, requirements, progress);
-    const untried = [
-      ...findNextNodeCountsToEvaluate(context, considered, plain, requirements),
-      ...generated.filter((candidate) => !considered.includes(candidate) && candidate.isWide),
-    ];
-    const extra = [...untried.filter(({ isWide }) => !isWide), ...selectWideCandidates(untried, plain, requirements)];
-    if (extra.length > 0) {
-      considered = [...considered, ...extra];
-      shortlisted = {
-        ...shortlisted,
-        candidates: [...candidates, ...extra],
-        search: search && { ...search, candidates: considered.length },
-      };
-      continue;
-    }
-    const evaluated = addBackupProtectionVariants(pruned, requirements);
-    const untuned = evaluated === pruned ? plain : assessAll(evaluated, requirements, progress);
-    const chosen = findBestTunedCandidate(evaluated, requirements, untuned.find(({ feasible }) => feasible) ?? null);
-    if (chosen && listed.evaluator.crossCheck(chosen.candidate)) continue;
-    if (chosen && refineContenders(listed.evaluator, chosen, untuned, requirements)) continue;
-    // A candidate that was refined to decide a target may since have changed its place in the order of cost.
-    if (untuned.some(({ candidate, metrics }) => metrics !== listed.evaluator.measure(candidate))) continue;
-    const extended = !chosen && readmitEliminatedKinds(shortlisted, considered, requirements);
-    if (extended) {
-      shortlisted = extended;
-      continue;
-    }
-    const lastResort = { ...requirements, acceptsCloseCall: true };
-    const isCloseCall = ({ candidate, unclear }: CandidateAssessment) =>
-      unclear && assessCandidate(listed.evaluator, candidate, lastResort, "thorough").feasible;
-    if (!chosen && !requirements.acceptsCloseCall && untuned.some(isCloseCall)) {
-      requirements = lastResort;
-      continue;
-    }
-    const prunedCount = candidates.length - pruned.candidates.length + untried.length;
-    return { context, requirements, current, considered, rejected, search, evaluated, prunedCount, untuned, chosen };
-  }
+  const problem = createPlanProblem(request);
+  return "problems" in problem ? problem : { ...problem, ...recommend(problem.space, problem.requirements, progress) };
 }
 
 /**
@@ -354,16 +232,27 @@ function buildRecommendation(
   chosen: CandidateAssessment,
   others: readonly CandidateAssessment[],
   factors: readonly DecidingFactor[],
+  nearMiss: CandidateAssessment | null,
   onProgress: (done: number, total: number) => void,
 ): NonNullable<PlanResult["recommendation"]> {
   const { candidate, metrics } = chosen;
   const sensitivity = currentTaskPool.submit(downtimeSensitivityTask(candidate.design));
   const because = factors.map(({ decides, instead, text }) => ({ decides, instead, text }));
   const variesModel = !candidateSet.isShortlist;
-  // A break-even lies at the end of a confidence interval, so its search would refine every candidate to the utmost.
-  const asMeasured = { ...candidateSet, evaluator: { ...candidateSet.evaluator, refine: () => false } };
-  const wouldChangeIf = findBreakEvenPoints(asMeasured, chosen, others, requirements, variesModel, onProgress);
+
+  const wouldChangeIf = findBreakEvenPoints(candidateSet, chosen, requirements, variesModel, onProgress);
   const insight = sensitivity.result();
+  const { robustness, measureFor } = assessRobustness(
+    context,
+    candidateSet.evaluator,
+    requirements,
+    chosen,
+    others,
+    nearMiss,
+  );
+  const crossCheck = context.needs.thorough
+    ? crossCheckBySimulation(candidateSet.evaluator, candidate, requirements)
+    : undefined;
   const closeCall = describeCloseCall(metrics, chosen.byObjective.rto, requirements.objectives);
   return {
     candidate: extractCandidateIdentity(candidate),
@@ -384,7 +273,11 @@ function buildRecommendation(
       ...metrics.warnings.filter(({ code }) => code !== AMBIGUOUS_INPUT_WARNING_CODE),
     ],
     wouldChangeIf,
-    robustness: assessRobustness(context, candidateSet.evaluator, requirements, chosen, others),
+    robustness,
+    ...(nearMiss && {
+      nearMiss: describeNearMiss(candidateSet, nearMiss, chosen, requirements, measureFor(nearMiss.candidate)),
+    }),
+    ...(crossCheck && { crossCheck }),
     ...(insight ? { insight } : { insight: analyzeClusterAloneSensitivity(candidate), insightCovers: "cluster" }),
     ...(closeCall && { closeCall }),
     ties: others
@@ -392,76 +285,6 @@ function buildRecommendation(
       .map((assessment) => assessment.candidate.id),
   };
 }
-
-/**
- * For an infeasible plan whose budget kept most candidates out of the race, finds the cheapest one that meets all other
- * requirements, so that the plan can report the budget needed.
- */
-function findCheapestOverBudget(
-  candidateSet: CandidatesWithEvaluator,
-  considered: readonly PlanCandidate[],
-  requirements: PlanRequirements,
-): CandidateAssessment[] {
-  if (!candidateSet.isShortlist || requirements.objectives.budget === undefined) return [];
-  const relaxed = withoutObjective(requirements, "budget");
-  const { candidates, level } = shortlistCandidates(considered, relaxed, () => {});
-  const found = findCheapestFeasible(
-    { ...candidateSet, candidates, evaluator: createCandidateEvaluator(level) },
-    relaxed,
-    "thorough",
-  )?.candidate;
-  return found && !candidateSet.candidates.includes(getCandidateBeforePractices(found))
-    ? [assessCandidate(candidateSet.evaluator, found, requirements, "thorough")]
-    : [];
-}
-
-/** Extracts the objectives and prices against which candidates are assessed. */
-export function extractPlanRequirements(context: ParsedPlanRequest): PlanRequirements {
-  const { base, needs } = context;
-  return {
-    objectives: { ...base.objectives, ...readTargetsFromOtherSections({ needs, spec: base.spec }) },
-    downtimeCost: base.downtimeCost ? findFirstNonzeroCostRate(base.downtimeCost) : 0,
-    slaCredit: base.slaCredit !== undefined,
-    dataLossCost: needs.dataLossCost?.perSecond ?? base.dataLossCost,
-  };
-}
-
-/**
- * Assesses every candidate, lowest total cost first. One that is significantly more expensive than the first feasible
- * candidate gets only a quick assessment, unless it is the same cluster under another repair contract.
- */
-function assessAll(
-  candidateSet: CandidatesWithEvaluator,
-  requirements: PlanRequirements,
-  progress: ProgressCallback,
-): CandidateAssessment[] {
-  let bound = Number.POSITIVE_INFINITY;
-  let best: PlanCandidate | null = null;
-  return [...rankByTotalCost(candidateSet, requirements)].map((candidate, i) => {
-    progress(i, candidateSet.candidates.length, () => best && formatBestCandidateProgress(best));
-    const { total } = estimateCandidateCost(candidateSet, candidate, requirements);
-    const effort = total.low <= bound || isSameCluster(candidate, best) ? "thorough" : "short";
-    const assessment = assessCandidate(candidateSet.evaluator, candidate, requirements, effort);
-    if (assessment.feasible) best ??= candidate;
-    if (assessment.feasible) bound = Math.min(bound, total.high);
-    return assessment;
-  });
-}
-
-/** Sorts assessments by total cost, lowest first. */
-function sortByTotalCost(
-  candidateSet: CandidatesWithEvaluator,
-  requirements: PlanRequirements,
-  assessed: readonly CandidateAssessment[],
-): CandidateAssessment[] {
-  const total = ({ candidate }: CandidateAssessment) => estimateTotalAnnualCost(candidateSet, candidate, requirements);
-  return assessed.toSorted((a, b) => total(a) - total(b));
-}
-
-const isSameCluster = (candidate: PlanCandidate, other: PlanCandidate | null): boolean =>
-  candidate.architecture === other?.architecture &&
-  candidate.nodes === other.nodes &&
-  candidate.settings === other.settings;
 
 /** Returns the ids of the candidates on the Pareto front of infrastructure cost and downtime, cheapest first. */
 function findParetoFront({ candidates, evaluator }: CandidatesWithEvaluator): string[] {

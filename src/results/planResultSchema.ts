@@ -7,6 +7,7 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { solverProvenanceSchema } from "../metrics/analysisAndProvenanceSchemas.js";
 import { objectiveRowSchema, verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
 import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js";
@@ -57,6 +58,21 @@ const closeCallSchema = z.object({
   verdict: z
     .enum(["met", "undecided"])
     .describe("Undecided if only its estimate meets the target, and no option is sure to."),
+  text: stringSchema,
+});
+
+const nearMissSchema = z.object({
+  id: stringSchema,
+  objective: objective.describe("The target that it narrowly misses, or is not sure to meet."),
+  savingPerYear: numberSchema,
+  text: stringSchema,
+  measure: stringSchema.describe("The measurement that would settle it, as a sentence."),
+});
+
+const crossCheckSchema = z.object({
+  agrees: z.boolean().describe("True if the intervals of both methods overlap, for the downtime and for each RTO."),
+  solvedDowntimePerYear: estimateSchema.describe("Of the cluster alone, without the environment and data threats."),
+  simulatedDowntimePerYear: estimateSchema,
   text: stringSchema,
 });
 
@@ -172,6 +188,10 @@ const candidateResult = z.object({
   unavailability: estimateSchema.describe("Per service."),
   downtimePerYear: estimateSchema,
   method: z.enum(["exact", "crude", "accelerated"]),
+  solver: solverProvenanceSchema.shape.solver,
+  fallback: stringSchema
+    .exactOptional()
+    .describe("Why episodes could not give all its figures: aging, calendar, endless, size, precision or workload."),
   underLoad: loadMetrics
     .extend({
       oneLost: loadMetrics.nullable().describe("After one node has failed over; null if no node is left."),
@@ -191,7 +211,9 @@ const candidateResult = z.object({
       simulatedYears: numberSchema,
     })
     .nullable()
-    .describe("The p95 of simulated years: one year in 20 is worse. Null if the option is not feasible."),
+    .describe(
+      "The p95 of simulated years: one year in 20 is worse. Null unless the option is feasible and in the comparison.",
+    ),
   safeguards: dataSafeguardSummarySchema.exactOptional(),
   warnings: runResultSchema.shape.warnings,
 });
@@ -232,15 +254,11 @@ const comparison = z.object({
 
 const search = z.object({
   candidates: numberSchema,
-  excluded: numberSchema.describe("The number of options eliminated as not the best."),
-  untold: numberSchema.describe(
-    "The number of options with no significant difference from the best that were not evaluated in full.",
-  ),
-  confidence: numberSchema.describe(
-    "The probability that the best option was not eliminated and that all verdicts on the shortlist hold.",
-  ),
-  replications: numberSchema.describe("Runs, summed over all options."),
-  years: numberSchema.describe("Simulated years. The reported metrics are solved, or simulated with new seeds."),
+  excluded: numberSchema.describe("The number of options that were skipped, because they cannot be the best."),
+  untold: numberSchema.describe("Options that might be the best and were not evaluated. Always 0 since 0.5.0."),
+  confidence: numberSchema.describe("The confidence level of each simulated verdict; 1 if every option was solved."),
+  replications: numberSchema.describe("Runs spent on screening. Always 0 since 0.5.0."),
+  years: numberSchema.describe("Years simulated for screening. Always 0 since 0.5.0."),
 });
 
 /** The schema of the `--json` output of `hasim plan`. */
@@ -287,8 +305,12 @@ export const planResultSchema = z
         closeCall: closeCallSchema
           .exactOptional()
           .describe(
-            "Present if it lies so close to the availability target or the RTO that another seed may decide otherwise.",
+            "Present if it lies so close to the availability target or the RTO that the error of its figures matters.",
           ),
+        nearMiss: nearMissSchema.exactOptional().describe("A much cheaper option that lies at a target."),
+        crossCheck: crossCheckSchema
+          .exactOptional()
+          .describe("With --thorough, a simulation of a solved recommendation."),
         ties: stringListSchema.describe("Ids of options whose total cost does not differ significantly from it."),
       })
       .nullable(),
@@ -340,9 +362,7 @@ export const planResultSchema = z
       .nullable()
       .describe("Null unless no option is feasible."),
     candidates: z.array(candidateResult),
-    search: search
-      .nullable()
-      .describe("The screening simulation that shortlisted the options; null if all were evaluated in full."),
+    search: search.nullable().describe("How the options were shortlisted; null if all were evaluated in full."),
     pareto: stringListSchema.describe("Ids on the Pareto front of infrastructure cost and downtime."),
     unfit: z
       .array(z.object({ architecture: stringSchema, why: stringSchema }))
@@ -395,8 +415,11 @@ export type InfeasibilityReport = NonNullable<PlanResult["obstacle"]>;
 export interface BillOfMaterialsItem extends InferReadonlySchemaType<typeof purchase> {}
 /** When nodes must be added as demand grows, over all copies. */
 export interface PurchaseSchedule extends InferReadonlySchemaType<typeof purchaseSchedule> {}
-/**
- * Statistics of the race, with common random numbers, that shortlisted the candidates. No reported metric comes from
- * the race.
- */
+/** How many options a plan has considered, and how many of them it has skipped. */
 export interface ShortlistingStatistics extends InferReadonlySchemaType<typeof search> {}
+
+/** A much cheaper option than the recommendation that lies at a target. */
+export type NearMiss = InferReadonlySchemaType<typeof nearMissSchema>;
+
+/** Whether a simulation of the recommendation agrees with its solved figures. */
+export type CrossCheck = InferReadonlySchemaType<typeof crossCheckSchema>;

@@ -6,8 +6,8 @@ import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inpu
 import type { CandidateIdentity } from "../../results/planResultSchema.js";
 import { findPriceListOfRepairContract } from "../../scenario/prices/priceLists.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import type { PlanRequirements } from "../evaluation/assessCandidate.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
+import type { PlanRequirements } from "../planRequirements.js";
 import { listTunedCandidateVariants } from "../settings/tuneSettings.js";
 import { slugifyPhrase } from "./candidateNames.js";
 import type { RepairContractChoice } from "./choices/designChoice.js";

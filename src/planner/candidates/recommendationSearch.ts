@@ -1,20 +1,11 @@
 import { bisect, geometricMean } from "../../kernel/math/bisection.js";
-import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { chooseCheapestPractices, listPracticeVariants, totalCostLowerBound } from "../environment/practiceVariants.js";
-import {
-  type AnnualCostBreakdown,
-  assessCandidate,
-  type CandidateAssessment,
-  computeCandidateCost,
-  listObjectivesMissedUpFront,
-  type PlanRequirements,
-  withObjective,
-} from "../evaluation/assessCandidate.js";
+import { type AnnualCostBreakdown, computeCandidateCost } from "../evaluation/assessCandidate.js";
 import { type CandidateEvaluator, meanOrUpperBound } from "../evaluation/candidateEvaluator.js";
-import type { VerdictSimulationEffort } from "../evaluation/metricsForObjectiveChecks.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { withObjective } from "../planRequirements.js";
 import { boundDataThreatLoss } from "../settings/backupProtection.js";
-import { findBestTunedCandidate } from "../settings/tuneSettings.js";
 import { describeAlternative } from "./candidateNames.js";
 import type { PlanCandidate } from "./generateCandidates.js";
 
@@ -26,6 +17,10 @@ export interface CandidatesWithEvaluator {
   readonly isShortlist?: boolean;
   /** The plan context, if settings may be tuned; absent if they are fixed. */
   readonly tuningContext?: ParsedPlanRequest | undefined;
+  /** Rules out clusters by a quick estimate, before they are evaluated. */
+  isPlausible?(cluster: PlanCandidate): boolean;
+  /** The plan context, if the search may add other cluster sizes. */
+  readonly sizingContext?: ParsedPlanRequest | undefined;
 }
 
 /** Returns each cluster of a set with the practices that are best for it under the requirements. */
@@ -66,6 +61,10 @@ export const estimateTotalAnnualCost = (
   requirements: PlanRequirements,
 ): number => meanOrUpperBound(estimateCandidateCost(candidateSet, candidate, requirements).total);
 
+/** Returns a lower bound on a cluster's total cost per year, without evaluating it. */
+export const boundTotalCost = (cluster: PlanCandidate, requirements: PlanRequirements): number =>
+  totalCostLowerBound(cluster, requirements) + boundDataThreatLoss(cluster, requirements);
+
 interface Ranked {
   readonly candidate: PlanCandidate;
   readonly total: number;
@@ -86,13 +85,13 @@ export function* rankByTotalCost(
   const pending = candidates.map((candidate, index) => ({
     candidate,
     index,
-    lowerBound: totalCostLowerBound(candidate, requirements) + boundDataThreatLoss(candidate, requirements),
+    lowerBound: boundTotalCost(candidate, requirements),
   }));
   pending.sort((a, b) => a.lowerBound - b.lowerBound || a.index - b.index);
   const ranked: Ranked[] = [];
-  for (const { candidate: cluster, index, lowerBound } of pending) {
+  for (const [i, { candidate: cluster, index, lowerBound }] of pending.entries()) {
     while (ranked[0] && ranked[0].total < lowerBound) yield ranked.shift()!.candidate;
-    evaluator.measure(cluster, () => pending.map((entry) => entry.candidate));
+    evaluator.measure(cluster, () => pending.slice(i + 1).map((entry) => entry.candidate));
     const candidate = chooseCheapestPractices(evaluator, cluster, requirements);
     const metrics = evaluator.measure(candidate);
     const total = meanOrUpperBound(computeCandidateCost(candidate, metrics, requirements).total);
@@ -100,66 +99,6 @@ export function* rankByTotalCost(
     ranked.sort((a, b) => a.total - b.total || a.down - b.down || a.index - b.index);
   }
   for (const { candidate } of ranked) yield candidate;
-}
-
-/**
- * Finds the cheapest candidate that meets the requirements, tuning settings where that costs less than another
- * purchase. Returns null if there is none.
- */
-export const findCheapestFeasible = (
-  candidateSet: CandidatesWithEvaluator,
-  requirements: PlanRequirements,
-  effort: VerdictSimulationEffort,
-): CandidateAssessment | null =>
-  findBestTunedCandidate(candidateSet, requirements, findCheapestUntuned(candidateSet, requirements, effort));
-
-/** Finds the cheapest feasible candidate without tuning. More expensive ones are not assessed. */
-function findCheapestUntuned(
-  candidateSet: CandidatesWithEvaluator,
-  requirements: PlanRequirements,
-  effort: VerdictSimulationEffort,
-): CandidateAssessment | null {
-  for (const assessment of assessInCostOrder(candidateSet, requirements, effort))
-    if (assessment.feasible) return assessment;
-  return null;
-}
-
-/**
- * Checks with quick assessments whether `chosen` is still the cheapest feasible candidate. Returns undefined if so.
- * Otherwise returns the cluster id of a cheaper feasible candidate, or its own if it is infeasible.
- */
-export function findIdIfRecommendationChanges(
-  candidateSet: CandidatesWithEvaluator,
-  chosen: PlanCandidate,
-  requirements: PlanRequirements,
-): string | undefined {
-  const own = getCandidateBeforePractices(chosen).id;
-  for (const { candidate, feasible } of assessInCostOrder(candidateSet, requirements, "short")) {
-    if (candidate.id === chosen.id) return feasible ? undefined : own;
-    if (feasible) return getCandidateBeforePractices(candidate).id;
-  }
-  return own;
-}
-
-function* assessInCostOrder(
-  candidateSet: CandidatesWithEvaluator,
-  requirements: PlanRequirements,
-  effort: VerdictSimulationEffort,
-): Generator<CandidateAssessment> {
-  const candidates = candidateSet.candidates.filter(
-    (candidate) => listObjectivesMissedUpFront(candidate, requirements).length === 0,
-  );
-  for (const candidate of rankByTotalCost({ ...candidateSet, candidates }, requirements))
-    yield assessCandidate(candidateSet.evaluator, candidate, requirements, effort);
-}
-
-/** Returns the recommendation for an RTO in seconds; undefined if no candidate is known to meet it. */
-export function recommendForRto(
-  candidateSet: CandidatesWithEvaluator,
-  requirements: PlanRequirements,
-  rto: number,
-): PlanCandidate | undefined {
-  return findCheapestFeasible(candidateSet, requirementsWithRto(requirements, rto), "thorough")?.candidate;
 }
 
 /** The longest recovery time that searches consider, in seconds. */

@@ -1,17 +1,18 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy } from "../../kernel/collections.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { computeAnnualCostPerNode } from "../../study/annualCost.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { computeFailureFreeCost, totalCostLowerBound } from "../environment/practiceVariants.js";
 import {
   type CandidateAssessment,
-  computeCandidateCost,
+  conservativeTotalCost,
   listObjectivesMissedUpFront,
-  type PlanRequirements,
 } from "../evaluation/assessCandidate.js";
-import { annualDowntime, meanOrUpperBound } from "../evaluation/candidateEvaluator.js";
+import { annualDowntime } from "../evaluation/candidateEvaluator.js";
 import { MAX_PLAN_NODES, type ParsedPlanRequest } from "../planRequest.js";
+import type { PlanRequirements } from "../planRequirements.js";
 import { isTwoSitePair } from "./designExclusionRules.js";
 import { buildCandidatesWithNodeCount, listRepairContractChoices, type PlanCandidate } from "./generateCandidates.js";
 import { createNodeCountFilter, listNodeCountsSurvivingDomainLoss } from "./initialNodeCounts.js";
@@ -66,25 +67,24 @@ export function findNextNodeCountsToEvaluate(
       .filter((size) => size > smallest && size <= MAX_PLAN_NODES && !sizes.includes(size))
       .filter(createNodeCountFilter(context, architecture))
       .flatMap((size) =>
-        buildCandidatesWithNodeCount(
-          context,
-          architecture,
-          size,
-          contracts,
-          Math.min(domainCount ?? 0, countDomains(candidate)),
-        ),
+        buildSizeOnce(context, architecture, size, contracts, Math.min(domainCount ?? 0, countDomains(candidate))),
       )
       .flatMap((other) => (isRefusal(other) ? [] : other));
   });
 }
 
-const countDomains = ({ scenario }: PlanCandidate): number => scenario.spec.sites?.length ?? 0;
+const builtSizes = memoize(
+  (_: ParsedPlanRequest) => new Map<string, ReturnType<typeof buildCandidatesWithNodeCount>>(),
+  new WeakMap(),
+);
 
-/** Returns an assessed candidate's mean total yearly cost, or its upper bound if the mean is unknown. */
-export const conservativeTotalCost = (
-  { candidate, metrics }: CandidateAssessment,
-  requirements: PlanRequirements,
-): number => meanOrUpperBound(computeCandidateCost(candidate, metrics, requirements).total);
+/** Every search of a request gets the same objects, so that they are evaluated once. */
+const buildSizeOnce: typeof buildCandidatesWithNodeCount = (context, architecture, nodes, contracts, domainCount) =>
+  getOrCompute(builtSizes(context), [architecture.name, nodes, contracts?.[0]?.name, domainCount].join(), () =>
+    buildCandidatesWithNodeCount(context, architecture, nodes, contracts, domainCount),
+  );
+
+const countDomains = ({ scenario }: PlanCandidate): number => scenario.spec.sites?.length ?? 0;
 
 /** Reducing downtime by less than 10% does not count as progress toward a missed objective. */
 const PROGRESS_FACTOR = 1.1;

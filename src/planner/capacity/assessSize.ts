@@ -21,11 +21,10 @@ import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import type { UnavailabilityByCause } from "../../study/forecast/environmentOutages.js";
 import { combineUnavailability, listEnvironmentOutages } from "../../study/forecast/environmentOutages.js";
 import { listOverloadRows } from "../../study/workload/loadHeadroom.js";
-import { extractPlanRequirements } from "../createPlan.js";
 import { computeLongOutageSurcharge } from "../environment/externalOutageCosts.js";
-import { listStatedObjectives } from "../evaluation/assessCandidate.js";
 import { computePeakLoadMetrics } from "../evaluation/peakLoadLatency.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
+import { extractPlanRequirements, listStatedObjectives } from "../planRequirements.js";
 
 /** One size of a design: its result in the cluster scope, and the number of copies bought. */
 export interface EvaluatedSize extends ScenarioWithDesign {

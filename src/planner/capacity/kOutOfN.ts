@@ -65,3 +65,6 @@ export function meanFractionOfServicesDown(nodes: number, slots: number, down: n
  * @param zones two or more.
  */
 export const minNodesToSurviveZoneLoss = (need: number, zones: number): number => need + Math.ceil(need / (zones - 1));
+
+/** Once waiting for room adds less than this share to the other downtime, more hosts meet no further target. */
+export const NEGLIGIBLE_GAIN = 0.01;

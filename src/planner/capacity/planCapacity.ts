@@ -6,6 +6,7 @@ import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker
 import { formatDuration } from "../../input/units/duration.js";
 import { maxBy, range } from "../../kernel/collections.js";
 import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
+import { getObjectiveLabel } from "../../objectives/registry.js";
 import { judgeDowntimeWithFewMeasurements } from "../../objectives/smallSampleVerdicts.js";
 import { reportDefaults } from "../../results/assumptionSchemas.js";
 import type { CapacityPlanResult, NodeCountMilestone } from "../../results/capacityResultSchema.js";
@@ -16,20 +17,18 @@ import { warnOfUnusedInputs } from "../../study/unusedInputs/findUnusedInputs.js
 import { countSafeNodes } from "../../study/workload/loadHeadroom.js";
 import { USUAL_SPREAD_DOMAIN_COUNT } from "../candidates/choices/nodePlacement.js";
 import { estimateSpareNodeCount } from "../candidates/estimateSpareNodes.js";
-import { extractPlanRequirements } from "../createPlan.js";
 import { resolveAdviceScope } from "../environment/adviceScope.js";
-import { listStatedObjectives } from "../evaluation/assessCandidate.js";
 import {
   checkDemandWithinPlanLimits,
   type ParsedPlanRequest,
   type PlanRequest,
   parsePlanRequest,
 } from "../planRequest.js";
+import { extractPlanRequirements, listStatedObjectives } from "../planRequirements.js";
 import { buildPurchase, priceHosts, type SizedModel } from "../purchase/buildPurchase.js";
 import { listOmittedCosts, resolvePurchaseTerms } from "../purchase/purchaseDefaults.js";
 import type { PurchaseRequest } from "../purchase/purchaseRequest.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
-import { getObjectiveLabel } from "../sensitivity/explainInfeasibility.js";
 import { assessSize, boundBySmallerSize, type EvaluatedSize, estimateSizeInScope } from "./assessSize.js";
 import { compareSpareCounts } from "./compareSpareCounts.js";
 import {

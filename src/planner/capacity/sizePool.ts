@@ -7,9 +7,8 @@ import type { ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { MAX_POOL_HOSTS } from "../../scenario/stack/poolSchema.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import type { HostPatching } from "../../study/stack/pools/hostMaintenance.js";
-import { NEGLIGIBLE_GAIN } from "../purchase/chooseHosts.js";
 import { evaluatePoolSize } from "./evaluatePoolSize.js";
-import { minNodesToSurviveZoneLoss } from "./kOutOfN.js";
+import { minNodesToSurviveZoneLoss, NEGLIGIBLE_GAIN } from "./kOutOfN.js";
 
 /** Returns the fewest hosts on which every replica runs, with a quorum, after the loss of some. */
 export function countSafeHosts(pool: HostPool, spares = 1): number {

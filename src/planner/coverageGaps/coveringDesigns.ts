@@ -4,16 +4,13 @@ import { getOrCompute } from "../../kernel/memoize.js";
 import type { RtoRpoObjective } from "../../objectives/rtoRpoTargets.js";
 import { listModeledDisruptionClasses } from "../../objectives/verdict.js";
 import { generateCandidates, type PlanCandidate } from "../candidates/generateCandidates.js";
-import { findCheapestFeasible } from "../candidates/recommendationSearch.js";
 import { totalCostLowerBound } from "../environment/practiceVariants.js";
-import {
-  type CandidateAssessment,
-  listObjectivesMissedUpFront,
-  type PlanRequirements,
-  withOnlyObjective,
-} from "../evaluation/assessCandidate.js";
-import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import { type CandidateAssessment, listObjectivesMissedUpFront } from "../evaluation/assessCandidate.js";
+import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { withOnlyObjective } from "../planRequirements.js";
+import { findCheapestFeasible } from "../search/choose.js";
 import { applyAllTunableSettings, planRequestIfTuningAllowed } from "../settings/tuneSettings.js";
 import { estimateSiteLossRecovery, type RecoveryTimeAndDataLoss } from "./estimateRecovery.js";
 
@@ -21,6 +18,7 @@ import { estimateSiteLossRecovery, type RecoveryTimeAndDataLoss } from "./estima
 export interface RecommendedPlan {
   readonly context: ParsedPlanRequest;
   readonly requirements: PlanRequirements;
+  readonly evaluator: CandidateEvaluator;
   readonly chosen: PlanCandidate;
 }
 
@@ -36,9 +34,6 @@ export interface CoveringDesign {
   readonly estimates: readonly RecoveryTimeAndDataLoss[];
 }
 
-/** How many designs are evaluated at most. Each is tried with every repair contract. */
-const MAX_DESIGNS = 4;
-
 /** A design is evaluated unless its estimated recovery time is over this multiple of the RTO. */
 const SCREENING_MARGIN = 1.15;
 
@@ -47,7 +42,7 @@ const ROUND_RTO_MINUTES = [1, 2, 3, 4, 5, 10, 15, 30, 60, 120, 240, 480, 1440];
 
 /**
  * Finds what a plan would recommend if its RTO and RPO also covered the loss of a zone or region, whatever the budget.
- * The candidates, evaluation and verdicts are those of such a plan. To save time, only the cheapest few designs whose
+ * The candidates, evaluation and verdicts are those of such a plan. To save time, only the designs whose
  * recovery steps could be fast enough are evaluated.
  */
 export function findCoveringDesign(plan: RecommendedPlan, kind: "zone" | "region"): CoveringDesign {
@@ -74,16 +69,15 @@ export function findCoveringDesign(plan: RecommendedPlan, kind: "zone" | "region
     typeof target === "number" ? target : Number.POSITIVE_INFINITY,
   ) as [number, number];
   const keepsData = ({ estimate }: Design): boolean => estimate().dataAge <= maxAge;
-  const evaluator = createCandidateEvaluator();
+  const { evaluator } = plan;
   const search = (seconds: number, targets: PlanRequirements): CandidateAssessment | null => {
-    const plausible: Design[] = [];
-    for (const design of designs) {
-      if (plausible.length === MAX_DESIGNS) break;
-      if (keepsData(design) && design.estimate().recoveryTime <= SCREENING_MARGIN * seconds) plausible.push(design);
-    }
-    const candidates = plausible.flatMap((design) => design.candidates);
+    const isPlausible = (cluster: PlanCandidate): boolean => {
+      const design = designs.find(({ candidates }) => candidates.includes(cluster));
+      return !design || (keepsData(design) && design.estimate().recoveryTime <= SCREENING_MARGIN * seconds);
+    };
+    const candidates = designs.flatMap((design) => design.candidates);
     const tuningContext = planRequestIfTuningAllowed(context);
-    return findCheapestFeasible({ candidates, evaluator, tuningContext }, targets, "thorough");
+    return findCheapestFeasible({ candidates, evaluator, tuningContext, sizingContext: context, isPlausible }, targets);
   };
   const found = search(maxTime, requirements);
   if (found) return { found, requirements, estimates: [] };

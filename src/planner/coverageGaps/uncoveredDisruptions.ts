@@ -15,12 +15,11 @@ import { computeOutagesUnderPractices } from "../environment/computeExternalOuta
 import { sumPracticeStaffHours } from "../environment/externalOutageProfile.js";
 import { formatOperatingPractices, type OperatingPracticeName } from "../environment/operatingPractices.js";
 import { getCandidateHostingEnvironment } from "../environment/reportHostingEnvironment.js";
-import { computeCandidateCost, type PlanRequirements } from "../evaluation/assessCandidate.js";
+import { computeCandidateCost } from "../evaluation/assessCandidate.js";
 import { meanOrUpperBound } from "../evaluation/candidateEvaluator.js";
 import { listOperationalPrerequisites } from "../explanation/operationalPrerequisites.js";
 import { toSentence } from "../explanation/sentences.js";
 import { computeRestoreTime } from "../inferScenarioFields.js";
-import type { ParsedPlanRequest } from "../planRequest.js";
 import { backupIntervalSetting, logShippingSetting, snapshotSetting } from "../settings/backups.js";
 import { planRequestIfTuningAllowed } from "../settings/tuneSettings.js";
 import { findCoveringDesign, type RecommendedPlan } from "./coveringDesigns.js";
@@ -45,17 +44,14 @@ const AS_RECOMMENDED = "the recommendation as it is";
  * For a zone or region, that comes from an evaluated design. For the others, it is estimated from list prices and the
  * durations of recovery steps.
  */
-export function listUncoveredDisruptions(
-  context: ParsedPlanRequest,
-  requirements: PlanRequirements,
-  chosen: PlanCandidate,
-): UncoveredDisruption[] {
+export function listUncoveredDisruptions(plan: RecommendedPlan): UncoveredDisruption[] {
+  const { requirements, chosen } = plan;
   const { spec, state } = chosen.scenario;
   const [rto, rpo] = [requirements.objectives.rto, state === "stateful" ? requirements.objectives.rpo : undefined].map(
     (time) => (typeof time === "number" ? time : Number.POSITIVE_INFINITY),
   ) as [number, number];
   if (!Number.isFinite(Math.min(rto, rpo)) || runsSingleJob(findArchitecture(chosen.architecture)!)) return [];
-  const subject = { context, requirements, chosen, rto, rpo };
+  const subject = { ...plan, rto, rpo };
   const isModeled = (...kinds: FailureDomainKind[]): boolean =>
     (spec.sites ?? []).some(({ kind, fails }) => fails && kinds.includes(kind));
   const hasReleases = spec.disruptions?.some(({ origin }) => origin === "release");

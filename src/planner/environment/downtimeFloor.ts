@@ -3,7 +3,7 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { CandidatesWithEvaluator } from "../candidates/recommendationSearch.js";
-import type { PlanRequirements } from "../evaluation/assessCandidate.js";
+import type { PlanRequirements } from "../planRequirements.js";
 import { listPracticeVariants } from "./practiceVariants.js";
 import { listDowntimeCauses } from "./rankDowntimeCauses.js";
 

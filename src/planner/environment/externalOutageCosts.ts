@@ -1,5 +1,6 @@
 import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import { YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
 import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
@@ -30,7 +31,9 @@ const buildDuration = memoize(
   new WeakMap(),
 );
 
-const survival = (duration: Distribution, seconds: number): number => exp(-duration.cumulativeHazard(seconds));
+type OutageDuration = Pick<Distribution, "mean" | "cumulativeHazard">;
+
+const survival = (duration: OutageDuration, seconds: number): number => exp(-duration.cumulativeHazard(seconds));
 
 /**
  * The ratio between neighboring grid points of a tail integral, and the fraction of the mean below which the remaining
@@ -79,7 +82,7 @@ const STEPS = 100;
  * For each j from 0 to `STEPS`, returns the mean number of outages in a period of which more than (j + ½) steps lie in
  * that period, at one outage per year. An outage that crosses the end of a period counts on both sides.
  */
-function countOutagesBeyond(duration: Distribution, period: number, allowed: number): Float64Array {
+function countOutagesBeyond(duration: OutageDuration, period: number, allowed: number): Float64Array {
   const step = allowed / STEPS;
   let rest = duration.mean;
   return Float64Array.from({ length: STEPS + 1 }, (_, j) => {
@@ -126,20 +129,32 @@ export function computeAddedSlaCredits(
   sla: SlaCreditTerms,
   own?: ClusterOutages,
 ): number {
-  const { fee, period, steps } = sla;
+  const { period } = sla;
   const ownDuration =
     own && own.perYear * own.unavailability > 0 && exponential({ mean: (own.unavailability * YEAR) / own.perYear });
-  return steps.reduce((total, { down, credit }, i) => {
+  return sumCredits(sla, (down) => {
     const before = ownDuration
       ? [countOutagesBeyond(ownDuration, period, down).map((count) => count * own.perYear)]
       : [];
     const added = outages.map(({ disruption, perYear }) =>
       cachedCounts(disruption)(period)(down).map((count) => count * perYear),
     );
-    const missed = computeMissProbability([...before, ...added]) - computeMissProbability(before);
-    return total + fee.perSecond * YEAR * (credit - (steps[i - 1]?.credit ?? 0)) * missed;
-  }, 0);
+    return computeMissProbability([...before, ...added]) - computeMissProbability(before);
+  });
 }
+
+/** Returns the SLA credits per year that one Poisson process of outages causes. */
+export const computeSlaCredits = (perYear: number, duration: OutageDuration, sla: SlaCreditTerms): number =>
+  sumCredits(sla, (down) =>
+    computeMissProbability([countOutagesBeyond(duration, sla.period, down).map((count) => count * perYear)]),
+  );
+
+/** @param getMissedShare returns the share of periods with more than so many seconds of downtime. */
+const sumCredits = ({ fee, steps }: SlaCreditTerms, getMissedShare: (down: number) => number): number =>
+  sumBy(
+    steps,
+    ({ down, credit }, i) => fee.perSecond * YEAR * (credit - (steps[i - 1]?.credit ?? 0)) * getMissedShare(down),
+  );
 
 /** Samples one year of outages, and returns its seconds of downtime and their cost. */
 export function sampleYearOfExternalOutages(

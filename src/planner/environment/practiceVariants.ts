@@ -3,13 +3,10 @@ import { minBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { costBudgetObjective } from "../../objectives/costBudget.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import {
-  assessCandidate,
-  computeCandidateCost,
-  type PlanRequirements,
-  withOnlyObjective,
-} from "../evaluation/assessCandidate.js";
+import { assessCandidate, computeCandidateCost } from "../evaluation/assessCandidate.js";
 import { type CandidateEvaluator, meanOrUpperBound } from "../evaluation/candidateEvaluator.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { withOnlyObjective } from "../planRequirements.js";
 import { getCandidateBeforePractices } from "./candidateBeforePractices.js";
 import { type ExternalOutagesUnderPractices, sumPracticeStaffHours } from "./externalOutageProfile.js";
 import { formatPracticeIdSuffix } from "./operatingPractices.js";
@@ -119,7 +116,7 @@ export function chooseCheapestPractices(
     dataLossCost: undefined,
   }));
   const meetsTargets = (candidate: PlanCandidate): boolean =>
-    affected.every((alone) => assessCandidate(evaluator, candidate, alone, "short").feasible);
+    affected.every((alone) => assessCandidate(evaluator, candidate, alone).feasible);
   // A deadline requires a simulation for each variant, so the most available one is tried first.
   const mostAvailable = findLeastDowntimePracticeVariant(candidate, requirements);
   if (!meetsTargets(mostAvailable)) return mostAvailable;

@@ -1,5 +1,3 @@
-import { isBackupProtection } from "../candidates/choices/designFeature.js";
-import { formatFeatureLabel } from "../candidates/settingLabels.js";
 /*
  * Ransomware is so rare and its outages so long that sampling error would swamp the differences between candidates. So a
  * cluster is measured without its data threats, and their outages are added in closed form.
@@ -20,16 +18,16 @@ import type { CandidateMetrics } from "./candidateMetrics.js";
 
 /**
  * Returns a cluster without its data threats, or the cluster itself if it has none. Candidates that differ only in the
- * protection of their backups get the same id, and so are measured once.
+ * protection of their backups then have the same model, which is solved once.
  */
 export const withoutDataThreats: (cluster: PlanCandidate) => PlanCandidate = memoize((cluster: PlanCandidate) => {
-  const { scenario, architecture, untuned = cluster, tuning } = cluster;
+  const { scenario, architecture } = cluster;
   if (listDataThreats(scenario.spec).length === 0) return cluster;
   const spec = { ...scenario.spec, ransomware: undefined, silentCorruption: undefined };
-  const settings = (tuning?.features ?? []).filter((feature) => !isBackupProtection(feature)).map(formatFeatureLabel);
+
   return {
     ...cluster,
-    id: [untuned.id, ...settings, "no data threats"].join(", "),
+
     scenario: { ...scenario, spec },
     design: buildClusterDesign(architecture, spec),
   };

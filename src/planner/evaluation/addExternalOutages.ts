@@ -14,7 +14,7 @@ import {
 } from "../environment/externalOutageCosts.js";
 import type { ExternalOutagesUnderPractices } from "../environment/externalOutageProfile.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
-import type { AnnualExternalDowntimeAndCost } from "./stagedSimulation.js";
+import type { AnnualExternalDowntimeAndCost } from "./simulatedYears.js";
 
 /**
  * Adds the environment's outages to the metrics of a cluster. They are independent of it, so their contribution has a
@@ -47,10 +47,9 @@ export function addExternalOutagesToMetrics(
     }
     return totals;
   };
-  const { credits, confirmedWithin: within } = cluster;
+  const { credits } = cluster;
   const unavailability = widen(cluster.unavailability);
-  const dilute = (factor: number): number =>
-    combineUnavailability(own.unavailability * factor, added) / unavailability.mean!;
+
   return {
     ...cluster,
     cluster,
@@ -59,7 +58,7 @@ export function addExternalOutagesToMetrics(
       { ...cluster.costWeighted, mean: cluster.costWeighted.mean ?? 0 },
       set.costWeighted * up,
     ),
-    ...(within && { confirmedWithin: { ...within, low: dilute(within.low), high: dilute(within.high) } }),
+
     modelMetrics: {
       ...cluster.modelMetrics,
       perService: { ...perService, unavailability: widen(perService.unavailability) },

@@ -1,58 +1,19 @@
 import { YEAR } from "../../input/units/timeConstants.js";
+import { BoundedCache, getOrCompute, memoize } from "../../kernel/memoize.js";
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
 import { exactEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { explainNoStandbyReplica } from "../../objectives/dataLoss/lossModes.js";
 import type { ObjectiveAssessment, ObjectiveShortfall } from "../../objectives/objectiveDefinition.js";
-import type { Objectives } from "../../objectives/objectivesSchema.js";
-import {
-  getObjectiveDefinition,
-  OBJECTIVE_NAMES,
-  type ObjectiveName,
-  type TargetsFromOtherSections,
-} from "../../objectives/registry.js";
+import { getObjectiveDefinition, type ObjectiveName } from "../../objectives/registry.js";
 import { sumAnnualCost } from "../../results/assessmentSchema.js";
 import { estimateYearlyDataLossCost } from "../../study/dataThreats/dataLossCost.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { listStatedObjectives } from "../planRequirements.js";
 import type { CandidateEvaluator, CandidateMetrics } from "./candidateEvaluator.js";
+import { meanOrUpperBound } from "./candidateEvaluator.js";
 import { isEstimatedToMeet } from "./closeCall.js";
-import { createCandidateWithMetrics, type VerdictSimulationEffort } from "./metricsForObjectiveChecks.js";
-
-/** The objectives that a candidate must meet, and the prices of its outages. */
-export interface PlanRequirements {
-  readonly objectives: Objectives & TargetsFromOtherSections;
-  /** Cost per second with all services down, at the first nonzero rate; 0 if unspecified. */
-  readonly downtimeCost: number;
-  /** Whether the SLA credits in the candidates' scenarios count toward the cost. */
-  readonly slaCredit: boolean;
-  /** Cost per second of lost data. */
-  readonly dataLossCost?: number | undefined;
-  /** True to accept an inconclusive availability or RTO whose precise estimate meets the target. It is the last resort. */
-  readonly acceptsCloseCall?: boolean;
-}
-
-/** Lists the objectives that the requirements state. */
-export const listStatedObjectives = ({ objectives }: PlanRequirements): ObjectiveName[] =>
-  OBJECTIVE_NAMES.filter((name) => objectives[name] !== undefined);
-
-/** Returns the requirements with a new value for one objective; undefined removes it. */
-export const withObjective = (
-  requirements: PlanRequirements,
-  name: ObjectiveName,
-  value: unknown,
-): PlanRequirements => ({
-  ...requirements,
-  objectives: { ...requirements.objectives, [name]: value },
-});
-
-/** Returns the requirements without one objective. */
-export const withoutObjective = (requirements: PlanRequirements, name: ObjectiveName): PlanRequirements =>
-  withObjective(requirements, name, undefined);
-
-/** Returns the requirements with all objectives but one removed. */
-export const withOnlyObjective = (requirements: PlanRequirements, name: ObjectiveName): PlanRequirements =>
-  listStatedObjectives(requirements)
-    .filter((other) => other !== name)
-    .reduce(withoutObjective, requirements);
+import { createCandidateWithMetrics } from "./metricsForObjectiveChecks.js";
 
 /** A shortfall, with the objective that it concerns. */
 export interface MissedObjective extends ObjectiveShortfall {
@@ -82,41 +43,45 @@ export interface AnnualCostBreakdown {
   readonly total: ConfidenceInterval;
 }
 
-/**
- * Checks a candidate against the requirements. A thorough assessment does not leave a candidate inconclusive because of
- * its availability while a more precise estimate could decide it.
- */
+/** Verdicts by evaluator, candidate and target. A search asks for the same ones under many prices and other targets. */
+const verdicts = memoize(
+  (evaluator: CandidateEvaluator) =>
+    memoize(
+      (candidate: PlanCandidate) => ({
+        evidence: createCandidateWithMetrics(evaluator, candidate),
+        byTarget: new BoundedCache<ObjectiveAssessment>(),
+      }),
+      new WeakMap(),
+    ),
+  new WeakMap(),
+);
+
+function judgeObjective(
+  evaluator: CandidateEvaluator,
+  candidate: PlanCandidate,
+  name: ObjectiveName,
+  { objectives }: PlanRequirements,
+): ObjectiveAssessment {
+  const { evidence, byTarget } = verdicts(evaluator)(candidate);
+  const { compliance, [name]: target } = objectives;
+  return getOrCompute(byTarget, JSON.stringify([name, target, compliance]), () =>
+    getObjectiveDefinition(name).judge(target, evidence, { compliance }),
+  );
+}
+
+/** Checks a candidate against the requirements. Checks that may need a simulation are made only if no other has failed. */
 export function assessCandidate(
   evaluator: CandidateEvaluator,
   candidate: PlanCandidate,
   requirements: PlanRequirements,
-  effort: VerdictSimulationEffort,
 ): CandidateAssessment {
-  const assessment = assessAsMeasured(evaluator, candidate, requirements, effort);
-  const { unclear, misses, byObjective } = assessment;
-  if (effort === "short" || !unclear || !misses.some(({ objective }) => objective === "availability"))
-    return assessment;
-  const others = assessAsMeasured(evaluator, candidate, withoutObjective(requirements, "availability"), effort);
-  if (!others.feasible && !others.unclear) return { ...others, byObjective: { ...byObjective, ...others.byObjective } };
-  return evaluator.refine(candidate) ? assessCandidate(evaluator, candidate, requirements, effort) : assessment;
-}
-
-/** Checks a candidate with its present metrics. The cheap checks come first, and a simulation runs only if they pass. */
-function assessAsMeasured(
-  evaluator: CandidateEvaluator,
-  candidate: PlanCandidate,
-  requirements: PlanRequirements,
-  effort: VerdictSimulationEffort,
-): CandidateAssessment {
-  const evidence = createCandidateWithMetrics(evaluator, candidate, effort);
   const misses = listObjectivesMissedUpFront(candidate, requirements);
   const byObjective: Partial<Record<ObjectiveName, ObjectiveAssessment>> = {};
   for (const basis of ["figures", "years"] as const) {
-    if (basis === "years" && misses.length > 0) break;
+    if (basis === "years" && misses.some(({ unclear }) => !unclear)) break;
     for (const name of listStatedObjectives(requirements)) {
-      const objective = getObjectiveDefinition(name);
-      if (objective.basis !== basis) continue;
-      const result = objective.judge(requirements.objectives[name], evidence, requirements.objectives);
+      if (getObjectiveDefinition(name).basis !== basis) continue;
+      const result = judgeObjective(evaluator, candidate, name, requirements);
       byObjective[name] = result;
       if (name === "availability" && isAcceptedCloseCall(evaluator.measure(candidate), requirements)) continue;
       for (const miss of result.misses)
@@ -136,16 +101,13 @@ function assessAsMeasured(
 const isAcceptedCloseCall = (metrics: CandidateMetrics, { acceptsCloseCall, objectives }: PlanRequirements): boolean =>
   acceptsCloseCall === true && isEstimatedToMeet(metrics, objectives.availability!);
 
-/** Assesses every stated objective thoroughly, even if others are missed. */
+/** Assesses every stated objective, even if others are missed. */
 export function assessEachObjective(
   evaluator: CandidateEvaluator,
   candidate: PlanCandidate,
   requirements: PlanRequirements,
 ): ObjectiveAssessment[] {
-  const evidence = createCandidateWithMetrics(evaluator, candidate, "thorough");
-  return listStatedObjectives(requirements).map((name) =>
-    getObjectiveDefinition(name).judge(requirements.objectives[name], evidence, requirements.objectives),
-  );
+  return listStatedObjectives(requirements).map((name) => judgeObjective(evaluator, candidate, name, requirements));
 }
 
 /**
@@ -194,3 +156,9 @@ export function computeCandidateCost(
   const parts = { infrastructure: candidate.infrastructure, outage, credits, dataLoss };
   return { ...parts, total: sumAnnualCost(parts)! };
 }
+
+/** Returns an assessed candidate's mean total yearly cost, or its upper bound if the mean is unknown. */
+export const conservativeTotalCost = (
+  { candidate, metrics }: CandidateAssessment,
+  requirements: PlanRequirements,
+): number => meanOrUpperBound(computeCandidateCost(candidate, metrics, requirements).total);

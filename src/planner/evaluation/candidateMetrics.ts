@@ -1,9 +1,12 @@
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import type { Estimate, RunResult, SolverMethod } from "../../results/runResult.js";
+import type { EpisodeRefusal } from "../../solvers/episodes/episodeRefusal.js";
 
 /** The solved or simulated metrics of a candidate, independent of the requirements. */
 export interface CandidateMetrics {
   readonly method: SolverMethod;
+  /** Why its downtime or its recovery times are simulated; undefined if they are solved. */
+  readonly fallback: SimulationFallback | undefined;
   /** Unavailability of one service. */
   readonly unavailability: Estimate;
   /**
@@ -11,11 +14,7 @@ export interface CandidateMetrics {
    * lost work.
    */
   readonly costWeighted: Estimate;
-  /**
-   * For an approximate solution that a simulation has confirmed, the simulation's confidence limits as multiples of the
-   * solution.
-   */
-  readonly confirmedWithin?: Omit<Estimate, "mean">;
+
   /** All metrics as objectives see them. With service hours, the unavailability is that within those hours. */
   readonly modelMetrics: ModelMetrics;
   /** SLA credits per year; null without an SLA. */
@@ -29,10 +28,12 @@ export interface CandidateMetrics {
   readonly origins: ModelMetrics["downtimeByOrigin"];
   /** Seconds of downtime per year, by recovery phase. */
   readonly phases: ModelMetrics["downtimeByPhase"];
-  /** True if the Markov solver had to replace distributions with exponential ones. */
-  readonly approximated: boolean;
+
   /** Warnings about common design mistakes, given the objectives of the request. */
   readonly warnings: RunResult["warnings"];
   /** The metrics of the cluster alone, if these include the environment's outages. */
   readonly cluster?: CandidateMetrics;
 }
+
+/** Why a candidate is simulated: the episode solver refuses it, or its cost depends on how its work proceeds. */
+export type SimulationFallback = EpisodeRefusal | "workload";

@@ -10,8 +10,8 @@ import type { CloseCall } from "../../results/planResultSchema.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
 
 /*
- * A design can lie so close to an availability target or an RTO that one seed confirms it and another does not,
- * however long both simulate. The plan then says so, whichever way its own seed decides.
+ * A design can lie so close to an availability target or an RTO that the error of its figures matters. The plan then
+ * says so, whichever way it decides.
  */
 
 /** A confidence interval within this share of its estimate is narrow enough to place a design at the target. */
@@ -23,7 +23,7 @@ export function isEstimatedToMeet({ modelMetrics }: CandidateMetrics, availabili
   return mean !== null && mean <= 1 - availability && 1 - availability < high && high <= (1 + NARROW) * mean;
 }
 
-/** Says that a recommended design lies at a target; undefined if its margins exceed the sampling error. */
+/** Says that a recommended design lies at a target; undefined if its margins exceed the error of its figures. */
 export function describeCloseCall(
   metrics: CandidateMetrics,
   rto: ObjectiveAssessment | undefined,
@@ -41,7 +41,7 @@ export function describeCloseCall(
   return { verdict: calls.every(({ isMet }) => isMet) ? "met" : "undecided", text: sentences.join(" ") };
 }
 
-/** A target that a design meets, or probably meets, by less than the sampling error. */
+/** A target that a design meets, or probably meets, by less than the error of its figures. */
 interface NarrowMargin {
   readonly target: string;
   readonly isMet: boolean;

@@ -10,7 +10,6 @@ import { judgeShareWithSampleError } from "../../objectives/smallSampleVerdicts.
 import {
   getRequiredComplianceShare,
   isDisruptionClassUnmodeled,
-  judgeAgainstLowerLimit,
   listModeledDisruptionClasses,
   type RtoRpoComplianceTarget,
   UNKNOWN_FRACTION_INTERVAL,
@@ -18,47 +17,28 @@ import {
 import { computeLostWorkDistribution } from "../../study/workload/checkpoints/lostWork.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import type { CandidateEvaluator } from "./candidateEvaluator.js";
-import { MAX_SIMULATION_STAGES } from "./stagedSimulation.js";
-
-/**
- * How many simulation stages are run before a verdict is left inconclusive. "thorough" runs all of them and "short"
- * only the first few. If both are conclusive, they agree.
- */
-export type VerdictSimulationEffort = "short" | "thorough";
-
-const STAGES_BY_EFFORT: Readonly<Record<VerdictSimulationEffort, number>> = {
-  short: 2,
-  thorough: MAX_SIMULATION_STAGES,
-};
 
 /** Provides everything that objectives may query about a candidate. Individual years are simulated only on demand. */
 export function createCandidateWithMetrics(
   evaluator: CandidateEvaluator,
   candidate: PlanCandidate,
-  effort: VerdictSimulationEffort,
 ): CandidateWithMetrics {
   const metrics = evaluator.measure(candidate);
-  const { incidents, dataLosses, splitBrains, modelMetrics, approximated } = metrics;
+  const { incidents, dataLosses, splitBrains, modelMetrics } = metrics;
   // An RTO covers the failures of the cluster itself.
   const { unavailability } = metrics.cluster ?? metrics;
   const { design, scenario } = candidate;
-  const stages = STAGES_BY_EFFORT[effort];
 
   function recovery(time: RtoRpoTarget, compliance: RtoRpoComplianceTarget): RtoCompliance {
     if (isDisruptionClassUnmodeled(design.model, time))
       return { time, kept: UNKNOWN_FRACTION_INTERVAL, verdict: "undecided" };
     // Downtime alone bounds the number of late recoveries per year (Markov's inequality).
-    const maxLate = boundLongOutageRate(unavailability.high, time.seconds, approximated);
+    const maxLate = boundLongOutageRate(unavailability.high, time.seconds, false);
     const incidentRate = typeof compliance === "number" ? minIncidentRate(time) : 1;
     const low = maxLate === 0 ? 1 : Math.max(0, 1 - maxLate / incidentRate);
-    let kept: RtoCompliance["kept"] = { mean: null, low, high: 1, level: unavailability.level };
-    let verdict: RtoCompliance["verdict"] = low >= getRequiredComplianceShare(compliance) ? "met" : "undecided";
-    for (let stage = 0; stage < stages && verdict === "undecided"; stage++) {
-      const simulated = evaluator.rtoCompliance(candidate, time, stage, compliance);
-      if (!simulated) break;
-      kept = simulated;
-      verdict = judgeAgainstLowerLimit(kept, getRequiredComplianceShare(compliance));
-    }
+    const bound = { mean: null, low, high: 1, level: unavailability.level };
+    const estimated = evaluator.rtoCompliance(candidate, time, compliance);
+    const kept = low > estimated.low && low <= estimated.high ? bound : estimated;
     const incidentsPerYear = typeof compliance === "number" ? undefined : countAnnualIncidents(metrics, time.of);
     const evidence = collectMeasuredRecoveryTimes(design.model, time);
     const rerouting = computeClientReroutingCompliance(design.model, time, {
@@ -95,14 +75,6 @@ export function createCandidateWithMetrics(
       lostWork: computeLostWorkDistribution(scenario.spec.checkpoints, design.model),
     },
     recovery,
-    reportedCompliance({ time, kept, fewObservations }, compliance) {
-      const simulated =
-        kept.mean === null && kept.high === 1 && !fewObservations
-          ? evaluator.rtoCompliance(candidate, time, 0, compliance)
-          : null;
-      return simulated && simulated.low > kept.low ? simulated : kept;
-    },
-    workloadMetrics: (stage) => evaluator.workloadMetrics(candidate, stage),
-    stages,
+    workloadMetrics: () => evaluator.workloadMetrics(candidate),
   };
 }

@@ -4,10 +4,10 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { assessSystem } from "../../study/assessment/assessSystem.js";
 import { simulateAddedCauses } from "../../study/forecast/clusterForecast.js";
 import { PARTITION_CAUSE } from "../environment/splitBrainOutages.js";
-import type { CandidateAssessment, PlanRequirements } from "../evaluation/assessCandidate.js";
+import type { CandidateAssessment } from "../evaluation/assessCandidate.js";
 import { assessEachObjective, computeCandidateCost } from "../evaluation/assessCandidate.js";
 import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
-import { withSimulatedConfidenceInterval } from "../evaluation/candidateEvaluator.js";
+import type { PlanRequirements } from "../planRequirements.js";
 
 /**
  * Assesses the recommendation of a plan from the figures that it was chosen by.
@@ -15,11 +15,10 @@ import { withSimulatedConfidenceInterval } from "../evaluation/candidateEvaluato
  */
 export function assessRecommendation(
   evaluator: CandidateEvaluator,
-  { candidate, metrics: measured }: CandidateAssessment,
+  { candidate, metrics }: CandidateAssessment,
   requirements: PlanRequirements,
   exported: Scenario,
 ): Assessment {
-  const metrics = withSimulatedConfidenceInterval(measured);
   const { environment, objectives } = exported;
 
   return assessSystem({
@@ -29,7 +28,7 @@ export function assessRecommendation(
       rows: assessEachObjective(evaluator, candidate, requirements).flatMap((result) => result.rows()),
       unavailability: metrics.unavailability,
       unavailabilityInHours: resolveServiceHours(objectives) && metrics.modelMetrics.perService.unavailability,
-      ownUnavailability: measured.cluster && withSimulatedConfidenceInterval(measured.cluster).unavailability,
+      ownUnavailability: metrics.cluster?.unavailability,
       simulatedCauses: [
         ...simulateAddedCauses(exported),
         ...(candidate.outageProfile?.adopted.outages.filter(({ cause }) => cause === PARTITION_CAUSE) ?? []),

@@ -7,12 +7,9 @@ import type { CandidateIdentity, CandidateResult } from "../../results/planResul
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { type CandidatesWithEvaluator, estimateCandidateCost } from "../candidates/recommendationSearch.js";
 import { sumPracticeAndExternalOutageCost } from "../environment/practiceVariants.js";
-import {
-  type CandidateAssessment,
-  computeCandidateCost,
-  type PlanRequirements,
-} from "../evaluation/assessCandidate.js";
-import { withSimulatedConfidenceInterval } from "../evaluation/candidateEvaluator.js";
+import { type CandidateAssessment, computeCandidateCost } from "../evaluation/assessCandidate.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { losesMoreData } from "../search/breakTie.js";
 import { boundDataThreatLoss } from "../settings/backupProtection.js";
 import { subtractRoundedTotals } from "./roundedTotals.js";
 
@@ -23,7 +20,7 @@ const TIE_FACTOR = 1.01;
 
 /**
  * Whether a candidate does not differ significantly from the recommendation in total cost nor, if downtime is not
- * priced, in downtime.
+ * priced, in downtime or data loss.
  */
 export const isTiedWithRecommendation = (
   candidateSet: CandidatesWithEvaluator,
@@ -31,7 +28,8 @@ export const isTiedWithRecommendation = (
   other: CandidateAssessment,
   requirements: PlanRequirements,
 ): boolean =>
-  hasSameCost(candidateSet, chosen, other, requirements) && (hasPrice(requirements) || isAsAvailable(chosen, other));
+  hasSameCost(candidateSet, chosen, other, requirements) &&
+  (hasPrice(requirements) || (isAsAvailable(chosen, other) && !losesMoreData(other, chosen)));
 
 const hasSameCost = (
   candidateSet: CandidatesWithEvaluator,
@@ -50,15 +48,18 @@ const hasPrice = ({ downtimeCost, slaCredit }: PlanRequirements): boolean => dow
 const isAsAvailable = (chosen: CandidateAssessment, other: CandidateAssessment): boolean =>
   other.metrics.unavailability.low <= TIE_FACTOR * chosen.metrics.unavailability.high;
 
-/** Builds the reported result of a candidate, compared with the recommendation if there is one. */
+/**
+ * Builds the reported result of a candidate, compared with the recommendation if there is one.
+ * @param isDisplayed whether it is worth the simulation that its bad year takes.
+ */
 export function buildCandidateResult(
   candidateSet: CandidatesWithEvaluator,
   assessment: CandidateAssessment,
   chosen: CandidateAssessment | null,
   requirements: PlanRequirements,
+  isDisplayed = true,
 ): CandidateResult {
-  const { candidate, feasible, unclear, misses, byObjective } = assessment;
-  const metrics = withSimulatedConfidenceInterval(assessment.metrics);
+  const { candidate, feasible, unclear, misses, byObjective, metrics } = assessment;
   const { infrastructure, outage, credits, dataLoss, total } = computeCandidateCost(candidate, metrics, requirements);
   const isTied = chosen !== null && isTiedWithRecommendation(candidateSet, chosen, assessment, requirements);
   const lost =
@@ -81,24 +82,24 @@ export function buildCandidateResult(
     unavailability: metrics.unavailability,
     downtimePerYear: scaleEstimate(metrics.unavailability, YEAR),
     method: metrics.method,
+    solver: metrics.modelMetrics.solver!,
+    ...(metrics.fallback && { fallback: metrics.fallback }),
     underLoad: candidate.underLoad,
     rto: byObjective.rto?.verdict ?? null,
     rpo: byObjective.rpo?.verdict ?? null,
     kept: byObjective.rto?.kept ?? null,
-    badYear: feasible ? estimateBadYear(candidateSet, candidate, requirements, chosen === assessment ? 1 : 0) : null,
+    badYear: feasible && isDisplayed ? estimateBadYear(candidateSet, candidate, requirements) : null,
     safeguards: candidate.safeguards,
     warnings: metrics.warnings,
   };
 }
 
-/** The recommendation uses a later stage, with more years, than the other candidates. */
 function estimateBadYear(
   { evaluator }: CandidatesWithEvaluator,
   candidate: PlanCandidate,
   requirements: PlanRequirements,
-  stage: number,
 ): CandidateResult["badYear"] {
-  const estimate = evaluator.badYear(candidate, stage);
+  const estimate = evaluator.badYear(candidate);
   if (!estimate) return null;
   const { down, cost, years } = estimate;
   const outageCost = requirements.downtimeCost > 0 || requirements.slaCredit ? cost : null;
@@ -119,6 +120,7 @@ function explainWhyItLost(
 ): string {
   const { candidate, metrics } = assessment;
   if (hasSameCost(candidateSet, chosen, assessment, requirements)) {
+    if (losesMoreData(assessment, chosen)) return "costs the same, but loses more data";
     const down = ({ unavailability }: typeof metrics) =>
       formatPointEstimate(scaleEstimate(unavailability, YEAR), formatRoughDuration);
     return `costs the same, but has ${down(metrics)} of downtime/year instead of ${down(chosen.metrics)}`;

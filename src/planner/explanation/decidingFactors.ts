@@ -12,19 +12,15 @@ import {
   applyCheapestPracticesToEach,
   type CandidatesWithEvaluator,
   estimateTotalAnnualCost,
-  findCheapestFeasible,
 } from "../candidates/recommendationSearch.js";
 import { describeFeature } from "../candidates/settingLabels.js";
 import { explainSmallestSafeSize } from "../capacity/safeSizes.js";
 import { withOperatingPractices } from "../environment/practiceVariants.js";
-import {
-  assessCandidate,
-  type CandidateAssessment,
-  listStatedObjectives,
-  type PlanRequirements,
-  withoutObjective,
-} from "../evaluation/assessCandidate.js";
+import { assessCandidate, type CandidateAssessment } from "../evaluation/assessCandidate.js";
 import { annualDowntime } from "../evaluation/candidateEvaluator.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { listStatedObjectives, withoutObjective } from "../planRequirements.js";
+import { findCheapestFeasible } from "../search/choose.js";
 import { isTiedWithRecommendation } from "./candidateResult.js";
 import { subtractRoundedTotals } from "./roundedTotals.js";
 import { joinShortfalls } from "./sentences.js";
@@ -44,8 +40,8 @@ export function findDecidingFactors(
   requirements: PlanRequirements,
 ): DecidingFactor[] {
   const single = listStatedObjectives(requirements).flatMap((objective): DecidingFactor[] => {
-    const other = findCheapestFeasible(candidateSet, withoutObjective(requirements, objective), "thorough")?.candidate;
-    return other && other.id !== chosen.candidate.id
+    const other = findCheapestFeasible(candidateSet, withoutObjective(requirements, objective))?.candidate;
+    return other && !isFeasible(candidateSet, other, requirements)
       ? [explainObjective(candidateSet, chosen, other, requirements, objective)]
       : [];
   });
@@ -102,13 +98,16 @@ function explainObjective(
     relaxed,
     chosen.candidate,
     other,
-    (subject) => total(subject) < total(chosen.candidate) && isFeasible(candidateSet, subject, relaxed),
+    (subject) =>
+      total(subject) < total(chosen.candidate) &&
+      isFeasible(candidateSet, subject, relaxed) &&
+      !isFeasible(candidateSet, subject, requirements),
   );
   return { decides: objective, instead: other.id, rival, text: rejectRival(candidateSet, chosen, rival, requirements) };
 }
 
 const isFeasible = ({ evaluator }: CandidatesWithEvaluator, candidate: PlanCandidate, requirements: PlanRequirements) =>
-  assessCandidate(evaluator, candidate, requirements, "thorough").feasible;
+  assessCandidate(evaluator, candidate, requirements).feasible;
 
 /**
  * Finds the rival that a reader would ask about. If the cheapest one has far fewer nodes than the recommendation, that
@@ -142,7 +141,7 @@ function rejectRival(
   rival: PlanCandidate,
   requirements: PlanRequirements,
 ): string {
-  const { misses } = assessCandidate(candidateSet.evaluator, rival, requirements, "thorough");
+  const { misses } = assessCandidate(candidateSet.evaluator, rival, requirements);
   const saving = subtractRoundedTotals(candidateSet, candidate, rival, requirements);
   const isPriced = requirements.downtimeCost > 0 || requirements.slaCredit || requirements.dataLossCost !== undefined;
   const { currency } = candidate.scenario.prices;
@@ -177,7 +176,7 @@ function explainPrice(
   unpriced: PlanRequirements,
 ): DecidingFactor[] {
   const { candidate, metrics } = chosen;
-  const cheapest = findCheapestFeasible(candidateSet, unpriced, "thorough")?.candidate;
+  const cheapest = findCheapestFeasible(candidateSet, unpriced)?.candidate;
   if (!cheapest || cheapest.id === candidate.id) return [];
   const costs = (subject: PlanCandidate) =>
     estimateTotalAnnualCost(candidateSet, subject, requirements) -
@@ -192,7 +191,7 @@ function explainPrice(
       costs(subject) > costs(candidate) &&
       isFeasible(candidateSet, subject, requirements),
   );
-  const assessment = assessCandidate(candidateSet.evaluator, rival, requirements, "thorough");
+  const assessment = assessCandidate(candidateSet.evaluator, rival, requirements);
   const { currency } = candidate.scenario.prices;
   const extra = subtractRoundedTotals(candidateSet, rival, candidate, requirements);
   const longer = annualDowntime(assessment.metrics) - annualDowntime(metrics);
@@ -215,7 +214,8 @@ function explainJointExclusion(
   const total = (subject: PlanCandidate) => estimateTotalAnnualCost(candidateSet, subject, requirements);
   const own = total(chosen.candidate);
   const cheaper = applyCheapestPracticesToEach(candidateSet, requirements).filter(
-    (subject) => subject.infrastructure < own && total(subject) < own,
+    (subject) =>
+      subject.infrastructure < own && total(subject) < own && !isFeasible(candidateSet, subject, requirements),
   );
   cheaper.sort((a, b) => total(a) - total(b));
   const other = cheaper.find(({ architecture }) => architecture === cheaper.at(-1)!.architecture);
@@ -227,7 +227,7 @@ function explainJointExclusion(
         text: explainSmallestSafeSize(chosen.candidate) ?? "No other option has a lower total cost.",
       },
     ];
-  const { misses } = assessCandidate(candidateSet.evaluator, other, requirements, "thorough");
+  const { misses } = assessCandidate(candidateSet.evaluator, other, requirements);
   const rival = findNearestRival(
     candidateSet,
     requirements,
@@ -248,7 +248,7 @@ function explainTuning(
   requirements: PlanRequirements,
 ): DecidingFactor[] {
   const { untuned, tuning, infrastructure, scenario } = candidate;
-  const { misses } = assessCandidate(candidateSet.evaluator, untuned!, requirements, "thorough");
+  const { misses } = assessCandidate(candidateSet.evaluator, untuned!, requirements);
   const { currency } = scenario.prices;
   const extra = infrastructure - untuned!.infrastructure;
   const price = extra < 1 ? "nothing" : `${formatMoneyAmount(extra, currency)}/year`;

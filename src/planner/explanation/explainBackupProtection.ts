@@ -15,8 +15,8 @@ import { summarizeDataThreats } from "../../study/dataThreats/summarizeDataThrea
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { findThresholdByBisection } from "../candidates/recommendationSearch.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
-import type { PlanRequirements } from "../evaluation/assessCandidate.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
+import type { PlanRequirements } from "../planRequirements.js";
 import {
   getBackupLossPrices,
   listEligibleProtectionOptions,

@@ -7,14 +7,9 @@ import type { Estimate } from "../../results/runResult.js";
 import { estimateTrainingTimeLostShare } from "../../study/outageCost.js";
 import { describeAlternative } from "../candidates/candidateNames.js";
 import { type CandidatesWithEvaluator, estimateTotalAnnualCost } from "../candidates/recommendationSearch.js";
-import {
-  assessEachObjective,
-  type CandidateAssessment,
-  computeCandidateCost,
-  type PlanRequirements,
-} from "../evaluation/assessCandidate.js";
-import { withSimulatedConfidenceInterval } from "../evaluation/candidateEvaluator.js";
+import { assessEachObjective, type CandidateAssessment, computeCandidateCost } from "../evaluation/assessCandidate.js";
 import { findJobCheckpointSchedule } from "../evaluation/jobCheckpointSchedule.js";
+import type { PlanRequirements } from "../planRequirements.js";
 import { subtractRoundedTotals } from "./roundedTotals.js";
 import { toSentence } from "./sentences.js";
 
@@ -44,12 +39,11 @@ function explainCost(
   others: readonly CandidateAssessment[],
   requirements: PlanRequirements,
 ): string {
-  const { candidate } = chosen;
-  const metrics = withSimulatedConfidenceInterval(chosen.metrics);
+  const { candidate, metrics } = chosen;
   const { currency } = candidate.scenario.prices;
   const cost = computeCandidateCost(candidate, metrics, requirements);
   const rivals = others.filter(({ feasible }) => feasible).length;
-  // A race eliminates more expensive candidates whether or not they are feasible.
+  // The search skips more expensive candidates whether or not they are feasible.
   const scope = candidateSet.isShortlist ? "shortlisted " : "";
   const among =
     rivals === 0

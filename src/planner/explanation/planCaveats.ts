@@ -1,10 +1,12 @@
-import { formatNumber } from "../../input/format/numbers.js";
-import { formatPercent } from "../../input/units/fraction.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { groupBy } from "../../kernel/collections.js";
 import type { PlanResult, ShortlistingStatistics } from "../../results/planResultSchema.js";
 import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
+import { EPISODE_REFUSALS } from "../../solvers/episodes/episodeRefusal.js";
 import { listDomainKindsWithRtoRpo } from "../candidates/choices/nodePlacement.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import type { CandidateAssessment } from "../evaluation/assessCandidate.js";
+import { PLAN_CONFIDENCE } from "../evaluation/simulatedYears.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
 
 /** Returns a note if the recommendation's Markov chain is too large for a full sensitivity analysis. */
@@ -16,18 +18,25 @@ export function listSensitivityNotes(recommendation: PlanResult["recommendation"
   return [`${limit}, because the Markov chain of the recommendation is too large to solve.`];
 }
 
-/** Returns notes on how the shortlist was made; none if there was no race. */
-export function listShortlistNotes(search: ShortlistingStatistics | null): string[] {
-  if (!search) return [];
-  const { candidates, excluded, untold, confidence, years } = search;
-  return [
-    `A screening simulation of ${formatNumber(years)} years eliminated ${excluded} of ${candidates} options. With ${formatPercent(confidence)} confidence, none of them is better and all verdicts on the shortlist hold.`,
-    ...(untold > 0
-      ? [`${untold} more options showed no significant difference from the best, and were not evaluated in full.`]
-      : []),
-    "The numbers shown are solved exactly or simulated with new seeds, so the screening does not bias them.",
-    "The search for what would change the recommendation covered only the shortlist, and did not vary failure rates or repair times.",
-  ];
+/** Counts the options that a plan has considered and skipped; null if it lists them all. */
+export function summarizeSearch(
+  candidates: number,
+  excluded: number,
+  assessments: readonly CandidateAssessment[],
+): ShortlistingStatistics | null {
+  const confidence = assessments.some(({ metrics }) => metrics.fallback) ? PLAN_CONFIDENCE : 1;
+  return excluded > 0 ? { candidates, excluded, untold: 0, confidence, replications: 0, years: 0 } : null;
+}
+
+/** Says how many options were simulated instead of solved, for each reason. */
+function listFallbackNotes(assessments: readonly CandidateAssessment[]): string[] {
+  const simulated = assessments.filter(
+    ({ metrics, byObjective }) => metrics.fallback && (metrics.method !== "exact" || byObjective.rto),
+  );
+  return [...groupBy(simulated, ({ metrics }) => metrics.fallback!)].map(([fallback, { length }]) => {
+    const why = fallback === "workload" ? "the cost depends on how the work proceeds" : EPISODE_REFUSALS[fallback];
+    return `Failure episodes cannot solve ${formatCountWithNoun(length, "option")}, because ${why}. Those figures are simulated, and depend on the seed.`;
+  });
 }
 
 /** Returns a note on the candidates that were skipped on price alone. */
@@ -35,7 +44,7 @@ export const listPrunedCandidateNotes = (pruned: number): string[] =>
   pruned === 0
     ? []
     : [
-        `${pruned} more ${pruned === 1 ? "option was" : "options were"} skipped, because even with a cluster that never fails the total cost is higher than the recommendation's. The search for what would change the recommendation skipped them too. --thorough evaluates all options.`,
+        `${pruned} more ${pruned === 1 ? "option was" : "options were"} skipped, because even with a cluster that never fails they would miss a target or cost more than the recommendation. The search for what would change the recommendation skipped them too. --thorough evaluates all options.`,
       ];
 
 /**
@@ -59,14 +68,9 @@ export function listPlanCaveats(
   { notes, services, base, document, needs }: ParsedPlanRequest,
   assessments: readonly CandidateAssessment[],
 ): string[] {
-  const approximated = assessments.some(({ metrics }) => metrics.approximated);
   return [
     ...notes,
-    ...(approximated
-      ? [
-          "The exact solver treats all distributions as exponential, with the same means. The availability of the recommendation was checked against a simulation.",
-        ]
-      : []),
+    ...listFallbackNotes(assessments),
     ...(!document.sites && listDomainKindsWithRtoRpo(base.objectives).length > 1
       ? ["Network links and witnesses between the zones of one region are not priced."]
       : []),

@@ -1,6 +1,6 @@
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import { type CandidatesWithEvaluator, estimateTotalAnnualCost } from "../candidates/recommendationSearch.js";
-import type { PlanRequirements } from "../evaluation/assessCandidate.js";
+import type { PlanRequirements } from "../planRequirements.js";
 
 /** An estimated cost is good to this many significant digits. */
 const ESTIMATE_DIGITS = 3;

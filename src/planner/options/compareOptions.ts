@@ -16,13 +16,10 @@ import {
   type CandidateAssessment,
   computeCandidateCost,
   listObjectivesMissedUpFront,
-  listStatedObjectives,
-  type PlanRequirements,
-  withOnlyObjective,
 } from "../evaluation/assessCandidate.js";
-import { withSimulatedConfidenceInterval } from "../evaluation/candidateEvaluator.js";
-import type { VerdictSimulationEffort } from "../evaluation/metricsForObjectiveChecks.js";
 import { extractCandidateIdentity } from "../explanation/candidateResult.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { listStatedObjectives, withOnlyObjective } from "../planRequirements.js";
 import { applyAllTunableSettings } from "../settings/tuneSettings.js";
 
 interface ComparisonQuery {
@@ -54,11 +51,7 @@ export function compareOptions(query: ComparisonQuery): OptionComparison {
   const runnerUp = assessments.find(
     ({ candidate, feasible }) => feasible && chosen && !hasSameShape(candidate, chosen.candidate),
   );
-  const all = [
-    ...representatives,
-    ...mentioned.map((other) => assess(query, other, "thorough")),
-    ...(runnerUp ? [runnerUp] : []),
-  ];
+  const all = [...representatives, ...mentioned.map((other) => assess(query, other)), ...(runnerUp ? [runnerUp] : [])];
   const baseline = findDoNothingBaseline(query, representatives);
   const listed = baseline ? [...all, baseline] : all;
   const distinct = listed.filter(
@@ -99,10 +92,9 @@ const hasSameShape = (candidate: PlanCandidate, other: PlanCandidate): boolean =
 const assess = (
   { candidateSet, assessments, requirements }: ComparisonQuery,
   candidate: PlanCandidate,
-  effort: VerdictSimulationEffort = "short",
 ): CandidateAssessment =>
   assessments.find((assessment) => assessment.candidate.id === candidate.id) ??
-  assessCandidate(candidateSet.evaluator, candidate, requirements, effort);
+  assessCandidate(candidateSet.evaluator, candidate, requirements);
 
 const countMissedObjectives = ({ misses, unclear }: CandidateAssessment): number =>
   unclear ? 0.5 : new Set(misses.map(({ objective }) => objective)).size;
@@ -158,7 +150,7 @@ function listEliminated(
 
 /** Returns the verdict on each objective; null where it would take a long simulation that the plan did not need. */
 function judgeEachObjective(
-  { candidateSet, requirements, mentioned }: ComparisonQuery,
+  { candidateSet, requirements }: ComparisonQuery,
   assessment: CandidateAssessment,
 ): Record<string, ObjectiveVerdict | null> {
   const judge = (objective: ObjectiveName, { misses, byObjective }: CandidateAssessment): ObjectiveVerdict | null => {
@@ -169,15 +161,16 @@ function judgeEachObjective(
     return result ? (result.verdict ?? result.rows()[0]?.verdict ?? "met") : null;
   };
   const { candidate } = assessment;
-  const effort = mentioned.some(({ id }) => id === candidate.id) ? "thorough" : "short";
+
   const judgeAlone = (objective: ObjectiveName) => {
     const alone = { ...withOnlyObjective(requirements, objective), dataLossCost: undefined };
-    return judge(objective, assessCandidate(candidateSet.evaluator, candidate, alone, effort));
+    return judge(objective, assessCandidate(candidateSet.evaluator, candidate, alone));
   };
   return Object.fromEntries(
     listStatedObjectives(requirements).map((objective) => [
       objective,
-      judge(objective, assessment) ?? (candidate.nodes <= MAX_NODES_TO_EVALUATE ? judgeAlone(objective) : null),
+      judge(objective, assessment) ??
+        (candidate.nodes <= MAX_NODES_TO_EVALUATE || !assessment.metrics.fallback ? judgeAlone(objective) : null),
     ]),
   );
 }
@@ -186,9 +179,8 @@ function buildRow(
   query: ComparisonQuery,
   assessment: CandidateAssessment,
 ): Omit<ComparedOption, "isBestOfStrategy" | "isBaselineOnly"> {
-  const { candidate } = assessment;
+  const { candidate, metrics } = assessment;
   const { requirements } = query;
-  const metrics = withSimulatedConfidenceInterval(assessment.metrics);
   const causes = Object.entries(metrics.origins).flatMap(([cause, { mean }]) => (mean ? [{ cause, mean }] : []));
   const main = causes.length > 0 && maxBy(causes, ({ mean }) => mean);
   const { infrastructure, outage, credits, dataLoss, total } = computeCandidateCost(candidate, metrics, requirements);

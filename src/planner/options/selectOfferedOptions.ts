@@ -19,13 +19,10 @@ import {
 import { describeFeature, describeRepairContract, getFeatures, subtractFeatures } from "../candidates/settingLabels.js";
 import { formatOperatingPractices } from "../environment/operatingPractices.js";
 import { withOperatingPractices } from "../environment/practiceVariants.js";
-import {
-  assessCandidate,
-  assessEachObjective,
-  type PlanRequirements,
-  withOnlyObjective,
-} from "../evaluation/assessCandidate.js";
+import { assessCandidate, assessEachObjective } from "../evaluation/assessCandidate.js";
 import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { withOnlyObjective } from "../planRequirements.js";
 import { formatAddedDataSafeguards } from "../safeguards/explainSafeguards.js";
 
 /** The inputs of the search for options, including the plan's results so far. */
@@ -110,7 +107,7 @@ function findOptionsByKind({
 const isFeasibleIn =
   ({ evaluator }: CandidatesWithEvaluator, requirements: PlanRequirements) =>
   (candidate: PlanCandidate): boolean =>
-    assessCandidate(evaluator, candidate, requirements, "thorough").feasible;
+    assessCandidate(evaluator, candidate, requirements).feasible;
 
 /** No preset is accurate to 1%, so smaller differences in downtime are ties. */
 const TIE_FACTOR = 1.01;

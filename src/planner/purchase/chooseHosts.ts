@@ -2,13 +2,12 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { minBy, range, unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { MAX_POOL_HOSTS } from "../../scenario/stack/poolSchema.js";
+import { NEGLIGIBLE_GAIN } from "../capacity/kOutOfN.js";
 import type { SizeDowntime, SizedModel } from "./buildPurchase.js";
 import type { HostFleet, Redundancy } from "./hostFleet.js";
 import type { PurchaseRequest } from "./purchaseRequest.js";
 import type { VmDowntime } from "./vmDowntime.js";
 
-/** Once waiting for room adds less than this share to the other downtime, more hosts meet no further target. */
-export const NEGLIGIBLE_GAIN = 0.01;
 /** The most hosts that a target, and the cost of downtime, can add to a rule. */
 const MAX_EXTRA = { target: 30, cost: 5 } as const;
 

@@ -6,9 +6,10 @@ import { findMinSpares } from "../capacity/minSpares.js";
 import { explainOverloadExclusion } from "../capacity/safeSizes.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { withOperatingPractices } from "../environment/practiceVariants.js";
-import { assessCandidate, computeCandidateCost, type PlanRequirements } from "../evaluation/assessCandidate.js";
+import { assessCandidate, computeCandidateCost } from "../evaluation/assessCandidate.js";
 import { createCandidateEvaluator, meanOrUpperBound } from "../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
+import type { PlanRequirements } from "../planRequirements.js";
 
 /**
  * Schedules when each node must be bought, if the recommendation is sized for future demand. For each additional
@@ -45,7 +46,7 @@ export function scheduleNodePurchases(
     if (spares === max) return true;
     const candidate = sizedFor(need, spares);
     if (!candidate || explainOverloadExclusion(context, candidate)) return false;
-    if (!assessCandidate(evaluator, candidate, requirements, "thorough").feasible) return false;
+    if (!assessCandidate(evaluator, candidate, requirements).feasible) return false;
     return requirements.downtimeCost === 0 || total(candidate) <= total(sizedFor(need, spares + 1));
   };
   const spares = findMinSpares(first, last, max, isEnough);

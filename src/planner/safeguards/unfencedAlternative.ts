@@ -1,13 +1,11 @@
 import type { InfeasibilityReport } from "../../results/planResultSchema.js";
 import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import { describeCandidate } from "../candidates/candidateNames.js";
-import { type ExcludedDesign, generateCandidates } from "../candidates/generateCandidates.js";
-import { findCheapestFeasible } from "../candidates/recommendationSearch.js";
-import type { PlanRequirements } from "../evaluation/assessCandidate.js";
-import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import type { ExcludedDesign } from "../candidates/generateCandidates.js";
+import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
-import { shortlistCandidates } from "../selection/shortlist.js";
-import { planRequestIfTuningAllowed } from "../settings/tuneSettings.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { createDesignSpace, findCheapestFeasible } from "../search/choose.js";
 import { findRequiredDataSafeguards } from "./requiredSafeguards.js";
 
 /**
@@ -16,6 +14,7 @@ import { findRequiredDataSafeguards } from "./requiredSafeguards.js";
  */
 export function findUnfencedAlternative(
   context: ParsedPlanRequest,
+  evaluator: CandidateEvaluator,
   unfit: readonly ExcludedDesign[],
   requirements: PlanRequirements,
 ): Pick<InfeasibilityReport, "waiver"> {
@@ -24,13 +23,7 @@ export function findUnfencedAlternative(
   if (!requiresDataSafeguard(required, "fencing") || !isConstrained) return {};
   const safeguards = { ...required, waive: [...(required?.waive ?? []), "fencing" as const] };
   const waived = { ...context, needs: { ...context.needs, safeguards } };
-  const { candidates, level } = shortlistCandidates(generateCandidates(waived).candidates, requirements, () => {});
-  const candidateSet = {
-    candidates,
-    evaluator: createCandidateEvaluator(level),
-    tuningContext: planRequestIfTuningAllowed(waived),
-  };
-  const best = findCheapestFeasible(candidateSet, requirements, "thorough")?.candidate;
+  const best = findCheapestFeasible(createDesignSpace(waived, evaluator), requirements)?.candidate;
   if (!best) return {};
   const text = `Waive fencing, and choose ${describeCandidate(best)}. A network partition can then cause split brain.`;
   return { waiver: { safeguard: "fencing", to: best.id, text } };

@@ -4,15 +4,12 @@ import {
   type CandidatesWithEvaluator,
   estimateTotalAnnualCost,
   expandPracticeVariants,
-  findCheapestFeasible,
   formatNewRecommendation,
 } from "../candidates/recommendationSearch.js";
-import {
-  assessCandidate,
-  type CandidateAssessment,
-  type PlanRequirements,
-  withObjective,
-} from "../evaluation/assessCandidate.js";
+import { assessCandidate, type CandidateAssessment } from "../evaluation/assessCandidate.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { withObjective } from "../planRequirements.js";
+import { findCheapestFeasible } from "../search/choose.js";
 
 /** The relative offset in unavailability at which the near side of a break-even point is checked. */
 const NEAR_SIDE_OFFSET = 1e-6;
@@ -37,7 +34,7 @@ export function findAvailabilityBreakEvens(
       candidate.infrastructure < own && estimateTotalAnnualCost(candidateSet, candidate, requirements) < own,
   );
   const attainable = cheaper
-    .filter((candidate) => assessCandidate(candidateSet.evaluator, candidate, relaxed, "thorough").feasible)
+    .filter((candidate) => assessCandidate(candidateSet.evaluator, candidate, relaxed).feasible)
     .map((candidate) => candidateSet.evaluator.measure(candidate).unavailability.high);
   return [
     attainable.length === 0
@@ -59,7 +56,7 @@ function confirmBreakEven(
   direction: BreakEvenPoint["direction"],
 ): BreakEvenPoint | null {
   const recommendAt = (down: number) =>
-    findCheapestFeasible(candidateSet, withObjective(requirements, "availability", 1 - down), "thorough")?.candidate;
+    findCheapestFeasible(candidateSet, withObjective(requirements, "availability", 1 - down))?.candidate;
   const [near, far] =
     direction === "below"
       ? [unavailability * (1 - NEAR_SIDE_OFFSET), unavailability * CONFIRMATION_FACTOR]

@@ -1,6 +1,7 @@
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import type { CandidatesWithEvaluator } from "../candidates/recommendationSearch.js";
-import type { CandidateAssessment, PlanRequirements } from "../evaluation/assessCandidate.js";
+import type { CandidateAssessment } from "../evaluation/assessCandidate.js";
+import type { PlanRequirements } from "../planRequirements.js";
 import { findAvailabilityBreakEvens } from "./availabilityBreakEvens.js";
 import { findDowntimeCostBreakEvens } from "./downtimeCostBreakEvens.js";
 import { findMachinePriceBreakEvens } from "./machinePriceBreakEvens.js";
@@ -16,7 +17,7 @@ import { findRtoBreakEvens } from "./rtoBreakEvens.js";
 export function findBreakEvenPoints(
   candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
-  others: readonly CandidateAssessment[],
+
   requirements: PlanRequirements,
   variesModel: boolean,
   onProgress: (done: number, total: number) => void = () => {},
@@ -27,7 +28,7 @@ export function findBreakEvenPoints(
     () => findAvailabilityBreakEvens(candidateSet, chosen, requirements),
     () => findMachinePriceBreakEvens(candidateSet, candidate, requirements),
     () => findRtoBreakEvens(candidateSet, candidate, requirements),
-    () => (variesModel ? findParameterBreakEvens(candidateSet, [chosen, ...others], requirements) : []),
+    () => (variesModel ? findParameterBreakEvens(candidateSet, chosen, requirements) : []),
   ];
   return searches
     .flatMap((find, i) => {

@@ -1,5 +1,6 @@
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { HOUR } from "../../input/units/timeConstants.js";
+import { bisect, geometricMean } from "../../kernel/math/bisection.js";
 import {
   MONEY_PERIOD_DAY,
   MONEY_PERIOD_HOUR,
@@ -11,13 +12,14 @@ import { describeAlternative } from "../candidates/candidateNames.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   type CandidatesWithEvaluator,
-  estimateCandidateCost,
+  estimateTotalAnnualCost,
   expandPracticeVariants,
-  findCheapestFeasible,
 } from "../candidates/recommendationSearch.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
-import { assessCandidate, type PlanRequirements } from "../evaluation/assessCandidate.js";
+import { assessCandidate } from "../evaluation/assessCandidate.js";
 import { costWeightedDowntime } from "../evaluation/candidateEvaluator.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { findCheapestFeasible } from "../search/choose.js";
 
 /**
  * Break-even points at which an hour of downtime costs more than this many years of infrastructure are unrealistic and
@@ -45,7 +47,7 @@ function findUpperBreakEven(
 ): BreakEvenPoint | null {
   const max = (MAX_HOURLY_COST_FACTOR * chosen.infrastructure) / HOUR;
   const crossings = listCrossings(candidateSet, chosen, requirements).filter(
-    ({ at, steeper }) => !steeper && at > requirements.downtimeCost && at < max,
+    ({ at, steeper }) => !steeper && at > requirements.downtimeCost / 2 && at < max,
   );
   crossings.sort((a, b) => a.at - b.at);
   return confirmBreakEven(candidateSet, chosen, requirements, crossings, "above");
@@ -80,7 +82,7 @@ function listCrossings(
   const line = (candidate: PlanCandidate) => {
     const metrics = candidateSet.evaluator.measure(candidate);
     return {
-      fixed: estimateCandidateCost(candidateSet, candidate, unpriced).total.low,
+      fixed: estimateTotalAnnualCost(candidateSet, candidate, unpriced),
       down: costWeightedDowntime(metrics),
       ...metrics.costWeighted,
     };
@@ -106,20 +108,27 @@ function confirmBreakEven(
   crossings: Crossing[],
   direction: BreakEvenPoint["direction"],
 ): BreakEvenPoint | null {
-  const crossing = crossings.find(
-    ({ other }) => assessCandidate(candidateSet.evaluator, other, requirements, "thorough").feasible,
-  );
+  const crossing = crossings.find(({ other }) => assessCandidate(candidateSet.evaluator, other, requirements).feasible);
   if (!crossing) return null;
-  const { at, other } = crossing;
   const recommendAt = (downtimeCost: number) =>
-    findCheapestFeasible(candidateSet, { ...requirements, downtimeCost }, "thorough")?.candidate.id;
-  const [near, far] =
-    direction === "above" ? [1 - CHECK_OFFSET, 1 + CHECK_OFFSET] : [1 + CHECK_OFFSET, 1 - CHECK_OFFSET];
-  if (recommendAt(at * near) !== chosen.id || recommendAt(at * far) !== other.id) return null;
+    findCheapestFeasible(candidateSet, { ...requirements, downtimeCost })!.candidate;
+  // A tie goes to the lower price and settings may pay off, so the change is not always where the lines cross.
+  const far = direction === "above" ? 1 + CHECK_OFFSET : 1 - CHECK_OFFSET;
+  const hasChanged = (price: number) => recommendAt(price).id !== chosen.id;
+  const end = [far, direction === "above" ? 2 : 0.5].map((factor) => crossing.at * factor).find(hasChanged);
+  if (end === undefined) return null;
+  const start = hasChanged(crossing.at / far)
+    ? requirements.downtimeCost || crossing.at * CHECK_OFFSET
+    : crossing.at / far;
+  const { low, high } = bisect([start, end], hasChanged, {
+    midpoint: geometricMean,
+    isNarrow: (a, b) => Math.abs(a / b - 1) < 3 * CHECK_OFFSET,
+  });
+  const [at, other] = [geometricMean(low, high), recommendAt(high)];
   const { prices, downtimeCost: cost } = chosen.scenario;
   const price = `${formatCostRate(at, prices.currency, chosen.inputPeriods.downtimeCost)}${cost?.profile ? " (averaged over all hours)" : ""}${cost?.later ? " (the initial rate; later rates scale with it)" : ""}`;
   const text = `If downtime costs ${direction === "above" ? "over" : "under"} ${price}, choose ${describeAlternative(other, chosen)}.`;
-  return { input: "downtimeCost", direction, value: at, surelyAt: at * far, to: other.id, text };
+  return { input: "downtimeCost", direction, value: at, surelyAt: high, to: other.id, text };
 }
 
 /**

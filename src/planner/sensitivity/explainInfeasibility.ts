@@ -4,7 +4,7 @@ import { roundDurationUp } from "../../input/units/roundDuration.js";
 import { minBy } from "../../kernel/collections.js";
 import { explainUnmodeledDisruption, formatRtoRpoTarget } from "../../objectives/formatRtoRpoCompliance.js";
 import type { BestAttainableRelaxationRule } from "../../objectives/objectiveDefinition.js";
-import { getObjectiveDefinition, type ObjectiveName } from "../../objectives/registry.js";
+import { getObjectiveDefinition, getObjectiveLabel, type ObjectiveName } from "../../objectives/registry.js";
 import {
   getRecoveryTargetForDisruption,
   listRtoRpoTargets,
@@ -19,30 +19,20 @@ import type { ExcludedDesign, PlanCandidate } from "../candidates/generateCandid
 import {
   type CandidatesWithEvaluator,
   expandPracticeVariants,
-  findCheapestFeasible,
   findThresholdByBisection,
   MAX_SEARCHED_RTO,
   rankByTotalCost,
 } from "../candidates/recommendationSearch.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { explainExternalDowntimeFloor } from "../environment/downtimeFloor.js";
-import {
-  chooseCheapestPractices,
-  listPracticeVariants,
-  withOperatingPractices,
-} from "../environment/practiceVariants.js";
-import {
-  assessCandidate,
-  listStatedObjectives,
-  type PlanRequirements,
-  withObjective,
-  withOnlyObjective,
-  withoutObjective,
-} from "../evaluation/assessCandidate.js";
+import { chooseCheapestPractices, withOperatingPractices } from "../environment/practiceVariants.js";
+import { assessCandidate } from "../evaluation/assessCandidate.js";
 import { annualDowntime } from "../evaluation/candidateEvaluator.js";
-import { createCandidateWithMetrics, type VerdictSimulationEffort } from "../evaluation/metricsForObjectiveChecks.js";
+import { createCandidateWithMetrics } from "../evaluation/metricsForObjectiveChecks.js";
 import { toSentence } from "../explanation/sentences.js";
-import { refineIfVague } from "../selection/refineContenders.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { listStatedObjectives, withObjective, withOnlyObjective, withoutObjective } from "../planRequirements.js";
+import { findCheapestFeasible } from "../search/choose.js";
 import { addBackupProtectionVariants, applyAllTunableSettings } from "../settings/tuneSettings.js";
 
 /** A relaxation of an objective, as opposed to a constraint. */
@@ -89,7 +79,7 @@ export function explainInfeasibility(
   relaxed.sort((a, b) => totalRelaxationFactor(a, requirements) - totalRelaxationFactor(b, requirements));
   const relaxations = [...relaxed.map(describeRelaxation), ...constraintRelaxations];
   const excludes = listStatedObjectives(requirements).map((objective) =>
-    countExcluded(candidateSet, requirements, objective, relaxations),
+    countExcluded(candidateSet, requirements, objective),
   );
   const closestInBudget = relaxed
     .filter(({ objective, after }) => objective !== "budget" && after?.objective !== "budget")
@@ -165,27 +155,17 @@ export function describeExclusionCount(
   );
 }
 
-/** Returns the name of an objective for use in a sentence, such as "the RTO". */
-export const getObjectiveLabel = (objective: ObjectiveName): string => getObjectiveDefinition(objective).label;
-
-/**
- * Counts the candidates that one objective excludes alone.
- * @param options the relaxations. The candidates they lead to were assessed thoroughly, and that assessment counts.
- */
+/** Counts the candidates that one objective excludes alone. */
 function countExcluded(
   { candidates, evaluator }: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   objective: ObjectiveName,
-  options: readonly RequirementRelaxation[],
 ): InfeasibilityReport["excludes"][number] {
   const alone = withOnlyObjective(requirements, objective);
-  const isRelaxationTarget = (candidate: PlanCandidate) =>
-    options.some(({ to }) => listPracticeVariants(getCandidateBeforePractices(candidate)).some(({ id }) => id === to));
+
   const excluded = candidates
     .map((candidate) => chooseCheapestPractices(evaluator, candidate, alone))
-    .map((candidate) =>
-      assessCandidate(evaluator, candidate, alone, isRelaxationTarget(candidate) ? "thorough" : "short"),
-    )
+    .map((candidate) => assessCandidate(evaluator, candidate, alone))
     .filter(({ feasible }) => !feasible);
   const unclear = excluded.filter((assessment) => assessment.unclear).length;
   return { objective, candidates: excluded.length - unclear, unclear };
@@ -209,11 +189,7 @@ function relaxObjective(
       return options.sort((a, b) => relaxationFactor(a, requirements) - relaxationFactor(b, requirements))[0] ?? null;
     }
     case "drop": {
-      const found = findCheapestFeasible(
-        candidateSet,
-        withoutObjective(requirements, objective),
-        "thorough",
-      )?.candidate;
+      const found = findCheapestFeasible(candidateSet, withoutObjective(requirements, objective))?.candidate;
       return found ? { objective, value: 1, candidate: found, target: relaxation.text } : null;
     }
   }
@@ -235,14 +211,10 @@ function relaxToAttainable(
   const others = withoutObjective(requirements, objective);
   const target = requirements.objectives[objective];
   const { candidates, evaluator } = expandPracticeVariants(candidateSet);
-  const meetsOthers = (candidate: PlanCandidate) => assessCandidate(evaluator, candidate, others, "thorough").feasible;
-  // What a candidate is known to reach is the end of a confidence interval, which must not be needlessly wide.
-  const down = (candidate: PlanCandidate) => annualDowntime(evaluator.measure(candidate));
-  const mostAvailable =
-    objective === "availability" && candidates.toSorted((a, b) => down(a) - down(b)).find(meetsOthers);
-  if (mostAvailable) refineIfVague(evaluator, mostAvailable);
+  const meetsOthers = (candidate: PlanCandidate) => assessCandidate(evaluator, candidate, others).feasible;
+
   const options = candidates.map((candidate) => {
-    const evidence = createCandidateWithMetrics(candidateSet.evaluator, candidate, "short");
+    const evidence = createCandidateWithMetrics(candidateSet.evaluator, candidate);
     return { candidate, known: evidence, reach: gives.reach(evidence) };
   });
   options.sort((a, b) => a.reach - b.reach || a.candidate.infrastructure - b.candidate.infrastructure);
@@ -260,10 +232,7 @@ function relaxToAttainable(
 const toMinimized = (gives: BestAttainableRelaxationRule<unknown>, value: number): number =>
   gives.toMinimized?.(value) ?? value;
 
-/**
- * Finds the shortest time at which a candidate is feasible. Quick assessments find the candidate (the cheapest within
- * 3%), and a thorough one finds the time that it is known to meet.
- */
+/** Finds the shortest time at which a candidate is feasible, and the cheapest candidate within 3% of it. */
 function relaxTime(
   candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
@@ -275,9 +244,9 @@ function relaxTime(
   const scope = of && { of };
   const at = (requirements: PlanRequirements, seconds: number) =>
     applyRelaxation(requirements, { objective, value: seconds, ...scope });
-  const from = (candidate: PlanCandidate, effort: VerdictSimulationEffort, max: number) =>
+  const from = (candidate: PlanCandidate, max: number) =>
     findThresholdByBisection(
-      (seconds) => assessCandidate(candidateSet.evaluator, candidate, at(requirements, seconds), effort).feasible,
+      (seconds) => assessCandidate(candidateSet.evaluator, candidate, at(requirements, seconds)).feasible,
       target,
       max,
     );
@@ -287,28 +256,28 @@ function relaxTime(
   for (const candidate of rankByTotalCost(protectedSet, requirements)) {
     const max: number = best ? best.value / MIN_SPEEDUP : MAX_SEARCHED_RTO;
     if (max < target) break;
-    refineIfInTheWay(candidateSet, candidate, at(requirements, best ? best.value / MIN_SPEEDUP_TO_REFINE : max));
-    const found: ReturnType<typeof from> = from(candidate, "short", max);
+
+    const found: ReturnType<typeof from> = from(candidate, max);
     if (found) best = { value: found.at, candidate };
   }
-  const found = best && from(best.candidate, "thorough", best.value);
-  if (!best || !found) return null;
-  // Tuning may achieve a shorter time. If that requires simulated years, it is tried on this candidate only.
-  const isMet = (seconds: number) => findCheapestFeasible(candidateSet, at(requirements, seconds), "short") !== null;
+  if (!best) return null;
+  const reached = best.value;
+  // Tuning may achieve a shorter time. For an RTO that changes the model, so it is tried on this candidate only.
+  const isMet = (seconds: number) => findCheapestFeasible(candidateSet, at(requirements, seconds)) !== null;
   const cluster =
     candidateSet.tuningContext &&
     applyAllTunableSettings(
       candidateSet.tuningContext,
       getCandidateBeforePractices(best.candidate.untuned ?? best.candidate),
-      at(requirements, found.at),
+      at(requirements, reached),
     );
   const tuned = cluster && withOperatingPractices(cluster, best.candidate.practices);
   const shorter =
     getObjectiveDefinition(objective).basis === "figures"
-      ? findThresholdByBisection(isMet, target, found.at)
-      : tuned && from(tuned, "short", Math.max(target, found.at / MIN_SPEEDUP));
-  const value = roundDurationUp(shorter && isMet(roundDurationUp(shorter.at)) ? shorter.at : found.at);
-  const to = findCheapestFeasible(candidateSet, at(requirements, value), "thorough")?.candidate ?? best.candidate;
+      ? findThresholdByBisection(isMet, target, reached)
+      : tuned && from(tuned, Math.max(target, reached / MIN_SPEEDUP));
+  const value = roundDurationUp(shorter && isMet(roundDurationUp(shorter.at)) ? shorter.at : reached);
+  const to = findCheapestFeasible(candidateSet, at(requirements, value))?.candidate ?? best.candidate;
   return {
     objective,
     ...scope,
@@ -318,22 +287,8 @@ function relaxTime(
   };
 }
 
-/** Refines a candidate's downtime once if only its vagueness keeps it from passing a quick assessment. */
-function refineIfInTheWay(
-  { evaluator }: CandidatesWithEvaluator,
-  candidate: PlanCandidate,
-  requirements: PlanRequirements,
-): void {
-  const assessQuickly = (targets: PlanRequirements) => assessCandidate(evaluator, candidate, targets, "short");
-  if (assessQuickly(requirements).unclear && assessQuickly(withoutObjective(requirements, "availability")).feasible)
-    refineIfVague(evaluator, candidate);
-}
-
 /** The factor by which a more expensive candidate must be faster to be the better relaxation. */
 const MIN_SPEEDUP = 1.03;
-/** The same for a candidate whose downtime must first be refined, which is slow. */
-const MIN_SPEEDUP_TO_REFINE = 1.25;
-
 /** If relaxing one objective is not enough, relaxes two, or else as many as needed. */
 function relaxSeveral(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements): ObjectiveRelaxation[] {
   const pairs = relaxPairs(candidateSet, requirements);
@@ -361,7 +316,7 @@ function relaxSequentially(
       objective,
       time ? withRtoRpoTarget(before, time) : requirements.objectives[objective],
     );
-    if (findCheapestFeasible(candidateSet, applied, "thorough")) continue;
+    if (findCheapestFeasible(candidateSet, applied)) continue;
     const found = relaxObjective(candidateSet, applied, objective, time && [time]);
     if (!found) return [];
     applied = applyRelaxation(applied, found);

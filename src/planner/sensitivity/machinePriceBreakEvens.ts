@@ -4,11 +4,11 @@ import { getMachinePriceListKey, sumCostTiedToMachinePrice } from "../../study/a
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   type CandidatesWithEvaluator,
-  findCheapestFeasible,
   findThresholdByBisection,
   formatNewRecommendation,
 } from "../candidates/recommendationSearch.js";
-import type { PlanRequirements } from "../evaluation/assessCandidate.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { findCheapestFeasible } from "../search/choose.js";
 
 /** Prices are assumed to be wrong by no more than this factor. */
 const MAX_PRICE_FACTOR = 10;
@@ -36,7 +36,7 @@ function findBreakEven(
   const isOwn = list === chosen.scenario.prices.name;
   const priceAt = (factor: number) => (isOwn ? factor : 1 / factor);
   const recommendAt = (factor: number) =>
-    findCheapestFeasible(scaleMachinePrices(candidateSet, list, priceAt(factor)), requirements, "thorough")?.candidate;
+    findCheapestFeasible(scaleMachinePrices(candidateSet, list, priceAt(factor)), requirements)?.candidate;
   const bracket = findThresholdByBisection((factor) => recommendAt(factor)?.id !== chosen.id, 1, MAX_PRICE_FACTOR);
   if (!bracket) return null;
   const { prices } = candidateSet.candidates.find(({ scenario }) => scenario.prices.name === list)!.scenario;

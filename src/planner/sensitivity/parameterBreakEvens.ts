@@ -5,20 +5,22 @@ import { formatPercent } from "../../input/units/fraction.js";
 import { scaleDistribution } from "../../kernel/distributions/composite/scaled.js";
 import { bisect, geometricMean } from "../../kernel/math/bisection.js";
 import { registerTaskFunction, yieldTaskResultsInOrder } from "../../kernel/tasks/taskPool.js";
+import { getObjectiveDefinition } from "../../objectives/registry.js";
 import type { BreakEvenPoint } from "../../results/planResultSchema.js";
 import { listFailuresFasterToRestart } from "../candidates/choices/restartInPlace.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
 import {
   type CandidatesWithEvaluator,
   estimateCandidateCost,
-  findCheapestFeasible,
-  findIdIfRecommendationChanges,
   formatNewRecommendation,
 } from "../candidates/recommendationSearch.js";
 import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { totalCostLowerBound } from "../environment/practiceVariants.js";
-import type { CandidateAssessment, PlanRequirements } from "../evaluation/assessCandidate.js";
+import type { CandidateAssessment } from "../evaluation/assessCandidate.js";
 import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { listStatedObjectives } from "../planRequirements.js";
+import { findCheapestFeasible } from "../search/choose.js";
 
 /** A model parameter that is varied to find break-even points. */
 interface ModelParameter {
@@ -95,19 +97,17 @@ const withModes = (spec: ClusterSpec, change: (mode: Mode) => Mode): ClusterSpec
 
 /**
  * Finds the model parameter values at which the recommendation changes, varying one parameter at a time. It covers only
- * solved candidates, and only plans that need no simulated years (for an RTO, a deadline or duration-dependent outage
+ * solved candidates, and only plans that need only mean downtime (without an RTO, a deadline or duration-dependent outage
  * costs). Otherwise each step would take as long as the plan.
  */
 export function findParameterBreakEvens(
   candidateSet: CandidatesWithEvaluator,
-  assessments: readonly CandidateAssessment[],
+  chosen: CandidateAssessment,
   requirements: PlanRequirements,
 ): (BreakEvenPoint | null)[] {
-  const [chosen] = assessments;
-  const usedSimulation = ({ byObjective }: CandidateAssessment) =>
-    Object.values(byObjective).some(({ isSimulated }) => isSimulated);
-  const dependsOnDurations = requirements.slaCredit || chosen!.candidate.scenario.downtimeCost?.later !== undefined;
-  if (chosen!.metrics.method !== "exact" || dependsOnDurations || assessments.some(usedSimulation)) return [];
+  const needsYears = listStatedObjectives(requirements).some((name) => getObjectiveDefinition(name).basis === "years");
+  const dependsOnDurations = requirements.slaCredit || chosen.candidate.scenario.downtimeCost?.later !== undefined;
+  if (chosen.metrics.method !== "exact" || dependsOnDurations || needsYears) return [];
   const isSolved = (candidate: PlanCandidate) => candidateSet.evaluator.measure(candidate).method === "exact";
   const solved = {
     candidates: candidateSet.candidates.filter(isSolved),
@@ -116,10 +116,9 @@ export function findParameterBreakEvens(
   const unsolved = candidateSet.candidates
     .filter((candidate) => !isSolved(candidate))
     .map((candidate) => totalCostLowerBound(candidate, requirements));
-  const search = { solved, chosen: chosen!.candidate, requirements, unsolvedBound: Math.min(...unsolved) };
+  const search = { solved, chosen: chosen.candidate, requirements, unsolvedBound: Math.min(...unsolved) };
   // With an environment, the zone of an unspread cluster fails outside the model, where no parameter affects it.
-  const isMovable = (parameter: ModelParameter): boolean =>
-    parameter !== domainMttf || !chosen!.candidate.outageProfile;
+  const isMovable = (parameter: ModelParameter): boolean => parameter !== domainMttf || !chosen.candidate.outageProfile;
   const searches = PARAMETERS.flatMap((parameter, i) =>
     isMovable(parameter) ? [breakEvenTask(search, i, MAX_FACTOR), breakEvenTask(search, i, 1 / MAX_FACTOR)] : [],
   );
@@ -150,9 +149,9 @@ function findBreakEven(parameter: ModelParameter, search: BreakEvenSearch, end: 
   // If restarting in place beats failover at that value, the right candidate is not in this set.
   if (listFailuresFasterToRestart(parameter.scale(spec, beyond)).length > listFailuresFasterToRestart(spec).length)
     return null;
-  // A candidate that a quick assessment leaves inconclusive may still be the recommendation.
+
   const scaled = scaleParameter(parameter, solved.candidates, chosen, beyond);
-  const next = findCheapestFeasible(scaled, requirements, "thorough")?.candidate;
+  const next = findCheapestFeasible(scaled, requirements)?.candidate;
   if (next?.id === chosen.id) return null;
   if ((next ? estimateCandidateCost(scaled, next, requirements).total.high : Number.POSITIVE_INFINITY) > unsolvedBound)
     return null;
@@ -171,14 +170,18 @@ function bracketBreakEven(
   { solved: { candidates }, chosen, requirements }: BreakEvenSearch,
   end: number,
 ) {
-  const findBlocker = (among: readonly PlanCandidate[], factor: number) =>
-    findIdIfRecommendationChanges(scaleParameter(parameter, among, chosen, factor), chosen, requirements);
+  const findBlocker = (among: readonly PlanCandidate[], factor: number): string | undefined => {
+    const next = findCheapestFeasible(scaleParameter(parameter, among, chosen, factor), requirements)?.candidate;
+    return next?.id === chosen.id ? undefined : getCandidateBeforePractices(next ?? chosen).id;
+  };
   const contenders = [getCandidateBeforePractices(chosen).id];
   let near = end;
   let far = end;
   while (near !== 1) {
     const other = findBlocker(candidates, near);
     if (other === undefined) break;
+    // Ties are not transitive, so a subset can choose otherwise than all candidates do.
+    if (near !== end && contenders.includes(other)) return null;
     contenders.push(other);
     const subset = candidates.filter(({ id }) => contenders.includes(id));
     const isBlocked = (factor: number) => findBlocker(subset, factor) !== undefined;

@@ -2,13 +2,11 @@ import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSp
 import type { PlanConstraintPath, RequirementRelaxation } from "../../results/planResultSchema.js";
 import { describeCandidate } from "../candidates/candidateNames.js";
 import { FACILITY_DOMAIN_KINDS, listDomainKindsWithRtoRpo } from "../candidates/choices/nodePlacement.js";
-import { generateCandidates, type PlanCandidate } from "../candidates/generateCandidates.js";
-import { type CandidatesWithEvaluator, findCheapestFeasible } from "../candidates/recommendationSearch.js";
-import { type PlanRequirements, withObjective, withOnlyObjective } from "../evaluation/assessCandidate.js";
-import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
-import { shortlistCandidates } from "../selection/shortlist.js";
-import { planRequestIfTuningAllowed } from "../settings/tuneSettings.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { createDesignSpace, findCheapestFeasible } from "../search/choose.js";
 
 /**
  * For each constraint, describes what the newly feasible candidate needs to be allowed, and how many sites or nodes
@@ -37,27 +35,12 @@ const DESCRIBERS: Readonly<
 /** Finds each constraint whose removal alone makes a candidate feasible. */
 export function findConstraintRelaxations(
   context: ParsedPlanRequest,
-  considered: readonly PlanCandidate[],
-  evaluated: CandidatesWithEvaluator,
+  evaluator: CandidateEvaluator,
   requirements: PlanRequirements,
 ): RequirementRelaxation[] {
-  const knownIds = new Set(considered.map(({ id }) => id));
   return (Object.keys(DESCRIBERS) as PlanConstraintPath[]).flatMap((constraint): RequirementRelaxation[] => {
     const relaxed = withoutConstraint(context, constraint);
-    if (!relaxed || (constraint === "constraints.repairContracts" && isRpoUnreachable(evaluated, requirements)))
-      return [];
-    // Allowing other settings adds no candidates; it tunes the existing ones.
-    const addsCandidates = constraint !== "constraints.settings";
-    const more = addsCandidates
-      ? generateCandidates(relaxed).candidates.filter(({ id }) => !knownIds.has(id))
-      : considered;
-    const { candidates, level } = shortlistCandidates(more, requirements, () => {});
-    const candidateSet = {
-      candidates,
-      evaluator: createCandidateEvaluator(level),
-      tuningContext: planRequestIfTuningAllowed(relaxed),
-    };
-    const best = findCheapestFeasible(candidateSet, requirements, "thorough")?.candidate;
+    const best = relaxed && findCheapestFeasible(createDesignSpace(relaxed, evaluator), requirements)?.candidate;
     if (!best) return [];
     const [text, value] = DESCRIBERS[constraint](best);
     const change =
@@ -72,15 +55,6 @@ const limitAddsSites = ({ document, base, needs }: ParsedPlanRequest): boolean =
 
 const describeRemovalOfLimit = ({ needs }: ParsedPlanRequest): string =>
   `Remove the limit on sites${needs.sites?.max === 1 ? "" : ", so that the targets no longer cover the loss of one"}`;
-
-/** Whether no candidate meets both the RPO and the write latency. No repair contract makes a copy newer or nearer. */
-const isRpoUnreachable = (evaluated: CandidatesWithEvaluator, requirements: PlanRequirements): boolean =>
-  !evaluated.isShortlist &&
-  findCheapestFeasible(
-    evaluated,
-    withObjective(withOnlyObjective(requirements, "rpo"), "latency", requirements.objectives.latency),
-    "thorough",
-  ) === null;
 
 /** Returns the context without a constraint; null if that constraint is not in force. */
 function withoutConstraint(context: ParsedPlanRequest, constraint: PlanConstraintPath): ParsedPlanRequest | null {

@@ -10,11 +10,11 @@ import {
   formatNewRecommendation,
   MAX_SEARCHED_RTO,
   MIN_SEARCHED_RTO,
-  recommendForRto,
   requirementsWithRto,
 } from "../candidates/recommendationSearch.js";
-import { assessCandidate, type PlanRequirements } from "../evaluation/assessCandidate.js";
-import type { VerdictSimulationEffort } from "../evaluation/metricsForObjectiveChecks.js";
+import { assessCandidate } from "../evaluation/assessCandidate.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { findCheapestFeasible } from "../search/choose.js";
 
 /** A change of recommendation must hold 1% beyond the break-even RTO. */
 const CONFIRMATION_FACTOR = 1.01;
@@ -27,6 +27,12 @@ function formatThreshold(seconds: number, max = MAX_SEARCHED_RTO): string {
   const step = ROUNDING_STEPS.findLast((step) => 10 * step <= seconds) ?? seconds;
   return formatDuration(Math.min(max, step * Math.ceil(seconds / step)));
 }
+
+const recommendForRto = (
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  rto: number,
+): PlanCandidate | undefined => findCheapestFeasible(candidateSet, requirementsWithRto(requirements, rto))?.candidate;
 
 /** Finds the RTOs at which the recommendation changes. */
 export function findRtoBreakEvens(
@@ -53,10 +59,10 @@ function findLowerBreakEven(
   requirements: PlanRequirements,
   rto: number | undefined,
 ): BreakEvenPoint | null {
-  const assess = (seconds: number, effort: VerdictSimulationEffort) =>
-    assessCandidate(candidateSet.evaluator, chosen, requirementsWithRto(requirements, seconds), effort);
+  const assess = (seconds: number) =>
+    assessCandidate(candidateSet.evaluator, chosen, requirementsWithRto(requirements, seconds));
   const bracket = findThresholdByBisection(
-    (seconds) => assess(seconds, "thorough").feasible,
+    (seconds) => assess(seconds).feasible,
     MIN_SEARCHED_RTO,
     rto ?? MAX_SEARCHED_RTO,
   );
@@ -66,9 +72,8 @@ function findLowerBreakEven(
       : null;
   if (bracket.below === null) return null;
   const value = Math.min(roundDurationUp(bracket.at), rto ?? MAX_SEARCHED_RTO);
-  // Go low enough for a quick assessment to be conclusive, so that candidates of similar speed are also cheap to
-  // decide.
-  const isPossible = (seconds: number) => assess(seconds, "short").byObjective.rto?.verdict !== "missed";
+
+  const isPossible = (seconds: number) => assess(seconds).byObjective.rto?.verdict !== "missed";
   const missed = findThresholdByBisection(isPossible, MIN_SEARCHED_RTO, bracket.at)?.below ?? MIN_SEARCHED_RTO;
   const surelyAt = roundDurationDown(Math.min(missed, value / CONFIRMATION_FACTOR));
   const next = recommendForRto(candidateSet, requirements, surelyAt);
@@ -100,8 +105,7 @@ function findUpperBreakEven(
     if (estimateCandidateCost(candidateSet, candidate, requirements).total.low >= own.low || candidate.id === chosen.id)
       continue;
     const meets = (seconds: number) =>
-      assessCandidate(candidateSet.evaluator, candidate, requirementsWithRto(requirements, seconds), "thorough")
-        .feasible;
+      assessCandidate(candidateSet.evaluator, candidate, requirementsWithRto(requirements, seconds)).feasible;
     enough = findThresholdByBisection(meets, rto, enough ?? MAX_SEARCHED_RTO)?.at ?? enough;
   }
   if (enough === null) return null;

@@ -9,8 +9,8 @@ import { costBudgetObjective } from "../../objectives/costBudget.js";
 import { computeShareWithinRpo } from "../../objectives/dataLoss/dataThreatLosses.js";
 import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import type { PlanRequirements } from "../evaluation/assessCandidate.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
+import type { PlanRequirements } from "../planRequirements.js";
 import { asMappingOrEmpty } from "../rawScenarioFields.js";
 import {
   type BackupLossPrices,

@@ -1,5 +1,6 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import { YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
 import { createPlanPresetReader } from "./planPresetReader.js";
 import { addStaffHours, type CandidateBeingTuned, type TunableSetting } from "./tunableSetting.js";
@@ -9,6 +10,12 @@ export const failoverDrillSetting: TunableSetting = {
   varies: "regular failover drills, which raise the failover success rate",
   costs: "`staffHour`: {settings.drill.hours} hours every {settings.drill.every}",
   helps: "downtime",
+  limitEffect({ scenario: { spec } }) {
+    if (spec.pods || spec.load) return undefined;
+    const { recovery, takeover } = spec;
+    const failing = recovery ? sumBy(recovery.steps, ({ success }) => 1 - success) : 1 - takeover.coverage;
+    return { phase: "manualRecovery", incidentShare: failing };
+  },
   apply(target) {
     const presets = createPlanPresetReader(target.context);
     const missed = 1 - presets.fraction("found by a drill", "settings.drill.finds");

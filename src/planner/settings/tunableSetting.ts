@@ -1,7 +1,8 @@
+import type { DowntimePhase } from "../../cluster/nodeRolesAndEventKinds.js";
 import type { DesignChoice } from "../candidates/choices/designChoice.js";
 import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import type { PlanRequirements } from "../evaluation/assessCandidate.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
+import type { PlanRequirements } from "../planRequirements.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
 
 /** The candidate that a setting is tried on, with its context. */
@@ -23,6 +24,11 @@ export interface TunableSetting {
   readonly drawback?: string;
   /** What it can improve: the recovery point, the downtime or both. */
   readonly helps: "data" | "downtime" | "both";
+  /**
+   * Returns the only phase of outages that it shortens, and the largest share of incidents that it affects; undefined if
+   * that is not known. The search then skips clusters that it cannot help enough.
+   */
+  limitEffect?(candidate: PlanCandidate): { readonly phase: DowntimePhase; readonly incidentShare: number } | undefined;
   /** Returns the change to make; undefined if the setting does not apply or is already in effect. */
   apply(target: CandidateBeingTuned): DesignChoice | undefined;
 }

@@ -1,31 +1,24 @@
-import { listSubsets } from "../../kernel/collections.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { listSubsets, sumBy } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { type DesignChoice, mergeDesignChoices, NO_CHANGE_DESIGN_CHOICE } from "../candidates/choices/designChoice.js";
 import { applyTuningToCandidate, type PlanCandidate } from "../candidates/generateCandidates.js";
-import { conservativeTotalCost } from "../candidates/refineNodeCounts.js";
 import { formatSettingsLabel } from "../candidates/settingLabels.js";
-import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
 import { chooseCheapestPractices, totalCostLowerBound } from "../environment/practiceVariants.js";
 import {
   assessCandidate,
   type CandidateAssessment,
-  computeCandidateCost,
+  conservativeTotalCost,
   listObjectivesMissedUpFront,
-  type PlanRequirements,
-  withoutObjective,
 } from "../evaluation/assessCandidate.js";
-import { type CandidateEvaluator, meanOrUpperBound } from "../evaluation/candidateEvaluator.js";
+import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../planRequest.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { withOnlyObjective } from "../planRequirements.js";
 import type { RawScenarioFields } from "../rawScenarioFields.js";
 import { backupProtectionSetting } from "./backupProtection.js";
 import { TUNABLE_SETTINGS } from "./registry.js";
 import type { TunableSetting } from "./tunableSetting.js";
-
-/**
- * How many of the cheapest candidates that tuning may help are tried. More are tried with an RTO per class, some of
- * which only multi-site designs can meet.
- */
-const MAX_TUNED = { single: 4, byClass: 10 } as const;
 
 /** Returns the context if the constraints allow settings to be tuned, and undefined otherwise. */
 export const planRequestIfTuningAllowed = (context: ParsedPlanRequest): ParsedPlanRequest | undefined =>
@@ -46,90 +39,72 @@ const HELPED_OBJECTIVES = {
 } as const;
 
 /**
- * Returns the best candidate when settings may be tuned. It tries the cheapest few whose cost bound is below the best
- * untuned total and that either miss only objectives that a setting can help, or have outages that cost more than a
- * setting. If a single RTO is missed, a quick assessment must confirm the fix, because a setting that is barely enough
- * is unreliable.
+ * Returns a cluster with the settings that meet the requirements at the lowest total cost. Returns null if there are
+ * none, or if they cannot cost less than `max` per year.
  */
-export function findBestTunedCandidate(
-  { candidates, evaluator, tuningContext }: TunableSet,
-  requirements: PlanRequirements,
-  best: CandidateAssessment | null,
-): CandidateAssessment | null {
-  if (!tuningContext) return best;
-  let winner = best;
-  const tried = new Set<string>();
-  const limit = typeof requirements.objectives.rto === "object" ? MAX_TUNED.byClass : MAX_TUNED.single;
-  const bestCluster = best && getCandidateBeforePractices(best.candidate);
-  const byPrice = candidates
-    .filter(({ untuned }) => !untuned)
-    .map((candidate) => ({ candidate, lowerBound: totalCostLowerBound(candidate, requirements) }))
-    .sort((a, b) => a.lowerBound - b.lowerBound);
-  for (const { candidate, lowerBound } of byPrice) {
-    const max = winner ? conservativeTotalCost(winner, requirements) : Number.POSITIVE_INFINITY;
-    if (lowerBound >= max) break;
-    // Tuning is always tried on the best candidate, however many cheaper ones were tried.
-    const isBest = candidate === (bestCluster?.untuned ?? bestCluster);
-    if (tried.size >= limit && !isBest) continue;
-    // More nodes or another repair contract help only availability.
-    const repairsMatter = requirements.objectives.availability !== undefined;
-    const cluster = repairsMatter ? candidate.id : `${candidate.architecture} ${candidate.settings}`;
-    if (tried.has(cluster) && !isBest) continue;
-    const applicable = findUsefulSettings(tuningContext, candidate, evaluator, requirements, max);
-    if (!applicable) continue;
-    tried.add(cluster);
-    const { untuned, settings } = applicable;
-    const missesRto =
-      typeof requirements.objectives.rto === "number" && untuned.misses.some(({ objective }) => objective === "rto");
-    const assess = (settings: readonly TunableSetting[]) => {
-      const tuned = applySettings(tuningContext, candidate, requirements, settings);
-      return tuned
-        ? assessCandidate(
-            evaluator,
-            chooseCheapestPractices(evaluator, tuned, requirements),
-            requirements,
-            missesRto ? "short" : "thorough",
-          )
-        : untuned;
-    };
-    const tuned = minimizeSettings(settings, assess, requirements);
-    if (tuned && conservativeTotalCost(tuned, requirements) < max) winner = tuned;
-  }
-  return winner;
-}
-
-/**
- * Returns the untuned assessment and the settings that may fix all its misses for less than `max` per year; undefined
- * if there are none.
- */
-function findUsefulSettings(
+export function tuneCandidate(
   context: ParsedPlanRequest,
-  candidate: PlanCandidate,
   evaluator: CandidateEvaluator,
+  cluster: PlanCandidate,
   requirements: PlanRequirements,
   max: number,
-) {
-  const applicable = TUNABLE_SETTINGS.filter((setting) => applySettings(context, candidate, requirements, [setting]));
-  const costWith = (setting: TunableSetting) =>
-    totalCostLowerBound(applySettings(context, candidate, requirements, [setting])!, requirements);
-  if (applicable.every((setting) => costWith(setting) >= max)) return undefined;
-  const fullyTuned = applySettings(context, candidate, requirements, applicable);
-  if (!fullyTuned || !coversAllMisses(applicable, listObjectivesMissedUpFront(candidate, requirements)))
-    return undefined;
-  const variant = chooseCheapestPractices(evaluator, candidate, requirements);
-  const { misses } = assessCandidate(evaluator, variant, withoutObjective(requirements, "rto"), "short");
-  const certain = misses.filter(({ unclear }) => !unclear);
-  if (!coversAllMisses(applicable, certain)) return undefined;
-  // Lower bound: the outage cost with all settings applied, plus the infrastructure cost with none.
-  const best = chooseCheapestPractices(evaluator, fullyTuned, requirements);
-  const { total: minCost } = computeCandidateCost(best, evaluator.measure(best), requirements);
-  if (meanOrUpperBound(minCost) - fullyTuned.infrastructure + candidate.infrastructure >= max) return undefined;
-  const untuned = assessCandidate(evaluator, variant, requirements, "thorough");
-  const helping = applicable.filter((setting) => mayHelp(setting, untuned, requirements));
-  if (!coversAllMisses(helping, untuned.misses)) return undefined;
-  const limit = untuned.feasible ? Math.min(max, conservativeTotalCost(untuned, requirements)) : max;
-  const settings = helping.filter((setting) => costWith(setting) < limit);
-  return settings.length === 0 ? undefined : { untuned, settings };
+): CandidateAssessment | null {
+  const missedUpFront = listObjectivesMissedUpFront(cluster, requirements);
+  const applicable = TUNABLE_SETTINGS.filter(
+    (setting) => mergeSettings(context, cluster, requirements, [setting]).features.length > 0,
+  );
+  if (applicable.length === 0 || !coversAllMisses(applicable, missedUpFront)) return null;
+  const tune = (settings: readonly TunableSetting[]) => applySettings(context, cluster, requirements, settings);
+  if (
+    missedUpFront.length > 0 &&
+    listObjectivesMissedUpFront(tune(applicable) ?? cluster, requirements).some(
+      ({ objective }) => objective !== "budget",
+    )
+  )
+    return null;
+
+  const assess = (settings: readonly TunableSetting[], targets = requirements) =>
+    assessCandidate(evaluator, chooseCheapestPractices(evaluator, tune(settings) ?? cluster, requirements), targets);
+  const untuned = assess([]);
+  // An assessment stops before the RTO if it misses something else, which a setting may cure.
+  const rto = assess([], withOnlyObjective(requirements, "rto"));
+  const misses = [...untuned.misses, ...rto.misses];
+  const helping = applicable.filter((setting) => mayHelp(setting, misses, requirements));
+  if (helping.length === 0 || !coversAllMisses(helping, misses)) return null;
+  if (!isWithinReach(helping, { ...untuned, byObjective: rto.byObjective }, requirements, max)) return null;
+  const affordable = helping.filter((setting) => {
+    const tuned = tune([setting]);
+    return tuned && totalCostLowerBound(tuned, requirements) < max;
+  });
+  return affordable.length > 0 ? minimizeSettings(affordable, assess, requirements) : null;
+}
+
+/** Whether settings could meet the targets for less than `max`. It is true unless their effect has a known limit. */
+function isWithinReach(
+  settings: readonly TunableSetting[],
+  untuned: CandidateAssessment,
+  requirements: PlanRequirements,
+  max: number,
+): boolean {
+  const { candidate, metrics, byObjective } = untuned;
+  const limits = settings.filter(({ helps }) => helps !== "data").map((setting) => setting.limitEffect?.(candidate));
+  if (!limits.every((limit) => limit !== undefined)) return true;
+  const { availability = 0, compliance } = requirements.objectives;
+  const { phases } = metrics.cluster ?? metrics;
+  const savedSeconds = sumBy(limits, ({ phase }) => phases[phase]?.high ?? 0);
+  if (metrics.modelMetrics.perService.unavailability.low - savedSeconds / YEAR > 1 - availability && !metrics.fallback)
+    return false;
+  const kept = (byObjective.rto?.kept?.high ?? 1) + sumBy(limits, ({ incidentShare }) => incidentShare);
+  if (typeof compliance === "number" && kept < compliance) return false;
+  const { downtimeCost: shape, dataValue } = candidate.scenario;
+  const isFlatPrice = !(
+    shape?.later ||
+    shape?.profile ||
+    requirements.slaCredit ||
+    requirements.dataLossCost ||
+    dataValue
+  );
+  return !isFlatPrice || conservativeTotalCost(untuned, requirements) - savedSeconds * requirements.downtimeCost < max;
 }
 
 /** Whether every missed objective can be helped by one of these settings. */
@@ -162,7 +137,11 @@ function minimizeSettings(
 }
 
 /** Whether a setting addresses a missed objective or a priced loss. */
-function mayHelp({ helps }: TunableSetting, { misses }: CandidateAssessment, requirements: PlanRequirements): boolean {
+function mayHelp(
+  { helps }: TunableSetting,
+  misses: CandidateAssessment["misses"],
+  requirements: PlanRequirements,
+): boolean {
   // Backup protection applies only where it pays for itself or meets a target.
   if (helps === "both") return true;
   const helped: readonly string[] = HELPED_OBJECTIVES[helps];
@@ -172,6 +151,18 @@ function mayHelp({ helps }: TunableSetting, { misses }: CandidateAssessment, req
       : requirements.downtimeCost > 0 || requirements.slaCredit;
   return isPaid || misses.some(({ objective }) => helped.includes(objective));
 }
+
+const mergeSettings = (
+  context: ParsedPlanRequest,
+  untuned: PlanCandidate,
+  requirements: PlanRequirements,
+  settings: readonly TunableSetting[],
+): DesignChoice =>
+  settings.reduce((merged, setting): DesignChoice => {
+    const document: RawScenarioFields = { ...context.document, ...untuned.changes, ...merged.changes };
+    const change = setting.apply({ context, requirements, candidate: untuned, document });
+    return change ? mergeDesignChoices(merged, change) : merged;
+  }, NO_CHANGE_DESIGN_CHOICE);
 
 /** Tuned candidates, by untuned candidate and label. */
 const tunedCache = memoize((_: PlanCandidate) => new Map<string, PlanCandidate | undefined>(), new WeakMap());
@@ -183,11 +174,7 @@ function applySettings(
   requirements: PlanRequirements,
   settings: readonly TunableSetting[],
 ): PlanCandidate | undefined {
-  const choice = settings.reduce((merged, setting): DesignChoice => {
-    const document: RawScenarioFields = { ...context.document, ...untuned.changes, ...merged.changes };
-    const change = setting.apply({ context, requirements, candidate: untuned, document });
-    return change ? mergeDesignChoices(merged, change) : merged;
-  }, NO_CHANGE_DESIGN_CHOICE);
+  const choice = mergeSettings(context, untuned, requirements, settings);
   const label = formatSettingsLabel(choice.features);
   if (label === null) return undefined;
   return getOrCompute(tunedCache(untuned), label, () => applyTuningToCandidate(context, untuned, choice));

@@ -91,7 +91,7 @@ export const planRequirementsSchema = strictObjectSchema({
     .boolean()
     .optional()
     .describe(
-      "If true, inconclusive options are simulated 16 times as long, and no option is skipped because of its price. Default: false.",
+      "If true, a simulation checks the recommendation, simulations are 16 times as long, and no option is skipped because of its price. Default: false.",
     ),
   objectives: objectivesSchema.optional(),
   downtimeCost: downtimeCostSchema.optional(),

@@ -87,9 +87,14 @@ interface Pass {
   readonly startRates: ReadonlyMap<EpisodeState, number>;
 }
 
-function solveAtResolution(graph: EpisodeGraph, resolution: Resolution, previous: Pass | undefined): Pass {
+function solveAtResolution(
+  graph: EpisodeGraph,
+  resolution: Resolution,
+  previous: Pass | undefined,
+  downtimeScale = 0,
+): Pass {
   const scales = previous?.figures ?? {
-    unavailability: 0,
+    unavailability: downtimeScale,
     eventRates: new Float64Array(ReplicationResultColumn.REWARDS),
   };
   const roots = new Set([graph.first]);
@@ -166,4 +171,20 @@ function combineExpansions(
     leftOutEpisodes: total(({ leftOutRate }) => leftOutRate) / total(({ rate }) => rate),
     leftOutShare: total(({ leftOutShare }) => leftOutShare),
   };
+}
+
+/**
+ * Follows only the flows that matter to recovery times, at one resolution. That is many times faster, and enough to
+ * compare two variants of a model; its downtime is too low. Returns null if the model does not suit the method.
+ */
+export function sketchRecoveries(model: Model): EpisodeSolution | null {
+  try {
+    const graph = new EpisodeGraph(model);
+    graph.maxWork = RESOLUTIONS[0].maxWork;
+    const { figures } = solveAtResolution(graph, { points: 512, tolerance: 2e-3 }, undefined, 1);
+    return { fine: figures, coarse: figures, states: graph.states.length, isMarkovian: graph.isMarkovian };
+  } catch (error) {
+    if (error instanceof EpisodeRefusalError) return null;
+    throw error;
+  }
 }

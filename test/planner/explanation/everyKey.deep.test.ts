@@ -137,7 +137,7 @@ function evaluateAll(document: unknown) {
     createCandidateEvaluator(),
   ];
   const figures = candidates.map((tested) => {
-    const { metrics, feasible } = assessCandidate(evaluator, tested, requirements, "short");
+    const { metrics, feasible } = assessCandidate(evaluator, tested, requirements);
     return [tested.id, feasible, computeCandidateCost(tested, metrics, requirements).total.high];
   });
   return {

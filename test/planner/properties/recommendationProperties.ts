@@ -123,7 +123,7 @@ const TOLERANCE = 1 + 1e-12;
 
 /** Returns the recommended candidate's id, total cost and unavailability. */
 export function recommendFrom(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements) {
-  const found = findCheapestFeasible(candidateSet, requirements, "thorough");
+  const found = findCheapestFeasible(candidateSet, requirements);
   if (!found) return { id: null, total: Number.POSITIVE_INFINITY, down: 1 };
   const { candidate, metrics } = found;
   const total = meanOrUpperBound(estimateCandidateCost(candidateSet, candidate, requirements).total);
@@ -150,7 +150,7 @@ export function expectNotDominated(
   { candidateSet, requirements: { objectives } }: SelectionProblem,
   requirements: PlanRequirements,
 ): void {
-  const own = findCheapestFeasible(candidateSet, requirements, "thorough")?.candidate;
+  const own = findCheapestFeasible(candidateSet, requirements)?.candidate;
   if (!own) return;
   const criteria = (candidate: PlanCandidate): number[] => {
     const { unavailability, dataLosses } = candidateSet.evaluator.measure(candidate);
@@ -169,7 +169,7 @@ export function expectNotDominated(
   for (const other of candidateSet.candidates) {
     const theirs = criteria(other);
     const isBetter = theirs.every((x, i) => x <= ours[i]!) && theirs.some((x, i) => x < ours[i]!);
-    if (isBetter && assessCandidate(candidateSet.evaluator, other, requirements, "thorough").feasible)
+    if (isBetter && assessCandidate(candidateSet.evaluator, other, requirements).feasible)
       expect(other.id).toBe(own.id);
   }
 }

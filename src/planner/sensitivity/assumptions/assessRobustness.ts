@@ -1,4 +1,5 @@
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../../input/format/wordingHelpers.js";
+import { minBy } from "../../../kernel/collections.js";
 import { bisect } from "../../../kernel/math/bisection.js";
 import { pow } from "../../../kernel/math/deterministicMath.js";
 import { getObjectiveDefinition, type ObjectiveName } from "../../../objectives/registry.js";
@@ -6,21 +7,17 @@ import type { DecisiveAssumption, PlanRobustness } from "../../../results/planRo
 import { describeAlternative } from "../../candidates/candidateNames.js";
 import type { PlanCandidate } from "../../candidates/generateCandidates.js";
 import { getCandidateBeforePractices } from "../../environment/candidateBeforePractices.js";
-import {
-  type CandidateAssessment,
-  listStatedObjectives,
-  type PlanRequirements,
-} from "../../evaluation/assessCandidate.js";
+import type { CandidateAssessment } from "../../evaluation/assessCandidate.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../../planRequest.js";
+import type { PlanRequirements } from "../../planRequirements.js";
+import { listStatedObjectives } from "../../planRequirements.js";
 import { ClusterProbe } from "./clusterProbe.js";
 import { describeAssumption, formatAssumedValue } from "./describeAssumption.js";
 import { listOutageRateVariations, listPriceVariations } from "./linearVariations.js";
 import { listModelVariations } from "./modelVariations.js";
 import { type AssumptionVariation, findOverturn, type Overturn, type PlanDecision } from "./whatIf.js";
 
-/** No further default is varied after this much work, in simulated events: about a fifth of a plan's. */
-const WORK_BUDGET = 700_000;
 /** The number of rivals on each side: cheaper ones that miss a target, and more expensive ones that meet them all. */
 const MAX_RIVALS = 3;
 const MAX_REPORTED = 3;
@@ -38,6 +35,7 @@ interface BreakEven {
  * Varies the assumed defaults and list prices over their plausible ranges, one at a time, and reports those that come
  * closest to making the recommendation miss a target or lose to one of its nearest rivals.
  * @param others the other assessed candidates, lowest total cost first.
+ * @returns also a function that says what to measure to decide for a rival, if a default could.
  */
 export function assessRobustness(
   context: ParsedPlanRequest,
@@ -45,35 +43,36 @@ export function assessRobustness(
   requirements: PlanRequirements,
   { candidate: chosen }: CandidateAssessment,
   others: readonly CandidateAssessment[],
-): PlanRobustness {
+  nearMiss: CandidateAssessment | null,
+): { readonly robustness: PlanRobustness; measureFor(rival: PlanCandidate): string | undefined } {
   const decision = { chosen, evaluator, requirements };
-  const rivals = selectRivals(decision, others);
+  const rivals = selectRivals(decision, nearMiss ? [nearMiss, ...others] : others);
   const clusters = [chosen, ...rivals.map(({ candidate }) => candidate)].map(getCandidateBeforePractices);
   const probe = new ClusterProbe(evaluator);
   const found = [
     ...listOutageRateVariations(context, decision, clusters),
     ...listPriceVariations(context, decision, clusters),
+    ...listModelVariations(context, decision, rivals, probe),
   ].flatMap(findBreakEven);
-  const skipped = new Set<string>();
-  for (const variation of listModelVariations(context, decision, rivals, probe)) {
-    if (probe.work < WORK_BUDGET) found.push(...findBreakEven(variation));
-    else skipped.add(variation.what);
-  }
   // A missed target matters more than a saving, which is small near the break-even value.
   const ranked = found
     .toSorted((a, b) => Number(!a.overturn.misses) - Number(!b.overturn.misses) || a.position - b.position)
     .filter(({ variation }, i, all) => all.findIndex((other) => other.variation.preset === variation.preset) === i);
-  const notVaried = [...skipped].filter((what) => ranked.every(({ variation }) => variation.what !== what));
+
   const uncheckedTargets = listStatedObjectives(requirements).filter((name) => UNCHECKED_TARGETS.includes(name));
+  const decisive = selectReported(ranked).map((breakEven) => describeBreakEven(breakEven, chosen));
   return {
-    decisive: selectReported(ranked).map((breakEven) => describeBreakEven(breakEven, chosen)),
-    notVaried,
-    uncheckedTargets,
-    text: summarize(ranked.length, notVaried.length, uncheckedTargets),
+    robustness: { decisive, notVaried: [], uncheckedTargets, text: summarize(ranked.length, uncheckedTargets) },
+    measureFor(rival) {
+      const deciding = found.filter(({ overturn }) => overturn.to?.id === rival.id);
+      return deciding.length > 0
+        ? describeAssumption(minBy(deciding, ({ position }) => position).variation).measure
+        : undefined;
+    },
   };
 }
 
-/** Selects the nearest rivals, except any that already win on point estimates: these are ties or inconclusive. */
+/** Selects the nearest rivals, except any that would win a tie if the other candidates were absent. */
 function selectRivals(decision: PlanDecision, others: readonly CandidateAssessment[]): CandidateAssessment[] {
   const own = getCandidateBeforePractices(decision.chosen);
   const isCheaper = ({ candidate }: CandidateAssessment) =>
@@ -133,13 +132,13 @@ function describeBreakEven({ variation, position, overturn }: BreakEven, chosen:
   return { what, preset, unit, assumed, direction, value, limit, ...outcome, text, measure };
 }
 
-function summarize(decisive: number, skipped: number, unchecked: readonly ObjectiveName[]): string {
+function summarize(decisive: number, unchecked: readonly ObjectiveName[]): string {
   const labels = unchecked.map((name) => getObjectiveDefinition(name).label);
   return flattenAndDropFalsy(
     decisive === 0
-      ? `No plausible change to one default or list price${skipped > 0 ? " that was varied" : ""} overturns it.`
+      ? "No plausible change to one default or list price overturns it."
       : `${formatCountWithNoun(decisive, "assumed value")} could plausibly overturn this advice.`,
-    skipped > 0 && `${formatCountWithNoun(skipped, "other default")} would take too long to vary.`,
+
     labels.length > 0 && `The effect on ${joinWithAnd(labels)} was not checked.`,
   ).join(" ");
 }

@@ -5,9 +5,10 @@ import { memoize } from "../../../kernel/memoize.js";
 import { listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
 import type { PlanCandidate } from "../../candidates/generateCandidates.js";
 import { getCandidateBeforePractices } from "../../environment/candidateBeforePractices.js";
-import type { CandidateAssessment, PlanRequirements } from "../../evaluation/assessCandidate.js";
+import type { CandidateAssessment } from "../../evaluation/assessCandidate.js";
 import type { CandidateMetrics } from "../../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../../planRequest.js";
+import type { PlanRequirements } from "../../planRequirements.js";
 import { listCandidateDefaults, rebuildWithPresets } from "./candidateDefaults.js";
 import type { ClusterProbe } from "./clusterProbe.js";
 import {
@@ -24,9 +25,9 @@ import {
   type WhatIfCluster,
 } from "./whatIf.js";
 
-/** Each step takes a simulation, and more steps would be lost in its sampling error. Wide ranges need more. */
-const STEPS = { narrow: 3, wide: 4, wideFromFactor: 5 } as const;
-/** Steps that need no further simulation. */
+/** Each step evaluates a cluster again. Wide ranges need more. */
+const STEPS = { narrow: 4, wide: 5, wideFromFactor: 5 } as const;
+/** Steps that need no further evaluation. */
 const CHEAP_STEPS = 7;
 /** The number of cheaper options that are tested for meeting the RTO or RPO under favorable defaults. */
 const MAX_HOPEFUL_RIVALS = 2;
@@ -63,7 +64,7 @@ export function listModelVariations(
   const withRecovery = (original: PlanCandidate, varied: PlanCandidate): WhatIfCluster => ({
     original,
     varied,
-    adjustCompliance: (...args) => probe.adjustCompliance(original, varied, ...args),
+    shiftCompliance: (...args) => probe.compareCompliance(original, varied, ...args),
   });
   const describe = ({ what, preset, kind, assumed, limit }: NamedRange) =>
     ({
@@ -94,11 +95,12 @@ export function listModelVariations(
         computeRelativeSeverity(range, range.limit) > 1 === isWorse &&
         mayAffectRecovery(range, requirements),
     );
-  const listRivalVariations = (cluster: PlanCandidate): AssumptionVariation[] => {
-    const helpful = listRecoveryRanges(cluster, false);
-    const best = helpful.map((range) => [range, range.limit] as const);
-    const isHopeful = helpful.length > 0 && findOverturnByRecovery(cluster, best) !== null;
-    return isHopeful ? helpful.map((range) => varyRecovery(cluster, range)) : [];
+  /** If the recommendation stands with all these defaults at their limits, none of them overturns it alone. */
+  const listRecoveryVariations = (cluster: PlanCandidate): AssumptionVariation[] => {
+    const relevant = listRecoveryRanges(cluster, cluster === own);
+    const extreme = relevant.map((range) => [range, range.limit] as const);
+    const mayOverturn = relevant.length > 0 && findOverturnByRecovery(cluster, extreme) !== null;
+    return mayOverturn ? relevant.map((range) => varyRecovery(cluster, range)) : [];
   };
 
   /** Varies the downtime of the recommendation, and of the rival that a generous first-order estimate favors. */
@@ -137,9 +139,9 @@ export function listModelVariations(
     )
     .slice(0, MAX_HOPEFUL_RIVALS);
   return [
-    ...listRecoveryRanges(own, true).map((range) => varyRecovery(own, range)),
+    ...listRecoveryVariations(own),
     ...ranges.flatMap(varyDowntime),
-    ...hopeful.flatMap(({ candidate }) => listRivalVariations(getCandidateBeforePractices(candidate))),
+    ...hopeful.flatMap(({ candidate }) => listRecoveryVariations(getCandidateBeforePractices(candidate))),
   ];
 }
 
@@ -150,14 +152,11 @@ const countSteps = ({ assumed, limit }: PresetHalfRange): number =>
 
 type NamedRange = PresetHalfRange & Pick<AssumedDefault, "what">;
 
-/** The defaults that most often decide come first, so that they are varied before the work runs out. */
-const MOST_DECISIVE = /coverage$|promotion$|takeover$|declare$|success$/;
-
 function listRanges({ request }: ParsedPlanRequest, defaults: readonly AssumedDefault[]): NamedRange[] {
   const names = new Map(defaults.toReversed().map(({ preset, what }) => [preset, what]));
   return [...new Set(defaults.map(({ preset }) => preset))]
     .filter((id) => !SCHEDULES.test(id) && request.catalog.presets.has(id))
-    .sort((a, b) => Number(MOST_DECISIVE.test(b)) - Number(MOST_DECISIVE.test(a)))
+
     .flatMap((id) =>
       listPresetHalfRanges(getPreset(request.catalog, id)).map((range) => ({ ...range, what: names.get(id)! })),
     );

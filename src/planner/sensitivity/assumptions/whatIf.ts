@@ -1,22 +1,17 @@
 import { memoize } from "../../../kernel/memoize.js";
-import { exactEstimate, scaleEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
+import { scaleEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
 import type { ObjectiveName } from "../../../objectives/registry.js";
 import type { RtoRpoTarget } from "../../../objectives/rtoRpoTargets.js";
-import {
-  getRequiredComplianceShare,
-  judgeAgainstLowerLimit,
-  type RtoRpoComplianceTarget,
-} from "../../../objectives/verdict.js";
+import type { RtoRpoComplianceTarget } from "../../../objectives/verdict.js";
 import type { DecisiveAssumption } from "../../../results/planRobustnessSchema.js";
-import type { Estimate } from "../../../results/runResult.js";
 import type { PlanCandidate } from "../../candidates/generateCandidates.js";
-import { rankByTotalCost } from "../../candidates/recommendationSearch.js";
 import { getCandidateBeforePractices } from "../../environment/candidateBeforePractices.js";
-import { withOperatingPractices } from "../../environment/practiceVariants.js";
+import { chooseCheapestPractices, withOperatingPractices } from "../../environment/practiceVariants.js";
 import { addExternalOutagesToMetrics } from "../../evaluation/addExternalOutages.js";
-import { assessCandidate, type PlanRequirements } from "../../evaluation/assessCandidate.js";
+import { assessCandidate, conservativeTotalCost } from "../../evaluation/assessCandidate.js";
 import type { CandidateEvaluator, CandidateMetrics } from "../../evaluation/candidateEvaluator.js";
-import { AVAILABILITY_SIM_STAGE_INDEX, MAX_SIMULATION_STAGES } from "../../evaluation/stagedSimulation.js";
+import type { PlanRequirements } from "../../planRequirements.js";
+import { findCheapestFeasible } from "../../search/choose.js";
 
 /** A recommendation, and the evaluator and requirements that led to it. */
 export interface PlanDecision {
@@ -37,8 +32,8 @@ export interface WhatIfCluster {
   /** The same with another scenario, price or outage profile. */
   readonly varied?: PlanCandidate;
   readonly downtime?: DowntimeFactors;
-  /** Returns the share of recoveries that meet an RTO, given the share that the plan found. */
-  readonly adjustCompliance?: (share: number, time: RtoRpoTarget, compliance: RtoRpoComplianceTarget) => number;
+  /** Returns by how much the share of recoveries that meet an RTO changes. */
+  readonly shiftCompliance?: (time: RtoRpoTarget, compliance: RtoRpoComplianceTarget) => number;
 }
 
 /** Why a recommendation no longer stands: it misses a target, or another option is better. */
@@ -63,28 +58,18 @@ export function findOverturn(decision: PlanDecision, clusters: readonly WhatIfCl
   const { chosen, requirements } = decision;
   const evaluator = createWhatIfEvaluator(decision, clusters);
   const candidates = clusters.map(({ original, varied = original }) => varied);
-  for (const candidate of rankByTotalCost({ candidates, evaluator }, requirements)) {
-    const { feasible, misses } = assessCandidate(evaluator, candidate, requirements, "short");
-    if (feasible) return candidate.id === chosen.id ? null : { to: candidate };
-    if (getCandidateBeforePractices(candidate).id === getCandidateBeforePractices(chosen).id)
-      return { misses: misses[0]!.objective };
-  }
-  return null;
+  const next = findCheapestFeasible({ candidates, evaluator }, requirements);
+  if (next?.candidate.id === chosen.id) return null;
+  const cluster = candidates.find(({ id }) => id === getCandidateBeforePractices(chosen).id)!;
+  const own = assessCandidate(evaluator, chooseCheapestPractices(evaluator, cluster, requirements), requirements);
+  const isCheaper = next && conservativeTotalCost(next, requirements) < conservativeTotalCost(own, requirements);
+  return next && (own.feasible || isCheaper) ? { to: next.candidate } : { misses: own.misses[0]!.objective };
 }
 
-/** Returns the observed share of recoveries that were on time; undefined if there were none. */
-export function readObservedShare(estimate: Estimate | null): number | undefined {
-  if (!estimate || (estimate.low === 0 && estimate.high === 1)) return undefined;
-  return estimate.mean ?? (estimate.high === 1 ? 1 : 0);
-}
-
-function createWhatIfEvaluator(
-  { evaluator, chosen }: PlanDecision,
-  clusters: readonly WhatIfCluster[],
-): CandidateEvaluator {
+function createWhatIfEvaluator({ evaluator }: PlanDecision, clusters: readonly WhatIfCluster[]): CandidateEvaluator {
   const find = (candidate: PlanCandidate): WhatIfCluster =>
     clusters.find(({ original }) => original.id === getCandidateBeforePractices(candidate).id)!;
-  // The plan's evaluator caches by id, so it must never see a varied candidate.
+  // The plan's evaluator would solve a varied candidate again.
   const toOriginal = (candidate: PlanCandidate) =>
     withOperatingPractices(find(candidate).original, candidate.practices);
   return {
@@ -96,37 +81,20 @@ function createWhatIfEvaluator(
       const { outageProfile } = candidate;
       return outageProfile ? addExternalOutagesToMetrics(own, candidate, outageProfile.adopted) : own;
     }),
-    rtoCompliance(candidate, time, _, compliance) {
-      const { original, adjustCompliance } = find(candidate);
-      const isChosen = original.id === getCandidateBeforePractices(chosen).id;
-      const estimate = estimateCompliance(evaluator, original, time, compliance, isChosen);
-      const share = readObservedShare(estimate);
-      if (share === undefined) return estimate;
-      return exactEstimate(Math.min(1, Math.max(0, adjustCompliance?.(share, time, compliance) ?? share)));
+    rtoCompliance(candidate, time, compliance) {
+      const { original, shiftCompliance } = find(candidate);
+      const estimate = evaluator.rtoCompliance(original, time, compliance);
+      const shift = shiftCompliance?.(time, compliance) ?? 0;
+      const move = (share: number) => Math.min(1, Math.max(0, share + shift));
+      return {
+        ...estimate,
+        mean: estimate.mean === null ? null : move(estimate.mean),
+        low: move(estimate.low),
+        high: move(estimate.high),
+      };
     },
-    workloadMetrics: (candidate, stage) => evaluator.workloadMetrics(toOriginal(candidate), stage),
+    workloadMetrics: (candidate) => evaluator.workloadMetrics(toOriginal(candidate)),
   };
-}
-
-/**
- * Returns a cluster's RTO compliance from the years that the plan has simulated anyway: those of a quick assessment for
- * a rival, and for the recommendation as many as decided its verdict or estimated its availability.
- */
-function estimateCompliance(
-  evaluator: CandidateEvaluator,
-  cluster: PlanCandidate,
-  time: RtoRpoTarget,
-  compliance: RtoRpoComplianceTarget,
-  isChosen: boolean,
-): Estimate | null {
-  const [first, last] = isChosen ? [AVAILABILITY_SIM_STAGE_INDEX, MAX_SIMULATION_STAGES - 1] : [0, 1];
-  let estimate: Estimate | null = null;
-  for (let stage = 0; stage <= last; stage++) {
-    estimate = evaluator.rtoCompliance(cluster, time, stage, compliance) ?? estimate;
-    const verdict = estimate && judgeAgainstLowerLimit(estimate, getRequiredComplianceShare(compliance));
-    if (stage >= first && verdict !== "undecided") break;
-  }
-  return estimate;
 }
 
 function scaleDowntime(metrics: CandidateMetrics, factors: DowntimeFactors | undefined): CandidateMetrics {

@@ -1,6 +1,6 @@
 import { groupBy, minBy, sumBy } from "../../../kernel/collections.js";
 import type { DesignChoice } from "../../candidates/choices/designChoice.js";
-import { extractPlanRequirements } from "../../createPlan.js";
+import { extractPlanRequirements } from "../../planRequirements.js";
 import { asMappingOrEmpty } from "../../rawScenarioFields.js";
 import {
   getBackupLossPrices,

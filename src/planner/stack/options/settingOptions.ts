@@ -10,8 +10,8 @@ import {
 } from "../../candidates/generateCandidates.js";
 import { isRefusal } from "../../candidates/refusal.js";
 import { formatFeature, formatRepairContract } from "../../candidates/settingLabels.js";
-import { extractPlanRequirements } from "../../createPlan.js";
 import type { ParsedPlanRequest } from "../../planRequest.js";
+import { extractPlanRequirements } from "../../planRequirements.js";
 import { backupProtectionSetting } from "../../settings/backupProtection.js";
 import { TUNABLE_SETTINGS } from "../../settings/registry.js";
 import type { TunableSetting } from "../../settings/tunableSetting.js";

@@ -1,8 +1,9 @@
 import { type DisruptionClass, disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { lazily } from "../../kernel/memoize.js";
 import { type DurationBin, DurationHistogram } from "../../kernel/statistics/durations/durationHistogram.js";
 import { clopperPearsonInterval } from "../../kernel/statistics/proportions/clopperPearson.js";
+import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
 import { estimateOnTimeRecoveryShare, type MonteCarloSample } from "../../metrics/monteCarloSample.js";
 import { estimateRtoCompliance } from "../../metrics/rtoCompliance.js";
 import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
@@ -11,22 +12,29 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { buildMeasurementSpecWithWorkload, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import { findLongestMeanRepair } from "../../study/method/warmup.js";
 import { BAD_YEAR_QUANTILE } from "../../study/outageCost.js";
-import { type Stage, type StagedRunSpec, simulateStage, unpackSample } from "./simulationStages.js";
+import type { FixedRunSpec, ObservedYears } from "./simulateYears.js";
+import { unpackSample, yearsTask } from "./simulateYears.js";
 
-type StageLimits = StagedRunSpec["limits"];
+/** The length of a simulation for each purpose. */
+const LIMITS = {
+  /** To compare two variants of a cluster with common random numbers. */
+  variation: { years: 3_000, events: 6e4 },
+  badYear: { years: 3_000, events: 2e5 },
+  downtime: { years: 3_000, events: 8e5 },
+  /** For a target that must hold in a share of the years. */
+  yearlyShare: { years: 24_000, events: 8e5 },
+  /** For a cluster from `omitFrequentFailures`, whose years take few events. Only incidents are kept. */
+  rareIncidents: { years: 120_000, events: 16e4 },
+} as const;
 
-const DEFAULT_LIMITS: StageLimits = { years: [300, 3_000, 12_000, 48_000], events: [8e5, 8e5, 8e5, 8e5] };
-/** The same number of stages as by default, so that verdicts have the same confidence. */
-const THOROUGH_LIMITS: StageLimits = { years: [300, 3_000, 48_000, 768_000], events: [128e5, 128e5, 128e5, 128e5] };
-/** For a cluster without its frequent failures, whose years take few events. */
-const RARE_INCIDENT_LIMITS = {
-  usual: { years: [3_000, 30_000, 120_000, 480_000], events: [1e4, 4e4, 16e4, 8e5] },
-  thorough: { years: [3_000, 30_000, 480_000, 1_920_000], events: [1e4, 4e4, 8e5, 128e5] },
-} satisfies Record<string, StageLimits>;
-/** The most stages of simulated years that one verdict may use. */
-export const MAX_SIMULATION_STAGES = DEFAULT_LIMITS.years.length;
-/** The stage whose years estimate availability if the chain is too large. */
-export const AVAILABILITY_SIM_STAGE_INDEX = 1;
+export type SimulationPurpose = keyof typeof LIMITS;
+
+/** A thorough plan bases its verdicts on simulations that are this many times as long. */
+export const THOROUGH_FACTOR = 16;
+
+/** The confidence level of a simulated figure. It is high because a plan gives many verdicts. */
+export const PLAN_CONFIDENCE = 0.99;
+
 /**
  * A simulated year counts as a year of at most this many services. Services share hosts and sites, so the years of a
  * hundred of them contain far fewer rare failures than as many years of one.
@@ -39,9 +47,6 @@ const INDEPENDENT_SERVICES = 6;
 const MIN_ENVIRONMENT_YEARS = 3_000;
 /** The length of a replication, a whole number of years. */
 const HORIZON = 10 * YEAR;
-
-/** By scenario, so that all simulations of a cluster share one run. */
-const specs = new WeakMap<Scenario, StagedRunSpec>();
 
 /** An unavailability of a hundredth of five nines, which decides no target. */
 const NEGLIGIBLE_UNAVAILABILITY = 1e-7;
@@ -61,12 +66,11 @@ function computeDomainOverlapDuration({ sites = [], nodes }: Scenario["spec"]): 
   return 1 / (1 / worst.repair.mean + 1 / next.repair.mean);
 }
 
-function buildRunSpec(query: ScenarioWithDesign, hasOnlyRareIncidents: boolean): StagedRunSpec {
+function buildRunSpec(query: ScenarioWithDesign, purpose: SimulationPurpose): FixedRunSpec {
   const { design, scenario } = query;
-  const { usual, thorough } = hasOnlyRareIncidents
-    ? RARE_INCIDENT_LIMITS
-    : { usual: DEFAULT_LIMITS, thorough: THOROUGH_LIMITS };
-  const { years, events } = scenario.needs?.thorough ? thorough : usual;
+  const hasOnlyRareIncidents = purpose === "rareIncidents";
+  const { years, events } = LIMITS[purpose];
+  const factor = scenario.needs?.thorough && purpose !== "variation" && purpose !== "badYear" ? THOROUGH_FACTOR : 1;
   const dependenceFactor = Math.max(1, design.model.services.count / INDEPENDENT_SERVICES);
   return {
     model: design.model,
@@ -78,63 +82,45 @@ function buildRunSpec(query: ScenarioWithDesign, hasOnlyRareIncidents: boolean):
     },
     seed: scenario.seed,
     byYear: !hasOnlyRareIncidents,
-    limits: { years: years.map((count) => count * dependenceFactor), events },
+    limits: { years: factor * years * dependenceFactor, events: factor * events },
   };
 }
 
-/**
- * A candidate's simulated years, extended on demand in stages of growing size. Only the longest recovery of each year
- * is stored, which gives the compliance with every RTO from the same years. So compliance is monotone in the RTO, and
- * results for different RTOs are consistent.
- */
-export class StagedCandidateSimulation {
-  /** The stages so far. Those that a task has computed may be added. */
-  readonly stages: Stage[] = [];
-  private readonly spec: StagedRunSpec;
+/** A cluster's simulated years. They give the compliance with every RTO, so results for different RTOs are consistent. */
+export class SimulatedYears {
+  private readonly spec: FixedRunSpec;
+  private readonly observed: ObservedYears;
 
-  /** @param hasOnlyRareIncidents true for a cluster from `omitFrequentFailures`: it gets more years, and keeps only incidents. */
-  constructor(query: ScenarioWithDesign, hasOnlyRareIncidents = false) {
-    this.spec = getOrCompute(specs, query.scenario, () => buildRunSpec(query, hasOnlyRareIncidents));
+  constructor(query: ScenarioWithDesign, purpose: SimulationPurpose) {
+    this.spec = buildRunSpec(query, purpose);
+    this.observed = currentTaskPool.submit({ ...yearsTask(this.spec), staysHere: true }).result();
   }
 
-  /**
-   * Estimates the fraction of a stage's years in which no recovery (of the class, if given) exceeded the RTO. Returns
-   * null if there is no such stage.
-   */
-  complianceByYears({ of, seconds }: RtoRpoTarget, stage: number, level: number): Estimate | null {
-    const snapshot = this.getStage(stage);
-    if (!snapshot) return null;
-    const worst = snapshot.worst[of === undefined ? 0 : 1 + disruptionClassIndex(of)]!;
+  /** Estimates the fraction of years in which no recovery (of the class, if given) exceeded the RTO. */
+  complianceByYears({ of, seconds }: RtoRpoTarget, level = PLAN_CONFIDENCE): Estimate {
+    const worst = this.observed.worst[of === undefined ? 0 : 1 + disruptionClassIndex(of)]!;
     return clopperPearsonInterval(
-      snapshot.years - worst.reduce((late, value) => late + Number(value > seconds), 0),
-      snapshot.years,
+      this.observed.years - worst.reduce((late, value) => late + Number(value > seconds), 0),
+      this.observed.years,
       level,
     );
   }
 
-  /**
-   * Estimates the fraction of a class's disruptions in a stage that met the RTO, or in the last stage if there is no such
-   * stage. Returns null if no incident tested the RTO.
-   */
-  complianceByIncidents(of: DisruptionClass, seconds: number, stage: number, level: number): Estimate | null {
-    const { incidents } = this.getStage(stage) ?? this.stages.at(-1)!;
+  /** Estimates the fraction of a class's disruptions that met the RTO. Returns null if no incident tested it. */
+  complianceByIncidents(of: DisruptionClass, seconds: number, level = PLAN_CONFIDENCE): Estimate | null {
+    const { incidents } = this.observed;
     const onTime = ([kind]: readonly number[]) =>
       estimateOnTimeRecoveryShare(incidents[kind!]!, countLongerThan(incidents[kind!]!.recoveries, seconds), level);
     return estimateRtoCompliance([disruptionClassIndex(of)], onTime);
   }
 
   /**
-   * Estimates the 95th-percentile year of independent copies from a stage's years, using different years for each copy:
+   * Estimates the 95th-percentile year of independent copies, using different years for each copy:
    * its downtime in seconds, averaged over the services, and its outage cost.
    * @param drawAdded samples what the environment adds to a year of all copies.
    */
-  badYear(
-    stage: number,
-    copies: number,
-    level: number,
-    drawAdded?: () => AnnualExternalDowntimeAndCost,
-  ): P95AnnualDowntimeAndCost {
-    const { down, cost } = this.getStage(stage) ?? this.stages.at(-1)!;
+  badYear(copies: number, drawAdded?: () => AnnualExternalDowntimeAndCost): P95AnnualDowntimeAndCost {
+    const { down, cost } = this.observed;
     const years = down.length;
     const count = Math.floor(years / copies);
     const added = drawAdded ? Array.from({ length: Math.max(count, MIN_ENVIRONMENT_YEARS) }, drawAdded) : [];
@@ -146,7 +132,7 @@ export class StagedCandidateSimulation {
           const own = values.slice(first, first + copies).reduce((sum, value) => sum + value) / copies;
           histogram.add(own + (added[year]?.[key] ?? 0));
         }
-        return histogram.quantileInterval(BAD_YEAR_QUANTILE, level);
+        return histogram.quantileInterval(BAD_YEAR_QUANTILE, PLAN_CONFIDENCE);
       };
       const once = estimate(count);
       if (count === 0 || added.length <= count) return once;
@@ -157,19 +143,7 @@ export class StagedCandidateSimulation {
     return { down: quantile(down, "down"), cost: quantile(cost, "cost"), years };
   }
 
-  /** Returns the sample of the given stage, or of a later one that has been simulated. */
-  sample(stage: number): MonteCarloSample {
-    this.getStage(stage);
-    return this.unpack(this.stages.at(-1)!);
-  }
-
-  private readonly unpack = memoize((stage: Stage) => unpackSample(this.spec, stage));
-
-  private getStage(stage: number): Stage | null {
-    const { stages } = this;
-    while (stages.length <= stage && !stages.at(-1)?.isLast) stages.push(simulateStage(this.spec, stages.length));
-    return stages[stage] ?? null;
-  }
+  readonly sample = lazily((): MonteCarloSample => unpackSample(this.spec, this.observed));
 }
 
 /** Returns a scenario whose simulation counts no late recoveries. Compliance is read from the recovery times instead. */
@@ -208,6 +182,6 @@ function countLongerThan(bins: readonly DurationBin[], seconds: number): number 
  * Returns the seconds of downtime assumed for an incident that has not been observed yet: the manual recovery time or,
  * without a standby, the repair time.
  */
-export function assumeUnobservedOutageDuration({ design, scenario: { spec } }: ScenarioWithDesign): number {
+function assumeUnobservedOutageDuration({ design, scenario: { spec } }: ScenarioWithDesign): number {
   return spec.nodes > design.model.services.count ? spec.takeover.manual.mean : findLongestMeanRepair(spec);
 }

@@ -1,7 +1,6 @@
 import { DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
-import { memoize } from "../../kernel/memoize.js";
 import { type DurationBin, DurationHistogram } from "../../kernel/statistics/durations/durationHistogram.js";
-import { currentTaskPool, registerTaskFunction } from "../../kernel/tasks/taskPool.js";
+import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
 import {
   countIncidentsOfKinds,
   type IncidentAndFaultCounts,
@@ -10,15 +9,14 @@ import {
 import type { MonteCarloRunSpec } from "../../study/method/monteCarloSampleSource.js";
 import { SequentialMonteCarloRun } from "../../study/method/runMonteCarlo.js";
 
-/** A simulation in stages. It holds no targets, so plans with different targets can share cached stages. */
-export interface StagedRunSpec extends MonteCarloRunSpec {
-  /** Each stage ends at this many service-years or this many events, whichever comes first. */
-  readonly limits: { readonly years: readonly number[]; readonly events: readonly number[] };
+/** A simulation of a fixed length. It holds no targets, so plans with different targets can share a cached result. */
+export interface FixedRunSpec extends MonteCarloRunSpec {
+  /** It ends at this many service-years or this many events, whichever comes first. */
+  readonly limits: { readonly years: number; readonly events: number };
 }
 
-/** A snapshot after a number of years, as plain data. Only `incidents` is filled unless the run is `byYear`. */
-export interface Stage {
-  readonly isLast: boolean;
+/** What was observed, as plain data. Only `incidents` is filled unless the run is `byYear`. */
+export interface ObservedYears {
   /** Service-years simulated, over all services. */
   readonly years: number;
   /** The longest recovery of each year that had one, in seconds: first over all disruptions, then by class. */
@@ -34,42 +32,37 @@ export interface Stage {
 /** At least two replications are always run. */
 const MIN_REPLICATIONS = 2;
 
-/** Yields the stages of a simulation, each of which includes the years of those before it. */
-function* simulateStages({ model, observation, seed, byYear = false, limits }: StagedRunSpec): Generator<Stage> {
-  // The run is extended stage by stage, so its own stopping rule does not matter.
+function simulateYears({ model, observation, seed, byYear = false, limits }: FixedRunSpec): ObservedYears {
+  // The limits end the run, so its own stopping rule does not matter.
   const rule = { seed, replications: MIN_REPLICATIONS, precision: 1, maxEvents: 0, level: 0.99, byYear };
   const run = new SequentialMonteCarloRun(model, observation, rule);
   const yearsPerReplication = run.worstOfYears.length / DISRUPTION_CLASSES.length;
   const worst: number[][] = [[], ...DISRUPTION_CLASSES.map(() => [])];
   const down: number[] = [];
   const cost: number[] = [];
-  for (const [index, years] of limits.years.entries()) {
-    const wanted = years / yearsPerReplication;
-    const maxEvents = limits.events[index]!;
-    const from = Math.max(1, run.done);
-    while (run.done < MIN_REPLICATIONS || (run.done < wanted && run.events < maxEvents)) {
-      // The cost of a replication is unknown until the first has run.
-      if (run.done === from) run.prefetch(Math.ceil(Math.min(wanted, (from * maxEvents) / run.events)));
-      run.advance();
-      if (!byYear) continue;
-      recordWorstRecoveries(worst, run.worstOfYears);
-      for (const seconds of run.yearlyTotals.down) down.push(seconds);
-      for (const amount of run.yearlyTotals.cost) cost.push(amount);
-    }
-    const sample = run.sample();
-    yield {
-      isLast: index === limits.years.length - 1 || run.events >= limits.events.at(-1)!,
-      years: run.done * yearsPerReplication,
-      worst: worst.map((list) => list.slice()),
-      down: down.slice(),
-      cost: cost.slice(),
-      incidents: sample.durations.recoveries.map((histogram, kind) => ({
-        ...countIncidentsOfKinds(sample, [kind]),
-        recoveries: histogram.bins(),
-      })),
-      sample: byYear ? packSample(sample, run) : null,
-    };
+  const wanted = limits.years / yearsPerReplication;
+  const maxEvents = limits.events;
+  while (run.done < MIN_REPLICATIONS || (run.done < wanted && run.events < maxEvents)) {
+    // The cost of a replication is unknown until the first has run.
+    if (run.done === 1) run.prefetch(Math.ceil(Math.min(wanted, maxEvents / run.events)));
+    run.advance();
+    if (!byYear) continue;
+    recordWorstRecoveries(worst, run.worstOfYears);
+    for (const seconds of run.yearlyTotals.down) down.push(seconds);
+    for (const amount of run.yearlyTotals.cost) cost.push(amount);
   }
+  const sample = run.sample();
+  return {
+    years: run.done * yearsPerReplication,
+    worst,
+    down,
+    cost,
+    incidents: sample.durations.recoveries.map((histogram, kind) => ({
+      ...countIncidentsOfKinds(sample, [kind]),
+      recoveries: histogram.bins(),
+    })),
+    sample: byYear ? packSample(sample, run) : null,
+  };
 }
 
 /** @param years holds one year after another, each with its longest recovery per class. */
@@ -93,8 +86,8 @@ function packSample(sample: MonteCarloSample, run: SequentialMonteCarloRun) {
   return { totals, columns: run.copyNonzeroColumns(), histograms: histograms.map((one) => one.serialize()) };
 }
 
-/** Returns the sample of a stage of a run that is `byYear`. */
-export function unpackSample({ observation }: StagedRunSpec, { sample }: Stage): MonteCarloSample {
+/** Returns the sample of a run that is `byYear`. */
+export function unpackSample({ observation }: FixedRunSpec, { sample }: ObservedYears): MonteCarloSample {
   const { totals, columns, histograms } = sample!;
   const byIndex = new Map(columns.map(({ index, values }) => [index, values]));
   const zeros = new Float64Array(totals.replications);
@@ -107,14 +100,5 @@ export function unpackSample({ observation }: StagedRunSpec, { sample }: Stage):
   return { ...totals, observation, column: (index) => byIndex.get(index) ?? zeros, durations };
 }
 
-const getRun = memoize((spec: StagedRunSpec) => ({ done: [] as Stage[], next: simulateStages(spec) }), new WeakMap());
-
-const stageTask = registerTaskFunction("stage", (spec: StagedRunSpec, index: number): Stage => {
-  const { done, next } = getRun(spec);
-  while (done.length <= index) done.push(next.next().value);
-  return done[index]!;
-});
-
-/** Returns a stage that follows no last one. It continues this thread's run, whose replications keep the workers busy. */
-export const simulateStage = (spec: StagedRunSpec, index: number): Stage =>
-  currentTaskPool.submit({ ...stageTask(spec, index), staysHere: true }).result();
+/** It should stay on the calling thread, since its replications keep the workers busy. */
+export const yearsTask = registerTaskFunction("years", simulateYears);

@@ -1,0 +1,129 @@
+import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
+import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/workload/downtimeCostProfile.js";
+import { lazily, memoize } from "../../kernel/memoize.js";
+import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { takeLowestEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { EpisodeRecoveries } from "../../metrics/episodeEstimates.js";
+import { computeEpisodeMetrics } from "../../metrics/fromEpisodes.js";
+import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
+import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
+import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
+import { listModeledDisruptionClasses, UNKNOWN_FRACTION_INTERVAL } from "../../objectives/verdict.js";
+import type { EpisodeSolution, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
+import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import { observedTooFewOutages } from "../../study/quickEvaluation.js";
+import { buildWorkloadTrackers } from "../../study/workload/workloadTrackers.js";
+import type { SimulationFallback } from "./candidateMetrics.js";
+import { solveEnclosingDomainOutages } from "./enclosingDomainOutages.js";
+import { FREQUENT_DISRUPTION_CLASS, omitFrequentFailures } from "./rareIncidents.js";
+import type { SimulationPurpose } from "./simulatedYears.js";
+import { PLAN_CONFIDENCE, SimulatedYears } from "./simulatedYears.js";
+import { simulateRareEvents, solveExactChain } from "./solverTasks.js";
+
+/** A downtime whose confidence interval reaches this many times its estimate is worth a rare-event simulation. */
+const VAGUE_FACTOR = 1.5;
+
+/** Whether a solution lacks a metric that the cost of outages depends on. */
+const lacksCostMetrics = ({ work = {} }: ModelMetrics): boolean =>
+  [work.effectiveTime, work[COST_WEIGHTED_DOWNTIME_REWARD]].some((estimate) => estimate?.mean === null);
+
+const hasExponentialRepairs = ({ scenario }: ScenarioWithDesign): boolean =>
+  scenario.spec.classes.every(({ modes }) => modes.every(({ repair }) => repair.kind === "exponential"));
+
+/**
+ * The figures of one cluster. They come from its episodes, or from its Markov chain where that is exact, and otherwise
+ * from simulations of a fixed length. Each is computed when it is first read, and none depends on a target or on what was
+ * read before.
+ */
+export class ClusterEvaluation {
+  /** Null if the episode solver has refused the model. */
+  readonly episodes: EpisodeSolution | null;
+  private readonly recoveries: EpisodeRecoveries | null;
+
+  constructor(
+    private readonly cluster: ScenarioWithDesign,
+    private readonly solution: ReturnType<typeof solveEpisodes>,
+  ) {
+    this.episodes = "refusal" in solution ? null : solution;
+    this.recoveries =
+      this.episodes &&
+      new EpisodeRecoveries(this.episodes, cluster.design.model.services.count, cluster.scenario.objectives.rtoFrom);
+  }
+
+  readonly getYears = memoize((purpose: SimulationPurpose) => new SimulatedYears(this.cluster, purpose));
+
+  readonly getMetrics = lazily((): ModelMetrics => {
+    const solved = this.solve();
+    return solved && !lacksCostMetrics(solved) ? solved : this.simulate();
+  });
+
+  /** Why some of its figures are simulated; undefined if the episodes give them all. */
+  get fallback(): SimulationFallback | undefined {
+    if ("refusal" in this.solution) return this.solution.refusal;
+    return this.getMetrics().method === "exact" ? undefined : "workload";
+  }
+
+  /** Estimates the share of incidents of the worst class, or the share of years, in which a service meets an RTO. */
+  estimateCompliance(time: RtoRpoTarget, compliance: RtoRpoComplianceTarget): Estimate {
+    return this.recoveries
+      ? readCompliance(this.recoveries, time, compliance)
+      : this.simulateCompliance(time, compliance);
+  }
+
+  /** Estimates the same from simulated years. */
+  simulateCompliance(time: RtoRpoTarget, compliance: RtoRpoComplianceTarget): Estimate {
+    if (typeof compliance !== "number") return this.getYears("yearlyShare").complianceByYears(time);
+    const shares = listModeledDisruptionClasses(this.cluster.design.model)
+      .filter((of) => of === (time.of ?? of))
+      .flatMap(
+        (of) =>
+          (of === FREQUENT_DISRUPTION_CLASS
+            ? this.getYears("downtime")
+            : this.getRareIncidentYears()
+          ).complianceByIncidents(of, time.seconds) ?? [],
+      );
+    return shares.length === 0 ? UNKNOWN_FRACTION_INTERVAL : takeLowestEstimate(shares);
+  }
+
+  /** Simulates the long-run metrics, with rare-event simulation if plain years hold too few of the outages that matter. */
+  simulate(): ModelMetrics {
+    const { model } = this.cluster.design;
+    const plain = solveEnclosingDomainOutages(
+      model,
+      computeMonteCarloMetrics(model, this.getYears("downtime").sample(), null, PLAN_CONFIDENCE),
+    );
+    const { mean, low, high } = plain.perService.unavailability;
+    const isSparse = observedTooFewOutages(plain);
+    const found = isSparse || (mean !== null && high > VAGUE_FACTOR * mean) ? simulateRareEvents(this.cluster) : null;
+    if (!found) return plain;
+    const rare = { ...solveEnclosingDomainOutages(model, found), work: plain.work ?? {} };
+    const { unavailability } = rare.perService;
+    return isSparse || unavailability.high - unavailability.low < high - low ? rare : plain;
+  }
+
+  private solve(): ModelMetrics | null {
+    const { cluster, episodes } = this;
+    const exact = (episodes?.isMarkovian ?? hasExponentialRepairs(cluster)) ? solveExactChain(cluster) : null;
+    if (exact || !episodes) return exact;
+    const metrics = computeEpisodeMetrics(cluster.design.model, episodes);
+    return { ...metrics, work: solveWorkloadMetrics(buildWorkloadTrackers(cluster.scenario, cluster.design), metrics) };
+  }
+
+  private readonly getRareIncidentYears = lazily(
+    () => new SimulatedYears(omitFrequentFailures(this.cluster) ?? this.cluster, "rareIncidents"),
+  );
+}
+
+/** Reads from solved episodes the share of incidents of the worst class, or the share of years, that meet an RTO. */
+export function readCompliance(
+  recoveries: EpisodeRecoveries,
+  { of, seconds }: RtoRpoTarget,
+  compliance: RtoRpoComplianceTarget,
+): Estimate {
+  const classes = (of ? [of] : DISRUPTION_CLASSES).map(disruptionClassIndex);
+  if (typeof compliance !== "number") return recoveries.estimateViolations(classes, () => seconds).yearWithout;
+  const shares = classes.flatMap((one) => recoveries.estimateCompliance([one], () => seconds) ?? []);
+  return shares.length === 0 ? UNKNOWN_FRACTION_INTERVAL : takeLowestEstimate(shares);
+}

@@ -1,0 +1,120 @@
+import { memoize } from "../../kernel/memoize.js";
+import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
+import { formatBestCandidateProgress } from "../candidates/candidateNames.js";
+import type { ExcludedDesign, PlanCandidate } from "../candidates/generateCandidates.js";
+import { generateCandidates } from "../candidates/generateCandidates.js";
+import type { CandidatesWithEvaluator } from "../candidates/recommendationSearch.js";
+import { boundTotalCost } from "../candidates/recommendationSearch.js";
+import { findNextNodeCountsToEvaluate } from "../candidates/refineNodeCounts.js";
+import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
+import { chooseCheapestPractices, totalCostLowerBound } from "../environment/practiceVariants.js";
+import type { CandidateAssessment } from "../evaluation/assessCandidate.js";
+import { assessCandidate, conservativeTotalCost, listObjectivesMissedUpFront } from "../evaluation/assessCandidate.js";
+import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import type { ParsedPlanRequest } from "../planRequest.js";
+import type { PlanRequirements } from "../planRequirements.js";
+import { addBackupProtectionVariants, planRequestIfTuningAllowed, tuneCandidate } from "../settings/tuneSettings.js";
+import { breakTie, computeTieMargin } from "./breakTie.js";
+
+/** The outcome of a search. */
+export interface Choice {
+  /** Null if no candidate is known to meet the requirements. */
+  readonly chosen: CandidateAssessment | null;
+  /** The clusters that it started with, and the sizes that it has added. */
+  readonly considered: readonly PlanCandidate[];
+  /** Those whose price did not rule them out, so that their figures were needed. */
+  readonly evaluated: readonly PlanCandidate[];
+}
+
+/** Generates the candidates of a request, to be searched with all their sizes and settings. */
+export function createDesignSpace(
+  context: ParsedPlanRequest,
+  evaluator: CandidateEvaluator,
+): CandidatesWithEvaluator & { readonly unfit: readonly ExcludedDesign[] } {
+  return {
+    ...generateCandidates(context),
+    evaluator,
+    tuningContext: planRequestIfTuningAllowed(context),
+    sizingContext: context,
+  };
+}
+
+/**
+ * Finds the candidate with the lowest total cost that meets the requirements, by branch and bound: first among the
+ * clusters, then among their other sizes, and then among their settings. It is a pure function of its arguments.
+ */
+export function choose(
+  space: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  progress?: ProgressCallback,
+): Choice {
+  const { evaluator, sizingContext, tuningContext, isPlausible = () => true } = space;
+  const assessed: CandidateAssessment[] = [];
+  const total = memoize((assessment: CandidateAssessment) => conservativeTotalCost(assessment, requirements));
+  let best: CandidateAssessment | undefined;
+  const getLimit = () => (best ? total(best) + computeTieMargin(best, requirements) : Number.POSITIVE_INFINITY);
+  const add = (assessment: CandidateAssessment) => {
+    assessed.push(assessment);
+    if (assessment.feasible && (!best || total(assessment) < total(best))) best = assessment;
+  };
+
+  function assessWhileCheaper(clusters: readonly PlanCandidate[]): void {
+    const bound = memoize((cluster: PlanCandidate) => boundTotalCost(cluster, requirements));
+    const pending = clusters.toSorted((a, b) => bound(a) - bound(b));
+    for (const [i, cluster] of pending.entries()) {
+      if (bound(cluster) > getLimit()) return;
+      if (listObjectivesMissedUpFront(cluster, requirements).length > 0 || !isPlausible(cluster)) continue;
+      progress?.(i, pending.length, () => (best ? formatBestCandidateProgress(best.candidate) : null));
+      evaluator.measure(cluster, () => pending.slice(i + 1));
+      add(assessCandidate(evaluator, chooseCheapestPractices(evaluator, cluster, requirements), requirements));
+    }
+  }
+
+  const considered: PlanCandidate[] = [];
+  for (let more = space.candidates; more.length > 0; ) {
+    considered.push(...more);
+    assessWhileCheaper(addBackupProtectionVariants({ ...space, candidates: more }, requirements).candidates);
+    more = sizingContext
+      ? findNextNodeCountsToEvaluate(
+          sizingContext,
+          considered,
+          assessed.toSorted((a, b) => total(a) - total(b)),
+          requirements,
+        )
+      : [];
+  }
+  const evaluated = assessed.map(({ candidate }) => getCandidateBeforePractices(candidate));
+
+  if (tuningContext) {
+    const bound = memoize((cluster: PlanCandidate) => totalCostLowerBound(cluster, requirements));
+    for (const cluster of considered.filter(({ untuned }) => !untuned).sort((a, b) => bound(a) - bound(b))) {
+      if (bound(cluster) >= getLimit()) break;
+      const tuned = isPlausible(cluster) && tuneCandidate(tuningContext, evaluator, cluster, requirements, getLimit());
+      if (tuned) add(tuned);
+    }
+  }
+  const tied = assessed.filter((assessment) => assessment.feasible && total(assessment) <= getLimit());
+  return { chosen: tied.length > 0 ? breakTie(tied) : null, considered, evaluated };
+}
+
+/** Returns what `choose` chooses. */
+export const findCheapestFeasible = (
+  space: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+): CandidateAssessment | null => choose(space, requirements).chosen;
+
+/**
+ * Chooses what a plan recommends. If nothing is known to meet the requirements, the last resort is a design that lies at
+ * a target and probably meets it; the returned requirements then accept that.
+ */
+export function recommend(
+  space: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  progress?: ProgressCallback,
+): Choice & { readonly requirements: PlanRequirements } {
+  const sure = { ...choose(space, requirements, progress), requirements };
+  if (sure.chosen) return sure;
+  const lenient = { ...requirements, acceptsCloseCall: true };
+  const probable = { ...choose(space, lenient), requirements: lenient };
+  return probable.chosen ? probable : sure;
+}
