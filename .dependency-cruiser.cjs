@@ -77,6 +77,9 @@ const importerLayers = [
   "repository",
   "inventory",
 ];
+/** The folders of src/planner/, lowest first. A file may import from its own and from earlier ones. See src/planner/README.md. */
+const plannerLayers = ["request", "designs", "evaluation", "judgment", "search", "stack", "sizing", "advice"];
+const plannerTop = "^src/planner/[^/]+\\.ts$";
 /** Packages that are bundled into the command or the web page, and are therefore not installed for users. */
 const bundled = "node_modules/(@modelcontextprotocol/server|@preact/signals|preact|csv-stringify|yargs)/";
 
@@ -135,6 +138,31 @@ module.exports = {
       severity: "error",
       from: {},
       to: { path: "^src/importers/", pathNot: folders("src/importers", importerLayers) },
+    },
+    ...plannerLayers.map((layer, i) => ({
+      name: `planner-${layer}-imports-down-only`,
+      comment:
+        "Why: figures do not depend on how they are judged, nor a choice on how it is explained. Do: return data, or move " +
+        "the shared code into the lower folder.",
+      severity: "error",
+      from: { path: `^src/planner/${layer}/` },
+      to: { path: [plannerTop, ...folders("src/planner", plannerLayers.slice(i + 1))] },
+    })),
+    {
+      name: "evaluation-knows-no-requirements",
+      comment:
+        "Why: a design is evaluated once, and judged under many targets and prices. Do: decide in src/planner/judgment.",
+      severity: "error",
+      from: { path: "^src/planner/evaluation/" },
+      to: { path: "^src/planner/request/planRequirements\\.ts$" },
+    },
+    {
+      name: "every-planner-folder-in-a-layer",
+      comment:
+        "Why: an unlisted folder escapes the layer rules. Do: add it to plannerLayers in .dependency-cruiser.cjs.",
+      severity: "error",
+      from: {},
+      to: { path: "^src/planner/[^/]+/", pathNot: folders("src/planner", plannerLayers) },
     },
     {
       name: "cli-does-not-import-index",

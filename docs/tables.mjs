@@ -11,7 +11,7 @@ import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
 import { expandPresetPlaceholders } from "../dist/input/presets/catalog.js";
 import { OPTIONAL_METRIC_DEFINITIONS } from "../dist/metrics/designSpecificMetrics.js";
 import { METRIC_DEFINITIONS } from "../dist/metrics/metricRegistry.js";
-import { DESIGN_VARIABLE_DOC_ROWS } from "../dist/planner/designVariableDocs.js";
+import { DESIGN_VARIABLE_DOC_ROWS } from "../dist/planner/designs/designVariableDocs.js";
 import { fitSettingsToCluster } from "../dist/platforms/clusterRules/clusterSize.js";
 import { describeFailoverLimits, getFailoverLimits } from "../dist/platforms/clusterRules/failoverLimits.js";
 import { findNodeRequirement } from "../dist/platforms/clusterRules/nodesNeeded.js";

@@ -15,7 +15,7 @@ import {
   solve,
   stack,
 } from "../dist/index.js";
-import { planCapacity } from "../dist/planner/capacity/planCapacity.js";
+import { planCapacity } from "../dist/planner/sizing/capacity/planCapacity.js";
 import * as charts from "../dist/report/charts/chartsByCommand.js";
 import { renderChartFigures } from "../dist/report/charts/style/htmlPage.js";
 import { renderHtmlPage } from "../dist/report/format/renderHtmlPage.js";

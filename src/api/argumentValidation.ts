@@ -6,7 +6,7 @@ import {
 } from "../input/diagnostics/inputProblem.js";
 import { type RelatedTerms, suggestNames, withSuggestions } from "../input/diagnostics/suggestNames.js";
 import { isObject, listEntries } from "../kernel/collections.js";
-import type { PlanRequest } from "../planner/planRequest.js";
+import type { PlanRequest } from "../planner/request/planRequest.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import type { ScenarioDocument } from "../scenario/scenarioDocument.js";

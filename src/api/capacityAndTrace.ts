@@ -1,7 +1,7 @@
 import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
 import { isObject } from "../kernel/collections.js";
-import { planCapacity } from "../planner/capacity/planCapacity.js";
-import { planPoolCapacity } from "../planner/capacity/planPoolCapacity.js";
+import { planCapacity } from "../planner/sizing/capacity/planCapacity.js";
+import { planPoolCapacity } from "../planner/sizing/capacity/planPoolCapacity.js";
 import { isStackPlanRequest } from "../planner/stack/stackPlanRequest.js";
 import type { CapacityPlanResult } from "../results/capacityResultSchema.js";
 import type { InventoryCapacityResult } from "../results/inventoryCapacityResultSchema.js";

@@ -1,7 +1,7 @@
 import type { Inventory } from "../importers/inventory/inventoryTypes.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
-import { planInventory } from "../planner/purchase/planInventory.js";
-import type { RawScenarioFields } from "../planner/rawScenarioFields.js";
+import type { RawScenarioFields } from "../planner/request/rawScenarioFields.js";
+import { planInventory } from "../planner/sizing/purchase/planInventory.js";
 import { describeInventory } from "../report/plan/inventoryText.js";
 import type { InventoryCapacityResult } from "../results/inventoryCapacityResultSchema.js";
 import { getCliFlagForField } from "../scenario/cliFlagForField.js";

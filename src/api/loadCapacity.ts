@@ -1,7 +1,7 @@
 import type { LoadHistory } from "../importers/inventory/inventoryTypes.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { getPreset } from "../input/presets/defaultsTracker.js";
-import type { PurchaseRequest } from "../planner/purchase/purchaseRequest.js";
+import type { PurchaseRequest } from "../planner/sizing/purchase/purchaseRequest.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { createInputError } from "./inputError.js";
 import { type PurchaseOptions, parsePurchaseOptions } from "./purchaseOptions.js";

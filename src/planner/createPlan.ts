@@ -8,68 +8,67 @@ import { listDefaultPricesOfDesign } from "../study/defaultPrices.js";
 import type { ProgressCallback } from "../study/method/solverRunOptions.js";
 import { explainDowntimePricing } from "../study/modelingAssumptionNotes.js";
 import { warnOfUnusedInputs, withUncheckedTargets } from "../study/unusedInputs/findUnusedInputs.js";
-import { formatBestCandidateProgress } from "./candidates/candidateNames.js";
-import { countOwnedServers } from "./candidates/currentDeployment.js";
-import { findClosestExcludedDesign, type PlanCandidate } from "./candidates/generateCandidates.js";
-import {
-  applyCheapestPracticesToEach,
-  type CandidatesWithEvaluator,
-  rankByTotalCost,
-} from "./candidates/recommendationSearch.js";
-import { listUncoveredDisruptions } from "./coverageGaps/uncoveredDisruptions.js";
-import { getPlanScope } from "./environment/assumedHostingEnvironment.js";
-import { listPracticesForProduction } from "./environment/practicesForProduction.js";
-import { comparePracticesWithHardware } from "./environment/practicesVersusHardware.js";
-import {
-  listExternalOutageAssumptions,
-  listExternalOutageNotes,
-  summarizeHostingEnvironment,
-} from "./environment/reportHostingEnvironment.js";
-import { assessCandidate, type CandidateAssessment } from "./evaluation/assessCandidate.js";
-import { meanOrUpperBound } from "./evaluation/candidateEvaluator.js";
-import { describeCloseCall } from "./evaluation/closeCall.js";
-import { findJobCheckpointSchedule } from "./evaluation/jobCheckpointSchedule.js";
-import { listAddedHazards } from "./explanation/addedHazards.js";
-import { assessRecommendation } from "./explanation/assessRecommendation.js";
+import { listBillOfMaterials } from "./advice/billOfMaterials.js";
+import { listUncoveredDisruptions } from "./advice/coverageGaps/uncoveredDisruptions.js";
+import { comparePracticesWithHardware } from "./advice/environment/practicesVersusHardware.js";
+import { listAddedHazards } from "./advice/explanation/addedHazards.js";
+import { assessRecommendation } from "./advice/explanation/assessRecommendation.js";
 import {
   buildCandidateResult,
   extractCandidateIdentity,
   isTiedWithRecommendation,
-} from "./explanation/candidateResult.js";
-import { crossCheckBySimulation } from "./explanation/crossCheck.js";
-import { type DecidingFactor, findDecidingFactors } from "./explanation/decidingFactors.js";
-import { explainBackupProtection } from "./explanation/explainBackupProtection.js";
-import { explainRecommendation } from "./explanation/explainRecommendation.js";
-import { describeNearMiss, findNearMiss } from "./explanation/nearMiss.js";
-import { listOperationalPrerequisites } from "./explanation/operationalPrerequisites.js";
+} from "./advice/explanation/candidateResult.js";
+import { crossCheckBySimulation } from "./advice/explanation/crossCheck.js";
+import { type DecidingFactor, findDecidingFactors } from "./advice/explanation/decidingFactors.js";
+import { explainBackupProtection } from "./advice/explanation/explainBackupProtection.js";
+import { explainRecommendation } from "./advice/explanation/explainRecommendation.js";
+import { explainDataSafeguardAssumptions } from "./advice/explanation/explainSafeguards.js";
+import { describeNearMiss, findNearMiss } from "./advice/explanation/nearMiss.js";
+import { listOperationalPrerequisites } from "./advice/explanation/operationalPrerequisites.js";
 import {
   describeNodeCountSearchLimit,
   listPlanCaveats,
   listPrunedCandidateNotes,
   listSensitivityNotes,
   summarizeSearch,
-} from "./explanation/planCaveats.js";
-import { listUnusedPlanInputs } from "./explanation/unusedPlanInputs.js";
-import { compareOptions } from "./options/compareOptions.js";
-import { buildOfferedOptionDetails, selectOfferedOptions } from "./options/selectOfferedOptions.js";
-import { selectShortlist } from "./options/selectShortlist.js";
-import type { ParsedPlanRequest, PlanRequest } from "./planRequest.js";
-import type { PlanRequirements } from "./planRequirements.js";
-import { listBillOfMaterials } from "./purchase/billOfMaterials.js";
-import { exportCandidateScenario, parseExportedScenario } from "./purchase/exportScenario.js";
-import { scheduleNodePurchases } from "./purchase/purchaseSchedule.js";
-import { explainDataSafeguardAssumptions } from "./safeguards/explainSafeguards.js";
-import { findUnfencedAlternative } from "./safeguards/unfencedAlternative.js";
+} from "./advice/explanation/planCaveats.js";
+import { findUnfencedAlternative } from "./advice/explanation/unfencedAlternative.js";
+import { listUnusedPlanInputs } from "./advice/explanation/unusedPlanInputs.js";
+import { compareOptions } from "./advice/options/compareOptions.js";
+import { buildOfferedOptionDetails, selectOfferedOptions } from "./advice/options/selectOfferedOptions.js";
+import { selectShortlist } from "./advice/options/selectShortlist.js";
+import { scheduleNodePurchases } from "./advice/purchaseSchedule.js";
+import { assessRobustness } from "./advice/sensitivity/assumptions/assessRobustness.js";
+import { listCandidateDefaults } from "./advice/sensitivity/assumptions/candidateDefaults.js";
+import { findBreakEvenPoints } from "./advice/sensitivity/breakEvenPoints.js";
+import {
+  analyzeClusterAloneSensitivity,
+  downtimeSensitivityTask,
+} from "./advice/sensitivity/clusterAloneSensitivity.js";
+import { explainInfeasibility } from "./advice/sensitivity/explainInfeasibility.js";
+import { findConstraintRelaxations } from "./advice/sensitivity/relaxConstraints.js";
+import { formatBestCandidateProgress } from "./designs/candidateNames.js";
+import { listPracticesForProduction } from "./designs/environment/practicesForProduction.js";
+import {
+  listExternalOutageAssumptions,
+  listExternalOutageNotes,
+  summarizeHostingEnvironment,
+} from "./designs/environment/reportHostingEnvironment.js";
+import { exportCandidateScenario, parseExportedScenario } from "./designs/exportScenario.js";
+import { findClosestExcludedDesign, type PlanCandidate } from "./designs/generateCandidates.js";
+import { findJobCheckpointSchedule } from "./designs/jobCheckpointSchedule.js";
+import { meanOrUpperBound } from "./evaluation/candidateEvaluator.js";
+import { assessCandidate, type CandidateAssessment } from "./judgment/assessCandidate.js";
+import { describeCloseCall } from "./judgment/closeCall.js";
+import { getPlanScope } from "./request/environment/assumedHostingEnvironment.js";
+import type { ParsedPlanRequest, PlanRequest } from "./request/planRequest.js";
+import type { PlanRequirements } from "./request/planRequirements.js";
+import { applyCheapestPracticesToEach, type CandidatesWithEvaluator, rankByTotalCost } from "./search/candidateSet.js";
 import type { Choice } from "./search/choose.js";
 import { recommend } from "./search/choose.js";
+import { countOwnedServers } from "./search/currentDeployment.js";
 import type { PlanProblem } from "./search/planProblem.js";
 import { createPlanProblem } from "./search/planProblem.js";
-import { assessRobustness } from "./sensitivity/assumptions/assessRobustness.js";
-import { listCandidateDefaults } from "./sensitivity/assumptions/candidateDefaults.js";
-import { findBreakEvenPoints } from "./sensitivity/breakEvenPoints.js";
-import { analyzeClusterAloneSensitivity, downtimeSensitivityTask } from "./sensitivity/clusterAloneSensitivity.js";
-import { explainInfeasibility } from "./sensitivity/explainInfeasibility.js";
-import { findConstraintRelaxations } from "./sensitivity/relaxConstraints.js";
 
 /**
  * Recommends what to buy for a scenario's `needs:`: the candidate with the lowest total cost (infrastructure, plus

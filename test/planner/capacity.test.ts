@@ -4,10 +4,10 @@ import {
   kOutOfNUnavailability,
   meanFractionOfServicesDown,
   minNodesToSurviveZoneLoss,
-} from "../../src/planner/capacity/kOutOfN.js";
-import { findMinSpares } from "../../src/planner/capacity/minSpares.js";
-import { planCapacity } from "../../src/planner/capacity/planCapacity.js";
-import { parsePlanRequest } from "../../src/planner/planRequest.js";
+} from "../../src/planner/designs/kOutOfN.js";
+import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
+import { findMinSpares } from "../../src/planner/sizing/capacity/minSpares.js";
+import { planCapacity } from "../../src/planner/sizing/capacity/planCapacity.js";
 import { capacityPlanResultSchema } from "../../src/results/capacityResultSchema.js";
 import { buildResultJsonSchema } from "../../src/results/json.js";
 import { runHasim } from "../cli/runCli.js";

@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { capacity, solve } from "../../src/index.js";
-import { generateCandidates } from "../../src/planner/candidates/generateCandidates.js";
-import { parsePlanRequest } from "../../src/planner/planRequest.js";
+import { generateCandidates } from "../../src/planner/designs/generateCandidates.js";
+import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
 import { runHasim } from "../cli/runCli.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 

@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { capacity, solve } from "../../src/index.js";
-import { planCapacityWithScenario } from "../../src/planner/capacity/planCapacity.js";
+import { planCapacityWithScenario } from "../../src/planner/sizing/capacity/planCapacity.js";
 import { runHasim } from "../cli/runCli.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 

@@ -1,6 +1,6 @@
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { extractCandidateIdentity } from "../../src/planner/advice/explanation/candidateResult.js";
 import { chooseRecommendation, createPlan } from "../../src/planner/createPlan.js";
-import { extractCandidateIdentity } from "../../src/planner/explanation/candidateResult.js";
 import type { PlanResult } from "../../src/results/planResultSchema.js";
 import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
 import { shippedCatalog } from "../scenario/fixtures.js";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { check, solve } from "../../src/index.js";
-import { parseSavedPlan } from "../../src/planner/changes/savedPlan.js";
+import { parseSavedPlan } from "../../src/planner/request/savedPlan.js";
 import { formatPlanDiff } from "../../src/report/plan/planDiffText.js";
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
 import { formatJson } from "../../src/results/json.js";

@@ -1,7 +1,7 @@
 // @module-tag deep
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { planPoolCapacity } from "../../src/planner/capacity/planPoolCapacity.js";
+import { planPoolCapacity } from "../../src/planner/sizing/capacity/planPoolCapacity.js";
 import { formatPoolCapacity } from "../../src/report/plan/poolCapacityText.js";
 import { poolCapacityResultSchema } from "../../src/results/poolCapacityResultSchema.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";

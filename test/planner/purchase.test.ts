@@ -9,7 +9,7 @@ import type { Inventory, InventoryCluster, Resources } from "../../src/importers
 import { capacity, stack } from "../../src/index.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
 import { range, sumBy } from "../../src/kernel/collections.js";
-import { computeUsableStorage, HostFleet } from "../../src/planner/purchase/hostFleet.js";
+import { computeUsableStorage, HostFleet } from "../../src/planner/sizing/purchase/hostFleet.js";
 import { inventoryCapacityResultSchema } from "../../src/results/inventoryCapacityResultSchema.js";
 import { runHasim } from "../cli/runCli.js";
 import { shippedCatalog as catalog } from "../scenario/fixtures.js";

@@ -2,9 +2,12 @@ import { expect } from "vitest";
 import { parse } from "yaml";
 import { simulate } from "../../src/index.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import {
+  buildCandidateResult,
+  extractCandidateIdentity,
+} from "../../src/planner/advice/explanation/candidateResult.js";
 import { chooseRecommendation } from "../../src/planner/createPlan.js";
-import { buildCandidateResult, extractCandidateIdentity } from "../../src/planner/explanation/candidateResult.js";
-import { exportCandidateScenario } from "../../src/planner/purchase/exportScenario.js";
+import { exportCandidateScenario } from "../../src/planner/designs/exportScenario.js";
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
 import type { CandidateResult } from "../../src/results/planResultSchema.js";
 import type { Estimate, RunResult } from "../../src/results/runResult.js";

@@ -1,14 +1,14 @@
 import { expect } from "vitest";
 import { simulate } from "../../src/index.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { exportCandidateScenario } from "../../src/planner/designs/exportScenario.js";
 import {
   type ExcludedDesign,
   generateCandidates,
   type PlanCandidate,
-} from "../../src/planner/candidates/generateCandidates.js";
-import { parsePlanRequest } from "../../src/planner/planRequest.js";
-import { exportCandidateScenario } from "../../src/planner/purchase/exportScenario.js";
-import type { RawScenarioFields } from "../../src/planner/rawScenarioFields.js";
+} from "../../src/planner/designs/generateCandidates.js";
+import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
+import type { RawScenarioFields } from "../../src/planner/request/rawScenarioFields.js";
 import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
 import { listInfrastructureCosts } from "../../src/study/annualCost.js";
 import { shippedCatalog } from "../scenario/fixtures.js";

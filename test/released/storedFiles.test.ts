@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { charts, draw, report } from "../../src/index.js";
 import { getOrCompute } from "../../src/kernel/memoize.js";
-import { parseSavedPlan } from "../../src/planner/changes/savedPlan.js";
+import { parseSavedPlan } from "../../src/planner/request/savedPlan.js";
 import { parseDrillHistory } from "../../src/report/drill/auditHistoryAndJunitRecords.js";
 import { configReviewSchema, importResultSchema } from "../../src/results/configImportAndReviewSchemas.js";
 import { formatJson } from "../../src/results/json.js";

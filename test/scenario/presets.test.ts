@@ -9,7 +9,7 @@ import {
 } from "../../src/input/presets/catalog.js";
 import { createPresetDefaultsTracker } from "../../src/input/presets/defaultsTracker.js";
 import { parseYaml } from "../../src/input/yaml/parseYaml.js";
-import { listPresetHalfRanges } from "../../src/planner/sensitivity/assumptions/presetRange.js";
+import { listPresetHalfRanges } from "../../src/planner/advice/sensitivity/assumptions/presetRange.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { presetToPrice, resolvePriceList } from "../../src/scenario/prices/priceLists.js";
 import { shippedCatalog } from "./fixtures.js";

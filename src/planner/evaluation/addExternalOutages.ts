@@ -6,13 +6,13 @@ import { exactEstimate, shiftEstimate, sumDependentEstimates } from "../../kerne
 import type { Estimate } from "../../results/runResult.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import { combineUnavailability } from "../../study/forecast/environmentOutages.js";
-import type { PlanCandidate } from "../candidates/generateCandidates.js";
+import type { PlanCandidate } from "../designs/generateCandidates.js";
 import {
   computeAddedSlaCredits,
   type ExternalOutageProcess,
   sampleYearOfExternalOutages,
-} from "../environment/externalOutageCosts.js";
-import type { ExternalOutagesUnderPractices } from "../environment/externalOutageProfile.js";
+} from "../request/environment/externalOutageCosts.js";
+import type { ExternalOutagesUnderPractices } from "../request/environment/externalOutageProfile.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
 import type { AnnualExternalDowntimeAndCost } from "./simulatedYears.js";
 

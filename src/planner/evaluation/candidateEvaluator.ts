@@ -10,9 +10,9 @@ import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
 import type { solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
 import { listResultWarnings } from "../../study/resultWarnings.js";
-import type { PlanCandidate } from "../candidates/generateCandidates.js";
-import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
-import { zeroUnseenSplitBrainIfFenced } from "../safeguards/splitBrainRisk.js";
+import { getCandidateBeforePractices } from "../designs/environment/candidateBeforePractices.js";
+import type { PlanCandidate } from "../designs/generateCandidates.js";
+import { zeroUnseenSplitBrainIfFenced } from "../designs/safeguards/splitBrainRisk.js";
 import { addDataThreatOutages, withoutDataThreats } from "./addDataThreatOutages.js";
 import {
   addExternalOutagesToMetrics,

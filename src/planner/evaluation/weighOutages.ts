@@ -12,7 +12,7 @@ import { sumRateLongerThan } from "../../solvers/episodes/durationTable.js";
 import type { EpisodeSolution } from "../../solvers/episodes/solveEpisodes.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import { buildOutagePricingSpec, computeOutageCosts, estimateCostWeightedDowntime } from "../../study/outageCost.js";
-import { computeSlaCredits } from "../environment/externalOutageCosts.js";
+import { computeSlaCredits } from "../request/environment/externalOutageCosts.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
 import type { ClusterEvaluation } from "./clusterEvaluation.js";
 import { PLAN_CONFIDENCE } from "./simulatedYears.js";

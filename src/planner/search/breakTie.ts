@@ -3,9 +3,9 @@ import { minBy } from "../../kernel/collections.js";
 import { EPISODE_TOLERANCE } from "../../metrics/episodeEstimates.js";
 import { findSurvivingDataCopyKind } from "../../objectives/dataLoss/lossModes.js";
 import { estimateYearlyDataLossCost } from "../../study/dataThreats/dataLossCost.js";
-import type { CandidateAssessment } from "../evaluation/assessCandidate.js";
 import { annualDowntime, costWeightedDowntime } from "../evaluation/candidateEvaluator.js";
-import type { PlanRequirements } from "../planRequirements.js";
+import type { CandidateAssessment } from "../judgment/assessCandidate.js";
+import type { PlanRequirements } from "../request/planRequirements.js";
 
 /** The relative difference in downtime that the ripple of two solutions can cause. */
 const TIE_TOLERANCE = 2 * EPISODE_TOLERANCE;

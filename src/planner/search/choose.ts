@@ -1,20 +1,20 @@
 import { memoize } from "../../kernel/memoize.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
-import { formatBestCandidateProgress } from "../candidates/candidateNames.js";
-import type { ExcludedDesign, PlanCandidate } from "../candidates/generateCandidates.js";
-import { generateCandidates } from "../candidates/generateCandidates.js";
-import type { CandidatesWithEvaluator } from "../candidates/recommendationSearch.js";
-import { boundTotalCost } from "../candidates/recommendationSearch.js";
-import { findNextNodeCountsToEvaluate } from "../candidates/refineNodeCounts.js";
-import { getCandidateBeforePractices } from "../environment/candidateBeforePractices.js";
-import { chooseCheapestPractices, totalCostLowerBound } from "../environment/practiceVariants.js";
-import type { CandidateAssessment } from "../evaluation/assessCandidate.js";
-import { assessCandidate, conservativeTotalCost, listObjectivesMissedUpFront } from "../evaluation/assessCandidate.js";
+import { formatBestCandidateProgress } from "../designs/candidateNames.js";
+import { getCandidateBeforePractices } from "../designs/environment/candidateBeforePractices.js";
+import type { ExcludedDesign, PlanCandidate } from "../designs/generateCandidates.js";
+import { generateCandidates } from "../designs/generateCandidates.js";
 import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
-import type { ParsedPlanRequest } from "../planRequest.js";
-import type { PlanRequirements } from "../planRequirements.js";
-import { addBackupProtectionVariants, planRequestIfTuningAllowed, tuneCandidate } from "../settings/tuneSettings.js";
+import type { CandidateAssessment } from "../judgment/assessCandidate.js";
+import { assessCandidate, conservativeTotalCost, listObjectivesMissedUpFront } from "../judgment/assessCandidate.js";
+import { chooseCheapestPractices, totalCostLowerBound } from "../judgment/practiceVariants.js";
+import type { ParsedPlanRequest } from "../request/planRequest.js";
+import type { PlanRequirements } from "../request/planRequirements.js";
 import { breakTie, computeTieMargin } from "./breakTie.js";
+import type { CandidatesWithEvaluator } from "./candidateSet.js";
+import { boundTotalCost } from "./candidateSet.js";
+import { findNextNodeCountsToEvaluate } from "./refineNodeCounts.js";
+import { addBackupProtectionVariants, planRequestIfTuningAllowed, tuneCandidate } from "./tuneSettings.js";
 
 /** The outcome of a search. */
 export interface Choice {

@@ -1,19 +1,19 @@
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
-import type { CurrentDeployment } from "../candidates/currentDeployment.js";
-import { addCurrentDeploymentCandidates, resolveCurrentDeployment } from "../candidates/currentDeployment.js";
-import type { ExcludedDesign } from "../candidates/generateCandidates.js";
-import type { CandidatesWithEvaluator } from "../candidates/recommendationSearch.js";
+import type { ExcludedDesign } from "../designs/generateCandidates.js";
+import { defaultDowntimeCostToNodePrice } from "../designs/trainingJobDowntimeCost.js";
+import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import {
   chooseExternalOutageSources,
   rejectRtoRpoOnExternalOutages,
-} from "../environment/assumedHostingEnvironment.js";
-import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
-import type { ParsedPlanRequest, PlanRequest } from "../planRequest.js";
-import { checkDemandWithinPlanLimits, parsePlanRequest } from "../planRequest.js";
-import type { PlanRequirements } from "../planRequirements.js";
-import { extractPlanRequirements } from "../planRequirements.js";
-import { defaultDowntimeCostToNodePrice } from "../trainingJobDowntimeCost.js";
+} from "../request/environment/assumedHostingEnvironment.js";
+import type { ParsedPlanRequest, PlanRequest } from "../request/planRequest.js";
+import { checkDemandWithinPlanLimits, parsePlanRequest } from "../request/planRequest.js";
+import type { PlanRequirements } from "../request/planRequirements.js";
+import { extractPlanRequirements } from "../request/planRequirements.js";
+import type { CandidatesWithEvaluator } from "./candidateSet.js";
 import { createDesignSpace } from "./choose.js";
+import type { CurrentDeployment } from "./currentDeployment.js";
+import { addCurrentDeploymentCandidates, resolveCurrentDeployment } from "./currentDeployment.js";
 
 /** A request with the designs to choose from. Searching them again under other requirements reuses their figures. */
 export interface PlanProblem {

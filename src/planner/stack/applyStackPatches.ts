@@ -4,7 +4,7 @@ import { isObject, omitUndefined, unique } from "../../kernel/collections.js";
 import { replaceFailureModes } from "../../scenario/nodeShorthand.js";
 import type { RawServiceDependency } from "../../scenario/stack/stackSchema.js";
 import { listDependencyNames } from "../../scenario/stack/stackSpec.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 import { expandServiceShorthand, listSiteNames, replaceDesign } from "./replaceDesign.js";
 import type { FieldsByName, StackPatch } from "./stackChange.js";
 

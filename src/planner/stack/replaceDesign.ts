@@ -5,7 +5,7 @@ import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
 import { expandNodeShorthand } from "../../scenario/nodeShorthand.js";
 import { expandSparesShorthand } from "../../scenario/sparesShorthand.js";
 import { SERVICE_ROLE_KEYS } from "../../scenario/stack/stackSchema.js";
-import type { RawScenarioFields } from "../rawScenarioFields.js";
+import type { RawScenarioFields } from "../request/rawScenarioFields.js";
 
 /** Expands the shorthand keys of a service, as the scenario parser does for those under `stack.services`. */
 export const expandServiceShorthand = (fields: RawScenarioFields): RawScenarioFields =>

@@ -1,5 +1,5 @@
 import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
-import type { RawScenarioFields } from "../rawScenarioFields.js";
+import type { RawScenarioFields } from "../request/rawScenarioFields.js";
 
 /** Blocks of a scenario document by name, such as the services of a stack. */
 export type FieldsByName = Readonly<Record<string, RawScenarioFields>>;

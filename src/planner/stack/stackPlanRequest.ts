@@ -6,9 +6,9 @@ import { parseScenario } from "../../scenario/parseScenario.js";
 import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
-import { resolveAdviceScope } from "../environment/adviceScope.js";
-import type { PlanRequest } from "../planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import { resolveAdviceScope } from "../request/environment/adviceScope.js";
+import type { PlanRequest } from "../request/planRequest.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 
 /** A parsed request to plan a stack: what exists today, and what may be spent on changing it. */
 export interface ParsedStackPlanRequest {

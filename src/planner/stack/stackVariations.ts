@@ -11,7 +11,7 @@ import {
 } from "../../scenario/stack/stackSchema.js";
 import { createScenarioVocabulary } from "../../scenario/vocabulary.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 import { applyStackPatches, changesDependencies, getServiceFields } from "./applyStackPatches.js";
 import { listEditedServices } from "./changeConflicts.js";
 import type { FieldsByName, StackChange, StackPatch } from "./stackChange.js";

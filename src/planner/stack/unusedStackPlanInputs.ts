@@ -12,9 +12,9 @@ import {
   explainUnusedSimulationFields,
   explainUnusedStackQualifiers,
 } from "../../study/unusedInputs/stackInputs.js";
-import { FACILITY_DOMAIN_KINDS } from "../candidates/choices/nodePlacement.js";
-import { asMappingOrEmpty } from "../rawScenarioFields.js";
-import { listRequestInputs } from "../requestInputs.js";
+import { FACILITY_DOMAIN_KINDS } from "../designs/choices/nodePlacement.js";
+import { asMappingOrEmpty } from "../request/rawScenarioFields.js";
+import { listRequestInputs } from "../request/requestInputs.js";
 import type { ParsedStackPlanRequest } from "./stackPlanRequest.js";
 
 const NO_SITES =

@@ -2,7 +2,7 @@ import type { FieldPathSegment, Problem, ValidationFinding } from "../../input/d
 import { YEAR } from "../../input/units/timeConstants.js";
 import { unique } from "../../kernel/collections.js";
 import { getValueAtPath } from "../../scenario/parseNormalizedDocument.js";
-import { asMappingOrEmpty } from "../rawScenarioFields.js";
+import { asMappingOrEmpty } from "../request/rawScenarioFields.js";
 import type { StackChange, StackPatch } from "./stackChange.js";
 import type { ParsedStackPlanRequest } from "./stackPlanRequest.js";
 import type { StackVariations } from "./stackVariations.js";

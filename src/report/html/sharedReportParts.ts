@@ -1,7 +1,7 @@
 // The parts that several kinds of report have in common.
 
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { toSentence } from "../../planner/explanation/sentences.js";
+import { toSentence } from "../../planner/judgment/sentences.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
 import { meetsTargets } from "../../results/assessmentSchema.js";
 import { collectDistinctTexts } from "../../results/namedRunResults.js";

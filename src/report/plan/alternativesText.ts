@@ -2,10 +2,10 @@ import { formatDurationEstimate, formatMoneyEstimate, formatNinesEstimate } from
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatP99Latency } from "../../objectives/latencyP99.js";
-import { describeCandidate, formatCandidate } from "../../planner/candidates/candidateNames.js";
-import { describeRepairContract } from "../../planner/candidates/settingLabels.js";
-import { toSentence } from "../../planner/explanation/sentences.js";
-import { formatAddedDataSafeguards } from "../../planner/safeguards/explainSafeguards.js";
+import { formatAddedDataSafeguards } from "../../planner/advice/explanation/explainSafeguards.js";
+import { describeCandidate, formatCandidate } from "../../planner/designs/candidateNames.js";
+import { describeRepairContract } from "../../planner/designs/settingLabels.js";
+import { toSentence } from "../../planner/judgment/sentences.js";
 import type {
   CandidateResult,
   OfferedOptionReason,

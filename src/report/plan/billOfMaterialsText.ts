@@ -2,7 +2,7 @@ import { formatInteger, formatMoneyAmount, formatNumber } from "../../input/form
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
-import { describeCandidate } from "../../planner/candidates/candidateNames.js";
+import { describeCandidate } from "../../planner/designs/candidateNames.js";
 import type { BillOfMaterialsItem, PlanResult } from "../../results/planResultSchema.js";
 import { type Block, headline, list, paragraph, type Section, titledSection } from "../format/document.js";
 import { capitalize } from "../format/labels.js";

@@ -6,7 +6,7 @@ import { formatAvailability, formatPercent } from "../../input/units/fraction.js
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
 import { complementEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import { USUAL_SPREAD_DOMAIN_COUNT } from "../../planner/candidates/choices/nodePlacement.js";
+import { USUAL_SPREAD_DOMAIN_COUNT } from "../../planner/designs/choices/nodePlacement.js";
 import type {
   CapacityPlanResult,
   LoadSharingMode,

@@ -2,7 +2,7 @@ import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelp
 import { formatDuration } from "../../input/units/duration.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
-import { formatCandidate } from "../../planner/candidates/candidateNames.js";
+import { formatCandidate } from "../../planner/designs/candidateNames.js";
 import type { CandidateIdentity, CandidateResult, ComparedOption, PlanResult } from "../../results/planResultSchema.js";
 
 type OptionFigures = Pick<

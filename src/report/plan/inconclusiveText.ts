@@ -1,7 +1,7 @@
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { describeAlternative, describeCandidate } from "../../planner/candidates/candidateNames.js";
-import { toSentence } from "../../planner/explanation/sentences.js";
+import { describeAlternative, describeCandidate } from "../../planner/designs/candidateNames.js";
+import { toSentence } from "../../planner/judgment/sentences.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 import { findRecommendedResult } from "./decision.js";
 import { roundTotalAnnualCost } from "./planCosts.js";

@@ -3,8 +3,8 @@ import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import { formatRepairContract } from "../../planner/candidates/settingLabels.js";
-import { roundEstimatedCost } from "../../planner/explanation/roundedTotals.js";
+import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
+import { formatRepairContract } from "../../planner/designs/settingLabels.js";
 import type { BillOfMaterialsItem, CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 
 type Recommendation = NonNullable<PlanResult["recommendation"]>;

@@ -2,8 +2,8 @@ import { formatDurationEstimate, formatMoneyEstimate, formatPointEstimate } from
 import { formatInteger, formatMoneyAmount } from "../../input/format/numbers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { unique } from "../../kernel/collections.js";
-import { formatDowntimeSaved } from "../../planner/environment/practicesVersusHardware.js";
-import { toSentence } from "../../planner/explanation/sentences.js";
+import { formatDowntimeSaved } from "../../planner/advice/environment/practicesVersusHardware.js";
+import { toSentence } from "../../planner/judgment/sentences.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import type { Estimate } from "../../results/runResult.js";
 import { list, muted, paragraph, type Section, table, titledSection } from "../format/document.js";

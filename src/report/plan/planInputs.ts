@@ -1,6 +1,6 @@
 import { formatInteger } from "../../input/format/numbers.js";
 import { camelCaseToWords, flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { asMappingOrEmpty } from "../../planner/rawScenarioFields.js";
+import { asMappingOrEmpty } from "../../planner/request/rawScenarioFields.js";
 import { type Block, paragraph, strong } from "../format/document.js";
 import { formatTargetName } from "../format/labels.js";
 

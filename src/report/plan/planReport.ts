@@ -1,7 +1,7 @@
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { sumBy } from "../../kernel/collections.js";
-import { toSentence } from "../../planner/explanation/sentences.js";
+import { toSentence } from "../../planner/judgment/sentences.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
 import { heading, list, paragraph, type Section, titledSection } from "../format/document.js";

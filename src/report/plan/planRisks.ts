@@ -1,5 +1,5 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { toSentence } from "../../planner/explanation/sentences.js";
+import { toSentence } from "../../planner/judgment/sentences.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import { list, type Section, titledSection } from "../format/document.js";
 import { buildAbridgedList, listWarningSentences } from "../html/sharedReportParts.js";

@@ -1,5 +1,5 @@
 import { formatCommentedYaml } from "../../input/yaml/commentedYaml.js";
-import { describeCandidate } from "../../planner/candidates/candidateNames.js";
+import { describeCandidate } from "../../planner/designs/candidateNames.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import { SCOPE_COMMENT } from "../../scenario/environment/scope.js";
 import { describeSafeguardsAndPractices } from "./safeguardsText.js";

@@ -1,5 +1,5 @@
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { formatOperatingPractices } from "../../planner/environment/operatingPractices.js";
+import { formatOperatingPractices } from "../../planner/request/environment/operatingPractices.js";
 import type { InfeasibilityReport, PlanResult } from "../../results/planResultSchema.js";
 
 type Recommendation = Pick<NonNullable<PlanResult["recommendation"]>, "candidate" | "safeguards">;

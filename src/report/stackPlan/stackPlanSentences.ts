@@ -2,7 +2,7 @@ import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
-import { asMappingOrEmpty } from "../../planner/rawScenarioFields.js";
+import { asMappingOrEmpty } from "../../planner/request/rawScenarioFields.js";
 import { describeSwitch } from "../../planner/stack/changeNames.js";
 import type { ChangeSetResult, DetailedChangeSetResult, StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";

@@ -7,7 +7,7 @@ import type { PurchaseOptions } from "../../api/purchaseOptions.js";
 import type { InputFile, Inventory, LoadHistory } from "../../importers/inventory/inventoryTypes.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
-import { planCapacity } from "../../planner/capacity/planCapacity.js";
+import { planCapacity } from "../../planner/sizing/capacity/planCapacity.js";
 import { describeTargetVerdict } from "../../report/assessment/assessmentText.js";
 import { list, paragraph, type Section } from "../../report/format/document.js";
 import { renderHtmlBlocks } from "../../report/html/renderHtmlBlocks.js";

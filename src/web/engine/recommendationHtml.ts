@@ -1,6 +1,6 @@
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { toSentence } from "../../planner/explanation/sentences.js";
+import { toSentence } from "../../planner/judgment/sentences.js";
 import { PARETO_FRONT_NOTE } from "../../report/charts/paretoAndCapacityCharts.js";
 import {
   code,

@@ -12,7 +12,7 @@ import {
 } from "../../../src/input/format/estimates.js";
 import { formatMoneyAmount } from "../../../src/input/format/numbers.js";
 import { formatAvailability } from "../../../src/input/units/fraction.js";
-import { formatCandidate } from "../../../src/planner/candidates/candidateNames.js";
+import { formatCandidate } from "../../../src/planner/designs/candidateNames.js";
 import { capitalize } from "../../../src/report/format/labels.js";
 import type { CandidateResult } from "../../../src/results/planResultSchema.js";
 import type { RunResult } from "../../../src/results/runResult.js";

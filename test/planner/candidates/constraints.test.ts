@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
-import { type ExcludedDesign, generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
 import { createPlan } from "../../../src/planner/createPlan.js";
-import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { type ExcludedDesign, generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import type { CandidateIdentity } from "../../../src/results/planResultSchema.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { runHasim } from "../../cli/runCli.js";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { countOwnedServers, resolveCurrentDeployment } from "../../../src/planner/candidates/currentDeployment.js";
-import { extractPlanRequirements } from "../../../src/planner/createPlan.js";
-import { parsePlanRequest } from "../../../src/planner/planRequest.js";
-import { listBillOfMaterials } from "../../../src/planner/purchase/billOfMaterials.js";
+import { listBillOfMaterials } from "../../../src/planner/advice/billOfMaterials.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
+import { extractPlanRequirements } from "../../../src/planner/request/planRequirements.js";
+import { countOwnedServers, resolveCurrentDeployment } from "../../../src/planner/search/currentDeployment.js";
 import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
 
 function resolveToday(text: string) {

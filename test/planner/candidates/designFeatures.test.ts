@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { FAILURE_DOMAIN_KINDS } from "../../../src/cluster/failureDomains/failureDomainSpec.js";
 import { DAY, HOUR, MINUTE, YEAR } from "../../../src/input/units/timeConstants.js";
-import { type DesignFeature, REPLICATION_MODES } from "../../../src/planner/candidates/choices/designFeature.js";
-import { describeFeature, formatSettingsLabel, getFeatures } from "../../../src/planner/candidates/settingLabels.js";
+import { type DesignFeature, REPLICATION_MODES } from "../../../src/planner/designs/choices/designFeature.js";
+import { describeFeature, formatSettingsLabel, getFeatures } from "../../../src/planner/designs/settingLabels.js";
 
 const name = fc.stringMatching(/^[a-z][a-z0-9-]{3,10}$/);
 const names = fc.array(name, { minLength: 1, maxLength: 3 });

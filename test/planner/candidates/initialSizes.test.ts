@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
-import { kOutOfNUnavailability, repairQueueUnavailability } from "../../../src/planner/capacity/kOutOfN.js";
-import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
+import { kOutOfNUnavailability, repairQueueUnavailability } from "../../../src/planner/designs/kOutOfN.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
 function candidates(text: string) {

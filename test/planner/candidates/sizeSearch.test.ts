@@ -1,10 +1,10 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { plan } from "../../../src/index.js";
-import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
-import { repairQueueUnavailability } from "../../../src/planner/capacity/kOutOfN.js";
-import { planCapacity } from "../../../src/planner/capacity/planCapacity.js";
-import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
+import { repairQueueUnavailability } from "../../../src/planner/designs/kOutOfN.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
+import { planCapacity } from "../../../src/planner/sizing/capacity/planCapacity.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 import { expectRunToMatchPlan, findRecommendation } from "../recommendationHelpers.js";
 

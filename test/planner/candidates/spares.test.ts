@@ -1,8 +1,8 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
 import { createPlan } from "../../../src/planner/createPlan.js";
-import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
 /** Nodes that are independently down a fifth of the time. */

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
-import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
+import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
-import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
 /** Every distribution is exponential, so the Markov chain, though too large for a plan, gives the true value. */

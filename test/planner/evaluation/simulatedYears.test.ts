@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
-import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
+import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
-import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";

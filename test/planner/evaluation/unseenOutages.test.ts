@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
+import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
-import { type ParsedPlanRequest, parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { type ParsedPlanRequest, parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { selectSeeds } from "../../releaseRun.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 

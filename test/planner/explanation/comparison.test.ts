@@ -5,8 +5,8 @@ import {
   describeAlternative,
   describeCandidate,
   formatCandidate,
-} from "../../../src/planner/candidates/candidateNames.js";
-import { formatDurationForLabel } from "../../../src/planner/candidates/settingLabels.js";
+} from "../../../src/planner/designs/candidateNames.js";
+import { formatDurationForLabel } from "../../../src/planner/designs/settingLabels.js";
 import { listComparisonRows } from "../../../src/report/plan/comparisonTable.js";
 import { describeAnnualCost } from "../../../src/report/plan/planCosts.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";

@@ -1,13 +1,13 @@
 // @module-tag deep
 import { expect, it } from "vitest";
 import { parse } from "yaml";
-import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
-import { extractPlanRequirements } from "../../../src/planner/createPlan.js";
-import { chooseExternalOutageSources } from "../../../src/planner/environment/assumedHostingEnvironment.js";
-import { assessCandidate, computeCandidateCost } from "../../../src/planner/evaluation/assessCandidate.js";
+import { listUnusedPlanInputs } from "../../../src/planner/advice/explanation/unusedPlanInputs.js";
+import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
-import { listUnusedPlanInputs } from "../../../src/planner/explanation/unusedPlanInputs.js";
-import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { assessCandidate, computeCandidateCost } from "../../../src/planner/judgment/assessCandidate.js";
+import { chooseExternalOutageSources } from "../../../src/planner/request/environment/assumedHostingEnvironment.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
+import { extractPlanRequirements } from "../../../src/planner/request/planRequirements.js";
 import { runHasim } from "../../cli/runCli.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { formatRoughMoney } from "../../../src/input/format/numbers.js";
-import { summarizeDataSafeguards } from "../../../src/planner/safeguards/summarizeDataSafeguards.js";
+import { summarizeDataSafeguards } from "../../../src/planner/designs/safeguards/summarizeDataSafeguards.js";
 import { findRecommendedResult } from "../../../src/report/plan/decision.js";
 import { roundTotalAnnualCost } from "../../../src/report/plan/planCosts.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";

@@ -1,12 +1,12 @@
 import seedrandom from "seedrandom";
 import { getOrCompute } from "../../../src/kernel/memoize.js";
 import { isSharePrecise } from "../../../src/objectives/formatRtoRpoCompliance.js";
-import type { PlanCandidate } from "../../../src/planner/candidates/generateCandidates.js";
 import { chooseRecommendation, explainPlan } from "../../../src/planner/createPlan.js";
-import { listPracticeVariants } from "../../../src/planner/environment/practiceVariants.js";
-import { computeCandidateCost } from "../../../src/planner/evaluation/assessCandidate.js";
-import { exportCandidateScenario } from "../../../src/planner/purchase/exportScenario.js";
-import { listTunedCandidateVariants } from "../../../src/planner/settings/tuneSettings.js";
+import { exportCandidateScenario } from "../../../src/planner/designs/exportScenario.js";
+import type { PlanCandidate } from "../../../src/planner/designs/generateCandidates.js";
+import { computeCandidateCost } from "../../../src/planner/judgment/assessCandidate.js";
+import { listPracticeVariants } from "../../../src/planner/judgment/practiceVariants.js";
+import { listTunedCandidateVariants } from "../../../src/planner/search/tuneSettings.js";
 import type { PlanResult } from "../../../src/results/planResultSchema.js";
 import type { RunResult } from "../../../src/results/runResult.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";

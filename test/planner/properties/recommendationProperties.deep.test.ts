@@ -1,7 +1,7 @@
 // @module-tag deep
 import fc from "fast-check";
 import { describe, test } from "vitest";
-import type { PlanRequirements } from "../../../src/planner/evaluation/assessCandidate.js";
+import type { PlanRequirements } from "../../../src/planner/request/planRequirements.js";
 import {
   applyVariation,
   expectLooserIsCheaper,

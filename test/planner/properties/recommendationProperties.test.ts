@@ -1,7 +1,7 @@
 // @module-tag deep
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { PlanRequirements } from "../../../src/planner/evaluation/assessCandidate.js";
+import type { PlanRequirements } from "../../../src/planner/request/planRequirements.js";
 import type { CandidateResult, PlanResult } from "../../../src/results/planResultSchema.js";
 import { freshPlan } from "../planHelpers.js";
 import {

@@ -2,22 +2,19 @@ import fc from "fast-check";
 import { expect } from "vitest";
 import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
 import { listRtoRpoTargets, withRtoRpoTarget } from "../../../src/objectives/rtoRpoTargets.js";
-import { generateCandidates, type PlanCandidate } from "../../../src/planner/candidates/generateCandidates.js";
+import { generateCandidates, type PlanCandidate } from "../../../src/planner/designs/generateCandidates.js";
+import { createCandidateEvaluator, meanOrUpperBound } from "../../../src/planner/evaluation/candidateEvaluator.js";
+import { assessCandidate } from "../../../src/planner/judgment/assessCandidate.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import {
-  type CandidatesWithEvaluator,
-  estimateCandidateCost,
-  findCheapestFeasible,
-} from "../../../src/planner/candidates/recommendationSearch.js";
-import { extractPlanRequirements } from "../../../src/planner/createPlan.js";
-import {
-  assessCandidate,
+  extractPlanRequirements,
   listStatedObjectives,
   type PlanRequirements,
   withObjective,
   withoutObjective,
-} from "../../../src/planner/evaluation/assessCandidate.js";
-import { createCandidateEvaluator, meanOrUpperBound } from "../../../src/planner/evaluation/candidateEvaluator.js";
-import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+} from "../../../src/planner/request/planRequirements.js";
+import { type CandidatesWithEvaluator, estimateCandidateCost } from "../../../src/planner/search/candidateSet.js";
+import { findCheapestFeasible } from "../../../src/planner/search/choose.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
 /*

@@ -2,10 +2,13 @@
 import { describe, expect, test } from "vitest";
 import { overridePreset } from "../../../src/input/presets/catalog.js";
 import { getPreset } from "../../../src/input/presets/defaultsTracker.js";
+import { assessRobustness } from "../../../src/planner/advice/sensitivity/assumptions/assessRobustness.js";
+import { listCandidateDefaults } from "../../../src/planner/advice/sensitivity/assumptions/candidateDefaults.js";
+import {
+  listPresetHalfRanges,
+  writePresetValue,
+} from "../../../src/planner/advice/sensitivity/assumptions/presetRange.js";
 import { chooseRecommendation } from "../../../src/planner/createPlan.js";
-import { assessRobustness } from "../../../src/planner/sensitivity/assumptions/assessRobustness.js";
-import { listCandidateDefaults } from "../../../src/planner/sensitivity/assumptions/candidateDefaults.js";
-import { listPresetHalfRanges, writePresetValue } from "../../../src/planner/sensitivity/assumptions/presetRange.js";
 import type { DecisiveAssumption } from "../../../src/results/planRobustnessSchema.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { parseSavedPlan } from "../../../src/planner/changes/savedPlan.js";
+import { parseSavedPlan } from "../../../src/planner/request/savedPlan.js";
 import { parseDrillHistory } from "../../../src/report/drill/auditHistoryAndJunitRecords.js";
 import {
   FILE_FORMAT_VERSION_HISTORY,

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { exp } from "../../../src/kernel/math/deterministicMath.js";
-import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
-import { extractPlanRequirements } from "../../../src/planner/createPlan.js";
-import { computeCandidateCost } from "../../../src/planner/evaluation/assessCandidate.js";
+import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
-import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { computeCandidateCost } from "../../../src/planner/judgment/assessCandidate.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
+import { extractPlanRequirements } from "../../../src/planner/request/planRequirements.js";
 import type { Estimate } from "../../../src/results/runResult.js";
 import { computeOutageEscalationCost } from "../../../src/scenario/prices/escalatingDowntimeCost.js";
 import { listInfrastructureCosts } from "../../../src/study/annualCost.js";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { generateCandidates } from "../../../src/planner/candidates/generateCandidates.js";
-import { extractPlanRequirements } from "../../../src/planner/createPlan.js";
-import { computeCandidateCost } from "../../../src/planner/evaluation/assessCandidate.js";
+import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
-import { parsePlanRequest } from "../../../src/planner/planRequest.js";
+import { computeCandidateCost } from "../../../src/planner/judgment/assessCandidate.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
+import { extractPlanRequirements } from "../../../src/planner/request/planRequirements.js";
 import type { Estimate } from "../../../src/results/runResult.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";

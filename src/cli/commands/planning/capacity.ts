@@ -2,7 +2,7 @@ import type { Argv } from "yargs";
 import { createInputError, InputError } from "../../../api/inputError.js";
 import { addLoadHistory, parseLoadPurchaseOptions } from "../../../api/loadCapacity.js";
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
-import { planCapacityWithScenario } from "../../../planner/capacity/planCapacity.js";
+import { planCapacityWithScenario } from "../../../planner/sizing/capacity/planCapacity.js";
 import { isStackPlanRequest } from "../../../planner/stack/stackPlanRequest.js";
 import { formatBillOfMaterialsCsv } from "../../../report/plan/billOfMaterialsCsv.js";
 import { formatCapacityPlan } from "../../../report/plan/capacityText.js";

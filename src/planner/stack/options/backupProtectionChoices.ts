@@ -1,17 +1,17 @@
 import { groupBy, minBy, sumBy } from "../../../kernel/collections.js";
-import type { DesignChoice } from "../../candidates/choices/designChoice.js";
-import { extractPlanRequirements } from "../../planRequirements.js";
-import { asMappingOrEmpty } from "../../rawScenarioFields.js";
+import type { DesignChoice } from "../../designs/choices/designChoice.js";
 import {
   getBackupLossPrices,
   listEligibleProtectionOptions,
   listProtectionOptionsOfCandidate,
-} from "../../settings/backupProtection.js";
+} from "../../designs/settings/backupProtection.js";
 import {
   type BackupProtectionOption,
   describeBackupProtectionChange,
   findCheapestBackupProtection,
-} from "../../settings/backupProtectionOptions.js";
+} from "../../designs/settings/backupProtectionOptions.js";
+import { extractPlanRequirements } from "../../request/planRequirements.js";
+import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 
 /**

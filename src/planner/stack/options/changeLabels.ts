@@ -1,9 +1,9 @@
 import type { RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
-import { formatCandidate } from "../../candidates/candidateNames.js";
-import { type DesignFeature, isPlacement } from "../../candidates/choices/designFeature.js";
-import type { PlanCandidate } from "../../candidates/generateCandidates.js";
-import { describeFeature, formatFeature } from "../../candidates/settingLabels.js";
+import { formatCandidate } from "../../designs/candidateNames.js";
+import { type DesignFeature, isPlacement } from "../../designs/choices/designFeature.js";
+import type { PlanCandidate } from "../../designs/generateCandidates.js";
+import { describeFeature, formatFeature } from "../../designs/settingLabels.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 import { isEqual } from "./serviceOption.js";
 import { getDomainKind, listOccupiedDomains } from "./servicePlacement.js";

@@ -2,13 +2,13 @@ import type { Architecture } from "../../../architectures/architecture.js";
 import { isMultiSiteArchitecture } from "../../../cluster/architectureTraits.js";
 import { FIVE_NINES_UNAVAILABILITY } from "../../../cluster/node/commonCauseSection.js";
 import { range, unique } from "../../../kernel/collections.js";
-import { USUAL_SPREAD_DOMAIN_COUNT } from "../../candidates/choices/nodePlacement.js";
+import { USUAL_SPREAD_DOMAIN_COUNT } from "../../designs/choices/nodePlacement.js";
 import {
   createNodeCountFilter,
   estimateNodeCounts,
   listNodeCountsSurvivingDomainLoss,
-} from "../../candidates/initialNodeCounts.js";
-import type { ParsedPlanRequest } from "../../planRequest.js";
+} from "../../designs/initialNodeCounts.js";
+import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 
 /** A node count, and the fewest failure domains that it is meant for. */

@@ -5,10 +5,10 @@ import { MAX_POOL_HOSTS, POOL_HOST_KEYS } from "../../../scenario/stack/poolSche
 import { countMinimumHosts } from "../../../scenario/stack/resolvePools.js";
 import { buildDesignFromScenario } from "../../../study/evaluateDesign.js";
 import { getHostPatching } from "../../../study/stack/pools/hostMaintenance.js";
-import { evaluatePoolSize } from "../../capacity/evaluatePoolSize.js";
-import { minNodesToSurviveZoneLoss } from "../../capacity/kOutOfN.js";
-import { countSafeHosts, holdsClusters } from "../../capacity/sizePool.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../rawScenarioFields.js";
+import { minNodesToSurviveZoneLoss } from "../../designs/kOutOfN.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
+import { evaluatePoolSize } from "../evaluatePoolSize.js";
+import { countSafeHosts, holdsClusters } from "../sizePool.js";
 import type { StackChange } from "../stackChange.js";
 import type { ParsedStackPlanRequest } from "../stackPlanRequest.js";
 import { isolateService } from "./serviceAlone.js";

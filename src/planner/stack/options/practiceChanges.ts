@@ -1,13 +1,13 @@
-import { computeOutagesUnderPractices } from "../../environment/computeExternalOutages.js";
-import { sumPracticeStaffHours } from "../../environment/externalOutageProfile.js";
+import { computeOutagesUnderPractices } from "../../designs/environment/computeExternalOutages.js";
+import { createPlanPresetReader } from "../../designs/settings/planPresetReader.js";
+import { sumPracticeStaffHours } from "../../request/environment/externalOutageProfile.js";
 import {
   buildPracticeScenarioFields,
   getPracticeLabel,
   OPERATING_PRACTICE_NAMES,
   type OperatingPracticeName,
-} from "../../environment/operatingPractices.js";
-import { parsePlanRequest } from "../../planRequest.js";
-import { createPlanPresetReader } from "../../settings/planPresetReader.js";
+} from "../../request/environment/operatingPractices.js";
+import { parsePlanRequest } from "../../request/planRequest.js";
 import type { StackChange } from "../stackChange.js";
 import type { ParsedStackPlanRequest } from "../stackPlanRequest.js";
 

@@ -1,7 +1,7 @@
 import { isClusterModel } from "../../../cluster/clusterModel.js";
-import { buildCandidate } from "../../candidates/generateCandidates.js";
-import { isRefusal } from "../../candidates/refusal.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../rawScenarioFields.js";
+import { buildCandidate } from "../../designs/generateCandidates.js";
+import { isRefusal } from "../../designs/refusal.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { describeAddition } from "./changeLabels.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 import { type ServiceOption, toEntryPatch } from "./serviceOption.js";

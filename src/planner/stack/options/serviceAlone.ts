@@ -7,12 +7,12 @@ import type { RawScenario } from "../../../scenario/schema.js";
 import type { RawStackService } from "../../../scenario/stack/stackSchema.js";
 import { extractServiceScenario } from "../../../scenario/stack/stackSpec.js";
 import type { ScenarioWithDesign } from "../../../study/evaluateDesign.js";
-import { NO_CHANGE_DESIGN_CHOICE } from "../../candidates/choices/designChoice.js";
-import { buildCandidate, type PlanCandidate } from "../../candidates/generateCandidates.js";
-import { isRefusal } from "../../candidates/refusal.js";
-import { allNodesServeOneService } from "../../candidates/servicesPerArchitecture.js";
-import { type ParsedPlanRequest, parsePlanRequest } from "../../planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../rawScenarioFields.js";
+import { NO_CHANGE_DESIGN_CHOICE } from "../../designs/choices/designChoice.js";
+import { buildCandidate, type PlanCandidate } from "../../designs/generateCandidates.js";
+import { isRefusal } from "../../designs/refusal.js";
+import { allNodesServeOneService } from "../../designs/servicesPerArchitecture.js";
+import { type ParsedPlanRequest, parsePlanRequest } from "../../request/planRequest.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import type { ParsedStackPlanRequest } from "../stackPlanRequest.js";
 
 /** A cluster of a stack, presented to the cluster planner as a request of its own. */

@@ -3,8 +3,8 @@ import {
   flattenFailureDomains,
   type RawFailureDomain,
 } from "../../../cluster/failureDomains/sitesSection.js";
-import { FACILITY_DOMAIN_KINDS } from "../../candidates/choices/nodePlacement.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../rawScenarioFields.js";
+import { FACILITY_DOMAIN_KINDS } from "../../designs/choices/nodePlacement.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 
 /** Lists the innermost failure domains that hold nodes in a scenario, or in a candidate's changes to one. */

@@ -1,20 +1,20 @@
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { sumBy } from "../../../kernel/collections.js";
 import { listRepairContractsForPriceList } from "../../../scenario/prices/priceLists.js";
-import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE } from "../../candidates/choices/designChoice.js";
+import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE } from "../../designs/choices/designChoice.js";
 import {
   applyTuningToCandidate,
   buildCandidate,
   buildRepairContractChoice,
   type PlanCandidate,
-} from "../../candidates/generateCandidates.js";
-import { isRefusal } from "../../candidates/refusal.js";
-import { formatFeature, formatRepairContract } from "../../candidates/settingLabels.js";
-import type { ParsedPlanRequest } from "../../planRequest.js";
-import { extractPlanRequirements } from "../../planRequirements.js";
-import { backupProtectionSetting } from "../../settings/backupProtection.js";
-import { TUNABLE_SETTINGS } from "../../settings/registry.js";
-import type { TunableSetting } from "../../settings/tunableSetting.js";
+} from "../../designs/generateCandidates.js";
+import { isRefusal } from "../../designs/refusal.js";
+import { formatFeature, formatRepairContract } from "../../designs/settingLabels.js";
+import { backupProtectionSetting } from "../../designs/settings/backupProtection.js";
+import { TUNABLE_SETTINGS } from "../../designs/settings/registry.js";
+import type { TunableSetting } from "../../designs/settings/tunableSetting.js";
+import type { ParsedPlanRequest } from "../../request/planRequest.js";
+import { extractPlanRequirements } from "../../request/planRequirements.js";
 import { listBackupProtectionChoices } from "./backupProtectionChoices.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 import { type ServiceOption, toEntryPatch } from "./serviceOption.js";

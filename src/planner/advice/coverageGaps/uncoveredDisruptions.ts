@@ -1,0 +1,204 @@
+import { findArchitecture } from "../../../architectures/registry.js";
+import { runsSingleJob } from "../../../cluster/architectureTraits.js";
+import { listDataThreats } from "../../../cluster/disruption/dataThreatSections.js";
+import { type FailureDomainKind, listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import { formatRoughMoney } from "../../../input/format/numbers.js";
+import { formatDuration, formatRoughDuration } from "../../../input/units/duration.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
+import type { UncoveredDisruption } from "../../../results/planEnvironmentSchemas.js";
+import { describeCandidate } from "../../designs/candidateNames.js";
+import type { DesignFeature } from "../../designs/choices/designFeature.js";
+import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
+import { computeOutagesUnderPractices } from "../../designs/environment/computeExternalOutages.js";
+import { getCandidateHostingEnvironment } from "../../designs/environment/reportHostingEnvironment.js";
+import { applyTuningToCandidate, type PlanCandidate } from "../../designs/generateCandidates.js";
+import { describeFeature } from "../../designs/settingLabels.js";
+import { backupIntervalSetting, logShippingSetting, snapshotSetting } from "../../designs/settings/backups.js";
+import { meanOrUpperBound } from "../../evaluation/candidateEvaluator.js";
+import { computeCandidateCost } from "../../judgment/assessCandidate.js";
+import { toSentence } from "../../judgment/sentences.js";
+import { sumPracticeStaffHours } from "../../request/environment/externalOutageProfile.js";
+import { formatOperatingPractices, type OperatingPracticeName } from "../../request/environment/operatingPractices.js";
+import { computeRestoreTime } from "../../request/inferScenarioFields.js";
+import { planRequestIfTuningAllowed } from "../../search/tuneSettings.js";
+import { listOperationalPrerequisites } from "../explanation/operationalPrerequisites.js";
+import { findCoveringDesign, type RecommendedPlan } from "./coveringDesigns.js";
+import { estimateCorruptionRecovery, estimateRecoveryTime, type RecoveryTimeAndDataLoss } from "./estimateRecovery.js";
+
+/** One way to cover a disruption class, with its annual cost on top of the recommendation. */
+interface Remedy extends RecoveryTimeAndDataLoss {
+  readonly name: string;
+  readonly extraCost: number;
+}
+
+interface CoverageQuery extends RecommendedPlan {
+  /** The RTO and RPO in seconds; infinite if one is given per class or not at all. */
+  readonly rto: number;
+  readonly rpo: number;
+}
+
+const AS_RECOMMENDED = "the recommendation as it is";
+
+/**
+ * Lists the classes of disruption that an RTO or RPO without a class leaves out, with what covering each would cost.
+ * For a zone or region, that comes from an evaluated design. For the others, it is estimated from list prices and the
+ * durations of recovery steps.
+ */
+export function listUncoveredDisruptions(plan: RecommendedPlan): UncoveredDisruption[] {
+  const { requirements, chosen } = plan;
+  const { spec, state } = chosen.scenario;
+  const [rto, rpo] = [requirements.objectives.rto, state === "stateful" ? requirements.objectives.rpo : undefined].map(
+    (time) => (typeof time === "number" ? time : Number.POSITIVE_INFINITY),
+  ) as [number, number];
+  if (!Number.isFinite(Math.min(rto, rpo)) || runsSingleJob(findArchitecture(chosen.architecture)!)) return [];
+  const subject = { ...plan, rto, rpo };
+  const isModeled = (...kinds: FailureDomainKind[]): boolean =>
+    (spec.sites ?? []).some(({ kind, fails }) => fails && kinds.includes(kind));
+  const hasReleases = spec.disruptions?.some(({ origin }) => origin === "release");
+  const site = `${nameWidestDomain(chosen)} loss`;
+  const isCorruptionLeftOut = state === "stateful" && !spec.corruption && listDataThreats(spec).length === 0;
+  return [
+    !isModeled("zone", "site", "region") && summarizeSiteLoss(subject, "zone", "zone loss"),
+    !isModeled("site", "region") && summarizeSiteLoss(subject, "region", site),
+    isCorruptionLeftOut && summarizeRemedies(subject, "corruption", "data corruption", listCorruptionRemedies(subject)),
+    Number.isFinite(rto) &&
+      !hasReleases &&
+      summarizeRemedies(subject, "release", "bad releases", listReleaseRemedies(subject)),
+  ].filter((entry) => entry !== false);
+}
+
+/** What is a region in the cloud is a site elsewhere. */
+const nameWidestDomain = (chosen: PlanCandidate): FailureDomainKind =>
+  getCandidateHostingEnvironment(chosen) === "cloud" ? "region" : "site";
+
+/** Returns a feature with another kind of failure domain in place of its regions. */
+function renameRegions(feature: DesignFeature, kind: FailureDomainKind): DesignFeature {
+  if (feature.kind !== "spread") return feature;
+  if (feature.within === "region") return { ...feature, within: kind };
+  return feature.domain === "region" ? { ...feature, domain: kind } : feature;
+}
+
+const covers = ({ rto, rpo }: CoverageQuery, { recoveryTime, dataAge }: RecoveryTimeAndDataLoss): boolean =>
+  recoveryTime <= rto && dataAge <= rpo;
+
+function summarizeRemedies(
+  query: CoverageQuery,
+  name: string,
+  label: string,
+  remedies: readonly Remedy[],
+): UncoveredDisruption {
+  const [best] = remedies.filter((remedy) => covers(query, remedy)).sort((a, b) => a.extraCost - b.extraCost);
+  const common = { class: name, label, isEstimate: true, plusTraffic: false };
+  if (!best) {
+    const text = `No option covers ${label}.${explainShortfall(query, remedies)}`;
+    return { ...common, extraCostPerYear: null, coveredBy: null, text };
+  }
+  const extraCostPerYear = Math.max(0, best.extraCost);
+  const text = toSentence(`covering ${label} with ${best.name} ${describeExtraCost(query, extraCostPerYear, false)}`);
+  return { ...common, extraCostPerYear, coveredBy: best.name, text };
+}
+
+function describeExtraCost({ chosen }: CoverageQuery, perYear: number, plusTraffic: boolean): string {
+  const cost =
+    perYear < 1 ? "nothing extra" : `about ${formatRoughMoney(perYear, chosen.scenario.prices.currency)}/year more`;
+  return `costs ${cost}${plusTraffic ? ", plus replication traffic" : ""}`;
+}
+
+function explainShortfall({ rto, rpo }: CoverageQuery, remedies: readonly RecoveryTimeAndDataLoss[]): string {
+  const quickest = Math.min(...remedies.map(({ recoveryTime }) => recoveryTime));
+  const newest = Math.min(...remedies.map(({ dataAge }) => dataAge));
+  if (Number.isFinite(quickest) && quickest > rto)
+    return ` The fastest recovery takes about ${formatRoughDuration(quickest)}.`;
+  return Number.isFinite(newest) && newest > rpo ? ` Up to ${formatRoughDuration(newest)} of data is lost.` : "";
+}
+
+/** Lists the recommended cluster as a remedy for corruption: untuned, and with each setting that keeps its backup fresher. */
+function listCorruptionRemedies({ context, requirements, chosen }: CoverageQuery): Remedy[] {
+  const seconds = computeRestoreTime(context.needs);
+  const changes = { corruption: seconds === undefined ? {} : { restore: `${seconds}s` } };
+  const cluster = getCandidateBeforePractices(chosen);
+  const candidate = applyTuningToCandidate(context, cluster, { features: [], changes });
+  if (!candidate) return [];
+  const document = { ...context.document, ...candidate.changes };
+  const choices = (
+    planRequestIfTuningAllowed(context) ? [backupIntervalSetting, snapshotSetting, logShippingSetting] : []
+  ).flatMap((setting) => setting.apply({ context, requirements, candidate, document }) ?? []);
+  return [candidate, ...choices.flatMap((choice) => applyTuningToCandidate(context, candidate, choice) ?? [])].map(
+    (option) => {
+      const extraCost = option.infrastructure - cluster.infrastructure;
+      return {
+        name: option.tuning?.features.map(describeFeature).join(", ") || (extraCost < 1 ? AS_RECOMMENDED : "a backup"),
+        extraCost,
+        ...estimateCorruptionRecovery(option, requirements.objectives),
+      };
+    },
+  );
+}
+
+/** Says what covering the loss of a zone or region would take, from a design that is evaluated for it. */
+function summarizeSiteLoss(query: CoverageQuery, kind: "zone" | "region", label: string): UncoveredDisruption {
+  const { context, chosen } = query;
+  const { found, requirements, relaxedRto, estimates } = findCoveringDesign(query, kind);
+  const common = { class: kind, label, extraCostPerYear: null, coveredBy: null, plusTraffic: false };
+  if (!found)
+    return { ...common, isEstimate: true, text: `No option covers ${label}.${explainShortfall(query, estimates)}` };
+  const { candidate, metrics } = found;
+  const { state, prices, spec } = candidate.scenario;
+  const features = candidate.features.map((feature) => renameRegions(feature, nameWidestDomain(chosen)));
+  const name = describeCandidate({ ...candidate, features }, chosen);
+  const extraCost = Math.max(0, candidate.infrastructure - chosen.infrastructure);
+  const isReplicated = state === "stateful" && listSitesWithNodes(spec.sites ?? []).length > 1;
+  const plusTraffic = isReplicated && "crossRegionTraffic" in prices.items && !context.needs.data?.writeRate;
+  const cost = describeExtraCost(query, extraCost, plusTraffic);
+  const design = {
+    id: candidate.id,
+    name,
+    infrastructure: candidate.infrastructure,
+    downtimePerYear: meanOrUpperBound(metrics.unavailability) * YEAR,
+    total: meanOrUpperBound(computeCandidateCost(candidate, metrics, requirements).total),
+    rto: relaxedRto ?? (Number.isFinite(query.rto) ? query.rto : null),
+    takesForGranted: listOperationalPrerequisites(context, candidate),
+  };
+  const evaluated = { ...common, plusTraffic, isEstimate: false, design };
+  if (relaxedRto === undefined)
+    return {
+      ...evaluated,
+      extraCostPerYear: extraCost,
+      coveredBy: name,
+      text: toSentence(`covering ${label} with ${name} ${cost}`),
+    };
+  const instead = `With an RTO of ${formatDuration(relaxedRto)}, covering it with ${name} ${cost}.`;
+  return { ...evaluated, text: `No option covers ${label} within ${formatDuration(query.rto)}. ${instead}` };
+}
+
+/** The practices that shorten an outage from a bad release. A canary makes such outages rarer, but no shorter. */
+const RELEASE_PRACTICES: readonly (readonly OperatingPracticeName[])[] = [
+  [],
+  ["fast-rollback"],
+  ["on-call"],
+  ["fast-rollback", "on-call"],
+];
+
+function listReleaseRemedies({ context, requirements, chosen }: CoverageQuery): Remedy[] {
+  const { practices = [], changes, scenario, outageProfile } = chosen;
+  const options = context.needs.constraints?.newPractices === false ? [[]] : RELEASE_PRACTICES;
+  return options.flatMap((added: readonly OperatingPracticeName[]) => {
+    if (added.some((name) => practices.includes(name))) return [];
+    const set = computeOutagesUnderPractices(
+      context,
+      changes,
+      getCandidateHostingEnvironment(chosen),
+      [...practices, ...added],
+      "production",
+    );
+    const release = set?.outages.find(({ cause }) => cause === "release");
+    if (!set || !release) return [];
+    const hours = sumPracticeStaffHours(set) - (outageProfile ? sumPracticeStaffHours(outageProfile.adopted) : 0);
+    return {
+      name: added.length === 0 ? AS_RECOMMENDED : formatOperatingPractices(added),
+      extraCost: hours * (scenario.prices.items.staffHour?.amount ?? 0),
+      recoveryTime: estimateRecoveryTime(release.disruption, requirements.objectives),
+      dataAge: 0,
+    };
+  });
+}

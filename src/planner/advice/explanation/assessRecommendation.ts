@@ -1,0 +1,41 @@
+import { resolveServiceHours } from "../../../objectives/availability.js";
+import type { Assessment } from "../../../results/assessmentSchema.js";
+import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import { assessSystem } from "../../../study/assessment/assessSystem.js";
+import { simulateAddedCauses } from "../../../study/forecast/clusterForecast.js";
+import { PARTITION_CAUSE } from "../../designs/environment/splitBrainOutages.js";
+import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
+import type { CandidateAssessment } from "../../judgment/assessCandidate.js";
+import { assessEachObjective, computeCandidateCost } from "../../judgment/assessCandidate.js";
+import type { PlanRequirements } from "../../request/planRequirements.js";
+
+/**
+ * Assesses the recommendation of a plan from the figures that it was chosen by.
+ * @param exported the scenario that `--out` writes, as parsed. Its environment is the one that `run` then uses.
+ */
+export function assessRecommendation(
+  evaluator: CandidateEvaluator,
+  { candidate, metrics }: CandidateAssessment,
+  requirements: PlanRequirements,
+  exported: Scenario,
+): Assessment {
+  const { environment, objectives } = exported;
+
+  return assessSystem({
+    environment,
+    whole: {
+      objectives,
+      rows: assessEachObjective(evaluator, candidate, requirements).flatMap((result) => result.rows()),
+      unavailability: metrics.unavailability,
+      unavailabilityInHours: resolveServiceHours(objectives) && metrics.modelMetrics.perService.unavailability,
+      ownUnavailability: metrics.cluster?.unavailability,
+      simulatedCauses: [
+        ...simulateAddedCauses(exported),
+        ...(candidate.outageProfile?.adopted.outages.filter(({ cause }) => cause === PARTITION_CAUSE) ?? []),
+      ],
+      inputs: candidate.scenario.spec,
+      incidents: metrics.incidents,
+    },
+    cost: { ...computeCandidateCost(candidate, metrics, requirements), currency: exported.prices.currency },
+  });
+}

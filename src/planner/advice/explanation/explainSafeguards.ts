@@ -1,0 +1,27 @@
+import { flattenAndDropFalsy, joinWithAnd } from "../../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import type { DataSafeguardSummary } from "../../../results/planSafeguardsSchema.js";
+import type { PlanCandidate } from "../../designs/generateCandidates.js";
+import { SELF_FENCING_LABEL } from "../../designs/safeguards/summarizeDataSafeguards.js";
+
+/** Names the safeguards of a design that the scenario does not describe, and that a cluster may lack; empty if none. */
+export const formatAddedDataSafeguards = (safeguards: DataSafeguardSummary | undefined): string =>
+  joinWithAnd((safeguards?.included ?? []).flatMap(({ added, text }) => (added ? text : [])));
+
+/** Returns the notes on what the safeguards of a recommendation assume. */
+export function explainDataSafeguardAssumptions({
+  safeguards: { required, included },
+  scenario,
+  changes,
+}: PlanCandidate): string[] {
+  if (!required) return [];
+  return flattenAndDropFalsy(
+    included.some(({ text }) => text === SELF_FENCING_LABEL) &&
+      "Self-fencing means that the primary stops writing as soon as it loses quorum, as with a leader lease or DRBD quorum.",
+    changes.takeover !== undefined &&
+      `Failover to a running replica is assumed to take ${formatDuration(scenario.spec.takeover.law.mean)} on average. Set --failover-time to change that.`,
+    scenario.needs?.data?.size === undefined &&
+      included.some(({ name }) => name !== "fencing") &&
+      "Storage and backup are priced for 1 TB of data per service. Set --data-size to change that.",
+  );
+}

@@ -1,0 +1,61 @@
+import { listSeparateSites } from "../../../cluster/failureDomains/separateSites.js";
+import { FIBER_SECONDS_PER_METER } from "../../../cluster/replication/replicationLink.js";
+import { maxDistanceForRoundTrip } from "../../../cluster/replication/replicationSection.js";
+import { formatInteger } from "../../../input/format/numbers.js";
+import { formatDuration, formatRoughDuration } from "../../../input/units/duration.js";
+import { writeLatencyObjective } from "../../../objectives/writeLatency.js";
+import type { PlanCandidate } from "../../designs/generateCandidates.js";
+import { describeHeadroom } from "../../designs/safeSizes.js";
+import { formatFeature } from "../../designs/settingLabels.js";
+import type { ParsedPlanRequest } from "../../request/planRequest.js";
+
+/** Lists what a recommendation relies on besides its purchases: who arbitrates, and what operators must do. */
+export function listOperationalPrerequisites(context: ParsedPlanRequest, candidate: PlanCandidate): string[] {
+  const { scenario, design, untuned, tuning } = candidate;
+  const { recovery, backup, quorum, sites } = scenario.spec;
+  const hasRemoteWitness =
+    quorum?.witness && quorum.witness.domain === undefined && listSeparateSites(sites).length > 0;
+  const byOperator = (what: string, mean: number) =>
+    `An operator decides to ${what}, on average ${formatRoughDuration(mean)} after the outage is detected.`;
+  // A tuned declaration time is already listed with the tuning.
+  const before = untuned?.scenario.spec;
+  const isUntuned = [before?.recovery ?? recovery, before?.backup ?? backup].every(
+    (section, i) => section?.declare.mean === [recovery, backup][i]?.declare.mean,
+  );
+  return [
+    ...describeHeadroom(candidate),
+    ...describeSyncReplication(context, candidate),
+    ...(hasRemoteWitness || recovery?.automatic
+      ? ["Both sites can reach a witness at a third site, which distinguishes a site outage from a WAN link failure."]
+      : []),
+    ...(recovery && !recovery.automatic && isUntuned
+      ? [byOperator("fail over to the other site", recovery.declare.mean)]
+      : []),
+    ...(design.recoveryPoint === "backup" && isUntuned
+      ? [byOperator("rebuild the server from backup", backup.declare.mean)]
+      : []),
+    ...(tuning?.features.length
+      ? [`These settings are in place: ${tuning.features.map(formatFeature).join(", ")}.`]
+      : []),
+  ];
+}
+
+const HUNDRED_KM = 1e5;
+
+/** States what synchronous replication between sites relies on, unless the request gives both a distance and a limit. */
+function describeSyncReplication({ needs, base }: ParsedPlanRequest, candidate: PlanCandidate): string[] {
+  const { scenario, design, roundTrip } = candidate;
+  const [site] = listSeparateSites(scenario.spec.sites);
+  if (!site || scenario.state === "stateless" || design.recoveryPoint !== "replicas") return [];
+  const limit = writeLatencyObjective.readTarget({ needs, spec: base.spec });
+  if (roundTrip > 0 && limit !== undefined) return [];
+  const wait = `for synchronous replication to another ${site.kind}`;
+  if (roundTrip > 0) return [`Each write can wait ${formatDuration(roundTrip)} ${wait} (needs.sites.writeWithin).`];
+  const rate = `${formatDuration(2 * HUNDRED_KM * FIBER_SECONDS_PER_METER)} per 100 km`;
+  if (limit === undefined)
+    return [`Each write can wait ${wait}, ${rate}. To check that, set needs.sites.distances and writeWithin.`];
+  const km = Math.floor(maxDistanceForRoundTrip(limit) / 1000);
+  return [
+    `The ${site.kind}s are within ${formatInteger(km)} km, so that a write waits at most ${formatDuration(limit)} ${wait} (${rate}).`,
+  ];
+}

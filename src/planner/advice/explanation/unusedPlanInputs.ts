@@ -1,0 +1,154 @@
+import { createArchitectureTraitsLookup, findArchitecture } from "../../../architectures/registry.js";
+import { runsSingleJob } from "../../../cluster/architectureTraits.js";
+import { listDataThreats } from "../../../cluster/disruption/dataThreatSections.js";
+import { listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import type { PlanRequirementsSection } from "../../../scenario/prices/planRequirementsSchema.js";
+import {
+  explainUnusedFailoverFields,
+  explainUnusedLoadFields,
+  explainUnusedQualifiers,
+  NO_LOAD,
+} from "../../../study/unusedInputs/clusterInputs.js";
+import {
+  findUnusedInputs,
+  type ReasonsForNoEffect,
+  type UnusedInput,
+} from "../../../study/unusedInputs/findUnusedInputs.js";
+import { repairsOnlyInWorkingHours } from "../../../study/workload/serviceHoursDowntime.js";
+import type { PlanCandidate } from "../../designs/generateCandidates.js";
+import { computeRestoreTime } from "../../request/inferScenarioFields.js";
+import type { ParsedPlanRequest } from "../../request/planRequest.js";
+import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
+import { listRequestInputs } from "../../request/requestInputs.js";
+
+/** Fields that can appear both in a scenario and under `needs:`. */
+const DUPLICATED_FIELDS = [
+  "downtimeCost",
+  "slaCredit",
+  "horizon",
+  "dataLossCost",
+  "dataValue",
+] as const satisfies readonly (keyof PlanRequirementsSection)[];
+
+const SINGLE_SITE = "no option spans several sites (see --max-sites)";
+const NO_ENVIRONMENT = "the plan includes no environment (see --environment)";
+
+const isMultiSite = ({ spec }: PlanCandidate["scenario"]): boolean => listSitesWithNodes(spec.sites ?? []).length > 1;
+
+/** Explains the fields that the plan decides by itself, or that none of its candidates has a use for. */
+function explainUnusedByCandidates(
+  { original: raw, document, needs, base }: ParsedPlanRequest,
+  candidates: readonly PlanCandidate[],
+): ReasonsForNoEffect {
+  const isJob = runsSingleJob(createArchitectureTraitsLookup(base.architecture).design);
+  const isSingleSite = candidates.every(({ scenario }) => !isMultiSite(scenario));
+  const isUnusedByAll = (field: string): boolean =>
+    candidates.length > 0 &&
+    candidates.every(({ scenario, design }) => explainUnusedFailoverFields(scenario, design)[field]);
+  const countsNoSite =
+    candidates.length > 0 &&
+    candidates.every(({ scenario }) => !scenario.spec.sites?.length) &&
+    "no option is placed in sites, so the loss of one is not counted";
+  const isSameAtAnyHour =
+    candidates.every(({ scenario }) => !repairsOnlyInWorkingHours(scenario)) &&
+    "failures and repairs do not depend on the time of day, so the availability is the same in all hours (see workingHours)";
+  // As flags, the architecture and the number of nodes restrict the candidates.
+  return {
+    architecture:
+      raw.architecture !== undefined &&
+      candidates.some(({ architecture }) => architecture !== base.architecture) &&
+      "the plan chooses the architecture (restrict it with --arch or needs.constraints.architectures, or describe your current setup in needs.today)",
+    nodes:
+      raw.nodes !== undefined &&
+      !isJob &&
+      "the plan chooses the number of nodes (restrict it with --nodes or needs.constraints.maxNodes)",
+    recovery:
+      candidates.every(({ scenario }) => !scenario.spec.recovery) &&
+      "no option fails over to a second site (see --max-sites)",
+    "needs.data.writeRate": isSingleSite && "no option replicates data to another failure domain",
+    "needs.sites.max": (needs.sites?.max ?? 1) > 1 && countsNoSite,
+    "needs.sites.distances": countsNoSite,
+    "needs.sites.writeWithin": isSingleSite && SINGLE_SITE,
+    "needs.sites.third": needs.sites?.third === true && isSingleSite && !document.network && SINGLE_SITE,
+    repairContracts:
+      candidates.every(({ repairContract }) => !((repairContract ?? "") in asMappingOrEmpty(raw.repairContracts))) &&
+      "no option uses these contracts (see mttr, repairContract and needs.constraints.repairContracts)",
+    cascade:
+      candidates.every(({ architecture }) => !findArchitecture(architecture)!.sharesLoad) &&
+      "no option shares the load among its nodes",
+    "needs.constraints.platforms":
+      candidates.length > 0 && candidates.every(({ scenario }) => !scenario.platform) && "no option runs on a platform",
+    "objectives.hours": isSameAtAnyHour,
+    "objectives.days": isSameAtAnyHour,
+    standby: isUnusedByAll("standby") && "no option has a standby node",
+    coverage: isUnusedByAll("coverage") && "no option fails over to a standby within its site",
+  };
+}
+
+/** Explains the fields about data and backups that cannot affect the plan. */
+function explainUnusedDataFields({ needs, base }: ParsedPlanRequest, losesData: boolean): ReasonsForNoEffect {
+  const hasThreat = listDataThreats(base.spec).length > 0;
+  const isStateless = base.state === "stateless" && "the service is stateless";
+  const isLossIgnored =
+    (needs.dataLossCost ?? base.dataLossCost ?? base.objectives.rpo) === undefined &&
+    !hasThreat &&
+    "there is no RPO and data loss is not priced (see --rpo and --data-loss-cost)";
+  return {
+    dataLossCost: !losesData && "none of the options loses data",
+    dataSize: needs.data?.size !== undefined && "needs.data.size overrides it",
+    "needs.immutableCopy": hasThreat
+      ? base.spec.backup.immutable !== undefined && "the backup already has an immutable copy"
+      : "nothing threatens the backups (see ransomware)",
+    "needs.backup.every": isLossIgnored,
+    "needs.backup.takes": isLossIgnored,
+    "needs.data.restoreRate": needs.data?.size === undefined && "the data size is not set (see --data-size)",
+    "backup.restore":
+      computeRestoreTime(needs) !== undefined &&
+      "the restore time is computed from needs.data.size and needs.data.restoreRate",
+    "needs.data.size": isStateless,
+    "objectives.rpo": isStateless,
+  };
+}
+
+/**
+ * Lists the inputs of a request that cannot affect the plan for a cluster, since their author presumably expects them to.
+ * @param candidates the candidates that were considered.
+ * @param losesData whether any of them has a data loss cost.
+ */
+export function listUnusedPlanInputs(
+  context: ParsedPlanRequest,
+  candidates: readonly PlanCandidate[],
+  losesData: boolean,
+): UnusedInput[] {
+  const { request, original: raw, needs, base, environment } = context;
+  const stated = listRequestInputs(request);
+  const grows = needs.services?.some(({ growth }) => growth);
+  const noLoad = !base.spec.load && NO_LOAD;
+  const reasons: ReasonsForNoEffect = {
+    ...explainUnusedByCandidates(context, candidates),
+    ...explainUnusedDataFields(context, losesData),
+    ...explainUnusedLoadFields(base, stated),
+    ...explainUnusedQualifiers([base.objectives], (base.spec.batch ?? base.spec.stream) !== undefined),
+    "service.demand": noLoad,
+    "service.capacityPerNode": noLoad,
+    "needs.services.0.growth": noLoad,
+    "needs.services.0.season": noLoad,
+    "needs.services.0.peak": noLoad,
+    "needs.services.0.latencyP99": noLoad,
+    horizon: !grows && listDataThreats(base.spec).length === 0 && "the demand does not grow (see --growth)",
+    scope: (raw.scope ?? "cluster") !== "cluster" && raw.environment === "none" && "there is no environment",
+    practices: !environment && NO_ENVIRONMENT,
+    calibration: !environment && NO_ENVIRONMENT,
+    slo: "only hasim run reads it (a plan takes --availability)",
+    drill: "only hasim drill reads it",
+    experiment: "only hasim drill reads it",
+  };
+  const overridden = DUPLICATED_FIELDS.filter((field) => raw[field] !== undefined && needs[field] !== undefined);
+  return [
+    ...overridden.map((field): UnusedInput => {
+      const reason = "a flag or the value under needs overrides it";
+      return { field, name: field, value: "", reason, target: undefined };
+    }),
+    ...findUnusedInputs(stated, reasons, ["needs.sites.writeWithin"]),
+  ];
+}

@@ -1,0 +1,211 @@
+import { formatDuration } from "../../../input/units/duration.js";
+import { formatPercent } from "../../../input/units/fraction.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
+import { maxBy, minBy, sumBy } from "../../../kernel/collections.js";
+import { scaleEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
+import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchemas.js";
+import { getObjectiveDefinition, type ObjectiveName } from "../../../objectives/registry.js";
+import { listRtoRpoTargets, type RtoRpoObjective } from "../../../objectives/rtoRpoTargets.js";
+import type { ComparedOption, OptionComparison } from "../../../results/planResultSchema.js";
+import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
+import type { PlanCandidate } from "../../designs/generateCandidates.js";
+import {
+  assessCandidate,
+  type CandidateAssessment,
+  computeCandidateCost,
+  listObjectivesMissedUpFront,
+} from "../../judgment/assessCandidate.js";
+import { withOperatingPractices } from "../../judgment/practiceVariants.js";
+import type { PlanRequirements } from "../../request/planRequirements.js";
+import { listStatedObjectives, withOnlyObjective } from "../../request/planRequirements.js";
+import { type CandidatesWithEvaluator, estimateTotalAnnualCost } from "../../search/candidateSet.js";
+import { applyAllTunableSettings } from "../../search/tuneSettings.js";
+import { extractCandidateIdentity } from "../explanation/candidateResult.js";
+
+interface ComparisonQuery {
+  readonly candidateSet: CandidatesWithEvaluator;
+  readonly requirements: PlanRequirements;
+  /** All clusters of the search, including those that it eliminated. */
+  readonly considered: readonly PlanCandidate[];
+  /** The candidates that were evaluated in full, lowest total cost first. */
+  readonly assessments: readonly CandidateAssessment[];
+  readonly chosen: CandidateAssessment | null;
+  /** Other candidates that the plan's text refers to. */
+  readonly mentioned: readonly PlanCandidate[];
+}
+
+const STRATEGIES = ["none", "dr", "ha", "ha+dr"] as const;
+
+/** A cluster that the search eliminated is evaluated for the comparison only up to this size, which is quick. */
+const MAX_NODES_TO_EVALUATE = 3;
+
+/**
+ * Selects the few options that a decision is between, by strategy and then by price: the recommendation, the best option of each other
+ * strategy (no redundancy, DR, HA, both), the next best design, and the candidates that the plan mentions.
+ */
+export function compareOptions(query: ComparisonQuery): OptionComparison {
+  const { requirements, assessments, chosen, mentioned } = query;
+  const representatives = STRATEGIES.flatMap((strategy) =>
+    strategy === chosen?.candidate.strategy ? [chosen] : (findBestOfStrategy(query, strategy) ?? []),
+  );
+  const runnerUp = assessments.find(
+    ({ candidate, feasible }) => feasible && chosen && !hasSameShape(candidate, chosen.candidate),
+  );
+  const all = [...representatives, ...mentioned.map((other) => assess(query, other)), ...(runnerUp ? [runnerUp] : [])];
+  const baseline = findDoNothingBaseline(query, representatives);
+  const listed = baseline ? [...all, baseline] : all;
+  const distinct = listed.filter(
+    ({ candidate }, i) => listed.findIndex((other) => other.candidate.id === candidate.id) === i,
+  );
+  const rank = ({ candidate }: CandidateAssessment): number => STRATEGIES.indexOf(candidate.strategy);
+  return {
+    targets: listStatedObjectives(requirements).map((objective) => ({
+      objective,
+      label: labelTarget(objective, requirements),
+    })),
+    rows: distinct
+      .toSorted((a, b) => rank(a) - rank(b) || a.candidate.infrastructure - b.candidate.infrastructure)
+      .map((assessment) => ({
+        ...buildRow(query, assessment),
+        isBestOfStrategy: representatives.includes(assessment),
+        isBaselineOnly: !all.includes(assessment),
+      })),
+  };
+}
+
+/** Finds the cheapest purchase without redundancy or new practices, if the best one without redundancy has some. */
+function findDoNothingBaseline(
+  query: ComparisonQuery,
+  representatives: readonly CandidateAssessment[],
+): CandidateAssessment | undefined {
+  const best = representatives.find(({ candidate }) => candidate.strategy === "none")?.candidate;
+  if (!best?.practices?.length) return undefined;
+  const alike = query.considered.filter((candidate) => hasSameShape(candidate, best));
+  const cheapest = minBy([getCandidateBeforePractices(best), ...alike], ({ infrastructure }) => infrastructure);
+  return assess(query, withOperatingPractices(cheapest));
+}
+
+const hasSameShape = (candidate: PlanCandidate, other: PlanCandidate): boolean =>
+  candidate.architecture === other.architecture && candidate.nodes === other.nodes;
+
+/** Returns the plan's own assessment of a candidate, or else a new one. */
+const assess = (
+  { candidateSet, assessments, requirements }: ComparisonQuery,
+  candidate: PlanCandidate,
+): CandidateAssessment =>
+  assessments.find((assessment) => assessment.candidate.id === candidate.id) ??
+  assessCandidate(candidateSet.evaluator, candidate, requirements);
+
+const countMissedObjectives = ({ misses, unclear }: CandidateAssessment): number =>
+  unclear ? 0.5 : new Set(misses.map(({ objective }) => objective)).size;
+
+/**
+ * Finds the candidate of a strategy that misses the fewest objectives, and among those the cheapest in total. Unless it
+ * meets the requirements, it gets the practices of the recommendation, so that the two differ only in their design.
+ */
+function findBestOfStrategy(
+  query: ComparisonQuery,
+  strategy: PlanCandidate["strategy"],
+): CandidateAssessment | undefined {
+  const { candidateSet, requirements, assessments, chosen } = query;
+  const evaluated = assessments.filter(({ candidate }) => candidate.strategy === strategy);
+  const feasible = evaluated.find((assessment) => assessment.feasible);
+  if (feasible) return feasible;
+  const candidates =
+    evaluated.length > 0 ? evaluated.map(({ candidate }) => candidate) : listEliminated(query, strategy);
+  const withPractices = (candidate: PlanCandidate, own = candidate.practices) =>
+    assess(query, withOperatingPractices(candidate, chosen ? chosen.candidate.practices : own));
+  const total = ({ candidate }: CandidateAssessment) => estimateTotalAnnualCost(candidateSet, candidate, requirements);
+  // Without a recommendation, a tie goes to the option that a relaxation leads to.
+  const rank = ({ candidate }: CandidateAssessment) => (!chosen && query.mentioned.includes(candidate) ? 0 : 1);
+  const [best] = candidates
+    .map((candidate) => withPractices(candidate))
+    .sort((a, b) => countMissedObjectives(a) - countMissedObjectives(b) || rank(a) - rank(b) || total(a) - total(b));
+  if (!best || strategy !== "dr" || !candidateSet.tuningContext || best.candidate.untuned) return best;
+  // Fresher backups are cheap, and DR without them would be an unfair rival.
+  const cluster = getCandidateBeforePractices(best.candidate);
+  const tuned = applyAllTunableSettings(candidateSet.tuningContext, cluster, requirements);
+  const improved = tuned && withPractices(tuned, best.candidate.practices);
+  const countMet = (assessment: CandidateAssessment) =>
+    Object.values(judgeEachObjective(query, assessment)).filter((verdict) => verdict === "met").length;
+  return improved && countMet(improved) > countMet(best) ? improved : best;
+}
+
+/** Returns the most promising small cluster of a strategy that the search eliminated; none if there is none. */
+function listEliminated(
+  { considered, requirements, chosen }: ComparisonQuery,
+  strategy: PlanCandidate["strategy"],
+): PlanCandidate[] {
+  const small = considered
+    .filter((candidate) => candidate.strategy === strategy && candidate.nodes <= MAX_NODES_TO_EVALUATE)
+    .sort((a, b) => a.infrastructure - b.infrastructure);
+  if (small.length === 0) return [];
+  const best = minBy(small, (candidate) => listObjectivesMissedUpFront(candidate, requirements).length);
+  // Without a standby the repair contract decides the downtime, so each one is tried.
+  const alike = small.filter((other) => hasSameShape(other, best) && other.settings === best.settings);
+  return best.nodes === 1
+    ? alike
+    : [alike.find(({ repairContract }) => repairContract === chosen?.candidate.repairContract) ?? best];
+}
+
+/** Returns the verdict on each objective; null where it would take a long simulation that the plan did not need. */
+function judgeEachObjective(
+  { candidateSet, requirements }: ComparisonQuery,
+  assessment: CandidateAssessment,
+): Record<string, ObjectiveVerdict | null> {
+  const judge = (objective: ObjectiveName, { misses, byObjective }: CandidateAssessment): ObjectiveVerdict | null => {
+    const own = misses.filter((miss) => miss.objective === objective);
+    if (own.length > 0) return own.every(({ unclear }) => unclear) ? "undecided" : "missed";
+    if (getObjectiveDefinition(objective).basis === "purchase") return "met";
+    const result = byObjective[objective];
+    return result ? (result.verdict ?? result.rows()[0]?.verdict ?? "met") : null;
+  };
+  const { candidate } = assessment;
+
+  const judgeAlone = (objective: ObjectiveName) => {
+    const alone = { ...withOnlyObjective(requirements, objective), dataLossCost: undefined };
+    return judge(objective, assessCandidate(candidateSet.evaluator, candidate, alone));
+  };
+  return Object.fromEntries(
+    listStatedObjectives(requirements).map((objective) => [
+      objective,
+      judge(objective, assessment) ??
+        (candidate.nodes <= MAX_NODES_TO_EVALUATE || !assessment.metrics.fallback ? judgeAlone(objective) : null),
+    ]),
+  );
+}
+
+function buildRow(
+  query: ComparisonQuery,
+  assessment: CandidateAssessment,
+): Omit<ComparedOption, "isBestOfStrategy" | "isBaselineOnly"> {
+  const { candidate, metrics } = assessment;
+  const { requirements } = query;
+  const causes = Object.entries(metrics.origins).flatMap(([cause, { mean }]) => (mean ? [{ cause, mean }] : []));
+  const main = causes.length > 0 && maxBy(causes, ({ mean }) => mean);
+  const { infrastructure, outage, credits, dataLoss, total } = computeCandidateCost(candidate, metrics, requirements);
+  return {
+    ...extractCandidateIdentity(candidate),
+    strategy: candidate.strategy,
+    infrastructure,
+    outageCost: requirements.downtimeCost > 0 ? outage : null,
+    credits,
+    dataLossCost: dataLoss,
+    total,
+    downtimePerYear: scaleEstimate(metrics.unavailability, YEAR),
+    environmentDowntimePerYear: (candidate.outageProfile?.adopted.unavailability ?? 0) * YEAR,
+    ...(main && { mainCause: { cause: main.cause, share: main.mean / sumBy(causes, ({ mean }) => mean) } }),
+    verdicts: judgeEachObjective(query, assessment),
+  };
+}
+
+/** Returns a column header for a target: "99.95%", "RTO 15m", "Budget". */
+function labelTarget(objective: ObjectiveName, { objectives }: PlanRequirements): string {
+  const target = objectives[objective];
+  if (objective === "availability") return formatPercent(target as number);
+  const { label, relaxation } = getObjectiveDefinition(objective);
+  const name = label.replace(/^the | (target|limit)$/g, "").replace("-", " ");
+  const [time, ...others] = relaxation.to === "search" ? listRtoRpoTargets(target as RtoRpoObjective) : [];
+  if (time && others.length === 0) return `${name} ${formatDuration(time.seconds)}${time.of ? ` (${time.of})` : ""}`;
+  return /^p\d/.test(name) ? name : name[0]!.toUpperCase() + name.slice(1);
+}

@@ -1,0 +1,64 @@
+import { unique } from "../../../kernel/collections.js";
+import { memoize } from "../../../kernel/memoize.js";
+import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
+import type { PlanCandidate } from "../../designs/generateCandidates.js";
+import type { CandidateAssessment } from "../../judgment/assessCandidate.js";
+import { conservativeTotalCost } from "../../judgment/assessCandidate.js";
+import { listStatedObjectives, withoutObjective } from "../../request/planRequirements.js";
+import type { CandidatesWithEvaluator } from "../../search/candidateSet.js";
+import { boundTotalCost } from "../../search/candidateSet.js";
+import type { Choice } from "../../search/choose.js";
+import { findCheapestFeasible } from "../../search/choose.js";
+import type { PlanProblem } from "../../search/planProblem.js";
+import { addBackupProtectionVariants } from "../../search/tuneSettings.js";
+import { sortByMigrationStepCount } from "./selectOfferedOptions.js";
+
+/**
+ * Clusters that cannot win are evaluated only to show what more money buys: at least this many, and more while their
+ * episodes have had fewer states than this in all. A simulation counts as a third of those.
+ */
+const EXTRA = { min: 2, states: 900 } as const;
+
+/** This many of the candidates that are nearest to the current setup are always listed. */
+const NEAREST_TO_CURRENT = 10;
+
+/**
+ * Selects the clusters that a plan lists, and among which it looks for break-even points: all that the search has
+ * evaluated, those that its alternatives need, and a few more. The recommendation does not depend on it.
+ */
+export function selectShortlist(
+  { context, requirements, current, space, chosen, considered, evaluated }: PlanProblem & Choice,
+  nearMiss: CandidateAssessment | null,
+): CandidatesWithEvaluator {
+  const { evaluator, tuningContext } = space;
+  const bound = memoize((cluster: PlanCandidate) => boundTotalCost(cluster, requirements));
+  const all = addBackupProtectionVariants({ ...space, candidates: considered }, requirements).candidates;
+  const byPrice = all.toSorted((a, b) => bound(a) - bound(b));
+  const { budget = 0 } = requirements.objectives;
+  const total = chosen ? conservativeTotalCost(chosen, requirements) : 0;
+  // Without a recommendation, each relaxation needs what would be chosen without its objective.
+  const relaxed = chosen
+    ? []
+    : listStatedObjectives(requirements).map((name) =>
+        findCheapestFeasible(space, withoutObjective(requirements, name)),
+      );
+  const listed = new Set([
+    ...evaluated,
+    ...[chosen, nearMiss, ...relaxed].flatMap((one) => (one ? getCandidateBeforePractices(one.candidate) : [])),
+    ...all.filter((cluster) => context.needs.thorough || bound(cluster) <= total || cluster.infrastructure <= budget),
+    ...(current ? sortByMigrationStepCount(current, byPrice).slice(0, NEAREST_TO_CURRENT) : []),
+  ]);
+  let states = 0;
+  for (const [i, cluster] of byPrice.filter((one) => !listed.has(one)).entries()) {
+    if (i >= EXTRA.min && states >= EXTRA.states) break;
+    listed.add(cluster);
+    states += evaluator.evaluate(cluster).episodes?.states ?? EXTRA.states / 3;
+  }
+  const inOrder = all.filter((cluster) => listed.has(cluster));
+  return {
+    candidates: unique([...inOrder, ...listed]),
+    evaluator,
+    tuningContext,
+    isShortlist: inOrder.length < all.length,
+  };
+}

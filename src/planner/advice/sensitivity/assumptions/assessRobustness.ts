@@ -1,0 +1,144 @@
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../../../input/format/wordingHelpers.js";
+import { minBy } from "../../../../kernel/collections.js";
+import { bisect } from "../../../../kernel/math/bisection.js";
+import { pow } from "../../../../kernel/math/deterministicMath.js";
+import { getObjectiveDefinition, type ObjectiveName } from "../../../../objectives/registry.js";
+import type { DecisiveAssumption, PlanRobustness } from "../../../../results/planRobustnessSchema.js";
+import { describeAlternative } from "../../../designs/candidateNames.js";
+import { getCandidateBeforePractices } from "../../../designs/environment/candidateBeforePractices.js";
+import type { PlanCandidate } from "../../../designs/generateCandidates.js";
+import type { CandidateEvaluator } from "../../../evaluation/candidateEvaluator.js";
+import type { CandidateAssessment } from "../../../judgment/assessCandidate.js";
+import type { ParsedPlanRequest } from "../../../request/planRequest.js";
+import type { PlanRequirements } from "../../../request/planRequirements.js";
+import { listStatedObjectives } from "../../../request/planRequirements.js";
+import { ClusterProbe } from "./clusterProbe.js";
+import { describeAssumption, formatAssumedValue } from "./describeAssumption.js";
+import { listOutageRateVariations, listPriceVariations } from "./linearVariations.js";
+import { listModelVariations } from "./modelVariations.js";
+import { type AssumptionVariation, findOverturn, type Overturn, type PlanDecision } from "./whatIf.js";
+
+/** The number of rivals on each side: cheaper ones that miss a target, and more expensive ones that meet them all. */
+const MAX_RIVALS = 3;
+const MAX_REPORTED = 3;
+/** Targets whose metrics are not estimated again under other defaults. */
+const UNCHECKED_TARGETS: readonly ObjectiveName[] = ["degraded", "deadline"];
+
+/** Where a variation overturns the recommendation, as a share of the way from the assumed value to its limit. */
+interface BreakEven {
+  readonly variation: AssumptionVariation;
+  readonly position: number;
+  readonly overturn: Overturn;
+}
+
+/**
+ * Varies the assumed defaults and list prices over their plausible ranges, one at a time, and reports those that come
+ * closest to making the recommendation miss a target or lose to one of its nearest rivals.
+ * @param others the other assessed candidates, lowest total cost first.
+ * @returns also a function that says what to measure to decide for a rival, if a default could.
+ */
+export function assessRobustness(
+  context: ParsedPlanRequest,
+  evaluator: CandidateEvaluator,
+  requirements: PlanRequirements,
+  { candidate: chosen }: CandidateAssessment,
+  others: readonly CandidateAssessment[],
+  nearMiss: CandidateAssessment | null,
+): { readonly robustness: PlanRobustness; measureFor(rival: PlanCandidate): string | undefined } {
+  const decision = { chosen, evaluator, requirements };
+  const rivals = selectRivals(decision, nearMiss ? [nearMiss, ...others] : others);
+  const clusters = [chosen, ...rivals.map(({ candidate }) => candidate)].map(getCandidateBeforePractices);
+  const probe = new ClusterProbe(evaluator);
+  const found = [
+    ...listOutageRateVariations(context, decision, clusters),
+    ...listPriceVariations(context, decision, clusters),
+    ...listModelVariations(context, decision, rivals, probe),
+  ].flatMap(findBreakEven);
+  // A missed target matters more than a saving, which is small near the break-even value.
+  const ranked = found
+    .toSorted((a, b) => Number(!a.overturn.misses) - Number(!b.overturn.misses) || a.position - b.position)
+    .filter(({ variation }, i, all) => all.findIndex((other) => other.variation.preset === variation.preset) === i);
+
+  const uncheckedTargets = listStatedObjectives(requirements).filter((name) => UNCHECKED_TARGETS.includes(name));
+  const decisive = selectReported(ranked).map((breakEven) => describeBreakEven(breakEven, chosen));
+  return {
+    robustness: { decisive, notVaried: [], uncheckedTargets, text: summarize(ranked.length, uncheckedTargets) },
+    measureFor(rival) {
+      const deciding = found.filter(({ overturn }) => overturn.to?.id === rival.id);
+      return deciding.length > 0
+        ? describeAssumption(minBy(deciding, ({ position }) => position).variation).measure
+        : undefined;
+    },
+  };
+}
+
+/** Selects the nearest rivals, except any that would win a tie if the other candidates were absent. */
+function selectRivals(decision: PlanDecision, others: readonly CandidateAssessment[]): CandidateAssessment[] {
+  const own = getCandidateBeforePractices(decision.chosen);
+  const isCheaper = ({ candidate }: CandidateAssessment) =>
+    getCandidateBeforePractices(candidate).infrastructure < own.infrastructure;
+  const design = ({ candidate }: CandidateAssessment) =>
+    [candidate.architecture, candidate.nodes, candidate.settings].join();
+  const missing = others
+    .filter((other) => !other.feasible && isCheaper(other))
+    .filter((other, i, all) => all.findIndex((first) => design(first) === design(other)) === i)
+    .sort((a, b) => a.misses.length - b.misses.length);
+  const feasible = others.filter(({ feasible }) => feasible);
+  const nearest = [feasible, feasible.filter(isCheaper), missing].flatMap((list) => list.slice(0, MAX_RIVALS));
+  return [...new Set(nearest)].filter(({ candidate }) => {
+    const original = getCandidateBeforePractices(candidate);
+    return original.id !== own.id && findOverturn(decision, [{ original: own }, { original }]) === null;
+  });
+}
+
+/** Selects the first few break-even values, keeping a place for the first one that makes another option better. */
+function selectReported(ranked: readonly BreakEven[]): BreakEven[] {
+  const first = ranked.slice(0, MAX_REPORTED);
+  const saving = ranked.find(({ overturn }) => overturn.to);
+  return saving && !first.includes(saving) ? [...first.slice(0, -1), saving] : first;
+}
+
+/** Interpolates between a variation's assumed value and its limit: on a logarithmic scale, unless that starts at 0. */
+function findValueAt({ assumed, limit, unit }: AssumptionVariation, position: number): number {
+  const isLinear = unit === "fraction" || assumed * limit === 0;
+  return isLinear ? assumed + position * (limit - assumed) : assumed * pow(limit / assumed, position);
+}
+
+function findBreakEven(variation: AssumptionVariation): BreakEven[] {
+  const atLimit = variation.findOverturn(variation.limit);
+  if (!atLimit) return [];
+  let overturn = atLimit;
+  const isOverturned = (position: number): boolean => {
+    const result = variation.findOverturn(findValueAt(variation, position));
+    overturn = result ?? overturn;
+    return result !== null;
+  };
+  const { low, high } = bisect([0, 1], isOverturned, { maxSteps: variation.steps });
+  return [{ variation, position: (low + high) / 2, overturn }];
+}
+
+function describeBreakEven({ variation, position, overturn }: BreakEven, chosen: PlanCandidate): DecisiveAssumption {
+  const { what, preset, unit, assumed, limit } = variation;
+  const { subject, measure } = describeAssumption(variation);
+  const value = findValueAt(variation, position);
+  const direction = limit > assumed ? "above" : "below";
+  const format = (amount: number) => formatAssumedValue(amount, unit, chosen.scenario.prices.currency);
+  const condition = `${subject} is ${direction === "above" ? "over" : "under"} ${format(value)}`;
+  const consequence = overturn.to
+    ? `choose ${describeAlternative(overturn.to, chosen)}`
+    : `${getObjectiveDefinition(overturn.misses).label} is missed`;
+  const text = `If ${condition}${unit === "factor" ? "" : ` (assumed: ${format(assumed)})`}, ${consequence}.`;
+  const outcome = { misses: overturn.misses ?? null, to: overturn.to?.id ?? null };
+  return { what, preset, unit, assumed, direction, value, limit, ...outcome, text, measure };
+}
+
+function summarize(decisive: number, unchecked: readonly ObjectiveName[]): string {
+  const labels = unchecked.map((name) => getObjectiveDefinition(name).label);
+  return flattenAndDropFalsy(
+    decisive === 0
+      ? "No plausible change to one default or list price overturns it."
+      : `${formatCountWithNoun(decisive, "assumed value")} could plausibly overturn this advice.`,
+
+    labels.length > 0 && `The effect on ${joinWithAnd(labels)} was not checked.`,
+  ).join(" ");
+}

@@ -1,0 +1,85 @@
+import { findArchitecture } from "../../../../architectures/registry.js";
+import type { AssumedDefault } from "../../../../input/presets/assumedDefault.js";
+import { overridePreset } from "../../../../input/presets/catalog.js";
+import { listDefaultsUsedByDesign } from "../../../../study/evaluateDesign.js";
+import { buildCandidate, type PlanCandidate } from "../../../designs/generateCandidates.js";
+import { isRefusal } from "../../../designs/refusal.js";
+import { createPlanPresetReader } from "../../../designs/settings/planPresetReader.js";
+import { createExternalOutageSources } from "../../../request/environment/externalOutageProfile.js";
+import type { ParsedPlanRequest } from "../../../request/planRequest.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../request/rawScenarioFields.js";
+
+/** A preset that a plan writes into a candidate's scenario, where it then looks like a value that the user gave. */
+interface IntroducedDefault {
+  readonly path: readonly [section: string, key?: string];
+  readonly preset: string;
+  readonly type: "law" | "fraction" | "seconds";
+}
+
+const INTRODUCED_DEFAULTS: readonly IntroducedDefault[] = [
+  { path: ["takeover"], preset: "safeguards.promotion", type: "law" },
+  { path: ["replication", "lag"], preset: "recovery.lag", type: "law" },
+  { path: ["backup", "success"], preset: "safeguards.backupSuccess", type: "fraction" },
+  { path: ["fencing", "success"], preset: "fencing.success", type: "fraction" },
+  { path: ["fencing", "watchdog"], preset: "safeguards.watchdog", type: "seconds" },
+  { path: ["fencing", "delayIfServing"], preset: "safeguards.fenceDelay", type: "seconds" },
+  { path: ["recovery", "declare"], preset: "settings.declaration.takes", type: "law" },
+  { path: ["backup", "declare"], preset: "settings.declaration.takes", type: "law" },
+];
+
+const readField = (fields: RawScenarioFields, [section, key]: IntroducedDefault["path"]): unknown =>
+  key === undefined ? fields[section] : asMappingOrEmpty(fields[section])[key];
+
+const listIntroducedDefaults = ({ request, document }: ParsedPlanRequest, { changes }: PlanCandidate) =>
+  INTRODUCED_DEFAULTS.filter(
+    ({ path, preset }) =>
+      readField(changes, path) !== undefined &&
+      readField(changes, path) === request.catalog.presets.get(preset)?.value &&
+      (readField(document, path) ?? readField(asMappingOrEmpty(document.needs), path)) === undefined,
+  );
+
+/** Lists the defaults that a candidate's cluster uses, starting with those that the plan itself has introduced. */
+export function listCandidateDefaults(context: ParsedPlanRequest, candidate: PlanCandidate): AssumedDefault[] {
+  const presets = createPlanPresetReader(context);
+  for (const { path, preset, type } of listIntroducedDefaults(context, candidate))
+    presets[type](path.join("."), preset);
+  return [...presets.assumptions, ...listDefaultsUsedByDesign(candidate.scenario, candidate.design)];
+}
+
+/** Presets that describe the environment of a candidate if they are not part of its cluster. */
+const SHARED_WITH_ENVIRONMENT = /^(site|storage|network)\./;
+
+/**
+ * Rebuilds a candidate without practices under other values of some presets, keeping its id and price. Returns the
+ * candidate itself if they make its scenario invalid.
+ */
+export function rebuildWithPresets(
+  context: ParsedPlanRequest,
+  candidate: PlanCandidate,
+  values: ReadonlyMap<string, unknown>,
+): PlanCandidate {
+  const catalog = [...values].reduce((all, [id, value]) => overridePreset(all, id, value), context.request.catalog);
+  const changes: Record<string, unknown> = { ...candidate.changes };
+  for (const { path, preset } of listIntroducedDefaults(context, candidate)) {
+    const [section, key] = path;
+    const value = values.get(preset) ?? readField(changes, path);
+    changes[section] = key === undefined ? value : { ...asMappingOrEmpty(changes[section]), [key]: value };
+  }
+  const { environment } = context;
+  const isShared = [...values.keys()].some((id) => SHARED_WITH_ENVIRONMENT.test(id));
+  const varied: ParsedPlanRequest = {
+    ...context,
+    request: { ...context.request, catalog },
+    scenarioCache: new Map(),
+    ...(environment && isShared && { environment: createExternalOutageSources(environment.name, environment.scope) }),
+  };
+  const { architecture, nodes, features, roundTrip, repairContract } = candidate;
+  const choice = { features, changes, roundTrip };
+  const built = buildCandidate(varied, findArchitecture(architecture)!, nodes, choice, {
+    name: repairContract,
+    changes: {},
+  });
+  if (isRefusal(built)) return candidate;
+  const { scenario, design, outageProfile } = built;
+  return { ...candidate, scenario, design, ...(outageProfile && { outageProfile }) };
+}

@@ -1,0 +1,72 @@
+import { memoize } from "../../../../kernel/memoize.js";
+import { EpisodeRecoveries } from "../../../../metrics/episodeEstimates.js";
+import { computeMonteCarloMetrics } from "../../../../metrics/fromMonteCarlo.js";
+import type { RtoRpoTarget } from "../../../../objectives/rtoRpoTargets.js";
+import type { RtoRpoComplianceTarget } from "../../../../objectives/verdict.js";
+import { sketchRecoveries } from "../../../../solvers/episodes/solveEpisodes.js";
+import { estimateCostWeightedDowntime } from "../../../../study/outageCost.js";
+import type { PlanCandidate } from "../../../designs/generateCandidates.js";
+import { withoutDataThreats } from "../../../evaluation/addDataThreatOutages.js";
+import type { CandidateEvaluator } from "../../../evaluation/candidateEvaluator.js";
+import type { CandidateMetrics } from "../../../evaluation/candidateMetrics.js";
+import { readCompliance } from "../../../evaluation/clusterEvaluation.js";
+import { PLAN_CONFIDENCE, SimulatedYears } from "../../../evaluation/simulatedYears.js";
+import type { DowntimeFactors } from "./whatIf.js";
+
+/**
+ * Measures how a cluster changes under other presets, by solving it again or by short simulations with common random
+ * numbers. Only differences from the original cluster are used, so most of the error cancels.
+ */
+export class ClusterProbe {
+  constructor(private readonly evaluator: CandidateEvaluator) {}
+
+  /** Returns the factors by which a cluster's downtime changes. */
+  compareDowntime(original: PlanCandidate, varied: PlanCandidate): DowntimeFactors {
+    const isSolved = this.evaluator.measure(original).method === "exact";
+    const [before, after] = [original, varied].map(isSolved ? this.solve : this.simulate);
+    const ratio = (key: keyof DowntimeFactors) => (before[key].mean ? (after[key].mean ?? 0) / before[key].mean : 1);
+    return { unavailability: ratio("unavailability"), costWeighted: ratio("costWeighted") };
+  }
+
+  /** Returns by how much the share of a cluster's recoveries that meet an RTO changes. */
+  compareCompliance(
+    original: PlanCandidate,
+    varied: PlanCandidate,
+    time: RtoRpoTarget,
+    compliance: RtoRpoComplianceTarget,
+  ): number {
+    const isSketched = this.sketch(original) && this.sketch(varied);
+    const [before, after] = [original, varied].map((cluster) => {
+      const { mean, high } = isSketched
+        ? readCompliance(this.sketch(cluster)!, time, compliance)
+        : this.evaluator.rtoCompliance(cluster, time, compliance);
+      // A simulation has no mean if all recoveries were on time, or none.
+      return mean ?? Number(high === 1);
+    });
+    return after - before;
+  }
+
+  private readonly solve = (cluster: PlanCandidate): CandidateMetrics => {
+    const measured = this.evaluator.measure(cluster);
+    return measured.cluster ?? measured;
+  };
+
+  private readonly simulate = memoize((cluster: PlanCandidate) => {
+    const plain = withoutDataThreats(cluster);
+    const metrics = computeMonteCarloMetrics(
+      plain.design.model,
+      new SimulatedYears(plain, "variation").sample(),
+      null,
+      PLAN_CONFIDENCE,
+    );
+    return {
+      unavailability: metrics.perService.unavailability,
+      costWeighted: estimateCostWeightedDowntime(plain.scenario, metrics),
+    };
+  });
+
+  private readonly sketch = memoize(({ scenario, design: { model } }: PlanCandidate) => {
+    const solution = sketchRecoveries(model);
+    return solution && new EpisodeRecoveries(solution, model.services.count, scenario.objectives.rtoFrom);
+  });
+}

@@ -1,0 +1,145 @@
+import { formatMoneyAmount } from "../../../input/format/numbers.js";
+import { HOUR } from "../../../input/units/timeConstants.js";
+import { bisect, geometricMean } from "../../../kernel/math/bisection.js";
+import {
+  MONEY_PERIOD_DAY,
+  MONEY_PERIOD_HOUR,
+  MONEY_PERIOD_YEAR,
+  type MoneyPeriod,
+} from "../../../objectives/moneyRatePeriod.js";
+import type { BreakEvenPoint } from "../../../results/planResultSchema.js";
+import { describeAlternative } from "../../designs/candidateNames.js";
+import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
+import type { PlanCandidate } from "../../designs/generateCandidates.js";
+import { costWeightedDowntime } from "../../evaluation/candidateEvaluator.js";
+import { assessCandidate } from "../../judgment/assessCandidate.js";
+import type { PlanRequirements } from "../../request/planRequirements.js";
+import {
+  type CandidatesWithEvaluator,
+  estimateTotalAnnualCost,
+  expandPracticeVariants,
+} from "../../search/candidateSet.js";
+import { findCheapestFeasible } from "../../search/choose.js";
+
+/**
+ * Break-even points at which an hour of downtime costs more than this many years of infrastructure are unrealistic and
+ * not reported.
+ */
+const MAX_HOURLY_COST_FACTOR = 1000;
+/** The relative offset at which both sides of a break-even price are checked. */
+const CHECK_OFFSET = 1e-4;
+
+/** Finds the downtime costs at which another candidate becomes cheapest in total. */
+export const findDowntimeCostBreakEvens = (
+  candidateSet: CandidatesWithEvaluator,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): (BreakEvenPoint | null)[] => [
+  findUpperBreakEven(candidateSet, chosen, requirements),
+  findLowerBreakEven(candidateSet, chosen, requirements),
+];
+
+/** Total cost is linear in the downtime cost, so the first line to cross from above takes over. */
+function findUpperBreakEven(
+  candidateSet: CandidatesWithEvaluator,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): BreakEvenPoint | null {
+  const max = (MAX_HOURLY_COST_FACTOR * chosen.infrastructure) / HOUR;
+  const crossings = listCrossings(candidateSet, chosen, requirements).filter(
+    ({ at, steeper }) => !steeper && at > requirements.downtimeCost / 2 && at < max,
+  );
+  crossings.sort((a, b) => a.at - b.at);
+  return confirmBreakEven(candidateSet, chosen, requirements, crossings, "above");
+}
+
+function findLowerBreakEven(
+  candidateSet: CandidatesWithEvaluator,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): BreakEvenPoint | null {
+  const crossings = listCrossings(candidateSet, chosen, requirements).filter(
+    ({ at, steeper }) => steeper && at > 0 && at < requirements.downtimeCost,
+  );
+  crossings.sort((a, b) => b.at - a.at);
+  return confirmBreakEven(candidateSet, chosen, requirements, crossings, "below");
+}
+
+interface Crossing {
+  readonly other: PlanCandidate;
+  /** The cost per second of downtime at which both have the same total. */
+  readonly at: number;
+  /** True if the other candidate has more cost-weighted downtime. */
+  readonly steeper: boolean;
+}
+
+function listCrossings(
+  candidateSet: CandidatesWithEvaluator,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+): Crossing[] {
+  const unpriced = { ...requirements, downtimeCost: 0 };
+  const line = (candidate: PlanCandidate) => {
+    const metrics = candidateSet.evaluator.measure(candidate);
+    return {
+      fixed: estimateTotalAnnualCost(candidateSet, candidate, unpriced),
+      down: costWeightedDowntime(metrics),
+      ...metrics.costWeighted,
+    };
+  };
+  const own = line(chosen);
+  return expandPracticeVariants(candidateSet).candidates.flatMap((other) => {
+    const { fixed, down, low, high } = line(other);
+    // If the slopes do not differ significantly, the crossing is meaningless. Variants of one cluster share its
+    // sampling error.
+    const isAlike =
+      getCandidateBeforePractices(other) === getCandidateBeforePractices(chosen)
+        ? down === own.down
+        : low <= own.high && own.low <= high;
+    if (isAlike) return [];
+    return [{ other, at: (fixed - own.fixed) / (own.down - down), steeper: down > own.down }];
+  });
+}
+
+function confirmBreakEven(
+  candidateSet: CandidatesWithEvaluator,
+  chosen: PlanCandidate,
+  requirements: PlanRequirements,
+  crossings: Crossing[],
+  direction: BreakEvenPoint["direction"],
+): BreakEvenPoint | null {
+  const crossing = crossings.find(({ other }) => assessCandidate(candidateSet.evaluator, other, requirements).feasible);
+  if (!crossing) return null;
+  const recommendAt = (downtimeCost: number) =>
+    findCheapestFeasible(candidateSet, { ...requirements, downtimeCost })!.candidate;
+  // A tie goes to the lower price and settings may pay off, so the change is not always where the lines cross.
+  const far = direction === "above" ? 1 + CHECK_OFFSET : 1 - CHECK_OFFSET;
+  const hasChanged = (price: number) => recommendAt(price).id !== chosen.id;
+  const end = [far, direction === "above" ? 2 : 0.5].map((factor) => crossing.at * factor).find(hasChanged);
+  if (end === undefined) return null;
+  const start = hasChanged(crossing.at / far)
+    ? requirements.downtimeCost || crossing.at * CHECK_OFFSET
+    : crossing.at / far;
+  const { low, high } = bisect([start, end], hasChanged, {
+    midpoint: geometricMean,
+    isNarrow: (a, b) => Math.abs(a / b - 1) < 3 * CHECK_OFFSET,
+  });
+  const [at, other] = [geometricMean(low, high), recommendAt(high)];
+  const { prices, downtimeCost: cost } = chosen.scenario;
+  const price = `${formatCostRate(at, prices.currency, chosen.inputPeriods.downtimeCost)}${cost?.profile ? " (averaged over all hours)" : ""}${cost?.later ? " (the initial rate; later rates scale with it)" : ""}`;
+  const text = `If downtime costs ${direction === "above" ? "over" : "under"} ${price}, choose ${describeAlternative(other, chosen)}.`;
+  return { input: "downtimeCost", direction, value: at, surelyAt: high, to: other.id, text };
+}
+
+/**
+ * Formats a cost per second in the period that the request used. If there is none, or the amount would be below 1, it
+ * uses the shortest period in which the amount is at least 100.
+ */
+function formatCostRate(perSecond: number, currency: string, inputPeriod: MoneyPeriod | undefined): string {
+  const fallback =
+    [MONEY_PERIOD_HOUR, MONEY_PERIOD_DAY].find(({ seconds }) => perSecond * seconds >= 100) ?? MONEY_PERIOD_YEAR;
+  const period = inputPeriod && perSecond * inputPeriod.seconds >= 1 ? inputPeriod : fallback;
+  const amount = Number((perSecond * period.seconds).toPrecision(3));
+  // Whole units are within 1% only from 50 on.
+  return `${formatMoneyAmount(amount, currency, 50)} ${period.label}`;
+}

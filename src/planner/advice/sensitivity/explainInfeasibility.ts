@@ -1,0 +1,384 @@
+import { camelCaseToWords, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { formatPercent } from "../../../input/units/fraction.js";
+import { roundDurationUp } from "../../../input/units/roundDuration.js";
+import { minBy } from "../../../kernel/collections.js";
+import { explainUnmodeledDisruption, formatRtoRpoTarget } from "../../../objectives/formatRtoRpoCompliance.js";
+import type { BestAttainableRelaxationRule } from "../../../objectives/objectiveDefinition.js";
+import { getObjectiveDefinition, getObjectiveLabel, type ObjectiveName } from "../../../objectives/registry.js";
+import {
+  getRecoveryTargetForDisruption,
+  listRtoRpoTargets,
+  type RtoRpoObjective,
+  type RtoRpoTarget,
+  withRtoRpoTarget,
+} from "../../../objectives/rtoRpoTargets.js";
+import { isDisruptionClassUnmodeled } from "../../../objectives/verdict.js";
+import type { InfeasibilityReport, RequirementRelaxation } from "../../../results/planResultSchema.js";
+import { describeCandidate } from "../../designs/candidateNames.js";
+import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
+import type { ExcludedDesign, PlanCandidate } from "../../designs/generateCandidates.js";
+import { annualDowntime } from "../../evaluation/candidateEvaluator.js";
+import { assessCandidate } from "../../judgment/assessCandidate.js";
+import { createCandidateWithMetrics } from "../../judgment/metricsForObjectiveChecks.js";
+import { chooseCheapestPractices, withOperatingPractices } from "../../judgment/practiceVariants.js";
+import { toSentence } from "../../judgment/sentences.js";
+import type { PlanRequirements } from "../../request/planRequirements.js";
+import {
+  listStatedObjectives,
+  withObjective,
+  withOnlyObjective,
+  withoutObjective,
+} from "../../request/planRequirements.js";
+import {
+  type CandidatesWithEvaluator,
+  expandPracticeVariants,
+  findThresholdByBisection,
+  MAX_SEARCHED_RTO,
+  rankByTotalCost,
+} from "../../search/candidateSet.js";
+import { findCheapestFeasible } from "../../search/choose.js";
+import { addBackupProtectionVariants, applyAllTunableSettings } from "../../search/tuneSettings.js";
+import { explainExternalDowntimeFloor } from "../environment/downtimeFloor.js";
+
+/** A relaxation of an objective, as opposed to a constraint. */
+interface ObjectiveRelaxation extends Omit<RequirementRelaxation, "to" | "text" | "after"> {
+  readonly objective: ObjectiveName;
+  /** The relaxed target, as a noun phrase: "an RTO of 2m". */
+  readonly target: string;
+  readonly candidate: PlanCandidate;
+  readonly after?: ObjectiveRelaxation;
+}
+
+const listRelaxedTargets = ({ after, target }: ObjectiveRelaxation): string[] =>
+  after ? [...listRelaxedTargets(after), target] : [target];
+
+function describeRelaxation(relaxation: ObjectiveRelaxation): RequirementRelaxation {
+  const { target: _, candidate, after, ...fields } = relaxation;
+  const text = `Accept ${listRelaxedTargets(relaxation).join(" and ")}, and choose ${describeCandidate(candidate)}.`;
+  return { ...fields, to: candidate.id, text, ...(after && { after: describeRelaxation(after) }) };
+}
+
+/**
+ * Explains why nothing is feasible: how many candidates each objective excludes alone, and the smallest relaxations
+ * that help.
+ * @param constraintRelaxations constraints whose removal makes a candidate feasible.
+ * @param nearest the rejected design that came closest.
+ * @returns the report, and the candidates that become feasible without a larger budget, nearest first.
+ */
+export function explainInfeasibility(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  constraintRelaxations: readonly RequirementRelaxation[],
+  nearest: ExcludedDesign | undefined,
+): { readonly report: Omit<InfeasibilityReport, "searchEnd">; readonly closestInBudget?: readonly PlanCandidate[] } {
+  if (candidateSet.candidates.length === 0) {
+    const closest = nearest ? ` The closest is ${nearest.architecture}, but ${nearest.why}.` : "";
+    return { report: { excludes: [], relaxations: constraintRelaxations, text: `No architecture fits.${closest}` } };
+  }
+  const [absent] = listUnmodeledTargets(candidateSet, requirements);
+  if (absent !== undefined) return { report: { excludes: [], relaxations: [], text: absent } };
+  const alone = listStatedObjectives(requirements).flatMap(
+    (objective) => relaxObjective(candidateSet, requirements, objective) ?? [],
+  );
+  const relaxed = alone.length + constraintRelaxations.length > 0 ? alone : relaxSeveral(candidateSet, requirements);
+  relaxed.sort((a, b) => totalRelaxationFactor(a, requirements) - totalRelaxationFactor(b, requirements));
+  const relaxations = [...relaxed.map(describeRelaxation), ...constraintRelaxations];
+  const excludes = listStatedObjectives(requirements).map((objective) =>
+    countExcluded(candidateSet, requirements, objective),
+  );
+  const closestInBudget = relaxed
+    .filter(({ objective, after }) => objective !== "budget" && after?.objective !== "budget")
+    .map(({ candidate }) => candidate);
+  const text = formatObstacle(candidateSet, requirements, excludes, relaxations);
+  return { report: { excludes, relaxations, text }, closestInBudget };
+}
+
+/** Lists the targets for disruption classes that no candidate models. With one of these, no relaxation can help. */
+const listUnmodeledTargets = ({ candidates }: CandidatesWithEvaluator, requirements: PlanRequirements): string[] =>
+  listStatedObjectives(requirements).flatMap((objective) =>
+    listTargetsToRelax(requirements, objective)
+      .filter((time) => candidates.every(({ design }) => isDisruptionClassUnmodeled(design.model, time)))
+      .map(({ of }) =>
+        toSentence(
+          `${getObjectiveLabel(objective)} for ${of} failures cannot be evaluated, because ${explainUnmodeledDisruption(of!)}`,
+        ),
+      ),
+  );
+
+/** Lists the time targets of an objective; none if it is not a time. */
+const listTargetsToRelax = ({ objectives }: PlanRequirements, objective: ObjectiveName): RtoRpoTarget[] =>
+  getObjectiveDefinition(objective).relaxation.to === "search"
+    ? listRtoRpoTargets(objectives[objective] as RtoRpoObjective)
+    : [];
+
+function formatObstacle(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  excludes: InfeasibilityReport["excludes"],
+  relaxations: InfeasibilityReport["relaxations"],
+): string {
+  const total = candidateSet.candidates.length;
+  const worst = [...excludes].sort((a, b) => b.candidates - a.candidates)[0];
+  const floor =
+    worst?.objective === "availability" && worst.candidates === total
+      ? (explainExternalDowntimeFloor(candidateSet, requirements) ??
+        explainDowntimeFloor(expandPracticeVariants(candidateSet)))
+      : "";
+  return [
+    worst ? describeExclusionCount(worst, total) : "",
+    floor,
+    relaxations.length === 0 ? "Relaxing the targets or constraints did not help either." : "",
+  ]
+    .filter((sentence) => sentence !== "")
+    .join(" ");
+}
+
+/** Names the cause of most of the downtime of the most available candidate, unless that is a node failure mode. */
+function explainDowntimeFloor({ candidates, evaluator }: CandidatesWithEvaluator): string {
+  const down = (candidate: PlanCandidate) => annualDowntime(evaluator.measure(candidate));
+  const mostAvailable = minBy(candidates, down);
+  const modes = mostAvailable.scenario.spec.classes.flatMap((kind) => kind.modes.map(({ name }) => name));
+  const entries = Object.entries(evaluator.measure(mostAvailable).origins);
+  const origins = entries.map(([name, { mean }]) => ({ name, down: mean ?? 0 }));
+  const max = origins.reduce((worst, next) => (next.down > worst.down ? next : worst), { name: "", down: 0 });
+  const share = max.down / origins.reduce((sum, { down }) => sum + down, Number.MIN_VALUE);
+  if (share < 0.5 || modes.includes(max.name)) return "";
+  return `Even for the best option, ${formatPercent(share, 2)} of the downtime has one cause that more nodes do not reduce: ${camelCaseToWords(max.name)}.`;
+}
+
+/** Says in a sentence how many candidates one objective excludes: "The RTO alone rules out 7 options." */
+export function describeExclusionCount(
+  { objective, candidates, unclear }: InfeasibilityReport["excludes"][number],
+  total: number,
+): string {
+  const count = candidates === total ? "every option" : formatCountWithNoun(candidates, "option");
+  const label = getObjectiveLabel(objective);
+  if (candidates === 0 && unclear > 0)
+    return toSentence(`${label} is inconclusive for ${formatCountWithNoun(unclear, "option")}`);
+  return toSentence(
+    `${label} alone rules out ${count}${unclear > 0 ? `, and is inconclusive for ${unclear} more` : ""}`,
+  );
+}
+
+/** Counts the candidates that one objective excludes alone. */
+function countExcluded(
+  { candidates, evaluator }: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  objective: ObjectiveName,
+): InfeasibilityReport["excludes"][number] {
+  const alone = withOnlyObjective(requirements, objective);
+
+  const excluded = candidates
+    .map((candidate) => chooseCheapestPractices(evaluator, candidate, alone))
+    .map((candidate) => assessCandidate(evaluator, candidate, alone))
+    .filter(({ feasible }) => !feasible);
+  const unclear = excluded.filter((assessment) => assessment.unclear).length;
+  return { objective, candidates: excluded.length - unclear, unclear };
+}
+
+/** Finds the smallest relaxation of one objective that makes a candidate feasible; null if none does. */
+function relaxObjective(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  objective: ObjectiveName,
+  times = listTargetsToRelax(requirements, objective),
+): ObjectiveRelaxation | null {
+  const { relaxation } = getObjectiveDefinition(objective);
+  switch (relaxation.to) {
+    case "reach":
+      return relaxToAttainable(candidateSet, requirements, objective, relaxation);
+    case "search": {
+      const options = times.flatMap(
+        (time) => relaxTime(candidateSet, requirements, objective, relaxation.text, time) ?? [],
+      );
+      return options.sort((a, b) => relaxationFactor(a, requirements) - relaxationFactor(b, requirements))[0] ?? null;
+    }
+    case "drop": {
+      const found = findCheapestFeasible(candidateSet, withoutObjective(requirements, objective))?.candidate;
+      return found ? { objective, value: 1, candidate: found, target: relaxation.text } : null;
+    }
+  }
+}
+
+/** A gain of less than 1% does not justify a more expensive candidate. */
+const TIE_FACTOR = 1.01;
+
+/**
+ * Relaxes an objective to the best value that a candidate meeting all others is known to attain. Ties go to the
+ * cheapest.
+ */
+function relaxToAttainable(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  objective: ObjectiveName,
+  gives: BestAttainableRelaxationRule<unknown>,
+): ObjectiveRelaxation | null {
+  const others = withoutObjective(requirements, objective);
+  const target = requirements.objectives[objective];
+  const { candidates, evaluator } = expandPracticeVariants(candidateSet);
+  const meetsOthers = (candidate: PlanCandidate) => assessCandidate(evaluator, candidate, others).feasible;
+
+  const options = candidates.map((candidate) => {
+    const evidence = createCandidateWithMetrics(candidateSet.evaluator, candidate);
+    return { candidate, known: evidence, reach: gives.reach(evidence) };
+  });
+  options.sort((a, b) => a.reach - b.reach || a.candidate.infrastructure - b.candidate.infrastructure);
+  const isFeasible = ({ candidate, reach }: (typeof options)[number]) =>
+    reach < Number.POSITIVE_INFINITY && meetsOthers(candidate);
+  const best = options.find(isFeasible);
+  if (!best) return null;
+  const tied = options.filter(({ reach }) => reach <= TIE_FACTOR * best.reach);
+  tied.sort((a, b) => a.candidate.infrastructure - b.candidate.infrastructure);
+  const { candidate, known: evidence, reach } = tied.find(isFeasible) ?? best;
+  const value = toMinimized(gives, reach);
+  return { objective, value, ...gives.extraFields?.(target), candidate, target: gives.text(value, evidence, target) };
+}
+
+const toMinimized = (gives: BestAttainableRelaxationRule<unknown>, value: number): number =>
+  gives.toMinimized?.(value) ?? value;
+
+/** Finds the shortest time at which a candidate is feasible, and the cheapest candidate within 3% of it. */
+function relaxTime(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  objective: ObjectiveName,
+  noun: string,
+  { of, seconds }: RtoRpoTarget,
+): ObjectiveRelaxation | null {
+  const target = Math.max(1, seconds);
+  const scope = of && { of };
+  const at = (requirements: PlanRequirements, seconds: number) =>
+    applyRelaxation(requirements, { objective, value: seconds, ...scope });
+  const from = (candidate: PlanCandidate, max: number) =>
+    findThresholdByBisection(
+      (seconds) => assessCandidate(candidateSet.evaluator, candidate, at(requirements, seconds)).feasible,
+      target,
+      max,
+    );
+  let best: { value: number; candidate: PlanCandidate } | null = null;
+  // Ransomware defeats any target unless the backups are protected.
+  const protectedSet = addBackupProtectionVariants(candidateSet, at(requirements, MAX_SEARCHED_RTO));
+  for (const candidate of rankByTotalCost(protectedSet, requirements)) {
+    const max: number = best ? best.value / MIN_SPEEDUP : MAX_SEARCHED_RTO;
+    if (max < target) break;
+
+    const found: ReturnType<typeof from> = from(candidate, max);
+    if (found) best = { value: found.at, candidate };
+  }
+  if (!best) return null;
+  const reached = best.value;
+  // Tuning may achieve a shorter time. For an RTO that changes the model, so it is tried on this candidate only.
+  const isMet = (seconds: number) => findCheapestFeasible(candidateSet, at(requirements, seconds)) !== null;
+  const cluster =
+    candidateSet.tuningContext &&
+    applyAllTunableSettings(
+      candidateSet.tuningContext,
+      getCandidateBeforePractices(best.candidate.untuned ?? best.candidate),
+      at(requirements, reached),
+    );
+  const tuned = cluster && withOperatingPractices(cluster, best.candidate.practices);
+  const shorter =
+    getObjectiveDefinition(objective).basis === "figures"
+      ? findThresholdByBisection(isMet, target, reached)
+      : tuned && from(tuned, Math.max(target, reached / MIN_SPEEDUP));
+  const value = roundDurationUp(shorter && isMet(roundDurationUp(shorter.at)) ? shorter.at : reached);
+  const to = findCheapestFeasible(candidateSet, at(requirements, value))?.candidate ?? best.candidate;
+  return {
+    objective,
+    ...scope,
+    value,
+    candidate: to,
+    target: `${noun} of ${formatRtoRpoTarget({ ...scope, seconds: value })}`,
+  };
+}
+
+/** The factor by which a more expensive candidate must be faster to be the better relaxation. */
+const MIN_SPEEDUP = 1.03;
+/** If relaxing one objective is not enough, relaxes two, or else as many as needed. */
+function relaxSeveral(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements): ObjectiveRelaxation[] {
+  const pairs = relaxPairs(candidateSet, requirements);
+  return pairs.length > 0 ? pairs : relaxSequentially(candidateSet, requirements);
+}
+
+/**
+ * Adds the objectives one by one, and time targets class by class. Each that cannot be met along with the earlier ones
+ * is relaxed as far as needed.
+ */
+function relaxSequentially(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+): ObjectiveRelaxation[] {
+  const parts = listStatedObjectives(requirements).flatMap((objective) => {
+    const times = listTargetsToRelax(requirements, objective).filter(({ of }) => of !== undefined);
+    return (times.length > 0 ? times : [undefined]).map((time) => ({ objective, time }));
+  });
+  let applied = listStatedObjectives(requirements).reduce(withoutObjective, requirements);
+  let last: ObjectiveRelaxation | undefined;
+  for (const { objective, time } of parts) {
+    const before = (applied.objectives[objective] ?? {}) as RtoRpoObjective;
+    applied = withObjective(
+      applied,
+      objective,
+      time ? withRtoRpoTarget(before, time) : requirements.objectives[objective],
+    );
+    if (findCheapestFeasible(candidateSet, applied)) continue;
+    const found = relaxObjective(candidateSet, applied, objective, time && [time]);
+    if (!found) return [];
+    applied = applyRelaxation(applied, found);
+    last = last ? { ...found, after: last } : found;
+  }
+  return last ? [last] : [];
+}
+
+/** For each pair of objectives, relaxes the first as far as needed while ignoring the second, and then the second. */
+function relaxPairs(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements): ObjectiveRelaxation[] {
+  return listStatedObjectives(requirements).flatMap((first) =>
+    listStatedObjectives(requirements).flatMap((second): ObjectiveRelaxation[] => {
+      const after =
+        first === second ? null : relaxObjective(candidateSet, withoutObjective(requirements, second), first);
+      const found = after && relaxObjective(candidateSet, applyRelaxation(requirements, after), second);
+      return after && found ? [{ ...found, after }] : [];
+    }),
+  );
+}
+
+/** Returns the requirements with a relaxation applied. */
+function applyRelaxation(
+  requirements: PlanRequirements,
+  { objective, of, value }: Pick<ObjectiveRelaxation, "objective" | "of" | "value">,
+): PlanRequirements {
+  switch (getObjectiveDefinition(objective).relaxation.to) {
+    case "reach":
+      return withObjective(requirements, objective, value);
+    case "search": {
+      const target = requirements.objectives[objective] as RtoRpoObjective;
+      return withObjective(requirements, objective, withRtoRpoTarget(target, { ...(of && { of }), seconds: value }));
+    }
+    case "drop":
+      return withoutObjective(requirements, objective);
+  }
+}
+
+/** Returns the combined factor by which a chain of relaxations loosens the objectives. */
+function totalRelaxationFactor(change: ObjectiveRelaxation, requirements: PlanRequirements): number {
+  return (
+    relaxationFactor(change, requirements) * (change.after ? totalRelaxationFactor(change.after, requirements) : 1)
+  );
+}
+
+function relaxationFactor({ objective, of, value }: ObjectiveRelaxation, { objectives }: PlanRequirements): number {
+  const target = objectives[objective];
+  const { relaxation } = getObjectiveDefinition(objective);
+  switch (relaxation.to) {
+    case "reach":
+      return toMinimized(relaxation, value) / Math.max(toMinimized(relaxation, target as number), Number.MIN_VALUE);
+    case "search":
+      return (
+        value /
+        Math.max((of ? getRecoveryTargetForDisruption(target as RtoRpoObjective, of) : (target as number)) ?? 0, 1e-9)
+      );
+    case "drop":
+      // The size of this relaxation is unknown, so it sorts last.
+      return Number.MAX_VALUE;
+  }
+}

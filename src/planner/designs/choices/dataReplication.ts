@@ -1,0 +1,58 @@
+import {
+  type ArchitectureTraits,
+  isMultiSiteArchitecture,
+  supportsDataReplicas,
+} from "../../../cluster/architectureTraits.js";
+import { FIBER_SECONDS_PER_METER } from "../../../cluster/replication/replicationLink.js";
+import type { RawDataReplication } from "../../../cluster/replication/replicationSchema.js";
+import type { ParsedPlanRequest } from "../../request/planRequest.js";
+import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
+import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
+import { REPLICATION_MODES } from "./designFeature.js";
+import type { NodePlacement } from "./nodePlacement.js";
+
+export const REPLICATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
+  varies: "how data reaches the standby: shared storage, a sync replica or an async replica",
+  costs: "`dataStorage`, `crossZoneTraffic`, `crossRegionTraffic`",
+  fixedBy: "`sites.writeWithin`",
+};
+
+/**
+ * Lists the ways in which data reaches a standby: shared storage if the nodes are close together, or synchronous or
+ * asynchronous replication. Returns null if the design supports none for this placement.
+ */
+export function listDataReplicationChoices(
+  { document, base }: ParsedPlanRequest,
+  design: ArchitectureTraits,
+  placement: NodePlacement,
+): readonly DesignChoice[] | null {
+  const { distance: meters } = placement;
+  const raw = document.replication as RawDataReplication | undefined;
+  const unreplicated: DesignChoice = raw
+    ? { features: [], changes: { replication: undefined } }
+    : NO_CHANGE_DESIGN_CHOICE;
+  if (base.state === "stateless") return [unreplicated];
+  if (design.majorityDecides) return [{ ...unreplicated, roundTrip: meters && 2 * meters * FIBER_SECONDS_PER_METER }];
+  if (!supportsDataReplicas(design)) return placement.spansFacilities ? null : [unreplicated];
+  if (!raw && !placement.spansFacilities) return [NO_CHANGE_DESIGN_CHOICE];
+  const { distance = meters && `${meters / 1000}km`, line, writeWithin = readWriteWithin(document) } = raw ?? {};
+  // Within one failure domain the replica is close, however far away the other domains are.
+  const link = placement.domainCount === 1 ? {} : { distance, line };
+  // The zones of a region are close enough for synchronous replication. Multi-site designs do not distinguish
+  // semi-sync from sync, since the other site takes over only when told to.
+  const isAllowed = (mode: string): boolean =>
+    placement.isSpread && !raw ? mode === "sync" : mode !== "semi-sync" || !isMultiSiteArchitecture(design);
+  return REPLICATION_MODES.filter(isAllowed).map((mode) => {
+    const settings = raw?.mode === mode ? raw : { mode, ...(mode !== "async" && { writeWithin }) };
+    return {
+      features: [{ kind: "replication", mode }],
+      changes: { replication: { ...settings, distance: undefined, line: undefined, ...link } },
+    };
+  });
+}
+
+/** Returns the raw value of `needs.sites.writeWithin`: how long a write may wait for another site. */
+function readWriteWithin({ needs }: RawScenarioFields): unknown {
+  const { sites } = (needs ?? {}) as { readonly sites?: { readonly writeWithin?: unknown } };
+  return sites?.writeWithin;
+}

@@ -1,0 +1,296 @@
+import { type ArchitectureTraits, servesFromAllSites } from "../../../cluster/architectureTraits.js";
+import type { FailureDomainKind } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import {
+  countNodesInDomain,
+  listFailureDomainNames,
+  type RawFailureDomain,
+} from "../../../cluster/failureDomains/sitesSection.js";
+import { evenSplitPartSize, listSubsets, unique } from "../../../kernel/collections.js";
+import type { Objectives } from "../../../objectives/objectivesSchema.js";
+import { listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
+import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import { findWideDomainKind, listSpreadDomainKinds } from "../../request/environment/assumedHostingEnvironment.js";
+import type { ParsedPlanRequest } from "../../request/planRequest.js";
+import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
+import type { DesignFeature } from "./designFeature.js";
+import { findMaxAllowedSites } from "./siteLimit.js";
+
+export const PLACEMENT_CHOICE_DOC_ROW: DesignVariableDocRow = {
+  varies: "placement of nodes in racks, zones, regions or sites, and which of two sites is the primary",
+  costs: "`siteLine`, `rack`",
+  fixedBy: "`sites.max`, `sites.distances`",
+};
+
+/** Spreading over this many failure domains tolerates the loss of one. More are considered only if they save nodes. */
+export const USUAL_SPREAD_DOMAIN_COUNT = 3;
+
+/** The maximum number of failure domains whose combinations are tried. */
+const MAX_DISTINCT_DOMAINS = 8;
+
+/** An assignment of nodes to some of the available failure domains. */
+export interface NodePlacement extends DesignChoice {
+  /** The number of failure domains that hold nodes; 0 if none are specified. */
+  readonly domainCount: number;
+  /** True if the domains are too far apart for shared storage. */
+  readonly spansFacilities: boolean;
+  /** Meters that a write travels to another domain; absent if unspecified. */
+  readonly distance?: number | undefined;
+  /** True if the plan itself spreads the nodes over the zones or racks of its environment. */
+  readonly isSpread?: boolean;
+}
+
+const UNPLACED: NodePlacement = { ...NO_CHANGE_DESIGN_CHOICE, domainCount: 0, spansFacilities: false };
+
+/** The kinds of failure domain that are separate facilities, which cannot share storage. */
+export const FACILITY_DOMAIN_KINDS: readonly FailureDomainKind[] = ["region", "zone", "site"];
+
+/**
+ * Lists the placements of a design's nodes: in one failure domain, or evenly over two or three. Of equivalent domains
+ * only one selection is tried.
+ * @param spread the number of domains that the nodes are sized for; above three, that many of the most reliable ones
+ * are tried as well.
+ */
+export function listNodePlacements(
+  context: ParsedPlanRequest,
+  design: ArchitectureTraits,
+  nodes: number,
+  spread = 0,
+): readonly NodePlacement[] {
+  const domains = listAvailableDomains(context);
+  if (domains === null) return [{ ...UNPLACED, domainCount: nodes > 1 ? 2 : 1 }];
+  if (domains.length === 0) return [UNPLACED];
+  const max = design.secondSite ? 2 : USUAL_SPREAD_DOMAIN_COUNT;
+  const min = max === 2 || servesFromAllSites(design) ? 2 : 1;
+  const allowed = findMaxAllowedSites(context, design).max;
+  const distances = assignFailureDomainDistances(context, domains);
+  const isAllowed = (chosen: readonly RawFailureDomain[]): boolean =>
+    chosen.length >= min &&
+    (chosen.length <= allowed || !spansFacilities(chosen)) &&
+    // Distances are known only from the first domain.
+    (chosen.length === 1 || distances.size === 0 || chosen.includes(domains[0]!));
+  const byKey = new Map<string, NodePlacement>();
+  const nearest = sortDomainsByDistance(domains, distances);
+  const wide =
+    spread > USUAL_SPREAD_DOMAIN_COUNT && !design.secondSite
+      ? [sortByReliability(nearest, context.base).slice(0, spread)]
+      : [];
+  for (const chosen of [...subsets(selectUsefulDomains(nearest, context.base), Math.min(max, nodes)), ...wide]) {
+    if (!isAllowed(chosen)) continue;
+    // If two sites differ, either may be the primary.
+    for (const order of design.secondSite ? [chosen, chosen.toReversed()] : [chosen]) {
+      const alike = order.map(equivalenceKey);
+      const key = JSON.stringify(design.secondSite ? alike : alike.sort());
+      if (byKey.has(key)) continue;
+      const sites = design.secondSite ? order : domains;
+      const placement = {
+        ...buildPlacement(sites, order, nodes, domains),
+        distance: findWriteReplicationDistance(chosen, distances, design),
+      };
+      byKey.set(key, context.document.sites ? placement : adaptToObjectives(placement, design, context.base, allowed));
+    }
+  }
+  return [...byKey.values()];
+}
+
+/**
+ * Spreads nodes over the zones or racks of the environment, unless the request has its own failure domains: over two,
+ * or three for a quorum. It also spreads them over as many regions or buildings.
+ * @param enough if several nodes must serve, the sizes that survive the loss of one domain, fewest domains first. A
+ * smaller cluster is not spread, since that would only add ways to fail.
+ */
+export function listZoneOrRackPlacements(
+  context: ParsedPlanRequest,
+  design: ArchitectureTraits,
+  nodes: number,
+  enough: readonly { readonly nodes: number; readonly domainCount?: number }[],
+): NodePlacement[] {
+  const defaultCount = Math.min(nodes, design.majorityDecides ? USUAL_SPREAD_DOMAIN_COUNT : 2);
+  const count = enough.length === 0 ? defaultCount : (enough.find((size) => size.nodes <= nodes)?.domainCount ?? 0);
+  if (countPlacementFailureDomains(context) > 0) return [];
+  const near = listSpreadDomainKinds(context, design);
+  const wide = context.spreadsWide ? listSpreadDomainKinds(context, design, findWideDomainKind) : [];
+  return unique([...near, ...wide])
+    .filter(
+      (kind) =>
+        count > 1 && (!FACILITY_DOMAIN_KINDS.includes(kind) || count <= findMaxAllowedSites(context, design).max),
+    )
+    .map((kind) => {
+      const domains = ORDINALS.slice(0, count).map((ordinal) => ({ name: `${ordinal} ${kind}`, kind }));
+      return { ...buildPlacement(domains, domains, nodes, domains), isSpread: near.includes(kind) };
+    });
+}
+
+/**
+ * Counts the domains that a design can be spread over: those of the request, or else the zones or racks of its
+ * environment.
+ */
+export function countDomainsToSpreadOver(context: ParsedPlanRequest, design: ArchitectureTraits): number {
+  const kinds = countPlacementFailureDomains(context) === 0 ? listSpreadDomainKinds(context, design) : [];
+  const available = kinds.length > 0 ? USUAL_SPREAD_DOMAIN_COUNT : countPlacementFailureDomains(context);
+  return kinds.includes("rack") ? available : Math.min(available, findMaxAllowedSites(context, design).max);
+}
+
+/** Counts the failure domains to choose from. Nested domains stay as written and count as two. */
+export const countPlacementFailureDomains = (context: ParsedPlanRequest): number =>
+  listAvailableDomains(context)?.length ?? 2;
+
+/**
+ * Lists the failure domains to choose from, whether or not they hold nodes. Returns null for nested domains, which stay
+ * as written.
+ */
+function listAvailableDomains({ document, base, needs }: ParsedPlanRequest): RawFailureDomain[] | null {
+  const raw = document.sites as readonly RawFailureDomain[] | undefined;
+  if (raw) return raw.some(({ inside }) => inside) ? null : [...raw];
+  const { max = 1, distances } = needs.sites ?? {};
+  const kind = listDomainKindsWithRtoRpo(base.objectives)[0] ?? (max > 1 || distances ? "site" : undefined);
+  const others = distances?.length ?? USUAL_SPREAD_DOMAIN_COUNT;
+  return kind ? ORDINALS.slice(0, 1 + others).map((ordinal) => ({ name: `${ordinal} ${kind}`, kind })) : [];
+}
+
+const ORDINALS = ["first", "second", "third"] as const;
+
+/** Lists the kinds of failure domain for which an RTO or RPO is given, largest first. */
+export function listDomainKindsWithRtoRpo({ rto, rpo }: Pick<Objectives, "rto" | "rpo">): FailureDomainKind[] {
+  const targeted = [...listRtoRpoTargets(rto), ...listRtoRpoTargets(rpo)].map(({ of }) => of);
+  return (["region", "zone"] as const).filter((kind) => targeted.includes(kind));
+}
+
+/**
+ * Shapes generated failure domains to match the objectives. If both zones and regions are targeted, each region gets
+ * zones, and nodes in a single region are spread over them. An RPO for the loss of a domain implies that it does not
+ * come back, so a domain that holds all nodes of a cluster destroys its data. (Backup and restore loses it
+ * anyway.)
+ */
+function adaptToObjectives(
+  placement: NodePlacement,
+  design: ArchitectureTraits,
+  { objectives, state }: Scenario,
+  maxZones: number,
+): NodePlacement {
+  const sites = placement.changes.sites as readonly RawFailureDomain[];
+  const nodes = sites.reduce((sum, site) => sum + countNodesInDomain(site), 0);
+  const hasZones = listDomainKindsWithRtoRpo(objectives).length > 1;
+  const zones = hasZones && sites.length === 1 ? Math.min(nodes, USUAL_SPREAD_DOMAIN_COUNT, maxZones) : 1;
+  const lost =
+    design.strategy !== "dr" && state === "stateful" ? listDomainKindsWithRtoRpo({ rpo: objectives.rpo }) : [];
+  const markDestructive = (site: RawFailureDomain): RawFailureDomain =>
+    countNodesInDomain(site) === nodes && lost.includes(site.kind!) ? { ...site, destroys: true } : site;
+  const zoned = ({ nodes: count = 0, ...region }: RawFailureDomain): RawFailureDomain => ({
+    ...region,
+    inside: ORDINALS.slice(0, zones).map((ordinal, i) =>
+      markDestructive({
+        name: `${ordinal} zone of ${region.name}`,
+        kind: "zone",
+        nodes: evenSplitPartSize(count, zones, i),
+      }),
+    ),
+  });
+  return {
+    ...placement,
+    ...(zones > 1 && {
+      features: [{ kind: "spread", count: zones, domain: "zone", within: "region" }],
+      spansFacilities: true,
+    }),
+    changes: { sites: (hasZones ? sites.map(zoned) : sites).map(markDestructive) },
+  };
+}
+
+/** Whether there are several domains and any of them is a separate facility. */
+const spansFacilities = (chosen: readonly RawFailureDomain[]): boolean =>
+  chosen.length > 1 && chosen.some(({ kind = "site" }) => FACILITY_DOMAIN_KINDS.includes(kind));
+
+/**
+ * Keeps as many equivalent domains as could be used at once, and of the result the `MAX_DISTINCT_DOMAINS` most
+ * reliable.
+ */
+function selectUsefulDomains(domains: readonly RawFailureDomain[], scenario: Scenario): RawFailureDomain[] {
+  const seen = new Map<string, number>();
+  const some = domains.filter((domain) => {
+    const count = (seen.get(equivalenceKey(domain)) ?? 0) + 1;
+    seen.set(equivalenceKey(domain), count);
+    return count <= USUAL_SPREAD_DOMAIN_COUNT;
+  });
+  return sortByReliability(some, scenario).slice(0, MAX_DISTINCT_DOMAINS);
+}
+
+/** Sorts failure domains by unavailability, lowest first. */
+function sortByReliability(
+  domains: readonly RawFailureDomain[],
+  { spec: { sites = [] } }: Scenario,
+): RawFailureDomain[] {
+  const down = (domain: RawFailureDomain): number => {
+    const fails = sites.find(({ name }) => name === domain.name)?.fails;
+    return fails ? fails.repair.mean / fails.life.mean : 0;
+  };
+  return domains.toSorted((a, b) => down(a) - down(b));
+}
+
+/** Lists every subset of one to `max` domains, smallest first. */
+function subsets(domains: readonly RawFailureDomain[], max: number): RawFailureDomain[][] {
+  const all = listSubsets(domains).slice(1);
+  return all.filter(({ length }) => length <= max).sort((a, b) => a.length - b.length);
+}
+
+const equivalenceKey = (domain: RawFailureDomain): string => JSON.stringify({ ...domain, name: "", nodes: 0 });
+
+/**
+ * Spreads nodes evenly over the chosen domains.
+ * @param all every available domain; the label names the chosen ones only if these differ.
+ */
+function buildPlacement(
+  domains: readonly RawFailureDomain[],
+  chosen: readonly RawFailureDomain[],
+  nodes: number,
+  all: readonly RawFailureDomain[],
+): NodePlacement {
+  const count = (domain: RawFailureDomain): number => {
+    const at = chosen.indexOf(domain);
+    return at < 0 ? 0 : evenSplitPartSize(nodes, chosen.length, at);
+  };
+  const sites = domains.map((domain) => ({ ...domain, nodes: count(domain) }));
+  const kinds = new Set(chosen.map(({ kind = "site" }) => kind));
+  const alike = new Set(all.map(equivalenceKey)).size === 1;
+  const [kind = "site"] = kinds;
+  const feature: DesignFeature = alike
+    ? { kind: "spread", count: chosen.length, domain: kind }
+    : { kind: "namedDomains", names: listFailureDomainNames(chosen) };
+  return {
+    features: all.length === 1 ? [] : [feature],
+    changes: { sites: sites.filter((site) => countNodesInDomain(site) > 0) },
+    domainCount: chosen.length,
+    spansFacilities: spansFacilities(chosen),
+  };
+}
+
+/** Meters from the first failure domain to each other one, by name; empty if unspecified. */
+type Distances = ReadonlyMap<string, number>;
+
+/**
+ * Assigns the distances in the needs to failure domains: in the order in which the scenario lists these or, if it lists
+ * none, nearest first.
+ */
+function assignFailureDomainDistances(
+  { document, needs }: ParsedPlanRequest,
+  domains: readonly RawFailureDomain[],
+): Distances {
+  const { distances = [] } = needs.sites ?? {};
+  const inOrder = document.sites ? distances : distances.toSorted((a, b) => a - b);
+  return new Map(domains.slice(1).flatMap(({ name }, i) => (inOrder[i] === undefined ? [] : [[name, inOrder[i]]])));
+}
+
+/** Sorts failure domains nearest first, so that the nearest of equivalent ones are chosen. */
+function sortDomainsByDistance(domains: readonly RawFailureDomain[], distances: Distances): RawFailureDomain[] {
+  const distance = ({ name }: RawFailureDomain): number => distances.get(name) ?? 0;
+  return domains.toSorted((a, b) => distance(a) - distance(b));
+}
+
+/** Returns how far a write travels: to the nearest other domain, or to the farthest if all sites serve. */
+function findWriteReplicationDistance(
+  chosen: readonly RawFailureDomain[],
+  distances: Distances,
+  design: ArchitectureTraits,
+): number | undefined {
+  const others = chosen.length === 1 ? [] : chosen.flatMap(({ name }) => distances.get(name) ?? []);
+  if (others.length === 0) return undefined;
+  return servesFromAllSites(design) ? Math.max(...others) : Math.min(...others);
+}

@@ -1,0 +1,59 @@
+import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
+import { evenSplitPartSize } from "../../../kernel/collections.js";
+import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
+import type { ParsedPlanRequest } from "../../request/planRequest.js";
+import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
+import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
+import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
+
+export const ARBITRATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
+  varies: "what decides in a network partition: a witness, a third site, fencing or an operator",
+  costs: "`witness`",
+  fixedBy: "`sites.third`, `constraints.automaticSiteFailover`",
+};
+
+interface Rack {
+  readonly name: string;
+  readonly nodes: number;
+}
+
+/**
+ * Lists the ways to arbitrate between two partitioned nodes, if the scenario models a network but specifies neither
+ * quorum nor fencing. Nodes are spread over the available racks. Between two sites, either an operator or a witness at
+ * a third site decides.
+ */
+export function listArbitrationChoices(
+  context: ParsedPlanRequest,
+  design: ArchitectureTraits,
+  nodes: number,
+): readonly DesignChoice[] {
+  const { document, needs } = context;
+  const { third } = needs.sites ?? {};
+  const { automaticSiteFailover, cloud } = needs.constraints ?? {};
+  if (design.secondSite && third && automaticSiteFailover !== false) {
+    const recovery = { ...(document.recovery as RawScenarioFields | undefined), declare: "automatic", thirdSite: true };
+    return [NO_CHANGE_DESIGN_CHOICE, { features: [{ kind: "thirdSiteWitness" }], changes: { recovery } }];
+  }
+  const alone = { network: undefined, quorum: undefined, fencing: undefined };
+  if (nodes === 1) return [{ features: [], changes: alone }];
+  if (document.network === undefined) return [NO_CHANGE_DESIGN_CHOICE];
+  const network = spreadOverRacks(document.network as RawScenarioFields, nodes);
+  const isUnspecified = document.quorum === undefined && document.fencing === undefined;
+  if (!isUnspecified || nodes !== 2) return [{ features: [], changes: { network } }];
+  const witness = { policy: "majority", witness: { kind: cloud === false ? "node" : "cloud" } };
+  const mustDecide = requiresDataSafeguard(findRequiredDataSafeguards(context), "fencing");
+  return [
+    ...(mustDecide ? [] : [{ features: [], changes: { network } }]),
+    ...(third === false ? [] : [{ features: [{ kind: "witness" as const }], changes: { network, quorum: witness } }]),
+    ...(mustDecide && design.majorityDecides
+      ? []
+      : [{ features: [{ kind: "fencing" as const }], changes: { network, fencing: {} } }]),
+  ];
+}
+
+/** Returns the network with the nodes spread as evenly as possible over its racks. */
+function spreadOverRacks(network: RawScenarioFields, nodes: number): RawScenarioFields {
+  const racks = network.racks as readonly Rack[] | undefined;
+  const filled = racks?.map((rack, i) => ({ ...rack, nodes: evenSplitPartSize(nodes, racks.length, i) }));
+  return filled ? { ...network, racks: filled } : network;
+}

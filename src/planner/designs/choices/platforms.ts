@@ -1,0 +1,42 @@
+import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
+import { getPlatform, type PlatformName } from "../../../platforms/registry.js";
+import { PLATFORM_NAMES } from "../../../scenario/prices/planRequirementsSchema.js";
+import type { ParsedPlanRequest } from "../../request/planRequest.js";
+import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
+import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
+
+export const PLATFORM_CHOICE_DOC_ROW: DesignVariableDocRow = {
+  varies: "platform, among those that you list",
+  costs: "`clusterLicence`",
+  fixedBy: "`constraints.platforms`",
+};
+
+const supports = (name: PlatformName, design: ArchitectureTraits): boolean =>
+  getPlatform(name).runs.some((trait) => design[trait]);
+
+/**
+ * Lists the platforms in the constraints that support a design. Undefined if the constraints name none, or if the
+ * design uses no platform.
+ */
+export function listAllowedPlatforms(
+  { needs }: ParsedPlanRequest,
+  design: ArchitectureTraits,
+): readonly PlatformName[] | undefined {
+  if (!PLATFORM_NAMES.some((name) => supports(name, design))) return undefined;
+  return needs.constraints?.platforms?.filter((name) => supports(name, design));
+}
+
+/** Whether one of the allowed platforms lets every node of a stateful service write. */
+export const allowsMultipleWriters = (context: ParsedPlanRequest, design: ArchitectureTraits): boolean =>
+  listAllowedPlatforms(context, design)?.some((name) => getPlatform(name).writtenEverywhere) ?? false;
+
+/** Lists the platforms to try for a design: each one that the constraints name, or else the scenario's. */
+export function listPlatformChoices(context: ParsedPlanRequest, design: ArchitectureTraits): readonly DesignChoice[] {
+  const raw = context.document.platform as RawScenarioFields | undefined;
+  return (
+    listAllowedPlatforms(context, design)?.map((name) => ({
+      features: [{ kind: "platform", platform: name }],
+      changes: { platform: raw?.name === name ? raw : { name } },
+    })) ?? [NO_CHANGE_DESIGN_CHOICE]
+  );
+}

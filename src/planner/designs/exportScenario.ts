@@ -1,0 +1,108 @@
+import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js";
+import { omitUndefined } from "../../kernel/collections.js";
+import { p99LatencyObjective } from "../../objectives/latencyP99.js";
+import { parseScenario } from "../../scenario/parseScenario.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { computeRestoreTime } from "../request/inferScenarioFields.js";
+import { demandToScenarioFields, type ParsedPlanRequest } from "../request/planRequest.js";
+import type { RawScenarioFields } from "../request/rawScenarioFields.js";
+import { addEnvironmentToScenario } from "./environment/reportHostingEnvironment.js";
+import type { PlanCandidate } from "./generateCandidates.js";
+import { getRequestQueueing } from "./peakLoadLatency.js";
+
+/**
+ * Exports a candidate as a standalone scenario in the request's own notation. Fields under `needs:` move to where a
+ * scenario has them, so that `run` checks the same objectives and reproduces the plan's metrics.
+ */
+export function exportCandidateScenario(
+  context: ParsedPlanRequest,
+  candidate: Pick<PlanCandidate, "changes" | "scenario" | "copies" | "outageProfile">,
+): RawScenarioFields {
+  const { changes, scenario } = candidate;
+  const { needs: stated = {}, expect: _, ...document } = context.document as RawScenarioFields & { needs?: RawNeeds };
+  const { data, downtimeCost, slaCredit, horizon, objectives } = stated;
+  const cluster = omitUndefined({
+    ...document,
+    ...changes,
+    state: scenario.state,
+    service: omitIfEmpty({
+      ...asSection(document.service),
+      ...asSection(changes.service),
+      ...exportLoad(context),
+      need: scenario.spec.need,
+    }),
+    backup: omitIfEmpty({
+      ...asSection(document.backup),
+      ...stated.backup,
+      ...asSection(changes.backup),
+      restore: exportRestoreTime(context) ?? asSection(document.backup).restore,
+    }),
+    objectives: omitIfEmpty({ ...asSection(document.objectives), ...objectives }),
+    requests: exportRequests(context),
+    needs: omitIfEmpty({ data, safeguards: scenario.needs?.safeguards }),
+    downtimeCost: downtimeCost ?? document.downtimeCost,
+    ...(listDataThreats(scenario.spec).length > 0 && {
+      dataLossCost: stated.dataLossCost ?? document.dataLossCost,
+      dataValue: stated.dataValue ?? document.dataValue,
+    }),
+    slaCredit: slaCredit ?? document.slaCredit,
+    horizon: horizon ?? document.horizon,
+  });
+  return addEnvironmentToScenario(cluster, candidate);
+}
+
+/** The raw `needs:` section. */
+interface RawNeeds {
+  readonly objectives?: RawScenarioFields;
+  readonly backup?: RawScenarioFields;
+  readonly data?: RawScenarioFields;
+  readonly downtimeCost?: unknown;
+  readonly dataLossCost?: unknown;
+  readonly dataValue?: unknown;
+  readonly slaCredit?: unknown;
+  readonly horizon?: unknown;
+}
+
+/** Returns the load that the plan is sized for, including growth. */
+function exportLoad({ needs, base }: ParsedPlanRequest): RawScenarioFields {
+  const { load, utilizationLimit } = base.spec;
+  if (!needs.services || !load) return {};
+  const isStated = needs.services.some(({ maxUtilization }) => maxUtilization !== undefined);
+  return { ...demandToScenarioFields(load), ...(isStated && { maxUtilization: utilizationLimit?.max ?? "100%" }) };
+}
+
+/** Returns the latency target, with the service time that it was computed from. */
+function exportRequests(context: ParsedPlanRequest): RawScenarioFields | undefined {
+  const { document, base } = context;
+  const { load } = base.spec;
+  const p99 = p99LatencyObjective.readTarget({ needs: context.needs, spec: context.base.spec });
+  if (!load || p99 === undefined) return document.requests as RawScenarioFields | undefined;
+  return { ...asSection(document.requests), takes: `${getRequestQueueing(base.spec, load).takes}s`, p99: `${p99}s` };
+}
+
+/** Returns the restore time, if the data size and restore rate are specified. */
+function exportRestoreTime({ needs }: ParsedPlanRequest): string | undefined {
+  const seconds = computeRestoreTime(needs);
+  return seconds === undefined ? undefined : `${seconds}s`;
+}
+
+const asSection = (value: unknown): RawScenarioFields => (value ?? {}) as RawScenarioFields;
+
+/** Drops undefined fields, and returns undefined if none remain. */
+function omitIfEmpty(fields: RawScenarioFields): RawScenarioFields | undefined {
+  const present = omitUndefined(fields);
+  return Object.keys(present).length === 0 ? undefined : present;
+}
+
+/**
+ * Parses a scenario that a plan exports, as `run` does.
+ * @throws Error if it is invalid, which is an internal error.
+ */
+export function parseExportedScenario(
+  { request }: Pick<ParsedPlanRequest, "request">,
+  document: RawScenarioFields,
+): Scenario {
+  const parsed = parseScenario(JSON.stringify(document), request.fileName, request.catalog);
+  if ("problems" in parsed) throw new Error(`the recommended scenario is invalid: ${parsed.problems[0]?.message}`);
+  return parsed.scenario;
+}

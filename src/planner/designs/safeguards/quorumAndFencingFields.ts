@@ -1,0 +1,139 @@
+import { isMultiSiteArchitecture, runsSingleJob } from "../../../cluster/architectureTraits.js";
+import {
+  layOutFailureDomains,
+  listStretchedSites,
+  needsOperatorDecision,
+} from "../../../cluster/failureDomains/separateSites.js";
+import type { RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
+import { getPartitionServingRules, type PartitionServingRules } from "../../../platforms/partitionServingRules.js";
+import type { PlatformName } from "../../../platforms/registry.js";
+import { resolvePlatformSettings } from "../../../platforms/shared/settings/platformDefaults.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
+import { FACILITY_DOMAIN_KINDS } from "../choices/nodePlacement.js";
+import { createPlanPresetReader } from "../settings/planPresetReader.js";
+import type { CandidateBeforeSafeguards } from "./candidateBeforeSafeguards.js";
+
+/**
+ * Returns the sections that keep a design to one writer in a network partition: a majority of votes, with a witness if
+ * their number is even, and fencing unless a primary without quorum stops writing by itself. Sections that the user
+ * wrote are completed, never replaced.
+ */
+export function buildQuorumAndFencingFields(draft: CandidateBeforeSafeguards): RawScenarioFields {
+  const { context, architecture, nodes, document } = draft;
+  if (nodes === 1 || runsSingleJob(architecture) || isMultiSiteArchitecture(architecture)) return {};
+  if (architecture.majorityDecides) return nodes === 2 ? addWitness(draft) : {};
+  const { changes, rules } = configurePlatform(draft);
+  if (architecture.placesPods || rules?.isManaged) return changes;
+  const countsVotes = rules === undefined || rules.decidedBy !== "nobody" || rules.hasConfigurableQuorum === true;
+  const votes = countsVotes ? addVotes(draft, rules) : {};
+  const raw = votes.quorum ?? document.quorum;
+  const quorum = readQuorum(raw);
+  if (context.document.fencing !== undefined) return { ...changes, ...votes };
+  // A platform stops the old primary itself, unless it follows the scenario's quorum, which then has to say so.
+  if (rules?.oldPrimary === "stops" && !(rules.hasConfigurableQuorum && raw)) return { ...changes, ...votes };
+  // A primary with a replica needs the standby or the witness to commit, so it cannot write once it has lost both.
+  const canStop = rules ? rules.oldPrimary === "stops" : document.replication !== undefined && hasWitness(quorum);
+  if (canStop && stopsWithoutQuorum(quorum)) return { ...changes, quorum: { ...quorum, stop: "immediate" } };
+  return { ...changes, ...votes, fencing: chooseFencing(draft, quorum) };
+}
+
+/**
+ * Returns the partition rules of the design's platform, applying the settings that make it safe unless the user set
+ * them.
+ */
+function configurePlatform({ context, nodes, document }: CandidateBeforeSafeguards): {
+  changes: RawScenarioFields;
+  rules?: PartitionServingRules;
+} {
+  const raw = asMappingOrEmpty(document.platform);
+  const name = raw.name as PlatformName | undefined;
+  if (name === undefined) return { changes: {} };
+  const { platform } = context.base;
+  const inForce =
+    platform?.name === name ? platform.settings : resolvePlatformSettings(name, {}, context.request.catalog).settings;
+  const rules = getPartitionServingRules(name, inForce, nodes);
+  const specified = asMappingOrEmpty(
+    asMappingOrEmpty(context.document.platform).name === name && asMappingOrEmpty(context.document.platform).settings,
+  );
+  const safe = rules.singleWriterSettings;
+  if (!safe || Object.keys(safe).some((key) => specified[key] !== undefined)) return { changes: {}, rules };
+  return {
+    changes: { platform: { ...raw, settings: { ...asMappingOrEmpty(raw.settings), ...safe } } },
+    rules: getPartitionServingRules(name, { ...inForce, ...safe }, nodes),
+  };
+}
+
+/**
+ * Adds a majority rule with an odd number of votes. A pair that cannot have a witness lets fencing decide, as
+ * Corosync's two_node does.
+ */
+function addVotes(draft: CandidateBeforeSafeguards, rules: PartitionServingRules | undefined): RawScenarioFields {
+  const { context, nodes, document } = draft;
+  if (document.quorum !== undefined) return nodes === 2 ? addWitness(draft) : {};
+  if (nodes > 2) return { quorum: { policy: "majority" }, ...(nodes % 2 === 0 && addWitness(draft)) };
+  if (context.document.fencing !== undefined) return {};
+  const witness = document.fencing === undefined ? addWitness(draft) : {};
+  if (witness.quorum !== undefined || rules?.oldPrimary === "stops") return witness;
+  return { quorum: { policy: "votequorum", twoNode: true } };
+}
+
+/**
+ * Gives a stateful cluster in two sites a majority rule even if fencing is waived. Without one, an operator would have to
+ * decide every failover from a lost site.
+ */
+export function addVotesBetweenSites(draft: CandidateBeforeSafeguards): RawScenarioFields {
+  const { context, architecture, document } = draft;
+  const sites = listStretchedSites(
+    architecture,
+    layOutFailureDomains(document.sites as RawFailureDomain[] | undefined),
+  );
+  const isStated = (document.quorum ?? document.fencing ?? document.platform) !== undefined;
+  const arbitration = { state: context.base.state, hasMajorityRule: false };
+  return !isStated && needsOperatorDecision(architecture, sites, arbitration) ? addVotes(draft, undefined) : {};
+}
+
+/** Adds a witness to a quorum that has no tie-breaker, if a third site is available. */
+function addWitness({ context: { needs }, document }: CandidateBeforeSafeguards): RawScenarioFields {
+  const quorum = readQuorum(document.quorum);
+  const breaksTies = hasWitness(quorum) || quorum.twoNode || (quorum.tieBreaker ?? quorum.autoTieBreaker) !== undefined;
+  if (breaksTies || needs.sites?.third === false) return {};
+  const kind = needs.constraints?.cloud === false ? "node" : "cloud";
+  if (quorum.policy === "majority" || quorum.policy === "dynamic") return { quorum: { ...quorum, witness: { kind } } };
+  const takesDevice = quorum.policy === "votequorum" && !quorum.lastManStanding && !quorum.allowDownscale;
+  return takesDevice ? { quorum: { ...quorum, device: { algorithm: "ffsplit", kind } } } : {};
+}
+
+/** Normalizes `quorum:` to a mapping with a policy. */
+const readQuorum = (raw: unknown): RawScenarioFields =>
+  typeof raw === "string" ? { policy: raw } : { policy: "majority", ...asMappingOrEmpty(raw) };
+
+const hasWitness = ({ witness, device }: RawScenarioFields): boolean => (witness ?? device) !== undefined;
+
+/** Whether at most one side of a partition can have quorum. */
+const needsMajority = ({ policy, twoNode, lastManStanding, noQuorumPolicy }: RawScenarioFields): boolean =>
+  policy !== "none" && !twoNode && !lastManStanding && noQuorumPolicy !== "ignore";
+
+/** Whether the quorum allows a primary that has lost it to stop at once. */
+function stopsWithoutQuorum(quorum: RawScenarioFields): boolean {
+  const { noQuorumPolicy = "stop", stop = "immediate" } = quorum;
+  return needsMajority(quorum) && noQuorumPolicy === "stop" && stop === "immediate";
+}
+
+/**
+ * Chooses power fencing, or a watchdog between sites, where a partition also cuts off the other node's fence device.
+ */
+function chooseFencing(
+  { context, nodes, document }: CandidateBeforeSafeguards,
+  quorum: RawScenarioFields,
+): RawScenarioFields {
+  const presets = createPlanPresetReader(context);
+  const sites = (document.sites ?? []) as readonly RawFailureDomain[];
+  const isSpread = sites.filter(({ kind = "site" }) => FACILITY_DOMAIN_KINDS.includes(kind)).length > 1;
+  if (isSpread && needsMajority(quorum) && document.platform === undefined)
+    return { watchdog: presets.rawValue("safeguards.watchdog") };
+  const canRace = nodes === 2 && !hasWitness(quorum);
+  return {
+    success: presets.rawValue("fencing.success"),
+    ...(canRace && { delayIfServing: presets.rawValue("safeguards.fenceDelay") }),
+  };
+}

@@ -1,0 +1,82 @@
+import { createArchitectureTraitsLookup } from "../../../architectures/registry.js";
+import { runsSingleJob, servesFromAllSites } from "../../../cluster/architectureTraits.js";
+import type { QuorumSpec } from "../../../cluster/quorum/quorumSpec.js";
+import { type Estimate, exactEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
+import { getPartitionServingRules } from "../../../platforms/partitionServingRules.js";
+import { formatPlatformName } from "../../../platforms/productNames.js";
+import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
+import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+
+/** The suffix of every reason for rejecting an unsafe design. */
+const WAIVER_HINT = " (--waive fencing accepts that risk)";
+
+/**
+ * Explains why a design that has all the safeguards it can have must still not be recommended. Returns undefined if it
+ * is safe.
+ */
+export function explainSplitBrainRejection(scenario: Scenario): string | undefined {
+  if (!requiresDataSafeguard(scenario.needs?.safeguards, "fencing")) return undefined;
+  const why = explainHowSplitBrainOccurs(scenario) ?? explainTiedVotes(scenario);
+  return why && why + WAIVER_HINT;
+}
+
+/** Explains how a complete network partition gives a design two writers. Returns undefined if it cannot. */
+export function explainHowSplitBrainOccurs({ spec, state, platform, architecture }: Scenario): string | undefined {
+  const { design } = createArchitectureTraitsLookup(architecture);
+  const { nodes, quorum, fencing } = spec;
+  if (state === "stateless" || nodes === 1 || runsSingleJob(design) || design.secondSite) return undefined;
+  if (servesFromAllSites(design)) return "every site keeps accepting writes in a network partition";
+  const ignoresQuorum = quorum?.policy === "none" || quorum?.whenLost === "ignore";
+  if (design.majorityDecides)
+    return ignoresQuorum && !platform
+      ? "it ignores quorum, so both sides of a network partition accept writes"
+      : undefined;
+  if (platform) {
+    const { oldPrimary, limitation, hasConfigurableQuorum } = getPartitionServingRules(
+      platform.name,
+      platform.settings,
+      nodes,
+    );
+    if (design.sharesLoad) return limitation && `${formatPlatformName(platform.name)} ${limitation}`;
+    const stops = oldPrimary === "stops" && !(hasConfigurableQuorum && quorum && !stopsAtOnce(quorum));
+    return stops || fencing
+      ? undefined
+      : `on ${formatPlatformName(platform.name)}, a partitioned node can still accept writes`;
+  }
+  if (design.placesPods) return undefined;
+  if (design.sharesLoad)
+    return "every node accepts writes until it detects a partition, unless a platform such as galera prevents that";
+  if (fencing || (quorum && stopsAtOnce(quorum))) return undefined;
+  return "a partitioned node can still accept writes after a failover";
+}
+
+/**
+ * Whether only one side of a partition can have quorum, and a primary on another side stops writing as soon as it
+ * notices.
+ */
+function stopsAtOnce({ policy, votequorum, whenLost, stop }: QuorumSpec): boolean {
+  const needsMajority = policy !== "none" && !votequorum?.twoNode && !votequorum?.lastManStanding;
+  return needsMajority && whenLost === "stop" && stop.mean === 0;
+}
+
+/** Two votes without a third survive no loss, which `check` reports as an error (even-voters). */
+function explainTiedVotes({ spec: { nodes, quorum }, platform, architecture }: Scenario): string | undefined {
+  const { design } = createArchitectureTraitsLookup(architecture);
+  if (nodes !== 2 || quorum?.witness || quorum?.votes || quorum?.tieBreaker !== undefined) return undefined;
+  const { twoNode, autoTieBreaker } = quorum?.votequorum ?? {};
+  const counts = quorum
+    ? ["majority", "votequorum"].includes(quorum.policy) && !twoNode && autoTieBreaker === undefined
+    : platform && getPartitionServingRules(platform.name, platform.settings, nodes).decidedBy === "majority";
+  return design.majorityDecides || counts
+    ? "a quorum of two votes survives no failure, and there is no site for a witness"
+    : undefined;
+}
+
+/**
+ * Returns a design's rate of split-brain incidents. If fencing is required and a simulation observed none, the rate is
+ * 0 rather than a confidence bound that would leave an RPO inconclusive.
+ */
+export function zeroUnseenSplitBrainIfFenced(scenario: Scenario, observed: Estimate): Estimate {
+  const isPrevented = requiresDataSafeguard(scenario.needs?.safeguards, "fencing");
+  return isPrevented && !observed.mean ? exactEstimate(0) : observed;
+}

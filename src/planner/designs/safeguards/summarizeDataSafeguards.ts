@@ -1,0 +1,99 @@
+import type { ClusterDesign } from "../../../architectures/architecture.js";
+import { createArchitectureTraitsLookup } from "../../../architectures/registry.js";
+import { runsSingleJob } from "../../../cluster/architectureTraits.js";
+import type { SharedStorageSpec } from "../../../cluster/storage/storageSection.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import { DAY } from "../../../input/units/timeConstants.js";
+import { formatPlatformName } from "../../../platforms/productNames.js";
+import { getPlatform } from "../../../platforms/registry.js";
+import type { DataSafeguardSummary } from "../../../results/planSafeguardsSchema.js";
+import { DATA_SAFEGUARD_KINDS, type DataSafeguardKind } from "../../../scenario/prices/dataSafeguardsSchema.js";
+import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import { anyFailureNeedsBackupRestore } from "../../../study/annualCost.js";
+import { hasFenceDevices } from "../../../study/dataSafeguardCosts.js";
+import { explainHowSplitBrainOccurs } from "./splitBrainRisk.js";
+
+const RISKS: Readonly<Record<DataSafeguardKind, string>> = {
+  fencing: "a network partition can cause split brain",
+  storage: "a storage failure stops the service",
+  backup: "deleted or corrupted data cannot be recovered",
+};
+
+/** For each safeguard, describes how a design provides it; null if it lacks it, and empty if it needs none. */
+const DESCRIBERS: Readonly<Record<DataSafeguardKind, (scenario: Scenario, design: ClusterDesign) => string[] | null>> =
+  {
+    fencing: describeFencing,
+    storage: describeStorage,
+    backup: describeBackup,
+  };
+
+/**
+ * Lists the safeguards that a design has, and the risks of those that it lacks.
+ * @param added the safeguards that the plan added to it.
+ */
+export function summarizeDataSafeguards(
+  scenario: Scenario,
+  design: ClusterDesign,
+  added: readonly DataSafeguardKind[],
+): DataSafeguardSummary {
+  const relevant = scenario.state === "stateless" ? [] : DATA_SAFEGUARD_KINDS;
+  const entries = relevant.map((name) => ({ name, texts: DESCRIBERS[name](scenario, design) }));
+  return {
+    required: scenario.needs?.safeguards?.required === true,
+    included: entries.flatMap(({ name, texts }) =>
+      (texts ?? []).map((text) => ({ name, text, added: added.includes(name) })),
+    ),
+    waived: entries.filter(({ texts }) => texts === null).map(({ name }) => ({ name, risk: RISKS[name] })),
+  };
+}
+
+/** The label for a primary that stops writing as soon as it loses quorum. */
+export const SELF_FENCING_LABEL = "self-fencing";
+
+function describeFencing(scenario: Scenario): string[] | null {
+  const { spec, platform, architecture } = scenario;
+  const { design } = createArchitectureTraitsLookup(architecture);
+  if (spec.nodes === 1 || runsSingleJob(design)) return [];
+  if (spec.recovery?.automatic) return ["a witness at a third site"];
+  if (design.secondSite) return ["an operator who confirms a site failover"];
+  if (explainHowSplitBrainOccurs(scenario) !== undefined) return null;
+  const witness = spec.quorum?.witness && "a witness";
+  if (design.majorityDecides) return flattenAndDropFalsy(witness, "synchronous replication to a majority of nodes");
+  if (hasFenceDevices(scenario))
+    return flattenAndDropFalsy(witness, spec.fencing?.watchdog ? "watchdog fencing" : "fencing");
+  return flattenAndDropFalsy(
+    witness,
+    platform ? `fencing by ${formatPlatformName(platform.name)}` : SELF_FENCING_LABEL,
+  );
+}
+
+const STORAGE_NAMES: Readonly<Record<SharedStorageSpec["kind"], string>> = {
+  local: "a local disk",
+  raid: "RAID storage",
+  san: "a SAN",
+  nas: "a NAS",
+  ceph: "replicated storage",
+  glusterfs: "replicated storage",
+};
+
+function describeStorage(
+  { spec, platform, architecture }: Scenario,
+  { recoveryPoint }: ClusterDesign,
+): string[] | null {
+  const { design } = createArchitectureTraitsLookup(architecture);
+  const { storage, replication, nodes } = spec;
+  if (storage) return [STORAGE_NAMES[storage.kind]];
+  if (replication?.stall) return [replication.stale === "promoted" ? "a semi-sync replica" : "a sync replica"];
+  if (replication) return ["an async replica"];
+  if (recoveryPoint === "backup") return ["local disks (lost with the server)"];
+  if (runsSingleJob(design)) return ["storage for checkpoints"];
+  const hasOwnCopies = design.majorityDecides || (platform && getPlatform(platform.name).writtenEverywhere);
+  return hasOwnCopies && nodes > 1 ? ["a replica on each node"] : null;
+}
+
+function describeBackup(scenario: Scenario, design: ClusterDesign): string[] | null {
+  const { isKept, every } = scenario.spec.backup;
+  if (!isKept && !design.buys.backup && !anyFailureNeedsBackupRestore(scenario, design)) return null;
+  return [every === DAY ? "a daily backup" : `a backup every ${formatDuration(every)}`];
+}

@@ -1,0 +1,145 @@
+import { listDataThreats } from "../../../cluster/disruption/dataThreatSections.js";
+import type { ImmutableCopySpec } from "../../../cluster/repair/backupRetention.js";
+import { computeDataThreatOutcome } from "../../../cluster/repair/cleanCopy.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
+import { minBy, sumBy } from "../../../kernel/collections.js";
+import { exp } from "../../../kernel/math/deterministicMath.js";
+import { memoize } from "../../../kernel/memoize.js";
+import { costBudgetObjective } from "../../../objectives/costBudget.js";
+import { computeShareWithinRpo } from "../../../objectives/dataLoss/dataThreatLosses.js";
+import { getRecoveryTargetForDisruption } from "../../../objectives/rtoRpoTargets.js";
+import type { ParsedPlanRequest } from "../../request/planRequest.js";
+import type { PlanRequirements } from "../../request/planRequirements.js";
+import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
+import type { PlanCandidate } from "../generateCandidates.js";
+import {
+  type BackupLossPrices,
+  type BackupProtectionOption,
+  computeExpectedLoss,
+  describeBackupProtectionChange,
+  findCheapestBackupProtection,
+  listBackupProtectionOptions,
+} from "./backupProtectionOptions.js";
+import { withBackup } from "./backups.js";
+import { createPlanPresetReader } from "./planPresetReader.js";
+import type { TunableSetting } from "./tunableSetting.js";
+
+/** Returns the immutable copy that a plan may buy. One with a stated price has a fixed retention. */
+function resolveOffer(context: ParsedPlanRequest): Partial<ImmutableCopySpec> {
+  const { every, retention, price } = context.needs.immutableCopy ?? {};
+  const fixed = retention ?? (price && createPlanPresetReader(context).seconds("backup.immutable.retention"));
+  return { every, price: price && price.perSecond * YEAR, ...(fixed && { retention: fixed }) };
+}
+
+const cachedOptions = memoize(
+  (context: ParsedPlanRequest) =>
+    memoize((candidate: PlanCandidate) => listBackupProtectionOptions(candidate, resolveOffer(context)), new WeakMap()),
+  new WeakMap(),
+);
+
+/** Lists the ways to protect a candidate's data, its current backups first. */
+export const listProtectionOptionsOfCandidate = (
+  context: ParsedPlanRequest,
+  candidate: PlanCandidate,
+): BackupProtectionOption[] => cachedOptions(context)(candidate);
+
+/** Returns the prices of a candidate's downtime and lost data under the requirements. */
+export const getBackupLossPrices = (
+  { scenario: { downtimeCost, dataValue } }: PlanCandidate,
+  { downtimeCost: downtimeRate, dataLossCost }: PlanRequirements,
+): BackupLossPrices => ({ downtimeCost, downtimeRate, dataLossCost, dataValue });
+
+/** Allows for the outages of a data threat that overlap those of the cluster, and so cost nothing more. */
+const OVERLAP_FACTOR = 0.99;
+
+/** Returns a lower bound on the annual loss from a candidate's data threats, with its backups as they are. */
+export function boundDataThreatLoss(candidate: PlanCandidate, requirements: PlanRequirements): number {
+  const { spec } = candidate.scenario;
+  const prices = getBackupLossPrices(candidate, requirements);
+  return sumBy(listDataThreats(spec), (threat) =>
+    computeExpectedLoss(computeDataThreatOutcome(threat, spec.backup), {
+      ...prices,
+      downtimeRate: OVERLAP_FACTOR * prices.downtimeRate,
+    }),
+  );
+}
+
+const sumUnavailability = ({ outcomes }: BackupProtectionOption): number =>
+  sumBy(outcomes, ({ incidentsPerYear, downtime }) => (incidentsPerYear * downtime.mean) / YEAR);
+
+/** The share of the downtime that the environment leaves which data threats may use. The cluster needs the rest. */
+const DOWNTIME_SHARE = 0.9;
+
+/** Whether the data threats alone stay within the RTO and the RPO, as far as these apply to corruption. */
+function meetsRecoveryTargets({ outcomes }: BackupProtectionOption, { objectives }: PlanRequirements): boolean {
+  const { compliance } = objectives;
+  const rto = getRecoveryTargetForDisruption(objectives.rto, "corruption");
+  const rpo = getRecoveryTargetForDisruption(objectives.rpo, "corruption");
+  const isMet = (shares: readonly number[]): boolean =>
+    typeof compliance === "number"
+      ? Math.min(...shares) >= compliance
+      : exp(-sumBy([...outcomes.keys()], (i) => outcomes[i]!.incidentsPerYear * (1 - shares[i]!))) >= compliance.years;
+  return (
+    (rpo === undefined || isMet(outcomes.map((outcome) => computeShareWithinRpo(outcome, rpo)))) &&
+    (rto === undefined || isMet(outcomes.map(({ downtime }) => 1 - exp(-downtime.cumulativeHazard(rto)))))
+  );
+}
+
+/**
+ * Narrows the options to those within the budget, then to those that meet the RTO and RPO, then to those that leave
+ * room for the availability target. A target that no option meets rules out none.
+ * @param options the candidate's current backups first.
+ */
+export function listEligibleProtectionOptions(
+  options: readonly BackupProtectionOption[],
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): readonly BackupProtectionOption[] {
+  const { budget, availability } = requirements.objectives;
+  const narrow = (all: readonly BackupProtectionOption[], keeps: (option: BackupProtectionOption) => boolean) => {
+    const kept = all.filter(keeps);
+    return kept.length > 0 ? kept : all;
+  };
+  const isAffordable = ({ cost }: BackupProtectionOption): boolean => {
+    const infrastructure = candidate.infrastructure + candidate.copies * (cost - options[0]!.cost);
+    return (
+      budget === undefined || costBudgetObjective.judge(budget, { ...candidate, infrastructure }).verdict === "met"
+    );
+  };
+  const recovering = narrow(narrow(options, isAffordable), (option) => meetsRecoveryTargets(option, requirements));
+  if (availability === undefined) return recovering;
+  const environment = Math.min(...(candidate.outageProfile?.all.map((set) => set.unavailability) ?? [0]));
+  const allowed = 1 - availability - environment;
+  const least = sumUnavailability(minBy(recovering, sumUnavailability));
+  if (least > allowed) return recovering;
+  return recovering.filter((option) => sumUnavailability(option) <= Math.max(least, DOWNTIME_SHARE * allowed));
+}
+
+const cachedChoices = memoize(
+  (_: PlanRequirements) => new WeakMap<PlanCandidate, BackupProtectionOption>(),
+  new WeakMap(),
+);
+
+/** Keeps backups longer and adds an immutable copy, where a target requires that or it avoids more loss than it costs. */
+export const backupProtectionSetting: TunableSetting = {
+  varies: "backup retention and an immutable copy, against ransomware and silent corruption",
+  costs: "`backupStorage` and `immutableStorage`, per terabyte, and `immutableVault`; or `needs.immutableCopy.price`",
+  helps: "both",
+  apply(target) {
+    const { context, requirements, candidate, document } = target;
+    const options = listProtectionOptionsOfCandidate(context, candidate);
+    if (options.length === 0) return undefined;
+    const choices = cachedChoices(requirements);
+    const best =
+      choices.get(candidate) ??
+      findCheapestBackupProtection(
+        listEligibleProtectionOptions(options, candidate, requirements),
+        getBackupLossPrices(candidate, requirements),
+        candidate.copies,
+      );
+    choices.set(candidate, best);
+    const rawCopy = asMappingOrEmpty(document.backup).immutable ?? asMappingOrEmpty(document.needs).immutableCopy;
+    const change = describeBackupProtectionChange(options[0]!.backup, best.backup, rawCopy);
+    return change && { features: change.features, changes: withBackup(target, change.changes) };
+  },
+};

@@ -1,0 +1,122 @@
+import type { ClusterDesign } from "../../../architectures/architecture.js";
+import { listDataThreats } from "../../../cluster/disruption/dataThreatSections.js";
+import type { ImmutableCopySpec } from "../../../cluster/repair/backupRetention.js";
+import type { BackupSpec } from "../../../cluster/repair/backupSection.js";
+import { computeDataThreatOutcome, type DataThreatOutcome } from "../../../cluster/repair/cleanCopy.js";
+import { DAY } from "../../../input/units/timeConstants.js";
+import { minBy, sumBy } from "../../../kernel/collections.js";
+import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import { listInfrastructureItems } from "../../../study/annualCost.js";
+import { computeCostWeightedOutage, priceDataThreat } from "../../../study/dataThreats/dataLossCost.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
+import type { DesignChoice } from "../choices/designChoice.js";
+
+/** The retentions that a plan considers, in seconds. */
+const COMMON_RETENTIONS = [14, 30, 60, 90, 180, 365, 730].map((days) => days * DAY);
+
+/** One combination of retention and immutable copy, with its annual price for one cluster. */
+export interface BackupProtectionOption {
+  readonly backup: BackupSpec;
+  readonly cost: number;
+  /** The part of `cost` that pays for the immutable copy. */
+  readonly immutableCost: number;
+  readonly outcomes: readonly DataThreatOutcome[];
+}
+
+type PricedCluster = { readonly scenario: Scenario; readonly design: Pick<ClusterDesign, "buys" | "recoveryPoint"> };
+
+/** Prices a cluster's data threats and their protection if it had these backups. */
+export function buildBackupProtectionOption(
+  { scenario, design }: PricedCluster,
+  backup: BackupSpec,
+): BackupProtectionOption {
+  const items = listInfrastructureItems({ ...scenario, spec: { ...scenario.spec, backup } }, design);
+  const sumCosts = (...names: string[]): number =>
+    sumBy(items, ({ name, quantity, price }) => (names.includes(name) ? quantity * price.amount : 0));
+  const immutableCost = sumCosts("immutableVault", "immutableStorage");
+  return {
+    backup,
+    cost: sumCosts("backupRetention") + immutableCost,
+    immutableCost,
+    outcomes: listDataThreats(scenario.spec).map((threat) => computeDataThreatOutcome(threat, backup)),
+  };
+}
+
+/**
+ * Lists the current backups first, and then every way to keep them longer or to add an immutable copy. Empty if the
+ * cluster faces no data threat.
+ * @param offer the immutable copy that can be bought. Without a retention, each common one is tried.
+ */
+export function listBackupProtectionOptions(
+  cluster: PricedCluster,
+  offer: Partial<ImmutableCopySpec> = {},
+): BackupProtectionOption[] {
+  const { spec, state } = cluster.scenario;
+  if (state === "stateless" || listDataThreats(spec).length === 0) return [];
+  const { backup } = spec;
+  const extend = (current: number): number[] => [current, ...COMMON_RETENTIONS.filter((longer) => longer > current)];
+  const own = backup.immutable;
+  // A stated price is for a stated retention.
+  const ownRetentions = own && (own.price === undefined ? extend(own.retention) : [own.retention]);
+  const offered = offer.retention
+    ? [offer.retention]
+    : COMMON_RETENTIONS.filter((kept) => kept >= (offer.every ?? backup.every));
+  const copies = ownRetentions
+    ? ownRetentions.map((retention) => ({ ...own, retention }))
+    : [undefined, ...offered.map((retention) => ({ ...offer, retention }))];
+  return copies.flatMap((immutable) =>
+    extend(backup.retention!).map((retention) =>
+      buildBackupProtectionOption(cluster, { ...backup, retention, immutable }),
+    ),
+  );
+}
+
+/** The prices by which an option's expected loss is computed. */
+export interface BackupLossPrices extends Pick<Scenario, "dataLossCost" | "dataValue"> {
+  /** The first nonzero cost per second of downtime. */
+  readonly downtimeRate: number;
+  /** The scenario's downtime cost, whose later rates are scaled to `downtimeRate`. */
+  readonly downtimeCost?: Scenario["downtimeCost"];
+}
+
+/** Returns the expected annual loss from one data threat. */
+export function computeExpectedLoss(outcome: DataThreatOutcome, { downtimeCost, ...prices }: BackupLossPrices): number {
+  const { lostWrites, allData } = priceDataThreat(outcome, prices);
+  const downtime = outcome.incidentsPerYear * computeCostWeightedOutage(outcome, downtimeCost);
+  return lostWrites + allData + downtime * prices.downtimeRate;
+}
+
+/** Formats a retention as a scenario value: `90d`. */
+const formatRetention = (seconds: number): string => `${seconds / DAY}d`;
+
+/**
+ * Returns the features of a change from the current backups, and the keys of `backup:` that make it; undefined if
+ * nothing changes.
+ * @param rawCopy the immutable copy that the scenario has or offers, as written.
+ */
+export function describeBackupProtectionChange(
+  current: BackupSpec,
+  { retention, immutable }: BackupSpec,
+  rawCopy: unknown,
+): DesignChoice | undefined {
+  const longer = retention === current.retention ? undefined : retention;
+  const locked = immutable?.retention === current.immutable?.retention ? undefined : immutable?.retention;
+  if (!longer && !locked) return undefined;
+  const features = [
+    ...(longer ? [{ kind: "backupRetention" as const, seconds: longer }] : []),
+    ...(locked ? [{ kind: "immutableCopy" as const, seconds: locked }] : []),
+  ];
+  const changes: RawScenarioFields = {
+    ...(longer && { retention: formatRetention(longer) }),
+    ...(locked && { immutable: { ...asMappingOrEmpty(rawCopy), retention: formatRetention(locked) } }),
+  };
+  return { features, changes };
+}
+
+/** Finds the option whose price and expected loss add up to the least. */
+export const findCheapestBackupProtection = (
+  options: readonly BackupProtectionOption[],
+  prices: BackupLossPrices,
+  copies = 1,
+): BackupProtectionOption =>
+  minBy(options, ({ cost, outcomes }) => copies * cost + sumBy(outcomes, (one) => computeExpectedLoss(one, prices)));

@@ -1,0 +1,123 @@
+import { domainHoldsAllData } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import { maxBackupAge } from "../../../cluster/repair/backupSection.js";
+import { HOUR, MINUTE } from "../../../input/units/timeConstants.js";
+import { listRestoreSources } from "../../../objectives/dataLoss/lossModes.js";
+import { listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
+import type { PlanCandidate } from "../generateCandidates.js";
+import { createPlanPresetReader } from "./planPresetReader.js";
+import type { CandidateBeingTuned, TunableSetting } from "./tunableSetting.js";
+
+/** Common backup intervals, in seconds. Each divides a day evenly. */
+const COMMON_INTERVALS = [
+  ...[24, 12, 8, 6, 4, 3, 2, 1].map((hours) => hours * HOUR),
+  ...[30, 15, 10, 5, 1].map((n) => n * MINUTE),
+];
+
+/** Returns the maximum age of restored data that the RPO allows, in seconds; infinite if no RPO applies. */
+function maxAllowedAge({ requirements, candidate }: CandidateBeingTuned): number {
+  const targets = listRtoRpoTargets(requirements.objectives.rpo).filter(
+    ({ of }) => listRestoreSources(candidate, of).length > 0,
+  );
+  return Math.min(...targets.map(({ seconds }) => seconds));
+}
+
+/** Returns the longest common interval that keeps a copy within the allowed age; undefined if none is short enough. */
+const findLongestInterval = (allowed: number, takes: number): number | undefined =>
+  COMMON_INTERVALS.find((every) => takes + every <= allowed);
+
+/**
+ * Chooses a backup interval that keeps the newest backup within the allowed age and leaves as much time between backups
+ * as one takes. Prefers an interval that divides a day, then whole hours, then whole minutes. Returns undefined if
+ * there is none.
+ */
+function chooseBackupInterval(allowed: number, takes: number): number | undefined {
+  const roundedDown = [HOUR, MINUTE].map((unit) => unit * Math.floor((allowed - takes) / unit));
+  return [findLongestInterval(allowed, takes) ?? 0, ...roundedDown].find((every) => every > 0 && every >= 2 * takes);
+}
+
+/** Whether every backup that a candidate may restore from is within the allowed age. */
+const areBackupsFresh = (candidate: PlanCandidate, allowed: number): boolean =>
+  listRestoreSources(candidate).every((copy) => maxBackupAge(copy) <= allowed);
+
+/** Returns `backup:` with more fields. `needs.backup` overrides `backup:`, and earlier tuning overrides both. */
+export function withBackup({ context, document }: CandidateBeingTuned, fields: RawScenarioFields): RawScenarioFields {
+  const stated =
+    document.backup === context.document.backup
+      ? asMappingOrEmpty(asMappingOrEmpty(context.document.needs).backup)
+      : {};
+  return { backup: { ...asMappingOrEmpty(document.backup), ...stated, ...fields } };
+}
+
+/** Formats a whole number of minutes as a scenario value: `6h`, `90min`. */
+const formatInterval = (seconds: number): string =>
+  seconds % HOUR === 0 ? `${seconds / HOUR}h` : `${seconds / MINUTE}min`;
+
+export const backupIntervalSetting: TunableSetting = {
+  varies: "backup interval",
+  costs: "none; backups are incremental",
+  helps: "data",
+  apply(target) {
+    const allowed = maxAllowedAge(target);
+    const { every, takes } = target.candidate.scenario.spec.backup;
+    const interval = chooseBackupInterval(allowed, takes);
+    if (areBackupsFresh(target.candidate, allowed) || interval === undefined || interval >= every) return undefined;
+    return {
+      features: [{ kind: "backupInterval", seconds: interval }],
+      changes: withBackup(target, { every: formatInterval(interval) }),
+    };
+  },
+};
+
+export const offsiteBackupSetting: TunableSetting = {
+  varies: "backup location: outside the failure domain that it protects",
+  costs: "none; the network link is assumed to exist",
+  helps: "data",
+  apply(target) {
+    const { backup, nodes, ...spec } = target.candidate.scenario.spec;
+    const isColocated = backup.domain !== undefined && domainHoldsAllData(spec, nodes, backup.domain);
+    return isColocated
+      ? { features: [{ kind: "offsiteBackup" }], changes: withBackup(target, { in: undefined }) }
+      : undefined;
+  },
+};
+
+export const snapshotSetting: TunableSetting = {
+  varies: "interval of storage snapshots, which protect against deletion",
+  costs: "`snapshots`, per terabyte",
+  helps: "data",
+  apply(target) {
+    const allowed = maxAllowedAge(target);
+    const { spec } = target.candidate.scenario;
+    const interval = findLongestInterval(allowed, 0);
+    if (areBackupsFresh(target.candidate, allowed) || !spec.corruption || interval === undefined) return undefined;
+    return {
+      features: [{ kind: "snapshots", seconds: interval }],
+      changes: withBackup(target, { snapshots: formatInterval(interval) }),
+    };
+  },
+};
+
+export const logShippingSetting: TunableSetting = {
+  varies: "log shipping, for point-in-time recovery",
+  costs: "`logArchive`",
+  helps: "data",
+  apply(target) {
+    const presets = createPlanPresetReader(target.context);
+    const typical = presets.seconds("logs shipped every", "settings.logs.every");
+    const takes = presets.seconds("backup.logs.takes", "backup.logs.takes");
+    // If data loss is priced, reducing it may pay off regardless of the RPO.
+    const allowed =
+      target.requirements.dataLossCost === undefined
+        ? maxAllowedAge(target)
+        : Math.min(maxAllowedAge(target), typical + takes);
+    const interval = [typical, ...COMMON_INTERVALS.filter((every) => every < typical)].find(
+      (every) => takes + every <= allowed,
+    );
+    if (areBackupsFresh(target.candidate, allowed) || interval === undefined) return undefined;
+    return {
+      features: [{ kind: "logShipping", seconds: interval }],
+      changes: withBackup(target, { logs: formatInterval(interval) }),
+    };
+  },
+};

@@ -1,0 +1,164 @@
+import { YEAR } from "../../input/units/timeConstants.js";
+import { BoundedCache, getOrCompute, memoize } from "../../kernel/memoize.js";
+import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
+import { exactEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { explainNoStandbyReplica } from "../../objectives/dataLoss/lossModes.js";
+import type { ObjectiveAssessment, ObjectiveShortfall } from "../../objectives/objectiveDefinition.js";
+import { getObjectiveDefinition, type ObjectiveName } from "../../objectives/registry.js";
+import { sumAnnualCost } from "../../results/assessmentSchema.js";
+import { estimateYearlyDataLossCost } from "../../study/dataThreats/dataLossCost.js";
+import type { PlanCandidate } from "../designs/generateCandidates.js";
+import type { CandidateEvaluator, CandidateMetrics } from "../evaluation/candidateEvaluator.js";
+import { meanOrUpperBound } from "../evaluation/candidateEvaluator.js";
+import type { PlanRequirements } from "../request/planRequirements.js";
+import { listStatedObjectives } from "../request/planRequirements.js";
+import { isEstimatedToMeet } from "./closeCall.js";
+import { createCandidateWithMetrics } from "./metricsForObjectiveChecks.js";
+
+/** A shortfall, with the objective that it concerns. */
+export interface MissedObjective extends ObjectiveShortfall {
+  readonly objective: ObjectiveName;
+}
+
+/** The outcome of checking a candidate against the requirements. */
+export interface CandidateAssessment {
+  readonly candidate: PlanCandidate;
+  readonly metrics: CandidateMetrics;
+  readonly feasible: boolean;
+  /** True if it is infeasible only because a verdict is inconclusive. */
+  readonly unclear: boolean;
+  readonly misses: readonly MissedObjective[];
+  /** The assessment of each objective. Those that need simulated years are present only if nothing else is missed. */
+  readonly byObjective: Readonly<Partial<Record<ObjectiveName, ObjectiveAssessment>>>;
+}
+
+/** A candidate's cost per year, by component. */
+export interface AnnualCostBreakdown {
+  readonly infrastructure: number;
+  readonly outage: ConfidenceInterval;
+  /** SLA credits paid to customers; null without an SLA. */
+  readonly credits: ConfidenceInterval | null;
+  /** Null if data loss is not priced. */
+  readonly dataLoss: number | null;
+  readonly total: ConfidenceInterval;
+}
+
+/** Verdicts by evaluator, candidate and target. A search asks for the same ones under many prices and other targets. */
+const verdicts = memoize(
+  (evaluator: CandidateEvaluator) =>
+    memoize(
+      (candidate: PlanCandidate) => ({
+        evidence: createCandidateWithMetrics(evaluator, candidate),
+        byTarget: new BoundedCache<ObjectiveAssessment>(),
+      }),
+      new WeakMap(),
+    ),
+  new WeakMap(),
+);
+
+function judgeObjective(
+  evaluator: CandidateEvaluator,
+  candidate: PlanCandidate,
+  name: ObjectiveName,
+  { objectives }: PlanRequirements,
+): ObjectiveAssessment {
+  const { evidence, byTarget } = verdicts(evaluator)(candidate);
+  const { compliance, [name]: target } = objectives;
+  return getOrCompute(byTarget, JSON.stringify([name, target, compliance]), () =>
+    getObjectiveDefinition(name).judge(target, evidence, { compliance }),
+  );
+}
+
+/** Checks a candidate against the requirements. Checks that may need a simulation are made only if no other has failed. */
+export function assessCandidate(
+  evaluator: CandidateEvaluator,
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): CandidateAssessment {
+  const misses = listObjectivesMissedUpFront(candidate, requirements);
+  const byObjective: Partial<Record<ObjectiveName, ObjectiveAssessment>> = {};
+  for (const basis of ["figures", "years"] as const) {
+    if (basis === "years" && misses.some(({ unclear }) => !unclear)) break;
+    for (const name of listStatedObjectives(requirements)) {
+      if (getObjectiveDefinition(name).basis !== basis) continue;
+      const result = judgeObjective(evaluator, candidate, name, requirements);
+      byObjective[name] = result;
+      if (name === "availability" && isAcceptedCloseCall(evaluator.measure(candidate), requirements)) continue;
+      for (const miss of result.misses)
+        if (!(miss.isProbablyMet && requirements.acceptsCloseCall)) misses.push({ ...miss, objective: name });
+    }
+  }
+  return {
+    candidate,
+    metrics: evaluator.measure(candidate),
+    feasible: misses.length === 0,
+    unclear: misses.length > 0 && misses.every(({ unclear }) => unclear),
+    misses,
+    byObjective,
+  };
+}
+
+const isAcceptedCloseCall = (metrics: CandidateMetrics, { acceptsCloseCall, objectives }: PlanRequirements): boolean =>
+  acceptsCloseCall === true && isEstimatedToMeet(metrics, objectives.availability!);
+
+/** Assesses every stated objective, even if others are missed. */
+export function assessEachObjective(
+  evaluator: CandidateEvaluator,
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): ObjectiveAssessment[] {
+  return listStatedObjectives(requirements).map((name) => judgeObjective(evaluator, candidate, name, requirements));
+}
+
+/**
+ * Lists the objectives that a candidate misses by construction, without solving or simulating it. The budget comes
+ * first.
+ */
+export function listObjectivesMissedUpFront(
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): MissedObjective[] {
+  const { objectives, dataLossCost } = requirements;
+  const misses = listStatedObjectives(requirements)
+    .toReversed()
+    .flatMap((name): MissedObjective[] => {
+      const objective = getObjectiveDefinition(name);
+      const target = objectives[name];
+      if (objective.basis === "purchase")
+        return objective.judge(target, candidate, objectives).misses.map((miss) => ({ ...miss, objective: name }));
+      const text = objective.explainStaticMiss?.(target, candidate, objectives);
+      return text === undefined ? [] : [{ objective: name, text }];
+    });
+  // Data loss cannot be priced if there is no copy from which to tell how much is lost.
+  const lost = dataLossCost === undefined ? undefined : explainNoStandbyReplica(candidate);
+  return !lost || misses.some(({ text }) => text === lost.text)
+    ? misses
+    : [...misses, { objective: "rpo", text: lost.text }];
+}
+
+/** Computes a candidate's annual cost from its metrics. An outage of one of N services costs 1/N of a full outage. */
+export function computeCandidateCost(
+  candidate: PlanCandidate,
+  metrics: CandidateMetrics,
+  requirements: PlanRequirements,
+): AnnualCostBreakdown {
+  const { downtimeCost, dataLossCost } = requirements;
+  const { scenario, design } = candidate;
+  const dataLoss =
+    (dataLossCost ?? scenario.dataValue) === undefined
+      ? null
+      : estimateYearlyDataLossCost(
+          { ...scenario, dataLossCost },
+          { recoveryPoint: design.recoveryPoint, dataLosses: metrics.dataLosses },
+        );
+  const outage = downtimeCost === 0 ? exactEstimate(0) : scaleEstimate(metrics.costWeighted, YEAR * downtimeCost);
+  const credits = requirements.slaCredit ? metrics.credits : null;
+  const parts = { infrastructure: candidate.infrastructure, outage, credits, dataLoss };
+  return { ...parts, total: sumAnnualCost(parts)! };
+}
+
+/** Returns an assessed candidate's mean total yearly cost, or its upper bound if the mean is unknown. */
+export const conservativeTotalCost = (
+  { candidate, metrics }: CandidateAssessment,
+  requirements: PlanRequirements,
+): number => meanOrUpperBound(computeCandidateCost(candidate, metrics, requirements).total);

@@ -1,0 +1,69 @@
+import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "./rawScenarioFields.js";
+
+const asMappings = (value: unknown): readonly RawScenarioFields[] =>
+  Array.isArray(value) ? value.map(asMappingOrEmpty) : [];
+
+/** Infers the fields that a scenario requires but a plan request may omit. */
+export const inferOmittedScenarioFields = (document: RawScenarioFields): ScenarioOverrides => ({
+  ...inferNodeCounts(document),
+  ...inferCorruption(document),
+});
+
+/** An RTO or RPO for corruption implies that corruption is modeled. */
+function inferCorruption(document: RawScenarioFields): ScenarioOverrides {
+  const { objectives, needs, ransomware, silentCorruption, corruption = ransomware ?? silentCorruption } = document;
+  const targets = [objectives, asMappingOrEmpty(needs).objectives]
+    .map(asMappingOrEmpty)
+    .flatMap(({ rto, rpo }) => [rto, rpo]);
+  return corruption === undefined && targets.some((times) => "corruption" in asMappingOrEmpty(times))
+    ? { corruption: "{}" }
+    : {};
+}
+
+/**
+ * Returns placeholders for the node counts, which the planner chooses itself: the total (more than the spares, and at
+ * least two if there is a network) and the count per site (by default all at the first). Empty if the document names an
+ * architecture, node classes or a stack.
+ */
+function inferNodeCounts(document: RawScenarioFields): ScenarioOverrides {
+  const { sites, nodes, nodeClasses, architecture, stack } = document;
+  if ([architecture, nodeClasses, stack].some((value) => value !== undefined)) return {};
+  const domains = asMappings(sites);
+  const counts = domains
+    .flatMap((domain) => (domain.inside === undefined ? (domain.nodes ?? []) : [Number.NaN]))
+    .map(Number);
+  // An invalid number of spares must not cause an error about nodes that nobody stated.
+  const spares = Math.min(MAX_INFERRED_SPARES, Math.floor(Number(asMappingOrEmpty(document.service).spares)) || 0);
+  const min = Math.max(spares + 1, MULTI_NODE_SECTIONS.some((section) => document[section] !== undefined) ? 2 : 1);
+  const total = Number(nodes ?? (counts.length > 0 ? counts.reduce((sum, count) => sum + count) : min));
+  const overrides: ScenarioOverrides = nodes === undefined && total > 0 ? { nodes: `${total}` } : {};
+  if (counts.length > 0) return overrides;
+  return {
+    ...overrides,
+    ...Object.fromEntries(domains.map((_, i) => [`sites.${i}.nodes`, i === 0 ? `${total}` : "0"])),
+  };
+}
+
+const MAX_INFERRED_SPARES = 10_000;
+
+/** Sections that require more than one node. */
+const MULTI_NODE_SECTIONS = ["network", "quorum", "fencing"];
+
+/** Returns the restore time in seconds: data size divided by restore rate. Undefined if either is missing. */
+export const computeRestoreTime = ({ data }: PlanRequirementsSection): number | undefined =>
+  data?.size !== undefined && data.restoreRate ? data.size / data.restoreRate : undefined;
+
+/**
+ * Applies the restore time computed from the data size to corruption and to storage loss, unless they specify their
+ * own.
+ */
+export function inferRestoreTimes({ needs = {}, assumptions }: Scenario): ScenarioOverrides {
+  const seconds = computeRestoreTime(needs);
+  const assumed = assumptions.filter(({ what }) =>
+    ["corruption.restore", "silentCorruption.restore", "storage.restore"].includes(what),
+  );
+  return seconds === undefined ? {} : Object.fromEntries(assumed.map(({ what }) => [what, `${seconds}s`]));
+}

@@ -1,0 +1,53 @@
+import type { Objectives } from "../../objectives/objectivesSchema.js";
+import type { ObjectiveName, TargetsFromOtherSections } from "../../objectives/registry.js";
+import { OBJECTIVE_NAMES, readTargetsFromOtherSections } from "../../objectives/registry.js";
+import { findFirstNonzeroCostRate } from "../../scenario/prices/escalatingDowntimeCost.js";
+import type { ParsedPlanRequest } from "./planRequest.js";
+
+/** The objectives that a candidate must meet, and the prices of its outages. */
+export interface PlanRequirements {
+  readonly objectives: Objectives & TargetsFromOtherSections;
+  /** Cost per second with all services down, at the first nonzero rate; 0 if unspecified. */
+  readonly downtimeCost: number;
+  /** Whether the SLA credits in the candidates' scenarios count toward the cost. */
+  readonly slaCredit: boolean;
+  /** Cost per second of lost data. */
+  readonly dataLossCost?: number | undefined;
+  /** True to accept an inconclusive availability or RTO whose precise estimate meets the target. It is the last resort. */
+  readonly acceptsCloseCall?: boolean;
+}
+
+/** Lists the objectives that the requirements state. */
+export const listStatedObjectives = ({ objectives }: PlanRequirements): ObjectiveName[] =>
+  OBJECTIVE_NAMES.filter((name) => objectives[name] !== undefined);
+
+/** Returns the requirements with a new value for one objective; undefined removes it. */
+export const withObjective = (
+  requirements: PlanRequirements,
+  name: ObjectiveName,
+  value: unknown,
+): PlanRequirements => ({
+  ...requirements,
+  objectives: { ...requirements.objectives, [name]: value },
+});
+
+/** Returns the requirements without one objective. */
+export const withoutObjective = (requirements: PlanRequirements, name: ObjectiveName): PlanRequirements =>
+  withObjective(requirements, name, undefined);
+
+/** Returns the requirements with all objectives but one removed. */
+export const withOnlyObjective = (requirements: PlanRequirements, name: ObjectiveName): PlanRequirements =>
+  listStatedObjectives(requirements)
+    .filter((other) => other !== name)
+    .reduce(withoutObjective, requirements);
+
+/** Extracts the objectives and prices against which candidates are assessed. */
+export function extractPlanRequirements(context: ParsedPlanRequest): PlanRequirements {
+  const { base, needs } = context;
+  return {
+    objectives: { ...base.objectives, ...readTargetsFromOtherSections({ needs, spec: base.spec }) },
+    downtimeCost: base.downtimeCost ? findFirstNonzeroCostRate(base.downtimeCost) : 0,
+    slaCredit: base.slaCredit !== undefined,
+    dataLossCost: needs.dataLossCost?.perSecond ?? base.dataLossCost,
+  };
+}

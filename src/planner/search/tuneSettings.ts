@@ -1,0 +1,212 @@
+import { YEAR } from "../../input/units/timeConstants.js";
+import { listSubsets, sumBy } from "../../kernel/collections.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { type DesignChoice, mergeDesignChoices, NO_CHANGE_DESIGN_CHOICE } from "../designs/choices/designChoice.js";
+import { applyTuningToCandidate, type PlanCandidate } from "../designs/generateCandidates.js";
+import { formatSettingsLabel } from "../designs/settingLabels.js";
+import { backupProtectionSetting } from "../designs/settings/backupProtection.js";
+import { TUNABLE_SETTINGS } from "../designs/settings/registry.js";
+import type { TunableSetting } from "../designs/settings/tunableSetting.js";
+import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import {
+  assessCandidate,
+  type CandidateAssessment,
+  conservativeTotalCost,
+  listObjectivesMissedUpFront,
+} from "../judgment/assessCandidate.js";
+import { chooseCheapestPractices, totalCostLowerBound } from "../judgment/practiceVariants.js";
+import type { ParsedPlanRequest } from "../request/planRequest.js";
+import type { PlanRequirements } from "../request/planRequirements.js";
+import { withOnlyObjective } from "../request/planRequirements.js";
+import type { RawScenarioFields } from "../request/rawScenarioFields.js";
+
+/** Returns the context if the constraints allow settings to be tuned, and undefined otherwise. */
+export const planRequestIfTuningAllowed = (context: ParsedPlanRequest): ParsedPlanRequest | undefined =>
+  context.needs.constraints?.settings === false ? undefined : context;
+
+/** The candidates, with the plan context if settings may be tuned. */
+interface TunableSet {
+  readonly candidates: readonly PlanCandidate[];
+  readonly evaluator: CandidateEvaluator;
+  readonly tuningContext?: ParsedPlanRequest | undefined;
+}
+
+/** The objectives that each kind of setting can help to meet. */
+const HELPED_OBJECTIVES = {
+  data: ["rpo"],
+  downtime: ["availability", "rto"],
+  both: ["rpo", "availability", "rto"],
+} as const;
+
+/**
+ * Returns a cluster with the settings that meet the requirements at the lowest total cost. Returns null if there are
+ * none, or if they cannot cost less than `max` per year.
+ */
+export function tuneCandidate(
+  context: ParsedPlanRequest,
+  evaluator: CandidateEvaluator,
+  cluster: PlanCandidate,
+  requirements: PlanRequirements,
+  max: number,
+): CandidateAssessment | null {
+  const missedUpFront = listObjectivesMissedUpFront(cluster, requirements);
+  const applicable = TUNABLE_SETTINGS.filter(
+    (setting) => mergeSettings(context, cluster, requirements, [setting]).features.length > 0,
+  );
+  if (applicable.length === 0 || !coversAllMisses(applicable, missedUpFront)) return null;
+  const tune = (settings: readonly TunableSetting[]) => applySettings(context, cluster, requirements, settings);
+  if (
+    missedUpFront.length > 0 &&
+    listObjectivesMissedUpFront(tune(applicable) ?? cluster, requirements).some(
+      ({ objective }) => objective !== "budget",
+    )
+  )
+    return null;
+
+  const assess = (settings: readonly TunableSetting[], targets = requirements) =>
+    assessCandidate(evaluator, chooseCheapestPractices(evaluator, tune(settings) ?? cluster, requirements), targets);
+  const untuned = assess([]);
+  // An assessment stops before the RTO if it misses something else, which a setting may cure.
+  const rto = assess([], withOnlyObjective(requirements, "rto"));
+  const misses = [...untuned.misses, ...rto.misses];
+  const helping = applicable.filter((setting) => mayHelp(setting, misses, requirements));
+  if (helping.length === 0 || !coversAllMisses(helping, misses)) return null;
+  if (!isWithinReach(helping, { ...untuned, byObjective: rto.byObjective }, requirements, max)) return null;
+  const affordable = helping.filter((setting) => {
+    const tuned = tune([setting]);
+    return tuned && totalCostLowerBound(tuned, requirements) < max;
+  });
+  return affordable.length > 0 ? minimizeSettings(affordable, assess, requirements) : null;
+}
+
+/** Whether settings could meet the targets for less than `max`. It is true unless their effect has a known limit. */
+function isWithinReach(
+  settings: readonly TunableSetting[],
+  untuned: CandidateAssessment,
+  requirements: PlanRequirements,
+  max: number,
+): boolean {
+  const { candidate, metrics, byObjective } = untuned;
+  const limits = settings.filter(({ helps }) => helps !== "data").map((setting) => setting.limitEffect?.(candidate));
+  if (!limits.every((limit) => limit !== undefined)) return true;
+  const { availability = 0, compliance } = requirements.objectives;
+  const { phases } = metrics.cluster ?? metrics;
+  const savedSeconds = sumBy(limits, ({ phase }) => phases[phase]?.high ?? 0);
+  if (metrics.modelMetrics.perService.unavailability.low - savedSeconds / YEAR > 1 - availability && !metrics.fallback)
+    return false;
+  const kept = (byObjective.rto?.kept?.high ?? 1) + sumBy(limits, ({ incidentShare }) => incidentShare);
+  if (typeof compliance === "number" && kept < compliance) return false;
+  const { downtimeCost: shape, dataValue } = candidate.scenario;
+  const isFlatPrice = !(
+    shape?.later ||
+    shape?.profile ||
+    requirements.slaCredit ||
+    requirements.dataLossCost ||
+    dataValue
+  );
+  return !isFlatPrice || conservativeTotalCost(untuned, requirements) - savedSeconds * requirements.downtimeCost < max;
+}
+
+/** Whether every missed objective can be helped by one of these settings. */
+function coversAllMisses(settings: readonly TunableSetting[], misses: CandidateAssessment["misses"]): boolean {
+  const helped: readonly string[] = settings.flatMap(({ helps }) => HELPED_OBJECTIVES[helps]);
+  return misses.every(({ objective }) => helped.includes(objective));
+}
+
+/**
+ * Applies all the settings, then removes those that are not needed, most expensive first (backward elimination).
+ * Returns null if all together are not enough.
+ */
+function minimizeSettings(
+  settings: readonly TunableSetting[],
+  assess: (settings: readonly TunableSetting[]) => CandidateAssessment,
+  requirements: PlanRequirements,
+): CandidateAssessment | null {
+  let best = assess(settings);
+  let kept = settings;
+  if (!best.feasible) return null;
+  for (const setting of settings.toReversed()) {
+    const others = kept.filter((other) => other !== setting);
+    const reduced = assess(others);
+    if (!reduced.feasible || conservativeTotalCost(reduced, requirements) > conservativeTotalCost(best, requirements))
+      continue;
+    best = reduced;
+    kept = others;
+  }
+  return best;
+}
+
+/** Whether a setting addresses a missed objective or a priced loss. */
+function mayHelp(
+  { helps }: TunableSetting,
+  misses: CandidateAssessment["misses"],
+  requirements: PlanRequirements,
+): boolean {
+  // Backup protection applies only where it pays for itself or meets a target.
+  if (helps === "both") return true;
+  const helped: readonly string[] = HELPED_OBJECTIVES[helps];
+  const isPaid =
+    helps === "data"
+      ? requirements.dataLossCost !== undefined
+      : requirements.downtimeCost > 0 || requirements.slaCredit;
+  return isPaid || misses.some(({ objective }) => helped.includes(objective));
+}
+
+const mergeSettings = (
+  context: ParsedPlanRequest,
+  untuned: PlanCandidate,
+  requirements: PlanRequirements,
+  settings: readonly TunableSetting[],
+): DesignChoice =>
+  settings.reduce((merged, setting): DesignChoice => {
+    const document: RawScenarioFields = { ...context.document, ...untuned.changes, ...merged.changes };
+    const change = setting.apply({ context, requirements, candidate: untuned, document });
+    return change ? mergeDesignChoices(merged, change) : merged;
+  }, NO_CHANGE_DESIGN_CHOICE);
+
+/** Tuned candidates, by untuned candidate and label. */
+const tunedCache = memoize((_: PlanCandidate) => new Map<string, PlanCandidate | undefined>(), new WeakMap());
+
+/** Returns a candidate with these settings applied; undefined if none of them changes anything. */
+function applySettings(
+  context: ParsedPlanRequest,
+  untuned: PlanCandidate,
+  requirements: PlanRequirements,
+  settings: readonly TunableSetting[],
+): PlanCandidate | undefined {
+  const choice = mergeSettings(context, untuned, requirements, settings);
+  const label = formatSettingsLabel(choice.features);
+  if (label === null) return undefined;
+  return getOrCompute(tunedCache(untuned), label, () => applyTuningToCandidate(context, untuned, choice));
+}
+
+/**
+ * Adds to a set each of its candidates with the backup protection that suits it. Every design needs much the same
+ * protection, and it can outweigh their differences, so designs must be compared with it.
+ */
+export function addBackupProtectionVariants<Set extends TunableSet>(set: Set, requirements: PlanRequirements): Set {
+  const { candidates, tuningContext: context } = set;
+  if (!context) return set;
+  const ids = new Set(candidates.map(({ id }) => id));
+  const variants = candidates
+    .flatMap((one) => (one.untuned ? [] : (applySettings(context, one, requirements, [backupProtectionSetting]) ?? [])))
+    .filter(({ id }) => !ids.has(id));
+  return variants.length === 0 ? set : { ...set, candidates: [...candidates, ...variants] };
+}
+
+/** Returns a candidate with every applicable setting applied; undefined if none applies. */
+export const applyAllTunableSettings = (
+  context: ParsedPlanRequest,
+  untuned: PlanCandidate,
+  requirements: PlanRequirements,
+): PlanCandidate | undefined => applySettings(context, untuned, requirements, TUNABLE_SETTINGS);
+
+/** Returns a candidate with every combination of the applicable settings. */
+export function listTunedCandidateVariants(
+  context: ParsedPlanRequest,
+  untuned: PlanCandidate,
+  requirements: PlanRequirements,
+): PlanCandidate[] {
+  const applicable = TUNABLE_SETTINGS.filter((setting) => applySettings(context, untuned, requirements, [setting]));
+  return listSubsets(applicable).flatMap((settings) => applySettings(context, untuned, requirements, settings) ?? []);
+}

@@ -1,0 +1,159 @@
+import type { DemandAndCapacitySpec } from "../../../cluster/clusterSpec.js";
+import { listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
+import type { Estimate } from "../../../kernel/statistics/estimateArithmetic.js";
+import { exactEstimate, shiftEstimate, UNKNOWN_ESTIMATE } from "../../../kernel/statistics/estimateArithmetic.js";
+import type { ObjectiveRow } from "../../../objectives/objectiveResultSchemas.js";
+import type { ObjectiveName } from "../../../objectives/registry.js";
+import { getObjectiveDefinition } from "../../../objectives/registry.js";
+import type { Assessment } from "../../../results/assessmentSchema.js";
+import { toObjectiveVerdict } from "../../../results/assessmentSchema.js";
+import type { LoadSharingMode } from "../../../results/capacityResultSchema.js";
+import type { RunResult } from "../../../results/runResult.js";
+import { changeScope } from "../../../scenario/environment/hostingEnvironment.js";
+import type { DowntimeScope } from "../../../scenario/environment/scope.js";
+import { isWithinScope } from "../../../scenario/environment/scope.js";
+import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import { sumCostOfClusters } from "../../../study/annualCost.js";
+import { assessSystem } from "../../../study/assessment/assessSystem.js";
+import { moveToScope } from "../../../study/assessment/judgeInScope.js";
+import type { ScenarioWithDesign } from "../../../study/evaluateDesign.js";
+import type { UnavailabilityByCause } from "../../../study/forecast/environmentOutages.js";
+import { combineUnavailability, listEnvironmentOutages } from "../../../study/forecast/environmentOutages.js";
+import { listOverloadRows } from "../../../study/workload/loadHeadroom.js";
+import { computePeakLoadMetrics } from "../../designs/peakLoadLatency.js";
+import { computeLongOutageSurcharge } from "../../request/environment/externalOutageCosts.js";
+import type { ParsedPlanRequest } from "../../request/planRequest.js";
+import { extractPlanRequirements, listStatedObjectives } from "../../request/planRequirements.js";
+
+/** One size of a design: its result in the cluster scope, and the number of copies bought. */
+export interface EvaluatedSize extends ScenarioWithDesign {
+  readonly copies: number;
+  readonly result: Pick<RunResult, "perService" | "objectives" | "assessment" | "cost" | "rto" | "downtimeByPhase">;
+}
+
+/** Lists the causes of the environment that an evaluation has simulated. */
+const listSimulatedCauses = ({ scenario, result }: EvaluatedSize): UnavailabilityByCause[] =>
+  result.assessment.causes
+    .filter(({ cause }) => scenario.environment.simulatedCauses.includes(cause))
+    .map(({ cause, downtimePerYear }) => ({ cause, unavailability: downtimePerYear / YEAR }));
+
+/** Returns the unavailability of one service in a scope. The environment's outages are added in closed form. */
+export const estimateSizeInScope = (size: EvaluatedSize, scope: DowntimeScope): Estimate =>
+  moveToScope(
+    size.scenario.environment,
+    { unavailability: size.result.perService.unavailability, simulatedCauses: listSimulatedCauses(size) },
+    scope,
+  );
+
+/** If a size has had no outage in its simulation, limits its unavailability to that of a size with fewer spares. */
+export function boundBySmallerSize(size: EvaluatedSize, smaller: EvaluatedSize): EvaluatedSize {
+  const { perService } = size.result;
+  if (perService.unavailability.mean !== null) return size;
+  const high = Math.min(perService.unavailability.high, smaller.result.perService.unavailability.high);
+  const unavailability = { ...perService.unavailability, high };
+  return { ...size, result: { ...size.result, perService: { ...perService, unavailability } } };
+}
+
+/**
+ * Returns a lower bound on the unavailability of a size in a scope, without evaluating it: the environment's outages,
+ * and the losses of zones that leave too few nodes.
+ */
+export function boundUnavailability(
+  { spec, environment }: Scenario,
+  need: number,
+  spread: LoadSharingMode,
+  scope: DowntimeScope,
+): number {
+  const lost = (spec.autoscaling ? [] : listSitesWithNodes(spec.sites ?? [])).map(({ first, end, fails }) => {
+    const missing = Math.max(0, need - (spec.nodes - (end - first)));
+    const down = fails ? fails.repair.mean / (fails.life.mean + fails.repair.mean) : 0;
+    return down * (spread === "pooled" ? missing / need : Math.min(1, missing));
+  });
+  const unavailability = exactEstimate(spread === "own" ? 0 : lost.reduce(combineUnavailability, 0));
+  return moveToScope({ ...environment, modeledOutages: [] }, { unavailability }, scope).mean!;
+}
+
+/**
+ * Assesses the size that a capacity plan recommends, against every target of the request.
+ * @param load the load that its nodes share; undefined if it is sharded.
+ */
+export function assessSize(
+  context: ParsedPlanRequest,
+  size: EvaluatedSize,
+  scope: DowntimeScope,
+  load: DemandAndCapacitySpec | undefined,
+): Assessment {
+  const { scenario, design, copies, result } = size;
+  const { requests, requestsWithTimeout, utilizationLimit } = context.base.spec;
+  const loaded = { ...scenario, spec: { ...scenario.spec, load, requests, requestsWithTimeout, utilizationLimit } };
+  const { objectives } = extractPlanRequirements(context);
+  const unavailability = estimateSizeInScope(size, scope);
+  const infrastructure = sumCostOfClusters(copies, scenario, design);
+  const judge = (name: ObjectiveName): readonly ObjectiveRow[] => {
+    const target = objectives[name];
+    const objective = getObjectiveDefinition(name);
+    if (name === "availability") {
+      const figures = { ...NO_OTHER_METRICS, perService: { ...result.perService, unavailability } };
+      return objective.rows!(target, figures, { compliance: objectives.compliance }, scenario.spec);
+    }
+    if ((name === "budget" || (name === "latencyP99" && load)) && objective.basis === "purchase") {
+      const underLoad = computePeakLoadMetrics(loaded, design);
+      const inputPeriods = { budget: undefined, downtimeCost: undefined };
+      return objective
+        .judge(target, { scenario, design, infrastructure, inputPeriods, roundTrip: 0, underLoad }, objectives)
+        .rows();
+    }
+    const rows = result.objectives.flatMap((row, i): ObjectiveRow[] => {
+      const verdict = result.assessment.targets[i]!.verdicts[scope];
+      return row.name.split(" ")[0] === name ? [{ ...row, verdict: toObjectiveVerdict(verdict) }] : [];
+    });
+    return rows.length > 0
+      ? rows
+      : [{ name, asked: "as stated", got: "not evaluated; use hasim plan", verdict: "undecided" }];
+  };
+  const environment = changeScope(scenario.environment, scope);
+  const added = (unavailability.mean ?? 0) - (result.perService.unavailability.mean ?? 0);
+  const { outage } = result.cost;
+  return assessSystem({
+    environment,
+    whole: {
+      objectives,
+      rows: [
+        ...listStatedObjectives(extractPlanRequirements(context)).flatMap(judge),
+        ...listOverloadRows(loaded, design),
+      ],
+      unavailability,
+      simulatedCauses: listSimulatedCauses(size),
+      inputs: scenario.spec,
+      rto: result.rto,
+    },
+    cost: {
+      ...result.cost,
+      infrastructure,
+      outage: outage && shiftEstimate({ ...outage, mean: outage.mean ?? 0 }, priceAddedOutages(scenario, scope, added)),
+    },
+  });
+}
+
+const NO_OTHER_METRICS = {
+  degraded: UNKNOWN_ESTIMATE,
+  served: UNKNOWN_ESTIMATE,
+  mttf: null,
+  outageDuration: null,
+  longestInTenYears: null,
+  figures: {},
+  rto: null,
+  rpo: null,
+};
+
+/** Returns the annual cost of the share of time that a scope adds to the cluster's downtime. */
+function priceAddedOutages({ environment, downtimeCost }: Scenario, scope: DowntimeScope, added: number): number {
+  const outages = listEnvironmentOutages({ environment }).flatMap(({ cause, rate, unavailability }) => {
+    const disruption = environment.otherOutages.find(({ origin }) => origin === cause);
+    return disruption && isWithinScope(disruption.scope, scope)
+      ? { cause, perYear: rate * YEAR, unavailability, disruption }
+      : [];
+  });
+  return added * YEAR * downtimeCost!.perSecond + computeLongOutageSurcharge(outages, downtimeCost!);
+}

@@ -1,0 +1,26 @@
+import type { DowntimeScope } from "../../../scenario/environment/scope.js";
+import { exportCandidateScenario } from "../../designs/exportScenario.js";
+import { demandToScenarioFields, type ParsedPlanRequest } from "../../request/planRequest.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
+import type { SizedDesign } from "./unavailabilityByNodeCount.js";
+
+/**
+ * Exports a size as a scenario with today's load, for `run` to confirm.
+ * @param shards the parts into which the load is split; 1 if all nodes share it.
+ */
+export function exportSize(
+  context: ParsedPlanRequest,
+  { scenario, changes }: SizedDesign,
+  shards: number,
+  scope: DowntimeScope,
+): RawScenarioFields {
+  const { load, need } = context.base.spec;
+  const exported = exportCandidateScenario(context, { scenario, changes, copies: 1 });
+  const service = {
+    ...asMappingOrEmpty(exported.service),
+    ...demandToScenarioFields({ ...load!, demand: context.demand!.now / shards }),
+    need,
+    spares: asMappingOrEmpty(changes.service).spares,
+  };
+  return { ...exported, service, scope };
+}

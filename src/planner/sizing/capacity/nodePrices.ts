@@ -1,0 +1,68 @@
+import type { HostQuote } from "../../../importers/inventory/inventoryTypes.js";
+import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
+import { annualize, listInfrastructureItems } from "../../../study/annualCost.js";
+import { countPayingClusters } from "../../../study/siteCosts.js";
+import type { SizedModel } from "../purchase/buildPurchase.js";
+import { listCostItems } from "../purchase/hostCosts.js";
+import { resolveHostPricing } from "../purchase/purchaseDefaults.js";
+import type { PurchaseRequest } from "../purchase/purchaseRequest.js";
+import type { CostItem } from "../purchase/scheduleOrders.js";
+import type { SizedDesign } from "./unavailabilityByNodeCount.js";
+
+/** What the nodes of a cluster cost. */
+export type NodePrices = Pick<SizedModel, "name" | "currency" | "lifetime" | "items" | "ownedHosts" | "ownedItems">;
+
+const KINDS: Readonly<Record<string, CostItem["kind"]>> = { server: "hardware", power: "power" };
+const classifyItem = (name: string): CostItem["kind"] =>
+  KINDS[name] ?? (name.endsWith("Licence") ? "licenses" : /^(repair|support)/.test(name) ? "support" : "other");
+
+const listItems = ({ scenario, design, copies }: SizedDesign): CostItem[] =>
+  listInfrastructureItems(scenario, design).map((item) => ({
+    item: item.name,
+    kind: classifyItem(item.name),
+    quantity: countPayingClusters(item, copies) * item.quantity,
+    unitPrice: item.name === "server" ? item.price.amount : annualize({ ...item, quantity: 1 }),
+    isYearly: item.name !== "server",
+  }));
+
+/**
+ * Prices the nodes of a cluster by the user's quote, or else by the scenario's price list. What a further node adds to
+ * that list is the cost of one node, and the rest is paid however many there are.
+ * @param larger the same design with more nodes.
+ */
+export function priceNodes(
+  size: SizedDesign,
+  larger: SizedDesign,
+  request: PurchaseRequest,
+  defaults: PresetDefaultsTracker,
+): NodePrices {
+  const { prices } = size.scenario;
+  const ownedHosts = typeof request.owned === "object" ? request.owned.count : 0;
+  const withOwned = (items: readonly CostItem[], fixed: readonly CostItem[]) => ({
+    lifetime: prices.items.writtenOff?.amount ?? YEAR * 5,
+    items: items.filter(({ quantity }) => quantity > 0),
+    ownedHosts,
+    ownedItems: [...fixed, ...items.map((item) => ({ ...item, quantity: item.quantity * ownedHosts }))].filter(
+      ({ quantity, isYearly }) => isYearly && quantity > 0,
+    ),
+  });
+  const [quote] = request.models;
+  if (quote?.price) {
+    const { currency } = quote.price;
+    const pricing = resolveHostPricing(request, currency, undefined, defaults);
+    return {
+      name: quote.name,
+      currency,
+      ...withOwned(listCostItems({ cores: 0, ...quote } as HostQuote, pricing), []),
+    };
+  }
+  const [nodes, more] = [size, larger].map(({ copies, scenario }) => copies * scenario.spec.nodes) as [number, number];
+  const [now, then] = [listItems(size), listItems(larger)];
+  const each = now.map((item) => {
+    const quantity = then.find((other) => other.item === item.item)?.quantity ?? item.quantity;
+    return { ...item, quantity: Math.max(0, quantity - item.quantity) / (more - nodes) };
+  });
+  const fixed = now.map((item, i) => ({ ...item, quantity: item.quantity - nodes * each[i]!.quantity }));
+  return { name: "host", currency: prices.currency, ...withOwned(each, fixed) };
+}

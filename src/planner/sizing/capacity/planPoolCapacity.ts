@@ -1,0 +1,195 @@
+import { countHostsNeeded } from "../../../cluster/stack/pools/homePlacement.js";
+import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
+import { groupBy, range, unique } from "../../../kernel/collections.js";
+import { reportDefaults } from "../../../results/assumptionSchemas.js";
+import type { PoolCapacityResult, PoolSizing } from "../../../results/poolCapacityResultSchema.js";
+import { joinOverridePath } from "../../../scenario/commandLineOverrides.js";
+import { findPeakDemand } from "../../../scenario/prices/demandGrowth.js";
+import type { ServiceStackSpec, StackPoolSpec } from "../../../scenario/resolvedScenarioTypes.js";
+import { listPoolMembers } from "../../../scenario/stack/resolvePools.js";
+import { listAmbiguousInputWarnings } from "../../../study/ambiguousInputWarnings.js";
+import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
+import { createStackEstimator } from "../../../study/stack/estimateStack.js";
+import { listDefaultsUsedByStack } from "../../../study/stack/notesAndWarnings.js";
+import { getHostPatching } from "../../../study/stack/pools/hostMaintenance.js";
+import { describeHostSize, listPoolNotes, listPoolWarnings } from "../../../study/stack/pools/poolNotes.js";
+import { summarizeHostFailures } from "../../../study/stack/pools/poolResult.js";
+import { listStackCosts } from "../../../study/stack/stackCost.js";
+import { warnOfUnusedInputs } from "../../../study/unusedInputs/findUnusedInputs.js";
+import type { PlanRequest } from "../../request/planRequest.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
+import { withPoolHosts } from "../../stack/evaluatePoolSize.js";
+import { type ParsedStackPlanRequest, parseStackPlanRequest } from "../../stack/stackPlanRequest.js";
+import { buildPurchase } from "../purchase/buildPurchase.js";
+import { rejectModels, TOO_MANY_HOSTS } from "../purchase/offerHosts.js";
+import { findMainCause, TWO_ZONES_LOSE_QUORUM, USUAL_ZONES } from "../purchase/outOfReach.js";
+import { offerPoolHosts } from "../purchase/poolOffers.js";
+import { buildHostFields, listZoneSites } from "../purchase/poolScenario.js";
+import { resolvePurchaseTerms } from "../purchase/purchaseDefaults.js";
+import type { PurchaseRequest } from "../purchase/purchaseRequest.js";
+import { sizePoolOffer } from "./sizePoolOffer.js";
+import { listUnusedPoolInputs } from "./unusedSizingInputs.js";
+
+/** Sizes each pool of a stack: compares N+0, N+1, N+2… by cost, downtime and targets, and plans the purchase of one. */
+export function planPoolCapacity(
+  request: PlanRequest,
+  purchase: PurchaseRequest = { models: [] },
+): PoolCapacityResult | InvalidInputResult {
+  const plan = planPools(request, purchase);
+  return "problems" in plan ? plan : plan.result;
+}
+
+/** Like `planPoolCapacity`, but also returns the scenario with the recommended hosts. */
+export function planPools(
+  request: PlanRequest,
+  purchase: PurchaseRequest,
+): { readonly result: PoolCapacityResult; readonly document: RawScenarioFields } | InvalidInputResult {
+  const stated = parseStackPlanRequest(request);
+  if ("problems" in stated) return stated;
+  if (!stated.today.stack.pools) {
+    const message = "has no pools to size; add stack.pools, or use hasim plan to size the clusters of a stack";
+    return { problems: [stated.problemAt({ path: ["stack"], message, at: "key" })] };
+  }
+  const parsed = purchase.zones ? spreadOverZones(stated, purchase.zones) : stated;
+  if ("problems" in parsed) return parsed;
+  const { today } = parsed;
+  const { scenario, stack } = today;
+  const defaults = createPresetDefaultsTracker(request.catalog);
+  const outcomes = stack.pools!.map((_, index) => planPool(today, index, purchase, defaults));
+  const problems = outcomes.flatMap((outcome) => ("problems" in outcome ? outcome.problems : []));
+  if (problems.length > 0) return { problems };
+  const plans = outcomes as PoolPlan[];
+  const recommended = { ...stack, pools: plans.map(({ spec }) => spec) };
+  const assessment = createStackEstimator()({ ...today, stack: recommended }).assess();
+  const pools = plans.map(({ sizing }) => sizing);
+  const isMissed = ({ sizes, recommendation }: PoolSizing) =>
+    sizes.find(({ hosts }) => hosts === recommendation.hosts)!.missed.length > 0;
+  const explainMiss = (): NonNullable<PoolCapacityResult["outOfReach"]> => {
+    const { purchase: first, hostFailuresPerYear, meanRestart } = pools[0]!;
+    const { downtimePerYear, hostDowntimePerYear } = first.sizes.at(-1)!;
+    const restarts = Math.min(hostDowntimePerYear, (hostFailuresPerYear * meanRestart) / first.hosts);
+    const spread = stack.sites.length > 0 ? undefined : planPoolCapacity(request, { ...purchase, zones: USUAL_ZONES });
+    const isMet = spread && "pools" in spread && !spread.pools.some(isMissed);
+    return {
+      ...findMainCause(assessment, downtimePerYear, restarts),
+      hostsInZones: isMet ? spread.purchase!.hosts : null,
+    };
+  };
+  const result: PoolCapacityResult = {
+    formatVersion: "1.0",
+    scenario: scenario.title,
+    currency: scenario.prices.currency,
+    targets: plans[0]!.targets,
+    pools,
+    ...(pools.length === 1 && { purchase: pools[0]!.purchase }),
+    assessment,
+    ...(pools.length === 1 && isMissed(pools[0]!) && { outOfReach: explainMiss() }),
+    warnings: [
+      ...warnOfUnusedInputs(listUnusedPoolInputs(request, purchase, today)),
+      ...listAmbiguousInputWarnings(scenario),
+      ...listPoolWarnings(recommended),
+    ],
+    notes: flattenAndDropFalsy(
+      plans.flatMap(({ notes }) => notes),
+      listPoolNotes(recommended),
+      "Not modeled: shared storage and the scheduler's own failures.",
+      scenario.slaCredit && "SLA credits are not included in the costs.",
+    ),
+    ...reportDefaults([
+      ...listDefaultsUsedByStack(today, listStackCosts({ ...today, stack: recommended })),
+      ...defaults.assumptions.map((one) => ({ ...one, services: pools.map(({ name }) => name) })),
+    ]),
+  };
+  return { result, document: withPools(parsed.document, recommended.pools) };
+}
+
+/** Writes the hosts of resolved pools into the document of their stack. */
+function withPools(document: RawScenarioFields, pools: readonly StackPoolSpec[]): RawScenarioFields {
+  const stack = asMappingOrEmpty(document.stack);
+  const entries = pools.map(({ name, pool, overcommit, pricePerHost, scenario }) => [
+    name,
+    {
+      ...asMappingOrEmpty(asMappingOrEmpty(stack.pools)[name]),
+      ...buildHostFields(
+        range(pool.hosts).map((host) => pool.sizes?.[host] ?? pool.capacity),
+        overcommit,
+      ),
+      price: pricePerHost && `${pricePerHost.toFixed(2)} ${scenario.prices.currency}/y`,
+    },
+  ]);
+  return { ...document, stack: { ...stack, pools: Object.fromEntries(entries) } };
+}
+
+/** Spreads the pools over zones, unless they already are in that many sites. */
+function spreadOverZones(parsed: ParsedStackPlanRequest, zones: number): ParsedStackPlanRequest | InvalidInputResult {
+  const { request, today } = parsed;
+  const { pools = [], sites } = today.stack;
+  if (zones === 2 && pools.some(({ pool }) => pool.quorum)) return TWO_ZONES_LOSE_QUORUM;
+  if (pools.every(({ pool }) => pool.sites.length === zones)) return parsed;
+  const message = "does not match the stack's own sites; list each pool's sites under its key in";
+  if (sites.length > 0) return { problems: [{ file: "--zones", path: "", message }] };
+  const added = listZoneSites(zones);
+  const placed = pools.map(({ name }) => [
+    joinOverridePath(["stack", "pools", name, "in"]),
+    JSON.stringify(added.map((site) => site.name)),
+  ]);
+  const overrides = { ...request.overrides, "stack.sites": JSON.stringify(added), ...Object.fromEntries(placed) };
+  return parseStackPlanRequest({ ...request, overrides });
+}
+
+/** The sizes of one pool on the best model of host, and the pool as recommended. */
+interface PoolPlan {
+  readonly sizing: PoolSizing;
+  readonly spec: StackPoolSpec;
+  readonly targets: number;
+  readonly notes: readonly string[];
+}
+
+function planPool(
+  today: ServiceStackWithDesigns,
+  index: number,
+  request: PurchaseRequest,
+  defaults: PresetDefaultsTracker,
+): PoolPlan | InvalidInputResult {
+  const present = today.stack.pools![index]!;
+  const terms = resolvePurchaseTerms(request, defaults);
+  const tried = (request.models.length > 0 ? request.models : [undefined]).map((model) => {
+    const offer = offerPoolHosts(present, model, request, defaults);
+    if (typeof offer === "string") return { model, why: offer };
+    const stack = { ...today.stack, pools: today.stack.pools!.with(index, offer.spec) };
+    const sized = { stack, ...sizePoolOffer({ ...today, stack }, index, offer, request, getHostPatching(defaults)) };
+    const last = sized.model.countHosts(findPeakDemand({ now: 1, growth: terms.growth }, terms.horizon));
+    return Number.isFinite(last) ? { sized } : { model, why: `${TOO_MANY_HOSTS} before the horizon` };
+  });
+  const viable = tried.flatMap(({ sized }) => sized ?? []);
+  const rejected = rejectModels(tried, `pool ${present.name}`);
+  if (viable.length === 0) return rejected;
+  const purchase = buildPurchase(
+    viable.map(({ model }) => model),
+    terms,
+  );
+  const { stack, sizes, chosen, targets } = viable.find(({ model }) => model.name === purchase.model)!;
+  const { hosts, spares, cost } = chosen;
+  const spec = withPoolHosts(stack, index, hosts).pools![index]!;
+  return {
+    ...{ spec, targets, notes: rejected.problems.map(({ message }) => `Not considered: ${message}.`) },
+    sizing: {
+      name: spec.name,
+      understood: `${formatCountWithNoun(listPoolMembers(stack, index).length, "service")} on hosts${describeHostSize(spec)}`,
+      minimumHosts: countHostsNeeded(spec.pool),
+      currentHosts: stack.pools![index]!.isSized ? present.pool.hosts : null,
+      recommendation: { hosts, spares, basis: targets > 0 ? "targets" : cost.downtime === null ? "downtime" : "cost" },
+      ...summarizeHostFailures(spec),
+      ...{ tiers: listTiers(stack, index), sizes, purchase },
+    },
+  };
+}
+
+function listTiers(stack: ServiceStackSpec, index: number): PoolSizing["tiers"] {
+  const [members, { workloads }] = [listPoolMembers(stack, index), stack.pools![index]!.pool];
+  return [...groupBy(range(members.length), (workload) => workloads[workload]!.priority)]
+    .sort(([a], [b]) => b - a)
+    .map(([priority, tier]) => ({ priority, services: unique(tier.map((w) => stack.members[members[w]!]!.name)) }));
+}

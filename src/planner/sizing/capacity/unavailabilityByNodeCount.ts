@@ -1,0 +1,231 @@
+import { DEFAULT_ARCHITECTURE, findArchitecture, listArchitectureNames } from "../../../architectures/registry.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../../cluster/architectureTraits.js";
+import type { InvalidInputResult, Problem } from "../../../input/diagnostics/inputProblem.js";
+import { getOrCompute } from "../../../kernel/memoize.js";
+import { currentTaskPool, registerTaskFunction, type SubmittedTaskHandle } from "../../../kernel/tasks/taskPool.js";
+import { computeExactMetrics } from "../../../metrics/fromMarkovChain.js";
+import type { LoadSharingMode } from "../../../results/capacityResultSchema.js";
+import type { RunResult } from "../../../results/runResult.js";
+import type { DowntimeScope } from "../../../scenario/environment/scope.js";
+import { spreadOverFailureDomains } from "../../../scenario/spreadOverFailureDomains.js";
+import { sumCostOfClusters } from "../../../study/annualCost.js";
+import {
+  buildDesignFromScenario,
+  evaluateDesign,
+  listDefaultsUsedByDesign,
+  type ScenarioWithDesign,
+} from "../../../study/evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS, type ProgressCallback } from "../../../study/method/solverRunOptions.js";
+import { kOutOfNUnavailability, meanFractionOfServicesDown } from "../../designs/kOutOfN.js";
+import { getArchitectureDefaultServices } from "../../designs/servicesPerArchitecture.js";
+import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
+import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
+import type { EvaluatedSize } from "./assessSize.js";
+import { boundUnavailability } from "./assessSize.js";
+
+/** The default architecture: all nodes serve, and some may fail. */
+const DEFAULT_DESIGN = listArchitectureNames(({ sharesLoad }) => sharesLoad)[0]!;
+/** Enough effort to tell whether another spare is needed. */
+const RUN_OPTIONS = { ...DEFAULT_RUN_OPTIONS, maxEvents: 200_000, mttfEvents: 1_000 };
+
+const unavailabilityTask = registerTaskFunction(
+  "size",
+  ({ scenario, design }: ScenarioWithDesign): EvaluatedSize["result"] => {
+    const { perService, objectives, assessment, cost, rto, downtimeByPhase } = evaluateDesign(
+      scenario,
+      design,
+      RUN_OPTIONS,
+    );
+    return { perService, objectives, assessment, cost, rto, downtimeByPhase };
+  },
+);
+
+export const getCapacityPlanArchitectureName = ({ document }: ParsedPlanRequest): string =>
+  String(document.architecture ?? DEFAULT_DESIGN);
+
+/**
+ * One design at any size, given as the number of serving nodes and of spares. If each shard has its own cluster, spares
+ * are per shard.
+ */
+export interface DesignSizingModel {
+  readonly spread: LoadSharingMode;
+  /** Lists the problems that the design has at any size. */
+  listProblems(need: number): readonly Problem[];
+  /**
+   * Returns the total node count, which may be `need` + `spares` + 1 because some designs require two nodes. Undefined
+   * if the design cannot have that many spares.
+   */
+  nodes(need: number, spares: number): number | undefined;
+  /** Builds a size that the design supports, without evaluating it. */
+  build(need: number, spares: number): SizedDesign;
+  /** Evaluates a size in the cluster scope. Results are cached. */
+  evaluate(need: number, spares: number): EvaluatedSize;
+  /** Returns a lower bound on the unavailability of one service in a scope, which takes no evaluation. */
+  bound(need: number, spares: number, scope: DowntimeScope): number;
+  /** Starts evaluating a size that may be requested soon. */
+  prefetch(need: number, spares: number): void;
+  /**
+   * Returns the unavailability if each node is down independently with probability `down` and nothing else causes
+   * downtime.
+   */
+  closedForm(need: number, spares: number, down: number): number;
+  /** Lists the defaults used at this size. */
+  assumptions(need: number, spares: number): RunResult["assumptions"];
+  /** Returns the annual infrastructure cost. */
+  infrastructure(need: number, spares: number): number;
+}
+
+/** A design at one size, with the number of copies bought. */
+export interface SizedDesign extends ScenarioWithDesign {
+  readonly copies: number;
+  /** The fields in which it differs from the request. */
+  readonly changes: RawScenarioFields;
+}
+
+type SizingResult = SizedDesign | InvalidInputResult;
+
+/**
+ * Returns the requested design as a function of its size, or the reasons why capacity planning does not apply to it.
+ * @param zones the number of zones to spread the nodes over, as `run --zones` does.
+ */
+export function createDesignSizingModel(
+  context: ParsedPlanRequest,
+  zones: number | undefined,
+  progress: ProgressCallback = () => {},
+): DesignSizingModel | InvalidInputResult {
+  const architecture = getCapacityPlanArchitectureName(context);
+  const spread = findLoadSharingMode(context, architecture);
+  if (typeof spread === "object") return { problems: [spread] };
+  const build = (need: number, requested: number): SizingResult => {
+    // A pool has at least one spare.
+    const spares = spread === "pooled" ? Math.max(1, requested) : requested;
+    const [copies, nodes] = spread === "own" ? [need, 1 + spares] : [1, need + spares];
+    const service = { shared: { need }, pooled: { spares }, own: undefined }[spread];
+    const placed =
+      zones !== undefined && spread !== "own" && spreadOverFailureDomains({ nodes }, { zones: `${zones}` }).data;
+    const changes = { architecture, nodes, service, ...(placed as object) };
+    const result = resolveVariant(context, changes);
+    return "problems" in result ? result : { ...result, copies, changes };
+  };
+  const built = new Map<string, SizingResult>();
+  const buildValid = (need: number, spares: number): SizingResult =>
+    getOrCompute(built, `${need} ${spares}`, () => {
+      const result = build(need, spares);
+      const larger = "problems" in result ? build(need, spares + 1) : result;
+      return "problems" in larger ? result : larger;
+    });
+  const cache = new Map<string, EvaluatedSize["result"]>();
+  const pending = new Map<string, SubmittedTaskHandle<EvaluatedSize["result"]>>();
+  const submit = (need: number, { scenario, design }: SizedDesign): string => {
+    // If each shard has its own cluster, all of them are identical.
+    const size = `${spread === "own" ? 1 : need} of ${scenario.spec.nodes}`;
+    if (!pending.has(size)) pending.set(size, currentTaskPool.submit(unavailabilityTask({ scenario, design })));
+    return size;
+  };
+  return {
+    spread,
+    listProblems(need) {
+      const result = buildValid(need, 0);
+      return "problems" in result ? result.problems : [];
+    },
+    nodes(need, spares) {
+      const result = buildValid(need, spares);
+      return "problems" in result ? undefined : result.copies * result.scenario.spec.nodes;
+    },
+    build: (need, spares) => unwrap(buildValid(need, spares)),
+    evaluate(need, spares) {
+      const sized = unwrap(buildValid(need, spares));
+      const size = submit(need, sized);
+      progress(cache.size, null);
+      return { ...sized, result: getOrCompute(cache, size, () => pending.get(size)!.result()) };
+    },
+    bound: (need, spares, scope) => boundUnavailability(unwrap(buildValid(need, spares)).scenario, need, spread, scope),
+    prefetch(need, spares) {
+      submit(need, unwrap(buildValid(need, spares)));
+    },
+    closedForm(need, spares, down) {
+      const { nodes } = unwrap(buildValid(need, spares)).scenario.spec;
+      if (spread === "shared") return kOutOfNUnavailability(nodes, need, down);
+      if (spread === "pooled") return meanFractionOfServicesDown(nodes, need, down);
+      return kOutOfNUnavailability(
+        nodes,
+        findArchitecture(architecture)?.majorityDecides ? Math.floor(nodes / 2) + 1 : 1,
+        down,
+      );
+    },
+    assumptions(need, spares) {
+      const { scenario, design } = unwrap(buildValid(need, spares));
+      const used = listDefaultsUsedByDesign(scenario, design).filter((assumed) => !isAboutLoad(assumed));
+      return [...used, ...context.base.assumptions.filter(isAboutLoad)];
+    },
+    infrastructure(need, spares) {
+      const { scenario, design, copies } = unwrap(buildValid(need, spares));
+      return sumCostOfClusters(copies, scenario, design);
+    },
+  };
+}
+
+/**
+ * Returns how a design scales beyond one node or, if capacity planning does not apply to it, a problem that suggests an
+ * alternative.
+ */
+function findLoadSharingMode({ base, document }: ParsedPlanRequest, name: string): LoadSharingMode | Problem {
+  const architecture = findArchitecture(name);
+  const reject = (message: string, suggestion: string): Problem => ({ file: "--arch", path: "", message, suggestion });
+  if (!architecture || isMultiSiteArchitecture(architecture))
+    return reject(
+      `${name} spans several sites, whose sizes the scenario sets; size one site at a time`,
+      DEFAULT_DESIGN,
+    );
+  if (runsSingleJob(architecture))
+    return reject(`${name} runs a single job, which has no request rate to size for`, DEFAULT_DESIGN);
+  if (architecture.placesPods && document.pods !== undefined)
+    return reject(
+      "capacity cannot size a cluster of pods; sweep over the node count instead",
+      "hasim sweep --vary nodes=3..12",
+    );
+  const { count, marked } = getArchitectureDefaultServices(architecture, base);
+  if (!marked) return "shared";
+  return count > 1 ? "pooled" : "own";
+}
+
+/** Returns the steady-state unavailability of a single node. */
+export function solveNodeUnavailability(context: ParsedPlanRequest): number {
+  const changes = { architecture: DEFAULT_ARCHITECTURE.name, nodes: 1, sites: undefined, service: undefined };
+  const { design } = unwrap(resolveVariant(context, changes));
+  return computeExactMetrics(design.model, 0, { insight: false }).unavailability.mean ?? 0;
+}
+
+/** Whether a default concerns the load, which the evaluated sizes lack. */
+const isAboutLoad = ({ what }: { readonly what: string }): boolean => /^(service|requests)\./.test(what);
+
+/** Removes the sections that depend on a load; only the number of serving nodes matters here. */
+const NO_WORKLOAD: RawScenarioFields = {
+  stream: undefined,
+  requests: undefined,
+  pattern: undefined,
+  experiment: undefined,
+};
+
+function resolveVariant(
+  context: ParsedPlanRequest,
+  changes: RawScenarioFields,
+): ScenarioWithDesign | InvalidInputResult {
+  const derived = deriveCandidateScenario(context, { ...NO_WORKLOAD, ...changes, scope: "cluster" });
+  // The document was generated here, so its line numbers mean nothing to the user.
+  if ("problems" in derived) return { problems: derived.problems.map((problem) => ({ ...problem, line: undefined })) };
+  const resolved = buildDesignFromScenario({ ...derived, spec: { ...derived.spec, load: undefined } });
+  if (!("validationErrors" in resolved)) return resolved;
+  return {
+    problems: resolved.validationErrors.map(({ path, ...details }) => ({
+      file: context.request.fileName,
+      path,
+      ...details,
+    })),
+  };
+}
+
+function unwrap<T extends object>(result: T | InvalidInputResult): T {
+  if ("problems" in result) throw new Error(result.problems[0]?.message);
+  return result as T;
+}

@@ -1,0 +1,49 @@
+import type { ScenarioWithDesign } from "../../../study/evaluateDesign.js";
+import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
+import { explainUnusedFailoverFields, explainUnusedQualifiers } from "../../../study/unusedInputs/clusterInputs.js";
+import { findUnusedInputs, type UnusedInput } from "../../../study/unusedInputs/findUnusedInputs.js";
+import { explainUnusedSimulationFields, explainUnusedStackFields } from "../../../study/unusedInputs/stackInputs.js";
+import type { ParsedPlanRequest, PlanRequest } from "../../request/planRequest.js";
+import { listRequestInputs } from "../../request/requestInputs.js";
+import type { PurchaseRequest } from "../purchase/purchaseRequest.js";
+import { explainUnusedPurchaseOptions, listPurchaseInputs } from "../purchase/unusedPurchaseInputs.js";
+
+const AROUND_THE_CLOCK = "the size is chosen for the availability around the clock";
+
+/**
+ * Lists the inputs that cannot affect the size for a load.
+ * @param bought the design at the size that is recommended.
+ */
+export const listUnusedLoadInputs = (
+  { request, base, demand }: ParsedPlanRequest,
+  purchase: PurchaseRequest,
+  bought: ScenarioWithDesign,
+): UnusedInput[] =>
+  findUnusedInputs(
+    { ...listRequestInputs(request), ...listPurchaseInputs(purchase) },
+    {
+      // In a file, the number of nodes describes today's cluster.
+      nodes:
+        request.overrides?.nodes && "the command chooses the number of nodes (state those that you have with --owned)",
+      "objectives.hours": AROUND_THE_CLOCK,
+      "objectives.days": AROUND_THE_CLOCK,
+      ...explainUnusedFailoverFields(bought.scenario, bought.design),
+      ...explainUnusedQualifiers([base.objectives]),
+      ...explainUnusedPurchaseOptions(purchase, demand!.growth),
+    },
+  );
+
+/** Lists the inputs that cannot affect the sizes of a stack's pools. */
+export const listUnusedPoolInputs = (
+  request: PlanRequest,
+  purchase: PurchaseRequest,
+  today: ServiceStackWithDesigns,
+): UnusedInput[] =>
+  findUnusedInputs(
+    { ...listRequestInputs(request), ...listPurchaseInputs(purchase) },
+    {
+      ...explainUnusedStackFields(today),
+      ...explainUnusedSimulationFields(today.clusters.some(Boolean)),
+      ...explainUnusedPurchaseOptions(purchase, purchase.growth ?? 0),
+    },
+  );

@@ -1,0 +1,120 @@
+import { MINUTE, YEAR } from "../../../input/units/timeConstants.js";
+import { range, sumBy, unique } from "../../../kernel/collections.js";
+import { memoize } from "../../../kernel/memoize.js";
+import type { PurchasePlan, PurchaseSize } from "../../../results/purchaseSchema.js";
+import { projectDemand } from "../../../scenario/prices/demandGrowth.js";
+import {
+  findLargestFactor,
+  type HostSupply,
+  listBillOfMaterials,
+  type PurchaseTerms,
+  scheduleOrders,
+  sumCostItems,
+} from "./scheduleOrders.js";
+
+/** One size of a cluster, without the figures that follow from the prices. */
+export type SizeDowntime = Omit<PurchaseSize, "price" | "costPerYear" | "paysAbovePerMinute">;
+
+/** One model of host with its sizes for today's demand, which may be VMs or requests. */
+export interface SizedModel
+  extends HostSupply,
+    Pick<PurchasePlan, "host" | "minimumHosts" | "basis" | "limit" | "utilization"> {
+  readonly name: string;
+  readonly currency: string;
+  /** The seconds over which the price of a host is written off. */
+  readonly lifetime: number;
+  /** Today's demand for the limiting resource. */
+  readonly demand: { readonly amount: number; readonly unit: string };
+  /** From the smallest up. One of them has `countHosts(1)` hosts. */
+  readonly sizes: readonly SizeDowntime[];
+}
+
+/** Returns the one-time price and the annual cost of a cluster of this many hosts. Owned hosts are already paid for. */
+export function priceHosts(
+  { items, ownedItems, ownedHosts, lifetime }: Pick<SizedModel, "items" | "ownedItems" | "ownedHosts" | "lifetime">,
+  hosts: number,
+): Pick<PurchaseSize, "price" | "costPerYear"> {
+  const bought = Math.max(0, hosts - ownedHosts);
+  const price = bought * sumCostItems(items, false);
+  const ofOwned = hosts > bought ? ((hosts - bought) / ownedHosts) * sumCostItems(ownedItems, true) : 0;
+  return { price, costPerYear: (price * YEAR) / lifetime + bought * sumCostItems(items, true) + ofOwned };
+}
+
+/** Savings of fewer seconds a year than this pay for nothing. */
+const MIN_SAVING = 0.01;
+
+const priceSizes = (model: SizedModel): PurchaseSize[] =>
+  model.sizes.map((size, i) => {
+    const [cost, smaller] = [priceHosts(model, size.hosts), model.sizes[i - 1] ?? size];
+    const saved = smaller.downtimePerYear - size.downtimePerYear;
+    const extra = cost.costPerYear - priceHosts(model, smaller.hosts).costPerYear;
+    return { ...size, ...cost, paysAbovePerMinute: saved > MIN_SAVING ? (extra * MINUTE) / saved : null };
+  });
+
+function planOrders(model: SizedModel, terms: PurchaseTerms) {
+  const orders = scheduleOrders(model, terms);
+  const billOfMaterials = listBillOfMaterials(model, orders, terms);
+  const hostsNow = orders[0]?.arrivesAfter === 0 ? orders[0].hosts : 0;
+  return { orders, billOfMaterials, hostsNow, totalCost: sumBy(billOfMaterials, ({ cost }) => cost) };
+}
+
+/** The number of steps in which the series follows the demand. */
+const SERIES_STEPS = 20;
+
+function listSeries(model: SizedModel, orders: PurchasePlan["orders"], terms: PurchaseTerms): PurchasePlan["series"] {
+  const { amount } = model.demand;
+  const getUsable = memoize((hosts: number) => amount * findLargestFactor(model.countHosts, hosts));
+  const steps = range(SERIES_STEPS + 1).map((step) => (terms.horizon * step) / SERIES_STEPS);
+  return unique([...steps, ...orders.map(({ arrivesAfter }) => arrivesAfter)])
+    .sort((a, b) => a - b)
+    .map((after) => {
+      const hosts = orders.findLast(({ arrivesAfter }) => arrivesAfter <= after)?.totalHosts ?? model.ownedHosts;
+      const demand = projectDemand({ now: amount, growth: terms.growth }, after);
+      return { after, date: terms.dateAfter?.(after) ?? null, demand, usable: getUsable(hosts), hosts };
+    });
+}
+
+/** Ranks models of host by their total cost until the horizon, and plans the orders of the best. */
+export function buildPurchase(models: readonly SizedModel[], terms: PurchaseTerms): PurchasePlan {
+  const { growth, horizon, delivery, orderEvery } = terms;
+  const ranked = models
+    .map((model) => {
+      const [plan, hosts] = [planOrders(model, terms), model.countHosts(1)];
+      const { downtimePerYear, downtimeCostPerYear } = model.sizes.find((size) => size.hosts === hosts)!;
+      const licenses = plan.billOfMaterials.filter(
+        (line) => line.kind === "licenses" && line.after === 0 && line.years,
+      );
+      const quote = {
+        ...{ name: model.name, hosts, limit: model.limit, hostsNow: plan.hostsNow },
+        hardware: plan.hostsNow * sumCostItems(model.items, false),
+        licensesPerYear: sumBy(licenses, ({ quantity, unitPrice }) => quantity * unitPrice),
+        ...{ totalCost: plan.totalCost, downtimePerYear, downtimeCostPerYear },
+      };
+      return { model, plan, quote, score: plan.totalCost + ((downtimeCostPerYear ?? 0) * horizon) / YEAR };
+    })
+    .sort((a, b) => a.score - b.score);
+  const { model, plan, quote } = ranked[0]!;
+  const { minimumHosts, ownedHosts, basis, limit, utilization, currency } = model;
+  return {
+    ...{ model: model.name, hosts: quote.hosts, minimumHosts, ownedHosts, basis, limit, utilization, currency },
+    ...{ growth, horizon, delivery, orderEvery, orders: plan.orders, totalCost: plan.totalCost },
+    ...(model.host && { host: model.host }),
+    sizes: priceSizes(model),
+    quotes: ranked.map((entry) => entry.quote),
+    otherGrowth: (growth > 0 ? [growth / 2, growth * 2] : []).flatMap((other) => {
+      if (!Number.isFinite(model.countHosts(projectDemand({ now: 1, growth: other }, horizon)))) return [];
+      const { orders, hostsNow, totalCost } = planOrders(model, { ...terms, growth: other });
+      const nextOrderAfter = orders.find(({ arrivesAfter }) => arrivesAfter > 0)?.after ?? null;
+      return {
+        growth: other,
+        hostsNow,
+        nextOrderAfter,
+        finalHosts: orders.at(-1)?.totalHosts ?? ownedHosts,
+        totalCost,
+      };
+    }),
+    demandUnit: model.demand.unit,
+    series: listSeries(model, plan.orders, terms),
+    billOfMaterials: plan.billOfMaterials,
+  };
+}

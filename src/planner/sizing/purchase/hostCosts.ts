@@ -1,0 +1,49 @@
+import type { HostQuote, InventoryHost } from "../../../importers/inventory/inventoryTypes.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import type { Money } from "../../../input/units/money.js";
+import { HOUR, YEAR } from "../../../input/units/timeConstants.js";
+import type { CostItem } from "./scheduleOrders.js";
+
+/** The price of the software on each host. */
+export interface License {
+  readonly price: Money;
+  readonly per: "core" | "socket" | "host";
+  readonly isYearly: boolean;
+  /** The fewest cores that are licensed for each socket. */
+  readonly minCores: number;
+}
+
+/** What hosts cost beyond their quotes. */
+export interface HostPricing {
+  readonly license?: License | undefined;
+  /** Per kWh that a host draws, cooling included. Without it, power is left out. */
+  readonly powerPrice?: Money | undefined;
+  /** The sockets of a host that does not state them. */
+  readonly sockets: number;
+}
+
+export function countLicenses(
+  host: Pick<InventoryHost, "cores" | "sockets">,
+  { per, minCores }: License,
+  usualSockets: number,
+): number {
+  const { cores, sockets = usualSockets } = host;
+  return per === "host" ? 1 : per === "socket" ? sockets : Math.max(cores, sockets * minCores);
+}
+
+/** Lists what one host of a quote costs. All prices must be in one currency. */
+export function listCostItems(quote: HostQuote, { license, powerPrice, sockets }: HostPricing): CostItem[] {
+  const { name, price, watts, supportPerYear, licensePerYear } = quote;
+  const yearly = (item: string, kind: CostItem["kind"], unitPrice = 0): CostItem | false =>
+    unitPrice > 0 && { item, kind, quantity: 1, unitPrice, isYearly: true };
+  return flattenAndDropFalsy<CostItem>(
+    price.amount > 0 && { item: name, kind: "hardware", quantity: 1, unitPrice: price.amount, isYearly: false },
+    license && {
+      ...{ item: `${license.per} license`, kind: "licenses", quantity: countLicenses(quote, license, sockets) },
+      ...{ unitPrice: license.price.amount, isYearly: license.isYearly },
+    },
+    yearly("quoted licenses", "licenses", licensePerYear?.amount),
+    yearly("support", "support", supportPerYear?.amount),
+    yearly("power and cooling", "power", (((watts ?? 0) / 1000) * (powerPrice?.amount ?? 0) * YEAR) / HOUR),
+  );
+}

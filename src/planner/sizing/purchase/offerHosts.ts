@@ -1,0 +1,162 @@
+import { weighVector } from "../../../cluster/stack/pools/vectorPacking.js";
+import { sumResources } from "../../../importers/inventory/inventoryTotals.js";
+import type {
+  HostQuote,
+  InventoryCluster,
+  InventoryHost,
+  Resources,
+} from "../../../importers/inventory/inventoryTypes.js";
+import { type InvalidInputResult, quoteValueForMessage } from "../../../input/diagnostics/inputProblem.js";
+import { formatNumber } from "../../../input/format/numbers.js";
+import type { Money } from "../../../input/units/money.js";
+import { groupBy, maxBy, omitUndefined, range, sumBy } from "../../../kernel/collections.js";
+import { MAX_POOL_HOSTS } from "../../../scenario/stack/poolSchema.js";
+import { formatMemory } from "../../../study/stack/pools/poolNotes.js";
+import type { SizedModel } from "./buildPurchase.js";
+import { type HostPricing, listCostItems } from "./hostCosts.js";
+import { type FleetSpec, HostFleet, type ResourceName, type UsableHost } from "./hostFleet.js";
+import type { HostModel, PurchaseRequest, StorageLayout } from "./purchaseRequest.js";
+import type { CostItem } from "./scheduleOrders.js";
+
+/** How much of a host the workloads of a cluster may use. */
+export interface SizingRules extends Pick<FleetSpec, "maxUtilization" | "quorum"> {
+  readonly overcommit: number;
+  readonly hostOverhead: NonNullable<PurchaseRequest["hostOverhead"]>;
+  /** The most vCPUs of one workload for each core of its host. */
+  readonly threadsPerCore: number;
+  /** Returns how a model of host stores the workloads' data, if it does. */
+  getStorage(model: HostModel | undefined): StorageLayout | undefined;
+}
+
+const NO_RESOURCES: Resources = { cores: 0, memoryBytes: 0, gpus: 0, storageBytes: 0 };
+
+function toUsableHost(host: InventoryHost, cluster: InventoryCluster, rules: SizingRules): UsableHost {
+  const { hostOverhead, overcommit } = rules;
+  const getRest = (key: "cores" | "memoryBytes") => {
+    const own = typeof hostOverhead === "number" ? hostOverhead * host[key] : (hostOverhead[key] ?? 0);
+    return Math.max(0, host[key] - own - (cluster.hostOverhead?.[key] ?? 0));
+  };
+  return { ...host, cores: getRest("cores") * overcommit, memoryBytes: getRest("memoryBytes") };
+}
+
+/** A cluster with the model of host that it would buy. */
+export interface HostOffer {
+  readonly fleet: HostFleet;
+  readonly model: InventoryHost & HostModel;
+  readonly owned: readonly InventoryHost[];
+}
+
+/** Combines a cluster with a model of host, or else with more of its largest host. */
+export function createFleet(
+  cluster: InventoryCluster,
+  given: HostModel | undefined,
+  kept: NonNullable<PurchaseRequest["owned"]>,
+  rules: SizingRules,
+): HostOffer {
+  const { workloads, hosts } = cluster;
+  const demand = sumResources(workloads);
+  const toVector = ({ cores, memoryBytes, gpus }: Resources) => [cores, memoryBytes, gpus];
+  const largest = hosts[0] && maxBy(hosts, (host) => weighVector(toVector(host), toVector(demand)));
+  const { cores = 0, memoryBytes = 0 } = largest ?? {};
+  const model = given
+    ? { ...NO_RESOURCES, ...given, cores: given.cores || cores, memoryBytes: given.memoryBytes || memoryBytes }
+    : { ...NO_RESOURCES, ...largest, name: "host" };
+  const owned: InventoryHost[] =
+    kept === "all"
+      ? hosts.map((host) => ({
+          ...host,
+          cores: host.cores || model.cores,
+          memoryBytes: host.memoryBytes || model.memoryBytes,
+        }))
+      : range(kept.count).map(() => ({ ...model, zone: undefined, ...omitUndefined(kept) }));
+  const toUsable = (host: InventoryHost) => toUsableHost(host, cluster, rules);
+  const storage = rules.getStorage(given);
+  const fleet = new HostFleet({ ...rules, workloads, owned: owned.map(toUsable), added: toUsable(model), storage });
+  return { fleet, model, owned };
+}
+
+/** Like `createFleet`, but returns why a model cannot hold the workloads, as the rest of a sentence about it. */
+export function offerHosts(
+  cluster: InventoryCluster,
+  given: HostModel | undefined,
+  request: Pick<PurchaseRequest, "owned" | "spares" | "zones">,
+  rules: SizingRules,
+): HostOffer | string {
+  const offer = createFleet(cluster, given, request.owned ?? (given ? { count: 0 } : "all"), rules);
+  const shortcoming = findShortcoming(offer, rules);
+  if (shortcoming) return shortcoming;
+  const { spares = 0, zones } = request;
+  return offer.fleet.countHosts(1, { spares: Math.max(2, spares), zones }) > MAX_POOL_HOSTS ? TOO_MANY_HOSTS : offer;
+}
+
+/** Says what a model of host lacks for some workload, if anything. */
+export function findShortcoming({ fleet, model }: HostOffer, rules: SizingRules): string | undefined {
+  const { demand } = fleet;
+  const { added, storage, workloads } = fleet.spec;
+  const getMost = (key: keyof Resources) => workloads.reduce((most, workload) => Math.max(most, workload[key]), 0);
+  const vcpus = Math.min(added.cores, model.cores * rules.threadsPerCore);
+  const tooSmall = (need: string, has: string) => `has room for ${has}, but the largest workload needs ${need}`;
+  if (demand.cores > 0 && model.cores === 0) return "does not state its cores";
+  if (demand.memoryBytes > 0 && model.memoryBytes === 0) return "does not state its memory";
+  if (getMost("cores") > vcpus + 1e-9) return tooSmall(formatNumber(getMost("cores")), `${formatNumber(vcpus)} vCPUs`);
+  if (getMost("memoryBytes") > added.memoryBytes)
+    return tooSmall(formatMemory(getMost("memoryBytes")), formatMemory(added.memoryBytes));
+  if (getMost("gpus") > added.gpus) return tooSmall(`${getMost("gpus")}`, `${added.gpus} GPUs`);
+  if (storage && demand.storageBytes > 0 && added.storageBytes === 0) return "has no storage for the workloads' data";
+  return undefined;
+}
+
+export const TOO_MANY_HOSTS = `would take more than ${MAX_POOL_HOSTS} hosts in one cluster`;
+
+/** Turns the reasons why models were not offered into problems. */
+export const rejectModels = (
+  tried: readonly { readonly model?: HostModel | undefined; readonly why?: string | undefined }[],
+  file: string,
+): InvalidInputResult => ({
+  problems: tried.flatMap(({ model, why }) => {
+    const subject = !model
+      ? "the largest present host"
+      : model.name === "host"
+        ? "the host"
+        : quoteValueForMessage(model.name);
+    return why ? { file, path: "", message: `${subject} ${why}` } : [];
+  }),
+});
+
+/** Lists what a new host of an offer costs, and the yearly costs of the owned ones. */
+export function priceOffer(
+  { model, owned }: HostOffer,
+  price: Money,
+  pricing: HostPricing,
+  others: readonly CostItem[] = [],
+): Pick<SizedModel, "name" | "host" | "currency" | "items" | "ownedItems" | "ownedHosts"> {
+  const listItems = (host: Omit<HostQuote, "price">) => [...listCostItems({ ...host, price }, pricing), ...others];
+  const yearly = owned.flatMap(listItems).filter(({ isYearly }) => isYearly);
+  return {
+    ...{ name: model.name, currency: price.currency, items: listItems(model), ownedHosts: owned.length },
+    host: { cores: model.cores, memoryBytes: model.memoryBytes, gpus: model.gpus, storageBytes: model.storageBytes },
+    ownedItems: [...groupBy(yearly, ({ item }) => item).values()].map((alike) => ({
+      ...alike[0],
+      item: `${alike[0].item} of owned hosts`,
+      quantity: sumBy(alike, ({ quantity }) => quantity),
+    })),
+  };
+}
+
+const UNITS: Readonly<Record<ResourceName, readonly [keyof Resources, string, number]>> = {
+  cores: ["cores", "vCPUs", 1],
+  memory: ["memoryBytes", "GiB", 1024 * 1024 * 1024],
+  gpus: ["gpus", "GPUs", 1],
+  storage: ["storageBytes", "TB", 1e12],
+};
+
+/** Describes how full a number of hosts is with one down, or with none if there is no spare. */
+export function describeFleetLoad(
+  fleet: HostFleet,
+  hosts: number,
+  hasSpare: boolean,
+): Pick<SizedModel, "limit" | "utilization" | "demand"> {
+  const load = fleet.measureUtilization(hosts, Number(hasSpare));
+  const [key, unit, size] = load.limit ? UNITS[load.limit] : (["count", "workloads", 1] as const);
+  return { ...load, demand: { amount: fleet.demand[key] / size, unit } };
+}

@@ -1,0 +1,213 @@
+import { sumResources } from "../../../importers/inventory/inventoryTotals.js";
+import type { Inventory, InventoryCluster } from "../../../importers/inventory/inventoryTypes.js";
+import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
+import { formatNumber } from "../../../input/format/numbers.js";
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../../input/format/wordingHelpers.js";
+import { createPresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
+import { unique } from "../../../kernel/collections.js";
+import { reportDefaults } from "../../../results/assumptionSchemas.js";
+import type { ClusterCapacity, InventoryCapacityResult } from "../../../results/inventoryCapacityResultSchema.js";
+import { findPeakDemand } from "../../../scenario/prices/demandGrowth.js";
+import { scaleServerPrice } from "../../../scenario/stack/resolvePools.js";
+import { listDefaultsUsedByStack } from "../../../study/stack/notesAndWarnings.js";
+import { getHostPatching } from "../../../study/stack/pools/hostMaintenance.js";
+import { describeResources } from "../../../study/stack/pools/poolNotes.js";
+import { getPoolCost } from "../../../study/stack/stackCost.js";
+import { warnOfUnusedInputs } from "../../../study/unusedInputs/findUnusedInputs.js";
+import type { PlanRequest } from "../../request/planRequest.js";
+import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
+import { buildPurchase, priceHosts } from "./buildPurchase.js";
+import { checkCluster } from "./checkCluster.js";
+import { chooseHosts } from "./chooseHosts.js";
+import { describeRules, resolveInventoryRules, withMeasuredSizes } from "./inventoryRules.js";
+import {
+  createFleet,
+  describeFleetLoad,
+  findShortcoming,
+  type HostOffer,
+  offerHosts,
+  priceOffer,
+  rejectModels,
+  TOO_MANY_HOSTS,
+} from "./offerHosts.js";
+import { findMainCause, TWO_ZONES_LOSE_QUORUM, USUAL_ZONES } from "./outOfReach.js";
+import { estimateHostCost } from "./poolOffers.js";
+import { buildFleetDocument } from "./poolScenario.js";
+import { listCurrencies, listOmittedCosts, resolveHostPricing, resolvePurchaseTerms } from "./purchaseDefaults.js";
+import type { PurchaseRequest } from "./purchaseRequest.js";
+import { listInputsUnusedByCheck, listUnusedInventoryInputs } from "./unusedPurchaseInputs.js";
+import { modelVmDowntime } from "./vmDowntime.js";
+
+/** The result for an inventory, and the scenario of the hosts that it recommends, if it does. */
+export interface InventoryPlan {
+  readonly result: Omit<InventoryCapacityResult, "read">;
+  readonly document?: RawScenarioFields;
+}
+
+const reject = (file: string, message: string, suggestion?: string): InvalidInputResult => ({
+  problems: [{ file, path: "", message, suggestion }],
+});
+
+/**
+ * Checks whether each cluster of an inventory is N+1. With a quote, or for a single cluster, it also plans a purchase.
+ * @param scenario the failure rates, targets and other fields of a scenario, in `overrides`.
+ */
+export function planInventory(
+  { file, clusters }: Pick<Inventory, "file" | "clusters">,
+  request: PurchaseRequest,
+  scenario: Pick<PlanRequest, "catalog" | "overrides">,
+): InventoryPlan | InvalidInputResult {
+  const { catalog, overrides: { "platform.name": platformName = clusters[0]!.platform, ...overrides } = {} } = scenario;
+  const { models, measuredUse, zones } = request;
+  const defaults = createPresetDefaultsTracker(catalog);
+  const setting = { platform: platformName, zones, currency: listCurrencies(request)[0] };
+  const modelDowntime = (where: typeof setting) =>
+    modelVmDowntime(where, { fileName: file, catalog, overrides }, getHostPatching(defaults));
+  const downtime = modelDowntime(setting);
+  if ("problems" in downtime) return downtime;
+  const { today, asked, document } = downtime.parsed;
+  const { platform, prices } = today.stack.pools![0]!.scenario;
+  const stated = resolveInventoryRules(request, platform?.name, defaults);
+  const rules = measuredUse ? { ...stated, overcommit: 1 } : stated;
+  const resize = (cluster: InventoryCluster) => (measuredUse ? withMeasuredSizes(cluster, stated.overcommit) : cluster);
+  const terms = resolvePurchaseTerms(request, defaults);
+  const pricing = resolveHostPricing(request, prices.currency, platform?.name, defaults);
+  const whole: InventoryCluster = {
+    ...clusters[0]!,
+    hosts: clusters.flatMap(({ hosts }) => hosts),
+    workloads: clusters.flatMap(({ workloads }) => workloads),
+  };
+  const isEmpty = whole.workloads.length === 0;
+  if (isEmpty && models.length > 0) return reject(file, "lists no running workloads, so there is nothing to size");
+  if (
+    measuredUse &&
+    !whole.workloads.some(({ usedCores, usedMemoryBytes }) => (usedCores ?? usedMemoryBytes) !== undefined)
+  )
+    return reject("--measured-use", `${file} has no measured use of CPU or memory; remove the flag`);
+  if (zones === 2 && rules.quorum) return TWO_ZONES_LOSE_QUORUM;
+  const checked = clusters.map((cluster) => checkCluster(cluster, resize(cluster), rules, terms, pricing));
+  const common = { formatVersion: "1.0", scenario: file, clusters: checked } as const;
+  const listWarnings = (withoutPurchase: string) =>
+    warnOfUnusedInputs(listInputsUnusedByCheck(scenario.overrides, request, whole, withoutPurchase));
+  if (isEmpty) {
+    const warnings = listWarnings("there are no running workloads");
+    return { result: { ...common, rules: [], warnings, notes: [], ...reportDefaults([]) } };
+  }
+  if (models.length === 0 && checked.every((cluster) => !cluster.today)) {
+    const { count, cores, memoryBytes } = sumResources(whole.workloads);
+    const hasCores = whole.hosts.some((host) => host.cores > 0);
+    const totals = `${formatCountWithNoun(count, "running workload")} (${describeResources({ cores, memory: memoryBytes }, "vCPU").join(", ")})`;
+    const message = `has ${totals}, but not the ${hasCores ? "memory" : "cores and memory"} of its hosts`;
+    return reject(file, message, `--host ${hasCores ? "" : "cores=32,"}memory=512GB`);
+  }
+  if (models.length === 0 && clusters.length > 1) {
+    const described = describeRules(stated, request, rules.getStorage(undefined), pricing.license);
+    const notes = measuredUse ? [] : noteHighOvercommit(checked, rules.overcommit);
+    const warnings = listWarnings("several clusters are only checked for N+1. To size one, use --cluster");
+    return { result: { ...common, rules: described, warnings, notes, ...reportDefaults(defaults.assumptions) } };
+  }
+
+  const lifetime = prices.items.writtenOff?.amount ?? terms.horizon;
+  const cluster = resize(whole);
+  const tried = (models.length > 0 ? models : [undefined]).map((model) => {
+    const offer = offerHosts(cluster, model, request, rules);
+    if (typeof offer === "string") return { model, why: offer };
+    // A VM must fit on a host as it is configured, however little of that it uses.
+    const tooSmall = measuredUse && findShortcoming(createFleet(whole, model, { count: 0 }, stated), stated);
+    if (tooSmall) return { model, why: tooSmall };
+    const serverPriceFactor = scaleServerPrice(offer.model.cores, offer.model.memoryBytes, catalog);
+    const estimate = estimateHostCost({ ...today.stack.pools![0]!, serverPriceFactor }, lifetime);
+    const { price = estimate.price } = offer.model;
+    const costs = { ...priceOffer(offer, price, pricing, offer.model.price ? [] : estimate.running), lifetime };
+    const choice = chooseHosts(offer.fleet, downtime, request, (hosts) => priceHosts(costs, hosts).costPerYear);
+    if (!Number.isFinite(choice.countHosts(findPeakDemand({ now: 1, growth: terms.growth }, terms.horizon))))
+      return { model, why: `${TOO_MANY_HOSTS} before the horizon` };
+    const hosts = choice.countHosts(1);
+    const load = describeFleetLoad(offer.fleet, hosts, offer.fleet.countSpares(hosts) > 0);
+    return { offer, sized: { ...costs, ...choice, ...load } };
+  });
+  const viable = tried.flatMap(({ offer, sized }) => (offer ? [{ offer, sized }] : []));
+  const rejected = rejectModels(tried, file);
+  if (viable.length === 0) return rejected;
+  const purchase = buildPurchase(
+    viable.map(({ sized }) => sized),
+    terms,
+  );
+  const { offer } = viable.find(({ sized }) => sized.name === purchase.model)!;
+  const { fleet } = offer;
+  const { hosts } = purchase;
+  const { costPerYear, meetsTarget } = purchase.sizes.find((size) => size.hosts === hosts)!;
+  const assessment = downtime.assess(downtime.estimateWaiting(fleet, hosts, 1).share, costPerYear);
+  const countHostsInZones = (): number | null => {
+    const least = fleet.countHosts(1, { spares: 1, zones: USUAL_ZONES });
+    const spread = !zones && Number.isFinite(least) && modelDowntime({ ...setting, zones: USUAL_ZONES });
+    if (!spread || "problems" in spread) return null;
+    const { sizes } = chooseHosts(fleet, spread, { ...request, zones: USUAL_ZONES }, () => 0);
+    return sizes.find((size) => size.meetsTarget && size.hosts >= least)?.hosts ?? null;
+  };
+  const { objectives: _, downtimeCost: __, ...kept } = asked;
+  const goals = {
+    availability: today.scenario.objectives.availability,
+    costPerSecond: today.scenario.downtimeCost?.perSecond,
+  };
+  const size = { hosts, overcommit: rules.overcommit, costPerYear };
+  const { stack } = buildFleetDocument({ ...setting, currency: prices.currency }, fleet, size, goals);
+  const modeled = listDefaultsUsedByStack(today, offer.model.price ? [] : [getPoolCost(today.stack.pools![0]!)]);
+  return {
+    document: { ...kept, scope: document.scope, stack },
+    result: {
+      ...{ ...common, purchase, assessment },
+      ...(meetsTarget === false && {
+        outOfReach: {
+          ...findMainCause(assessment, downtime.base * YEAR, downtime.restarts * YEAR),
+          hostsInZones: countHostsInZones(),
+        },
+      }),
+      rules: describeRules(stated, request, fleet.spec.storage, pricing.license),
+      warnings: warnOfUnusedInputs(listUnusedInventoryInputs(scenario.overrides, request)),
+      notes: flattenAndDropFalsy(
+        rejected.problems.map(({ message }) => `Not considered: ${message}.`),
+        clusters.length > 1 && `The ${clusters.length} clusters are sized as one. To size one of them, use --cluster.`,
+        listHostNotes(whole, offer, hosts, request, rules.overcommit),
+        models.length === 0 && !measuredUse && noteHighOvercommit(checked, rules.overcommit),
+        listOmittedCosts(purchase, fleet.demand.storageBytes > 0 && !fleet.spec.storage, lifetime),
+      ),
+      ...reportDefaults([...defaults.assumptions, ...modeled.map(({ services: _, ...rest }) => rest)]),
+    },
+  };
+}
+
+/** States what a purchase takes for granted about the present hosts and the new ones. */
+function listHostNotes(
+  { hosts, countsThreads }: InventoryCluster,
+  { fleet, model }: HostOffer,
+  chosen: number,
+  { models, owned, zones }: PurchaseRequest,
+  overcommit: number,
+): string[] {
+  const spread = zones ?? unique(hosts.flatMap(({ zone }) => zone ?? [])).length;
+  const inZones = spread > 1 ? fleet.countHosts(1, { spares: 1, zones: spread }) : 0;
+  const isReplaced = models.length > 0 && !owned && hosts.length > 0;
+  return flattenAndDropFalsy(
+    inZones > chosen &&
+      Number.isFinite(inZones) &&
+      `Surviving the loss of one of your ${spread} zones takes ${inZones} hosts (--zones ${spread}${zones ? " --spares 1" : ""}).`,
+    models.length === 0 && "New hosts are like the largest present one. To choose others, use --host or --quotes.",
+    isReplaced && "The present hosts are replaced. To keep them, use --owned all.",
+    countsThreads && !isReplaced && overcommit > 1 && "The present hosts' CPUs are threads, and each counts as a core.",
+    !model.price && "The hosts' prices are estimates.",
+  );
+}
+
+/** Points out clusters that already run more vCPUs per core than the rule allows, as they may do so without harm. */
+function noteHighOvercommit(clusters: readonly ClusterCapacity[], overcommit: number): string[] {
+  const dense = clusters.flatMap(({ name, hosts, workloads, today }) =>
+    today && workloads.cores > overcommit * hosts.cores
+      ? `${name} runs ${formatNumber(workloads.cores / hosts.cores, 2)}`
+      : [],
+  );
+  return dense.length > 0
+    ? [`${joinWithAnd(dense)} vCPUs per core today. If that performs well, raise --overcommit.`]
+    : [];
+}

@@ -1,0 +1,87 @@
+import { countHostsNeeded } from "../../../cluster/stack/pools/homePlacement.js";
+import type { Resources as PoolResources } from "../../../cluster/stack/pools/hostPool.js";
+import type { InventoryCluster, Resources } from "../../../importers/inventory/inventoryTypes.js";
+import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
+import type { Money } from "../../../input/units/money.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
+import { range } from "../../../kernel/collections.js";
+import type { StackPoolSpec } from "../../../scenario/resolvedScenarioTypes.js";
+import { getPoolCost } from "../../../study/stack/stackCost.js";
+import { priceHosts, type SizedModel } from "./buildPurchase.js";
+import type { HostFleet } from "./hostFleet.js";
+import { offerHosts, priceOffer } from "./offerHosts.js";
+import { resolveHostPricing } from "./purchaseDefaults.js";
+import type { HostModel, PurchaseRequest } from "./purchaseRequest.js";
+import type { CostItem } from "./scheduleOrders.js";
+
+/** A pool of a scenario on the hosts that it would buy. */
+export interface PoolOffer {
+  readonly spec: StackPoolSpec;
+  readonly fleet: HostFleet;
+  readonly costs: Pick<SizedModel, "name" | "host" | "currency" | "items" | "ownedItems" | "ownedHosts" | "lifetime">;
+}
+
+/** Estimates what one more host of a pool costs: its purchase price, and its yearly costs. */
+export function estimateHostCost(spec: StackPoolSpec, lifetime: number): { price: Money; running: CostItem[] } {
+  const [few, more] = [1, 2].map((hosts) => getPoolCost({ ...spec, pool: { ...spec.pool, hosts } }));
+  const amount = Math.round(more!.items.find((item) => item.name === "server" && item.lifetime)?.price.amount ?? 0);
+  const unitPrice = Math.round(more!.perYear - few!.perYear - (amount * YEAR) / lifetime);
+  return {
+    price: { amount, currency: spec.scenario.prices.currency },
+    running: [{ item: "running costs", kind: "other", quantity: 1, unitPrice, isYearly: true }],
+  };
+}
+
+/**
+ * Puts a pool on a model of host, or on more of its own hosts. A pool states the room that its hosts have for workloads,
+ * so no overhead or ceiling applies unless the request gives one.
+ * @returns why that is impossible, as the rest of a sentence about the model.
+ */
+export function offerPoolHosts(
+  spec: StackPoolSpec,
+  model: HostModel | undefined,
+  request: PurchaseRequest,
+  defaults: PresetDefaultsTracker,
+): PoolOffer | string {
+  const { pool, scenario, isSized } = spec;
+  const { currency, items } = scenario.prices;
+  const toResources = ({ cores = 0, memory = 0 }: PoolResources, perCore = 1) => ({
+    ...{ name: "", cores: cores / perCore, memoryBytes: memory, gpus: 0, storageBytes: 0 },
+  });
+  const cluster: InventoryCluster = {
+    name: spec.name,
+    hosts: range(pool.hosts).map((host) => toResources(pool.sizes?.[host] ?? pool.capacity, spec.overcommit)),
+    workloads: pool.workloads.map((workload) => ({ ...toResources(workload), count: workload.replicas })),
+  };
+  const { overcommit = spec.overcommit, hostOverhead = 0, maxUtilization = 1 } = request;
+  const rules = {
+    overcommit,
+    hostOverhead,
+    maxUtilization,
+    quorum: pool.quorum,
+    threadsPerCore: overcommit,
+    getStorage: () => undefined,
+  };
+  const owned = request.owned ?? (isSized && !model ? "all" : { count: 0 });
+  const offer = offerHosts(cluster, model, { owned }, rules);
+  if (typeof offer === "string") return offer;
+  const { fleet } = offer;
+  const lifetime = items.writtenOff?.amount ?? defaults.seconds("horizon", "hosts.horizon");
+  const { price: estimate, running } = estimateHostCost(spec, lifetime);
+  const pricing = resolveHostPricing(request, currency, scenario.platform?.name, defaults);
+  const price = model?.price ?? estimate;
+  if (price.currency !== currency) return `is priced in ${price.currency}, but the scenario in ${currency}`;
+  const costs = { ...priceOffer(offer, price, pricing, model?.price ? [] : running), lifetime };
+  const isPriced = (model?.price ?? request.license) !== undefined;
+  const priced = isPriced ? { ...spec, pricePerHost: priceHosts({ ...costs, ownedHosts: 0 }, 1).costPerYear } : spec;
+  if ((model ?? request.overcommit ?? request.hostOverhead ?? request.owned) === undefined)
+    return { spec: priced, fleet, costs };
+  const toCapacity = ({ cores, memoryBytes }: Resources): PoolResources => ({
+    cores: pool.capacity.cores && cores,
+    memory: pool.capacity.memory && memoryBytes,
+  });
+  const sizes = costs.ownedHosts > 0 ? fleet.listHosts(costs.ownedHosts).map(toCapacity) : undefined;
+  const changed = { ...pool, capacity: toCapacity(fleet.spec.added), sizes };
+  const hosts = Math.max(countHostsNeeded(changed) + 1, pool.sites.length);
+  return { spec: { ...priced, overcommit, isSized: false, pool: { ...changed, hosts } }, fleet, costs };
+}

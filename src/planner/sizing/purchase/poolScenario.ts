@@ -1,0 +1,87 @@
+import type { Resources } from "../../../cluster/stack/pools/hostPool.js";
+import { HOUR } from "../../../input/units/timeConstants.js";
+import { groupBy, range } from "../../../kernel/collections.js";
+import { formatExampleExchangeRate } from "../../../scenario/prices/pricesSchema.js";
+import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
+import type { HostFleet } from "./hostFleet.js";
+
+/** Where the hosts of an inventory run, and the currency of their prices. */
+export interface PoolSetting {
+  readonly platform: string | undefined;
+  readonly zones: number | undefined;
+  readonly currency: string | undefined;
+}
+
+const POOL = "hosts";
+
+export const listZoneSites = (zones: number) => range(zones, 1).map((zone) => ({ name: `zone-${zone}`, kind: "zone" }));
+
+/** Builds the document of a stack with one pool, on which all its services run unless they say `pool: undefined`. */
+export function buildPoolDocument(
+  { platform, zones, currency = "USD" }: PoolSetting,
+  pool: RawScenarioFields,
+  services: Readonly<Record<string, RawScenarioFields>>,
+): RawScenarioFields {
+  const sites = zones ? listZoneSites(zones) : undefined;
+  return {
+    // A scenario has one currency. The rough rate matters only for a host without a price.
+    prices: currency === "USD" ? undefined : { like: "own-hardware", exchange: formatExampleExchangeRate(currency) },
+    stack: {
+      sites,
+      pools: { [POOL]: { ...pool, platform, in: sites?.map(({ name }) => name) } },
+      services: Object.fromEntries(
+        Object.entries(services).map(([name, service]) => [name, { pool: POOL, ...service }]),
+      ),
+    },
+  };
+}
+
+const MEBIBYTE = 1024 * 1024;
+const formatMebibytes = (count: number): string => (count % 1024 === 0 ? `${count / 1024}GiB` : `${count}MiB`);
+const round = (value: number): number => Number(value.toPrecision(9));
+
+const toFields = (cores: number, mebibytes: number) => ({
+  cores: cores > 0 ? round(cores) : undefined,
+  memory: mebibytes > 0 ? formatMebibytes(mebibytes) : undefined,
+});
+
+/** Builds the keys of a pool that give the number and size of its hosts, from the room that each has. */
+export function buildHostFields(hosts: readonly Resources[], overcommit: number): RawScenarioFields {
+  const sizes = hosts.map(({ cores = 0, memory = 0 }) => toFields(cores / overcommit, Math.ceil(memory / MEBIBYTE)));
+  const kinds = [...groupBy(sizes, (size) => JSON.stringify(size)).values()];
+  return {
+    ...(kinds.length > 1
+      ? { hosts: kinds.map((alike) => ({ count: alike.length, ...alike[0] })), cores: undefined, memory: undefined }
+      : { hosts: hosts.length, ...sizes[0] }),
+    overcommit: overcommit > 1 && sizes[0]!.cores ? overcommit : undefined,
+  };
+}
+
+/**
+ * Builds the scenario of a fleet: the room of its hosts after their overhead, and one service for each size of workload.
+ * Each workload has the target, and an equal share of the cost of downtime.
+ */
+export function buildFleetDocument(
+  setting: PoolSetting & { readonly currency: string },
+  fleet: HostFleet,
+  size: { readonly hosts: number; readonly overcommit: number; readonly costPerYear: number },
+  goals: { readonly availability: number | undefined; readonly costPerSecond: number | undefined },
+): RawScenarioFields {
+  const { demand, groups } = fleet;
+  const money = (amount: number, period: string) => `${round(amount)} ${setting.currency}/${period}`;
+  const hosts = fleet.listHosts(size.hosts).map(({ cores, memoryBytes }) => ({
+    cores: demand.cores && cores,
+    memory: demand.memoryBytes && memoryBytes,
+  }));
+  const pool = { ...buildHostFields(hosts, size.overcommit), price: money(size.costPerYear / size.hosts, "y") };
+  const { availability, costPerSecond } = goals;
+  const services = groups.map(({ size: [cores, bytes], count }, i) => [
+    `size-${i + 1}`,
+    {
+      ...{ count, ...toFields(cores!, Math.floor(bytes! / MEBIBYTE)) },
+      objectives: availability && { availability: `${Number((100 * availability).toPrecision(13))}%` },
+      downtimeCost: costPerSecond && money((costPerSecond * HOUR) / demand.count, "h"),
+    },
+  ]);
+  return buildPoolDocument(setting, pool, Object.fromEntries(services));
+}

@@ -1,0 +1,65 @@
+import { flattenAndDropFalsy, joinWithAnd } from "../../../input/format/wordingHelpers.js";
+import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
+import { type Money, parseMoney } from "../../../input/units/money.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
+import { unique } from "../../../kernel/collections.js";
+import type { PurchasePlan } from "../../../results/purchaseSchema.js";
+import type { HostPricing } from "./hostCosts.js";
+import type { PurchaseRequest } from "./purchaseRequest.js";
+import type { PurchaseTerms } from "./scheduleOrders.js";
+
+export function resolvePurchaseTerms(request: PurchaseRequest, defaults: PresetDefaultsTracker): PurchaseTerms {
+  const { growth = 0, orderEvery = YEAR, dateAfter } = request;
+  const horizon = request.horizon ?? defaults.seconds("horizon", "hosts.horizon");
+  const delivery = request.delivery ?? (growth > 0 ? defaults.seconds("delivery", "hosts.delivery") : 0);
+  return { growth, horizon, delivery, orderEvery, dateAfter };
+}
+
+/** The default price of power applies only to quotes in its currency, and the minimum of cores only to vSphere. */
+export function resolveHostPricing(
+  { models, license, powerPrice }: PurchaseRequest,
+  currency: string,
+  platform: string | undefined,
+  defaults: PresetDefaultsTracker,
+): HostPricing {
+  const getUsualPowerPrice = (): Money | undefined => {
+    const { value } = parseMoney(String(defaults.rawValue("hosts.powerPrice"))) as { value: Money };
+    if (value.currency !== currency || !models.some(({ watts }) => watts)) return undefined;
+    defaults.word("powerPrice", "hosts.powerPrice");
+    return value;
+  };
+  const hasMinimum = license?.per === "core" && platform === "vsphere";
+  return {
+    license: license && {
+      ...license,
+      minCores: license.minCores ?? (hasMinimum ? defaults.count("license.min", "hosts.licensedCores") : 0),
+    },
+    powerPrice: powerPrice ?? getUsualPowerPrice(),
+    sockets: Number(defaults.rawValue("hosts.sockets")),
+  };
+}
+
+/** Lists the currencies in which a request states prices. */
+export const listCurrencies = ({ models, license, powerPrice }: PurchaseRequest): string[] =>
+  unique(
+    [
+      ...models.flatMap((model) => [model.price, model.supportPerYear, model.licensePerYear]),
+      license?.price,
+      powerPrice,
+    ].flatMap((price) => price?.currency ?? []),
+  );
+
+/** States which costs a purchase leaves out. */
+export function listOmittedCosts(
+  { billOfMaterials, horizon }: PurchasePlan,
+  hasSharedStorage: boolean,
+  lifetime: number,
+): string[] {
+  const kinds = billOfMaterials.map(({ kind }) => kind);
+  const omitted = flattenAndDropFalsy<string>(
+    !kinds.includes("other") && (["licenses", "support", "power"] as const).filter((kind) => !kinds.includes(kind)),
+    hasSharedStorage && "shared storage",
+    horizon > lifetime && "the replacement of old hosts",
+  );
+  return omitted.length > 0 && kinds.length > 0 ? [`The costs leave out ${joinWithAnd(omitted)}.`] : [];
+}

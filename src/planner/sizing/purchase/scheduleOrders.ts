@@ -1,0 +1,86 @@
+import { MONTH, YEAR } from "../../../input/units/timeConstants.js";
+import { sumBy } from "../../../kernel/collections.js";
+import { bisect } from "../../../kernel/math/bisection.js";
+import type { BillOfMaterialsLine, PurchaseOrder } from "../../../results/purchaseSchema.js";
+import { findPeakDemand, findTimeUntilDemandReaches } from "../../../scenario/prices/demandGrowth.js";
+
+/** When and for how long hosts are bought. */
+export interface PurchaseTerms {
+  /** Yearly, as a fraction. */
+  readonly growth: number;
+  readonly horizon: number;
+  readonly delivery: number;
+  /** The period of growth that each later order covers. */
+  readonly orderEvery: number;
+  readonly dateAfter?: ((seconds: number) => string) | undefined;
+}
+
+/** Something that is paid for once or every year. */
+export interface CostItem extends Pick<BillOfMaterialsLine, "item" | "kind" | "quantity" | "unitPrice"> {
+  readonly isYearly: boolean;
+}
+
+/** One model of host, for a given demand. */
+export interface HostSupply {
+  /** Returns the hosts needed, spares and owned hosts included, for a multiple of today's demand. It never decreases. */
+  countHosts(factor: number): number;
+  readonly ownedHosts: number;
+  /** What one new host costs, and the yearly costs of all owned hosts together. */
+  readonly items: readonly CostItem[];
+  readonly ownedItems: readonly CostItem[];
+}
+
+export const sumCostItems = (items: readonly CostItem[], isYearly: boolean): number =>
+  sumBy(items, (item) => (item.isYearly === isYearly ? item.quantity * item.unitPrice : 0));
+
+/** Growth beyond this factor is not examined. */
+const MAX_FACTOR = 1 << 20;
+
+/** Finds the largest multiple of today's demand that a number of hosts is enough for. They must be enough for today's. */
+export function findLargestFactor(countHosts: HostSupply["countHosts"], hosts: number): number {
+  let high = 2;
+  while (high < MAX_FACTOR && countHosts(high) <= hosts) high *= 2;
+  return bisect([high / 2, high], (factor) => countHosts(factor) > hosts, { maxSteps: 14 }).low;
+}
+
+/**
+ * Lists the orders until the horizon. The first covers the demand until a later one could arrive. Each later one arrives
+ * when the hosts run out, and covers one period from then.
+ */
+export function scheduleOrders({ countHosts, ownedHosts, items }: HostSupply, terms: PurchaseTerms): PurchaseOrder[] {
+  const { growth, horizon, delivery, orderEvery, dateAfter } = terms;
+  const curve = { now: 1, growth };
+  const countAt = (seconds: number) => countHosts(findPeakDemand(curve, Math.min(horizon, seconds)));
+  const orders: PurchaseOrder[] = [];
+  let inService = ownedHosts;
+  const order = (arrivesAfter: number, totalHosts: number): void => {
+    const [after, hosts] = [Math.max(0, arrivesAfter - delivery), totalHosts - inService];
+    const cost = hosts * sumCostItems(items, false);
+    if (hosts > 0) orders.push({ after, date: dateAfter?.(after) ?? null, arrivesAfter, hosts, totalHosts, cost });
+    inService = Math.max(inService, totalHosts);
+  };
+  // An order that is due within a month is due now.
+  order(0, countAt(delivery + MONTH));
+  for (let covered = delivery + MONTH; covered < horizon && inService < countAt(horizon); ) {
+    const runsOut = Math.max(covered, findTimeUntilDemandReaches(curve, findLargestFactor(countHosts, inService)));
+    covered = runsOut + orderEvery;
+    order(Math.min(horizon, runsOut), countAt(covered));
+  }
+  return orders;
+}
+
+/** Lists everything that is paid for until the horizon: the owned hosts' yearly costs, then each order. */
+export function listBillOfMaterials(
+  { items, ownedItems }: HostSupply,
+  orders: readonly PurchaseOrder[],
+  { horizon, dateAfter }: PurchaseTerms,
+): BillOfMaterialsLine[] {
+  const owned = { after: 0, date: dateAfter?.(0) ?? null, arrivesAfter: 0, hosts: 1, paid: ownedItems };
+  return [owned, ...orders.map((order) => ({ ...order, paid: items }))].flatMap(
+    ({ after, date, arrivesAfter, hosts, paid }) =>
+      paid.map(({ item, kind, quantity: each, unitPrice, isYearly }) => {
+        const [quantity, years] = [hosts * each, isYearly ? (horizon - arrivesAfter) / YEAR : null];
+        return { after, date, item, kind, quantity, unitPrice, years, cost: quantity * unitPrice * (years ?? 1) };
+      }),
+  );
+}

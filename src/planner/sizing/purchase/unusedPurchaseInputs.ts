@@ -1,0 +1,77 @@
+import type { InventoryCluster } from "../../../importers/inventory/inventoryTypes.js";
+import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
+import { listStatedInputs, type StatedInputs } from "../../../scenario/statedInputs.js";
+import {
+  findUnusedInputs,
+  type ReasonsForNoEffect,
+  type UnusedInput,
+} from "../../../study/unusedInputs/findUnusedInputs.js";
+import { explainUnusedSimulationFields } from "../../../study/unusedInputs/stackInputs.js";
+import type { PurchaseRequest } from "./purchaseRequest.js";
+
+/** The options of a purchase that may be without effect, with their flags. */
+const FLAGS = {
+  zones: "--zones",
+  spares: "--spares",
+  owned: "--owned",
+  horizon: "--horizon",
+  delivery: "--delivery",
+  orderEvery: "--order-every",
+  powerPrice: "--power-price",
+  storage: "--storage",
+} as const satisfies Partial<Record<keyof PurchaseRequest, string>>;
+
+/** Lists those options that a request sets, under paths such as `purchase.delivery`. */
+export const listPurchaseInputs = (request: PurchaseRequest): StatedInputs =>
+  Object.fromEntries(
+    Object.entries(FLAGS).flatMap(([key, name]) => {
+      const value = request[key as keyof typeof FLAGS];
+      return value === undefined
+        ? []
+        : [[`purchase.${key}`, { name, value: typeof value === "object" ? "" : `${value}` }]];
+    }),
+  );
+
+/** Explains the options that cannot affect a purchase. */
+export function explainUnusedPurchaseOptions({ models }: PurchaseRequest, growth: number): ReasonsForNoEffect {
+  const noLaterOrder = growth <= 0 && "the demand does not grow, so there is no later order (see --growth)";
+  return {
+    "purchase.delivery": noLaterOrder,
+    "purchase.orderEvery": noLaterOrder,
+    "purchase.powerPrice":
+      !models.some(({ watts }) => watts) && "no quote says what a host draws (such as power=450W in --host)",
+  };
+}
+
+/** Lists the inputs that cannot affect the purchase for an inventory. */
+export const listUnusedInventoryInputs = (
+  overrides: ScenarioOverrides | undefined,
+  request: PurchaseRequest,
+): UnusedInput[] =>
+  findUnusedInputs(
+    { ...listStatedInputs({}, overrides), ...listPurchaseInputs(request) },
+    {
+      standby: "every host runs workloads, and none stands by",
+      ...explainUnusedSimulationFields(false),
+      ...explainUnusedPurchaseOptions(request, request.growth ?? 0),
+    },
+  );
+
+/**
+ * Lists the inputs that cannot affect a result which only says whether the present clusters are N+1.
+ * @param reason why it plans no purchase.
+ */
+export function listInputsUnusedByCheck(
+  overrides: ScenarioOverrides | undefined,
+  request: PurchaseRequest,
+  { hosts }: InventoryCluster,
+  reason: string,
+): UnusedInput[] {
+  const stated = { ...listStatedInputs({}, overrides), ...listPurchaseInputs(request) };
+  return findUnusedInputs(stated, {
+    ...Object.fromEntries(Object.keys(stated).map((field) => [field, reason])),
+    "platform.name": false,
+    "purchase.storage":
+      hosts.every(({ storageBytes }) => !storageBytes) && "the inventory lists no storage in its hosts",
+  });
+}
