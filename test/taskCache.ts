@@ -1,12 +1,11 @@
 import { type PureFunctionTask, type TaskPool, withTaskPool } from "../src/kernel/tasks/taskPool.js";
 import { DiskResultCache } from "../src/parallel/diskResultCache.js";
 import { serializeTask } from "../src/parallel/serializedTask.js";
-import type { TaskResultCache } from "../src/parallel/taskDispatcher.js";
 
 /** The tasks of plans, sizings and stacks that different questions have in common. */
-const STORED_TASKS = ["chain", "episodes", "rare events", "years", "levers", "flip", "size", "service"];
+const STORED_TASKS = ["chain", "episodes", "recoveries", "rare events", "years", "levers", "flip", "size", "service"];
 /** A quicker task is not worth a file. */
-const MIN_STORED_MS = 10;
+const MIN_STORED_MS = 4;
 
 const createPool = (run: <Result>(task: PureFunctionTask<Result>) => Result): TaskPool => ({
   lookahead: () => 0,
@@ -18,22 +17,15 @@ const createPool = (run: <Result>(task: PureFunctionTask<Result>) => Result): Ta
  * @param folder holds the results. Several processes may use it at once.
  */
 export function createCachingPool(folder: string): TaskPool {
-  const onDisk = new DiskResultCache(folder);
-  const results = new Map<string, { result: unknown }>();
-  const inMemory: TaskResultCache = {
-    get: (key) => results.get(key),
-    put: (key, result) => results.set(key, { result }),
-  };
+  const cache = new DiskResultCache(folder);
   return createPool(<Result>(task: PureFunctionTask<Result>) => {
-    // A race has thousands of small tasks.
-    const cache = task.name === "decades" ? inMemory : STORED_TASKS.includes(task.name) && onDisk;
-    if (!cache) return task.run();
+    if (!STORED_TASKS.includes(task.name)) return task.run();
     const { key } = serializeTask(task);
     const found = cache.get(key);
     if (found) return found.result as Result;
     const start = performance.now();
     const result = task.run();
-    if (cache === inMemory || performance.now() - start >= MIN_STORED_MS) cache.put(key, result);
+    if (performance.now() - start >= MIN_STORED_MS) cache.put(key, result);
     return result;
   });
 }

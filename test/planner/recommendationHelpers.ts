@@ -25,7 +25,7 @@ export interface Recommended extends CandidateResult {
 export function findRecommendation(text: string): Recommended | null {
   const outcome = chooseRecommendation({ text, fileName: "x.yaml", catalog: shippedCatalog });
   if ("problems" in outcome) throw new Error(outcome.problems.map(formatInputError).join("\n"));
-  const { context, evaluated, chosen, requirements } = outcome;
+  const { context, space, chosen, requirements } = outcome;
   if (!chosen) return null;
   const { candidate } = chosen;
   const recommendation = {
@@ -37,7 +37,7 @@ export function findRecommendation(text: string): Recommended | null {
   };
   return {
     recommendation,
-    ...buildCandidateResult(evaluated, chosen, chosen, requirements),
+    ...buildCandidateResult(space, chosen, chosen, requirements),
     out: formatRecommendedScenario({ scenario: "x", recommendation })!,
   };
 }

@@ -5,10 +5,11 @@ import { getOrCompute, lazily, memoize } from "../../kernel/memoize.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { complementEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
+import { EpisodeRecoveries } from "../../metrics/episodeEstimates.js";
 import { estimateWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
-import type { solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
+import type { EpisodeSolution, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
 import { listResultWarnings } from "../../study/resultWarnings.js";
 import { getCandidateBeforePractices } from "../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../designs/generateCandidates.js";
@@ -20,10 +21,10 @@ import {
   createExternalOutageSampler,
 } from "./addExternalOutages.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
-import { ClusterEvaluation } from "./clusterEvaluation.js";
+import { ClusterEvaluation, readCompliance } from "./clusterEvaluation.js";
 import type { P95AnnualDowntimeAndCost } from "./simulatedYears.js";
 import { PLAN_CONFIDENCE, SimulatedYears } from "./simulatedYears.js";
-import { episodesTask } from "./solverTasks.js";
+import { episodesTask, sketchTask } from "./solverTasks.js";
 import { weighOutages } from "./weighOutages.js";
 
 export type { CandidateMetrics };
@@ -38,8 +39,20 @@ export interface CandidateEvaluator {
   /**
    * Estimates how often one service meets a recovery time, as a fraction of disruptions or of years, depending on
    * `compliance`. Without a class, it is that of the worst class.
+   * @param bySimulation true to simulate it even if it is solved.
    */
-  rtoCompliance(candidate: PlanCandidate, time: RtoRpoTarget, compliance: RtoRpoComplianceTarget): Estimate;
+  rtoCompliance(
+    candidate: PlanCandidate,
+    time: RtoRpoTarget,
+    compliance: RtoRpoComplianceTarget,
+    bySimulation?: boolean,
+  ): Estimate;
+  /** Estimates the same roughly and quickly; null if only a simulation can tell. */
+  sketchRtoCompliance(
+    candidate: PlanCandidate,
+    time: RtoRpoTarget,
+    compliance: RtoRpoComplianceTarget,
+  ): Estimate | null;
   /** Simulates the workload metrics, such as the fraction of years in which a deadline is met. */
   workloadMetrics(candidate: PlanCandidate): Readonly<Record<string, Estimate>>;
   /** Simulates the 95th-percentile year of all copies. Null for a job, which also loses work. */
@@ -66,6 +79,7 @@ export function createCandidateEvaluator(): CandidateEvaluator {
       return lazily(() => task.result());
     });
 
+  const sketches = new Map<unknown, EpisodeSolution | null>();
   const evaluations = new WeakMap<ClusterDesign, ClusterEvaluation>();
   const evaluate = (cluster: PlanCandidate) =>
     getOrCompute(evaluations, cluster.design, () => new ClusterEvaluation(cluster, startSolving(cluster)()));
@@ -94,10 +108,26 @@ export function createCandidateEvaluator(): CandidateEvaluator {
           startSolving(toPlainCluster(other));
       return measure(candidate);
     },
-    rtoCompliance(candidate, time, compliance) {
+    rtoCompliance(candidate, time, compliance, bySimulation) {
       // Data threats are of the class corruption, so they do not affect the RTO of another class.
       const isAffected = (time.of ?? "corruption") === "corruption";
-      return evaluate(isAffected ? candidate : toPlainCluster(candidate)).estimateCompliance(time, compliance);
+      const evaluation = evaluate(isAffected ? candidate : toPlainCluster(candidate));
+      return bySimulation
+        ? evaluation.simulateCompliance(time, compliance)
+        : evaluation.estimateCompliance(time, compliance);
+    },
+    sketchRtoCompliance({ scenario, design }, time, compliance) {
+      const solution = getOrCompute(sketches, describeModel(design), () =>
+        currentTaskPool.submit(sketchTask(design.model)).result(),
+      );
+      return (
+        solution &&
+        readCompliance(
+          new EpisodeRecoveries(solution, design.model.services.count, scenario.objectives.rtoFrom),
+          time,
+          compliance,
+        )
+      );
     },
     workloadMetrics(candidate) {
       const outages = candidate.outageProfile?.adopted;

@@ -5,7 +5,7 @@ import { currentTaskPool, registerTaskFunction } from "../../kernel/tasks/taskPo
 import { hasApproximatedDistributions } from "../../metrics/fromMarkovChain.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
-import { solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
+import { sketchRecoveries, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
 import type { WorkloadTracker } from "../../solvers/simulation/observers/workProgressTracker.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import { buildMeasurementSpec } from "../../study/method/buildMeasurementSpec.js";
@@ -46,6 +46,8 @@ const fromPlainData = (metrics: PlainMetrics): ModelMetrics => ({
 });
 
 export const episodesTask = registerTaskFunction("episodes", solveEpisodes);
+
+export const sketchTask = registerTaskFunction("recoveries", sketchRecoveries);
 
 const chainTask = registerTaskFunction(
   "chain",

@@ -1,4 +1,6 @@
+import { minBy } from "../../kernel/collections.js";
 import { collectMeasuredRecoveryTimes } from "../../objectives/empiricalRecoveryTimes.js";
+import { isSharePrecise } from "../../objectives/formatRtoRpoCompliance.js";
 import type { CandidateWithMetrics, RtoCompliance } from "../../objectives/objectiveDefinition.js";
 import {
   capRtoComplianceByRerouting,
@@ -10,6 +12,7 @@ import { judgeShareWithSampleError } from "../../objectives/smallSampleVerdicts.
 import {
   getRequiredComplianceShare,
   isDisruptionClassUnmodeled,
+  judgeAgainstLowerLimit,
   listModeledDisruptionClasses,
   type RtoRpoComplianceTarget,
   UNKNOWN_FRACTION_INTERVAL,
@@ -38,7 +41,15 @@ export function createCandidateWithMetrics(
     const low = maxLate === 0 ? 1 : Math.max(0, 1 - maxLate / incidentRate);
     const bound = { mean: null, low, high: 1, level: unavailability.level };
     const estimated = evaluator.rtoCompliance(candidate, time, compliance);
-    const kept = low > estimated.low && low <= estimated.high ? bound : estimated;
+    const first = low > estimated.low && low <= estimated.high ? bound : estimated;
+    const required = getRequiredComplianceShare(compliance);
+    // Episodes are too coarse for a share such as 99.9%, and a thorough simulation is finer than they are at any share.
+    const needsSimulation =
+      judgeAgainstLowerLimit(first, required) === "undecided" &&
+      (scenario.needs?.thorough || !isSharePrecise(first, required));
+    const kept = needsSimulation
+      ? minBy([first, evaluator.rtoCompliance(candidate, time, compliance, true)], (share) => share.high - share.low)
+      : first;
     const incidentsPerYear = typeof compliance === "number" ? undefined : countAnnualIncidents(metrics, time.of);
     const evidence = collectMeasuredRecoveryTimes(design.model, time);
     const rerouting = computeClientReroutingCompliance(design.model, time, {
@@ -46,12 +57,7 @@ export function createCandidateWithMetrics(
       rtoFrom: scenario.objectives.rtoFrom,
     });
     const limited = capRtoComplianceByRerouting(kept, rerouting, incidentsPerYear !== undefined);
-    const { estimate, ...weighed } = judgeShareWithSampleError(
-      limited,
-      getRequiredComplianceShare(compliance),
-      evidence,
-      incidentsPerYear,
-    );
+    const { estimate, ...weighed } = judgeShareWithSampleError(limited, required, evidence, incidentsPerYear);
     return { time, kept: estimate, ...weighed };
   }
 

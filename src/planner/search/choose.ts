@@ -14,6 +14,7 @@ import { breakTie, computeTieMargin } from "./breakTie.js";
 import type { CandidatesWithEvaluator } from "./candidateSet.js";
 import { boundTotalCost } from "./candidateSet.js";
 import { findNextNodeCountsToEvaluate } from "./refineNodeCounts.js";
+import { clearlyMissesRto } from "./screenByRto.js";
 import { addBackupProtectionVariants, planRequestIfTuningAllowed, tuneCandidate } from "./tuneSettings.js";
 
 /** The outcome of a search. */
@@ -64,6 +65,7 @@ export function choose(
     for (const [i, cluster] of pending.entries()) {
       if (bound(cluster) > getLimit()) return;
       if (listObjectivesMissedUpFront(cluster, requirements).length > 0 || !isPlausible(cluster)) continue;
+      if (clearlyMissesRto(evaluator, cluster, requirements)) continue;
       progress?.(i, pending.length, () => (best ? formatBestCandidateProgress(best.candidate) : null));
       evaluator.measure(cluster, () => pending.slice(i + 1));
       add(assessCandidate(evaluator, chooseCheapestPractices(evaluator, cluster, requirements), requirements));

@@ -19,6 +19,7 @@ import type { ParsedPlanRequest } from "../request/planRequest.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 import { withOnlyObjective } from "../request/planRequirements.js";
 import type { RawScenarioFields } from "../request/rawScenarioFields.js";
+import { clearlyMissesRto } from "./screenByRto.js";
 
 /** Returns the context if the constraints allow settings to be tuned, and undefined otherwise. */
 export const planRequestIfTuningAllowed = (context: ParsedPlanRequest): ParsedPlanRequest | undefined =>
@@ -60,6 +61,12 @@ export function tuneCandidate(
     listObjectivesMissedUpFront(tune(applicable) ?? cluster, requirements).some(
       ({ objective }) => objective !== "budget",
     )
+  )
+    return null;
+
+  if (
+    clearlyMissesRto(evaluator, cluster, requirements) &&
+    clearlyMissesRto(evaluator, tune(applicable) ?? cluster, requirements)
   )
     return null;
 

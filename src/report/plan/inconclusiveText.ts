@@ -23,7 +23,7 @@ export function describeInconclusive(plan: PlanResult): string[] {
   const [open, own] = [findCheaperInconclusive(plan), findRecommendedResult(plan)];
   const { nearMiss, crossCheck } = plan.recommendation ?? {};
   const closeCall = flattenAndDropFalsy(plan.recommendation?.closeCall?.text, crossCheck?.text);
-  if (nearMiss) return [`${nearMiss.text} To settle it: ${nearMiss.measure}`, ...closeCall];
+  if (nearMiss) return [`${nearMiss.text} ${nearMiss.measure}`, ...closeCall];
   if (!open) return closeCall;
   const why = toSentence(open.fewObservations ?? open.why[0] ?? "the result is inconclusive");
   if (!own) return [`The cheapest that may meet them is ${describeCandidate(open)}. ${why}`];
@@ -33,13 +33,13 @@ export function describeInconclusive(plan: PlanResult): string[] {
 }
 
 /**
- * Advises `--thorough` if it can settle that option. It simulates for longer, which does not help a solved
- * option and cannot make up for missing measurements.
+ * Advises `--thorough` if it can settle that option. It simulates for longer, which does not narrow a solved
+ * availability and cannot make up for missing measurements.
  */
 export function adviseThorough(plan: PlanResult): string[] {
   const open = findCheaperInconclusive(plan);
   const isThorough = (plan.asked.needs as { thorough?: boolean } | undefined)?.thorough;
   const isSampled =
-    open && !open.fewObservations && (open.rto === "undecided" ? (open.kept?.level ?? 1) < 1 : open.method !== "exact");
+    open && !open.fewObservations && (open.rto === "undecided" ? open.kept?.mean != null : open.method !== "exact");
   return flattenAndDropFalsy(isSampled && !isThorough && "Use --thorough to simulate it for longer.");
 }

@@ -26,11 +26,16 @@ test("outages too rare for a few thousand simulated years use rare-event simulat
   });
   if ("problems" in context) throw new Error(context.problems[0]?.message);
   const four = generateCandidates(context).candidates.find(({ nodes }) => nodes === 4)!;
-  const { method, unavailability } = createCandidateEvaluator().measure(four);
+  const evaluation = createCandidateEvaluator().evaluate(four);
+  const { method, unavailability } = evaluation.simulate();
   expect(method).toBe("accelerated");
   const truth = computeExactMetrics(four.design.model, 0, { maxStates: 20_000, insight: false }).perService
     .unavailability.mean!;
   expect(truth).toBeGreaterThan(unavailability.low);
   expect(truth).toBeLessThan(unavailability.high);
   expect(unavailability.high / unavailability.low).toBeLessThan(1.5);
+  const solved = evaluation.getMetrics();
+  expect(solved.solver).toBe("episodes");
+  expect(truth).toBeGreaterThan(solved.unavailability.low);
+  expect(truth).toBeLessThan(solved.unavailability.high);
 });

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
+import { SimulatedYears } from "../../../src/planner/evaluation/simulatedYears.js";
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
@@ -47,7 +48,7 @@ describe("the 95th-percentile year", () => {
     [1, 3],
     [5, 9],
   ])("%d servers have %d outages in it, averaged over the servers", (count, times) => {
-    const { down, cost, years } = createCandidateEvaluator().badYear(TEN_HOURS(count), 1)!;
+    const { down, cost, years } = createCandidateEvaluator().badYear(TEN_HOURS(count))!;
     expect(years).toBe(3000);
     expect(down.mean! / 3600).toBeCloseTo((10 * times) / count, 1);
     expect(cost.mean!).toBeCloseTo((600 * times) / count, 0);
@@ -57,47 +58,43 @@ describe("the 95th-percentile year", () => {
 
   test("matches that of an ordinary run", () => {
     const candidate = TEN_HOURS(1);
-    const options = { ...DEFAULT_RUN_OPTIONS, method: "crude" as const, replications: 30, level: 0.99, mttfEvents: 0 };
+    const options = { ...DEFAULT_RUN_OPTIONS, method: "crude" as const, replications: 300, level: 0.99, mttfEvents: 0 };
     const { yearlyDowntime, cost } = evaluateDesign(candidate.scenario, candidate.design, options);
-    const badYear = createCandidateEvaluator().badYear(candidate, 0)!;
+    const badYear = createCandidateEvaluator().badYear(candidate)!;
     expect(badYear.down).toEqual(yearlyDowntime!.quantiles!.p95);
     expect(badYear.cost.mean! + cost.infrastructure).toBeCloseTo(cost.total95!.mean!, 9);
   });
 });
 
+const years = new SimulatedYears(PAIR, "downtime");
 const IN_YEARS = { years: 0.9 };
 
 describe("a candidate's simulated years", () => {
   test("give the same RTO compliance as an ordinary run", () => {
-    const evaluator = createCandidateEvaluator();
     for (const rto of [20, 45, 90]) {
       const objectives = { ...PAIR.scenario.objectives, rto };
-      // The 300 years of the first stage are 30 replications of ten years.
+      // The 3,000 years are 300 replications of ten years.
       const options = {
         ...DEFAULT_RUN_OPTIONS,
         method: "crude" as const,
-        replications: 30,
+        replications: 300,
         level: 0.99,
         mttfEvents: 0,
       };
       const { rto: run } = evaluateDesign({ ...PAIR.scenario, objectives }, PAIR.design, options);
-      expect(evaluator.rtoCompliance(PAIR, { seconds: rto }, 0, IN_YEARS)).toEqual(run?.yearWithout);
+      expect(years.complianceByYears({ seconds: rto })).toEqual(run?.yearWithout);
     }
   });
 
   test("give the same compliance per disruption class as an ordinary run", () => {
     const objectives = { ...PAIR.scenario.objectives, rto: { application: 9, node: 45 } };
-    const options = { ...DEFAULT_RUN_OPTIONS, method: "crude" as const, replications: 30, level: 0.99, mttfEvents: 0 };
+    const options = { ...DEFAULT_RUN_OPTIONS, method: "crude" as const, replications: 300, level: 0.99, mttfEvents: 0 };
     const { rto: run } = evaluateDesign({ ...PAIR.scenario, objectives }, PAIR.design, options);
     const evaluator = createCandidateEvaluator();
-    expect(evaluator.rtoCompliance(PAIR, { of: "application", seconds: 9 }, 0, IN_YEARS)).toEqual(
-      run!.byClass!.application!.yearWithout,
-    );
-    expect(evaluator.rtoCompliance(PAIR, { of: "node", seconds: 45 }, 0, IN_YEARS)).toEqual(
-      run!.byClass!.node!.yearWithout,
-    );
+    expect(years.complianceByYears({ of: "application", seconds: 9 })).toEqual(run!.byClass!.application!.yearWithout);
+    expect(years.complianceByYears({ of: "node", seconds: 45 })).toEqual(run!.byClass!.node!.yearWithout);
     // Compliance by disruptions matches too, except within the histogram bin that contains the RTO.
-    const kept = (of, seconds) => evaluator.rtoCompliance(PAIR, { of, seconds }, 0, 0.9)!;
+    const kept = (of, seconds) => evaluator.rtoCompliance(PAIR, { of, seconds }, 0.9, true);
     expect(Math.abs(kept("application", 9).low - run!.byClass!.application!.kept.low)).toBeLessThan(0.005);
     // A plan judges the rare node failures on more years, which narrows the run's interval.
     expect(kept("node", 45).low).toBeGreaterThanOrEqual(run!.byClass!.node!.kept.low);
@@ -106,20 +103,21 @@ describe("a candidate's simulated years", () => {
 
   test("a server that fails every five years complies in e^-0.2 of years with any RTO shorter than its repair", () => {
     const evaluator = createCandidateEvaluator();
-    const kept = evaluator.rtoCompliance(SINGLE, { seconds: 1800 }, 2, IN_YEARS);
+    const kept = evaluator.rtoCompliance(SINGLE, { seconds: 1800 }, IN_YEARS, true);
     const exact = 0.818730753; // e^-0.2; the hour spent in repair per failure changes it by 1e-6
     expect(kept?.low).toBeLessThan(exact);
     expect(kept?.high).toBeGreaterThan(exact);
     expect((kept?.high ?? 1) - (kept?.low ?? 0)).toBeLessThan(0.03);
-    expect(evaluator.rtoCompliance(SINGLE, { seconds: 1800 }, 4, IN_YEARS)).toBeNull();
+    const solved = evaluator.rtoCompliance(SINGLE, { seconds: 1800 }, IN_YEARS);
+    expect(solved.mean).toBeCloseTo(exact, 4);
   });
 
   test("compliance is monotone in the RTO and independent of the order of queries", { tags: "deep" }, () => {
     const times = [10, 20, 30, 45, 60, 90, 600];
     const upwards = createCandidateEvaluator();
     const downwards = createCandidateEvaluator();
-    const up = times.map((rto) => upwards.rtoCompliance(PAIR, { seconds: rto }, 1, IN_YEARS));
-    const down = [...times].reverse().map((rto) => downwards.rtoCompliance(PAIR, { seconds: rto }, 1, IN_YEARS));
+    const up = times.map((rto) => upwards.rtoCompliance(PAIR, { seconds: rto }, IN_YEARS, true));
+    const down = [...times].reverse().map((rto) => downwards.rtoCompliance(PAIR, { seconds: rto }, IN_YEARS, true));
     expect(down.reverse()).toEqual(up);
     const lows = up.map((kept) => kept?.low ?? 0);
     expect([...lows].sort((a, b) => a - b)).toEqual(lows);
@@ -133,7 +131,7 @@ describe("a candidate's simulated years", () => {
     expect(max).toBeGreaterThan(0.4);
     expect(max).toBeLessThan(0.45);
     expect(
-      1 - (createCandidateEvaluator().rtoCompliance(SINGLE, { seconds: 1800 }, 2, IN_YEARS)?.mean ?? 0),
+      1 - (createCandidateEvaluator().rtoCompliance(SINGLE, { seconds: 1800 }, IN_YEARS, true)?.mean ?? 0),
     ).toBeLessThan(max);
   });
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { computeMonteCarloMetrics } from "../../../src/metrics/fromMonteCarlo.js";
 import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
 import { type ParsedPlanRequest, parsePlanRequest } from "../../../src/planner/request/planRequest.js";
@@ -6,14 +7,15 @@ import { selectSeeds } from "../../releaseRun.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
 test.each(selectSeeds(2, 3))(
-  "the downtime of a pair in two sites allows for the loss of both, with seed %i",
+  "the simulated downtime of a pair in two sites allows for the loss of both, with seed %i",
   (seed) => {
     const text = `{seed: ${seed}, prices: cloud, state: stateless, needs: {sites: {max: 2}, constraints: {architectures: [active-passive], maxNodes: 2}}}`;
     const context = parsePlanRequest({ text, fileName: "x.yaml", catalog: shippedCatalog }) as ParsedPlanRequest;
     const pair = generateCandidates(context).candidates.find(({ id }) => id.includes("in-2-sites"))!;
     const { life, repair } = pair.scenario.spec.sites![0]!.fails!;
     const bothLost = (repair.mean / (life.mean + repair.mean)) ** 2;
-    const { mean, high } = createCandidateEvaluator().measure(pair).unavailability;
+    const sample = createCandidateEvaluator().evaluate(pair).getYears("downtime").sample();
+    const { mean, high } = computeMonteCarloMetrics(pair.design.model, sample, null, 0.99).unavailability;
     expect(high).toBeGreaterThan(mean! + bothLost);
   },
 );

@@ -1,6 +1,5 @@
 import seedrandom from "seedrandom";
 import { getOrCompute } from "../../../src/kernel/memoize.js";
-import { isSharePrecise } from "../../../src/objectives/formatRtoRpoCompliance.js";
 import { chooseRecommendation, explainPlan } from "../../../src/planner/createPlan.js";
 import { exportCandidateScenario } from "../../../src/planner/designs/exportScenario.js";
 import type { PlanCandidate } from "../../../src/planner/designs/generateCandidates.js";
@@ -136,8 +135,8 @@ function checkAnswer(question: Question, { obstacle }: PlanResult) {
     .map(({ text }) => `does not work: ${text}`);
 }
 
-/** The race may keep a candidate that costs this much more than the best. */
-const INDIFFERENCE = 1.02;
+/** A tie within the solver's tolerance goes to the lower price, which may cost this much more in total. */
+const INDIFFERENCE = 1.01;
 
 function checkLaxerTargets(question: Question, chosen: PlannedCandidate) {
   return (["rto", "rpo", "availability"] as const).flatMap((name) => {
@@ -162,19 +161,13 @@ function checkDowntimeCost(question: Question, chosen: PlannedCandidate) {
   return [`a higher cost of downtime gives ${dearer?.id ?? "nothing"}, with more downtime`];
 }
 
-/** A design lies at an availability target if its confidence interval includes it, and is at most this share as wide. */
-const AT_TARGET = 0.25;
-
-/** Another seed may choose otherwise only where the plan states a tie: in cost, or between a design and its target. */
+/** Another seed may choose otherwise only if one of the two choices was simulated, and the plan states a tie or a close call. */
 function checkSeed(question: Question, { recommendation, candidates }: PlanResult) {
   const other = choose({ ...question, seed: 2 })?.id;
-  if (other === recommendation?.candidate.id || recommendation?.ties.includes(other!)) return [];
-  const allowed = 1 - question.availability;
+  if (other === recommendation?.candidate.id) return [];
   const [own, rival] = [recommendation?.candidate.id, other].map((id) => candidates.find((one) => one.id === id));
-  const { low = 0, high = 0 } = rival?.unclear ? rival.unavailability : {};
-  if (low <= allowed && allowed <= high && high - low <= AT_TARGET * allowed) return [];
-  if (rival?.unclear && rival.rto === "undecided" && rival.kept && isSharePrecise(rival.kept, 0.9)) return [];
-  if (recommendation?.closeCall && !(rival && rival.total.high < own!.total.low)) return [];
+  const isStated = recommendation?.ties.includes(other!) || recommendation?.closeCall || rival?.unclear;
+  if (isStated && (own?.fallback || rival?.fallback)) return [];
   return [`seed 1 gives ${recommendation?.candidate.id ?? "nothing"} and seed 2 gives ${other ?? "nothing"}`];
 }
 

@@ -152,7 +152,7 @@ export function expectNotDominated(
   const criteria = (candidate: PlanCandidate): number[] => {
     const { unavailability, dataLosses } = candidateSet.evaluator.measure(candidate);
     const rtoCompliances = listRtoRpoTargets(objectives.rto).map(
-      (time) => candidateSet.evaluator.rtoCompliance(candidate, time, 0, requirements.objectives.compliance)!.mean!,
+      (time) => candidateSet.evaluator.rtoCompliance(candidate, time, requirements.objectives.compliance)!.mean!,
     );
     return [
       candidate.infrastructure,

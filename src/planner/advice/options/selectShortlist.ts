@@ -4,11 +4,17 @@ import { getCandidateBeforePractices } from "../../designs/environment/candidate
 import type { PlanCandidate } from "../../designs/generateCandidates.js";
 import type { CandidateAssessment } from "../../judgment/assessCandidate.js";
 import { conservativeTotalCost } from "../../judgment/assessCandidate.js";
+import type { PlanRequirements } from "../../request/planRequirements.js";
 import { listStatedObjectives, withoutObjective } from "../../request/planRequirements.js";
 import type { CandidatesWithEvaluator } from "../../search/candidateSet.js";
-import { boundTotalCost } from "../../search/candidateSet.js";
+import {
+  boundTotalCost,
+  findThresholdByBisection,
+  MIN_SEARCHED_RTO,
+  requirementsWithRto,
+} from "../../search/candidateSet.js";
 import type { Choice } from "../../search/choose.js";
-import { findCheapestFeasible } from "../../search/choose.js";
+import { choose, findCheapestFeasible } from "../../search/choose.js";
 import type { PlanProblem } from "../../search/planProblem.js";
 import { addBackupProtectionVariants } from "../../search/tuneSettings.js";
 import { sortByMigrationStepCount } from "./selectOfferedOptions.js";
@@ -36,15 +42,10 @@ export function selectShortlist(
   const byPrice = all.toSorted((a, b) => bound(a) - bound(b));
   const { budget = 0 } = requirements.objectives;
   const total = chosen ? conservativeTotalCost(chosen, requirements) : 0;
-  // Without a recommendation, each relaxation needs what would be chosen without its objective.
-  const relaxed = chosen
-    ? []
-    : listStatedObjectives(requirements).map((name) =>
-        findCheapestFeasible(space, withoutObjective(requirements, name)),
-      );
   const listed = new Set([
     ...evaluated,
-    ...[chosen, nearMiss, ...relaxed].flatMap((one) => (one ? getCandidateBeforePractices(one.candidate) : [])),
+    ...(chosen ? [] : listClustersForRelaxations(space, requirements)),
+    ...[chosen, nearMiss].flatMap((one) => (one ? getCandidateBeforePractices(one.candidate) : [])),
     ...all.filter((cluster) => context.needs.thorough || bound(cluster) <= total || cluster.infrastructure <= budget),
     ...(current ? sortByMigrationStepCount(current, byPrice).slice(0, NEAREST_TO_CURRENT) : []),
   ]);
@@ -61,4 +62,18 @@ export function selectShortlist(
     tuningContext,
     isShortlist: inOrder.length < all.length,
   };
+}
+
+/** Lists what the search evaluates without each objective, and at the shortest RTO that can be met. */
+function listClustersForRelaxations(space: CandidatesWithEvaluator, requirements: PlanRequirements): PlanCandidate[] {
+  const { rto } = requirements.objectives;
+  const isMet = (seconds: number) => findCheapestFeasible(space, requirementsWithRto(requirements, seconds)) !== null;
+  const shortest = typeof rto === "number" && findThresholdByBisection(isMet, Math.max(MIN_SEARCHED_RTO, rto));
+  return [
+    ...listStatedObjectives(requirements).map((name) => withoutObjective(requirements, name)),
+    ...(shortest ? [requirementsWithRto(requirements, shortest.at)] : []),
+  ].flatMap((relaxed) => {
+    const { chosen, evaluated } = choose(space, relaxed);
+    return chosen ? [...evaluated, getCandidateBeforePractices(chosen.candidate)] : evaluated;
+  });
 }

@@ -1,15 +1,12 @@
 import { memoize } from "../../../../kernel/memoize.js";
-import { EpisodeRecoveries } from "../../../../metrics/episodeEstimates.js";
 import { computeMonteCarloMetrics } from "../../../../metrics/fromMonteCarlo.js";
 import type { RtoRpoTarget } from "../../../../objectives/rtoRpoTargets.js";
 import type { RtoRpoComplianceTarget } from "../../../../objectives/verdict.js";
-import { sketchRecoveries } from "../../../../solvers/episodes/solveEpisodes.js";
 import { estimateCostWeightedDowntime } from "../../../../study/outageCost.js";
 import type { PlanCandidate } from "../../../designs/generateCandidates.js";
 import { withoutDataThreats } from "../../../evaluation/addDataThreatOutages.js";
 import type { CandidateEvaluator } from "../../../evaluation/candidateEvaluator.js";
 import type { CandidateMetrics } from "../../../evaluation/candidateMetrics.js";
-import { readCompliance } from "../../../evaluation/clusterEvaluation.js";
 import { PLAN_CONFIDENCE, SimulatedYears } from "../../../evaluation/simulatedYears.js";
 import type { DowntimeFactors } from "./whatIf.js";
 
@@ -35,14 +32,14 @@ export class ClusterProbe {
     time: RtoRpoTarget,
     compliance: RtoRpoComplianceTarget,
   ): number {
-    const isSketched = this.sketch(original) && this.sketch(varied);
-    const [before, after] = [original, varied].map((cluster) => {
-      const { mean, high } = isSketched
-        ? readCompliance(this.sketch(cluster)!, time, compliance)
-        : this.evaluator.rtoCompliance(cluster, time, compliance);
-      // A simulation has no mean if all recoveries were on time, or none.
-      return mean ?? Number(high === 1);
-    });
+    const clusters = [original, varied];
+    const sketched = clusters.flatMap((cluster) => this.evaluator.sketchRtoCompliance(cluster, time, compliance) ?? []);
+    const shares =
+      sketched.length === 2
+        ? sketched
+        : clusters.map((cluster) => this.evaluator.rtoCompliance(cluster, time, compliance));
+    // A simulation has no mean if all recoveries were on time, or none.
+    const [before, after] = shares.map(({ mean, high }) => mean ?? Number(high === 1));
     return after - before;
   }
 
@@ -63,10 +60,5 @@ export class ClusterProbe {
       unavailability: metrics.perService.unavailability,
       costWeighted: estimateCostWeightedDowntime(plain.scenario, metrics),
     };
-  });
-
-  private readonly sketch = memoize(({ scenario, design: { model } }: PlanCandidate) => {
-    const solution = sketchRecoveries(model);
-    return solution && new EpisodeRecoveries(solution, model.services.count, scenario.objectives.rtoFrom);
   });
 }

@@ -81,9 +81,10 @@ function createWhatIfEvaluator({ evaluator }: PlanDecision, clusters: readonly W
       const { outageProfile } = candidate;
       return outageProfile ? addExternalOutagesToMetrics(own, candidate, outageProfile.adopted) : own;
     }),
-    rtoCompliance(candidate, time, compliance) {
+    sketchRtoCompliance: () => null,
+    rtoCompliance(candidate, time, compliance, bySimulation) {
       const { original, shiftCompliance } = find(candidate);
-      const estimate = evaluator.rtoCompliance(original, time, compliance);
+      const estimate = evaluator.rtoCompliance(original, time, compliance, bySimulation);
       const shift = shiftCompliance?.(time, compliance) ?? 0;
       const move = (share: number) => Math.min(1, Math.max(0, share + shift));
       return {
