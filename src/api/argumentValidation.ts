@@ -148,7 +148,7 @@ export const isIntegerFrom = (min: number): Validator => [
   `a whole number of ${min} or more`,
 ];
 const isFunction: Validator = [(x) => typeof x === "function", "a function"];
-const METHODS = ["auto", "crude", "accelerated", "exact"];
+const METHODS = ["auto", "crude", "accelerated", "exact", "episodes"];
 
 const OPTION_RELATED_TERMS: RelatedTerms = {
   "runs, trials, iterations": ["replications"],

@@ -43,7 +43,11 @@ const COMPARE_KEYS_0_4_0 =
 const WITH_DEFAULT_COUNTS = { since: "0.5.0", adds: "assumptions.kind, defaultCounts" };
 const WITH_WARNING_FIELD = { ...WITH_DEFAULT_COUNTS, adds: `${WITH_DEFAULT_COUNTS.adds}, warnings.field` };
 const WITH_WARNINGS = { ...WITH_DEFAULT_COUNTS, adds: `${WITH_DEFAULT_COUNTS.adds}, warnings` };
-const RESULT_1_4 = { ...WITH_WARNING_FIELD, version: "1.4" };
+const RESULT_1_4 = {
+  ...WITH_WARNING_FIELD,
+  version: "1.4",
+  adds: `${WITH_WARNING_FIELD.adds}, the solver of a cluster`,
+};
 const SINCE_0_3_0 = [
   { ...INITIAL_VERSION, since: "0.3.0" },
   { ...WITH_ASSESSMENT, version: "1.1" },

@@ -105,9 +105,9 @@ export const runResultSchema = z
     method,
     choice: z.object({
       asked: z
-        .enum(["auto", "crude", "exact", "accelerated"])
+        .enum(["auto", "crude", "exact", "accelerated", "episodes"])
         .describe(
-          "The requested method. crude is Monte Carlo, accelerated is rare-event sampling, and exact is the Markov chain solver.",
+          "The requested method. crude is Monte Carlo, accelerated is rare-event sampling, exact is the Markov chain solver, and episodes is the solver that expands failure episodes.",
         ),
       why: stringSchema,
       fellBack: z

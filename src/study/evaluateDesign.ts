@@ -24,6 +24,7 @@ import { formatPlatformName } from "../platforms/productNames.js";
 import { reportDefaults } from "../results/assumptionSchemas.js";
 import type { RunResult } from "../results/runResult.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { solveEpisodes } from "../solvers/episodes/solveEpisodes.js";
 import type { SimulationMeasurementSpec } from "../solvers/simulation/observers/measurementSpec.js";
 import { warnIfRtoRpoMetOnlyPerYear } from "./ambiguousInputWarnings.js";
 import { anyFailureNeedsBackupRestore, computeAnnualCost } from "./annualCost.js";
@@ -43,6 +44,12 @@ import {
 } from "./forecast/removeEnvironmentOutages.js";
 import { buildMeasurementSpec } from "./method/buildMeasurementSpec.js";
 import { chooseSolverMethod, type SolverMethodChoice } from "./method/chooseSolverMethod.js";
+import {
+  explainEpisodeLimits,
+  readEpisodeMetrics,
+  warnOfEpisodeFallback,
+  withoutEpisodeMethod,
+} from "./method/episodeMethod.js";
 import { ImportanceSamplingRun } from "./method/rareEventRun.js";
 import { explainShortenedRun, getShortenedObservationLength } from "./method/replicationLengthLimits.js";
 import { runMonteCarloReplications, type SequentialMonteCarloRun } from "./method/runMonteCarlo.js";
@@ -90,10 +97,17 @@ export function evaluateDesign(scenario: Scenario, design: ClusterDesign, option
 /** Returns the solution method: the one requested, or the one that `chooseSolverMethod` selects. */
 export function resolveSolverMethod(
   scenario: Scenario,
-  { model }: ClusterDesign,
+  design: ClusterDesign,
   options: SolverRunOptions,
 ): SolverMethodChoice {
+  const { model } = design;
   switch (options.method) {
+    case "episodes": {
+      const episodes = solveEpisodes(model);
+      return "refusal" in episodes
+        ? { ...resolveSolverMethod(scenario, design, withoutEpisodeMethod(options)), refusal: episodes.refusal }
+        : { method: "exact", sampling: null, why: AS_REQUESTED, episodes };
+    }
     case "exact":
       return { method: "exact", sampling: null, why: AS_REQUESTED };
     case "crude":
@@ -135,12 +149,17 @@ export function evaluateDesignWithSolver(
   options: SolverRunOptions,
 ): RunResult {
   const { model } = design;
-  const { sampling, why } = choice;
-  const methodInfo = { asked: options.method, why, fellBack: false };
+  const { sampling, why, episodes, refusal } = choice;
+  const methodInfo = { asked: options.method, why, fellBack: false, refusal };
   if (sampling === null) {
     const goOn = options.method === "exact" ? options.goOn : undefined;
-    const metrics = solve(scenario, design, { ...options.exact, goOn });
-    const notes = [...metrics.notes, ...listUnsolvedNotes(scenario, metrics)];
+    const metrics = episodes
+      ? readEpisodeMetrics(scenario, model, episodes)
+      : solve(scenario, design, { ...options.exact, goOn });
+    const notes = [
+      ...metrics.notes,
+      ...(episodes ? [explainEpisodeLimits(scenario)] : listUnsolvedNotes(scenario, metrics)),
+    ];
     return buildResult(
       scenario,
       design,
@@ -264,7 +283,7 @@ export function buildResultFromMonteCarlo(
     notes: [...simulated.notes, ...explainShortenedRun(sample, buildMeasurementSpec(scenario), options)],
   };
   const cut = getShortenedObservationLength(sample.observation, buildMeasurementSpec(scenario));
-  const methodInfo = { asked: options.method, why: choice.why, fellBack: false, ...cut };
+  const methodInfo = { asked: options.method, why: choice.why, fellBack: false, refusal: choice.refusal, ...cut };
   return buildResult(scenario, design, mergeWithExact(choice, metrics, scenario, design, options), methodInfo, options);
 }
 
@@ -318,7 +337,7 @@ function buildResult(
   scenario: Scenario,
   design: ClusterDesign,
   metrics: ModelMetrics,
-  choice: RunResult["choice"],
+  { refusal, ...choice }: RunResult["choice"] & Pick<SolverMethodChoice, "refusal">,
   options: SolverRunOptions,
 ): RunResult {
   const { level } = options;
@@ -348,7 +367,7 @@ function buildResult(
   const { presetShare, ...split } = splitClusterDowntime(scenario, metrics);
   // A sample that suffices for the environment's outages is too small for those of the cluster, which are far shorter.
   const isSwamped =
-    metrics.method !== "exact" && scenario.environment.scope !== "cluster" && scenario.environment.name !== "none";
+    metrics.solver !== "markov" && scenario.environment.scope !== "cluster" && scenario.environment.name !== "none";
   const whole: EvaluatedService = {
     ...split,
     ...(isSwamped && { ownUnavailability: getAlone().perService.unavailability }),
@@ -375,6 +394,7 @@ function buildResult(
     seed: scenario.seed,
     method: metrics.method,
     choice,
+    ...(metrics.solver && { solver: metrics.solver }),
     replications: metrics.replications,
     simulatedYears: metrics.simulatedYears,
     cut: metrics.cut,
@@ -386,6 +406,7 @@ function buildResult(
     promise: { rto95: outageDuration?.p95.mean ?? null, rto99: outageDuration?.p99.mean ?? null },
     objectives,
     warnings: [
+      ...(refusal ? [warnOfEpisodeFallback(refusal)] : []),
       ...listResultWarnings(scenario, design, metrics),
       ...warnOfSlowRerouting(scenario, design),
       ...warnOfSmallSample(rto, rpo),

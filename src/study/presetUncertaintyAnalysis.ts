@@ -6,6 +6,7 @@ import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../kernel/stochasticModel.js";
 import { computeExactMetrics } from "../metrics/fromMarkovChain.js";
 import type { MonteCarloSampleTable, RareEventSample } from "../metrics/monteCarloSample.js";
 import type { DefaultAffectingDowntime, RunResult } from "../results/runResult.js";
+import { estimateUnavailabilityFromEpisodes } from "../solvers/episodes/solveEpisodes.js";
 import { nullIfTooManyStates } from "../solvers/markov/stateSpace/generateChain.js";
 import type { RareEventPilotResult } from "../solvers/rareEvent/pilotRun.js";
 import { ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
@@ -84,11 +85,11 @@ const ZERO = exactEstimate(0);
  * A one-at-a-time sensitivity analysis then finds the defaults that raise downtime most, to show which to look up
  * first.
  * All variations use one method: a Markov solution with exponential approximations if the chains are small, otherwise
- * short simulations of the result's kind with common random numbers.
+ * short simulations of the result's kind with common random numbers. A result from episodes is varied by episodes.
  */
 export function analyzeInputUncertainty(
   { baseline, extremes, worstCases }: PresetRangeVariants,
-  { method, perService, notes }: Pick<RunResult, "method" | "perService" | "notes">,
+  { method, solver, perService, notes }: Pick<RunResult, "method" | "solver" | "perService" | "notes">,
   given: SolverRunOptions,
 ): Pick<RunResult, "inputUncertainty" | "defaultsThatMatter" | "notes"> {
   // Ignore the time limit except for the widest models: this takes a second or two, and a replay without a limit must
@@ -106,7 +107,8 @@ export function analyzeInputUncertainty(
     method === "accelerated" && reported !== null
       ? [exactEstimate(reported), ...simulateRareEvents(baseline, builders.slice(1), options)]
       : simulateAllPlain(builders, options);
-  const [base = ZERO, good, bad, ...varied] = solveAll(builders, options) ?? simulated();
+  const [base = ZERO, good, bad, ...varied] =
+    solver === "episodes" ? expandAll(builders, options) : (solveAll(builders, options) ?? simulated());
   return {
     inputUncertainty: good && bad ? computeSpread(base.down, [good.down, bad.down], reported) : null,
     defaultsThatMatter: rankInfluentialDefaults(worstCases, base.down, varied),
@@ -152,6 +154,14 @@ function rankInfluentialDefaults(
     .filter((_, i) => varied[i]!.atLeast > NEGLIGIBLE_FACTOR * base)
     .sort((a, b) => b.factor - a.factor);
 }
+
+/** Expands the episodes of every variation, and simulates those that do not suit the method. */
+const expandAll = (builders: readonly QueryFactory[], options: SolverRunOptions): DownEstimate[] =>
+  mapWithinTimeLimit(builders, options, (build) => {
+    const query = build();
+    const unavailability = estimateUnavailabilityFromEpisodes(query.design.model);
+    return unavailability === null ? simulatePlain(query, options) : exactEstimate(unavailability);
+  });
 
 /** Solves the chain of every variation; null if any is too large. */
 function solveAll(builders: readonly QueryFactory[], options: SolverRunOptions): DownEstimate[] | null {

@@ -19,10 +19,10 @@ export function withEvaluationMethodFlags<T>(yargs: Argv<T>): Argv<T> {
   const methodFlag = (describe: string) => stringFlag("Simulation:", describe);
   return yargs.options({
     method: {
-      ...choiceFlag(["auto", "crude", "accelerated", "exact"]),
+      ...choiceFlag(["auto", "crude", "accelerated", "exact", "episodes"]),
       default: DEFAULT_RUN_OPTIONS.method,
       describe:
-        "How to compute the result: by Monte Carlo simulation, by rare-event sampling, or exactly from a Markov chain.",
+        "How to compute the result: by Monte Carlo simulation, by rare-event sampling, exactly from a Markov chain, or from failure episodes, without random numbers.",
       group: "Simulation:",
     },
     replications: {

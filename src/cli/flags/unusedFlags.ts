@@ -15,13 +15,18 @@ export function warnOfUnusedFlags(names: readonly string[], reason: string): voi
  * Warns of the flags of a method that was not used.
  * @param results one for each design.
  */
-export function warnOfUnusedMethodFlags(flags: Flags, results: readonly { readonly method: string }[]): void {
-  if (results.every(({ method }) => method === "crude" || method === "accelerated")) {
-    // The limit on states may be why the exact solver was not chosen.
-    const limit = flags.method === "auto" ? [] : ["--max-states"];
-    warnOfUnusedFlags(["--phases", ...limit], "the result was simulated (see --method exact)");
-  }
-  if (flags.method === "exact" && results.every(({ method }) => method === "exact"))
+export function warnOfUnusedMethodFlags(
+  flags: Flags,
+  results: readonly { readonly method: string; readonly solver?: string }[],
+): void {
+  // The limit on states may be why the exact solver was not chosen.
+  const isAllEpisodes = results.every(({ solver }) => solver === "episodes");
+  const isChosen = flags.method === "auto" || (flags.method === "episodes" && !isAllEpisodes);
+  const chainFlags = isChosen ? ["--phases"] : ["--phases", "--max-states"];
+  if (results.every(({ method }) => method === "crude" || method === "accelerated"))
+    warnOfUnusedFlags(chainFlags, "the result was simulated (see --method exact)");
+  if (isAllEpisodes) warnOfUnusedFlags(chainFlags, "failure episodes need no Markov chain (see --method exact)");
+  if (!isChosen && results.every(({ method }) => method === "exact"))
     warnOfUnusedFlags(["--runs", "--length", "--precision", "--max-events", "--warmup"], "nothing is simulated");
   else if (flags.replications !== "auto") warnOfUnusedFlags(["--precision"], "--runs sets the number of runs");
 }

@@ -108,10 +108,10 @@ function requireDivisible(command: string, flags: Flags): void {
       "cannot be combined with --shard, because each shard would stop at a different point; remove the flag",
     ],
   ].filter(([flag]) => flags[flag!] !== undefined);
-  if (command === "run" && flags.method === "exact")
+  if (command === "run" && (flags.method === "exact" || flags.method === "episodes"))
     conflicts.push([
       "shard",
-      "cannot be combined with --method exact, which solves a single Markov chain; remove one of the two flags",
+      `cannot be combined with --method ${flags.method}, which solves a single ${flags.method === "exact" ? "Markov chain" : "model"}; remove one of the two flags`,
     ]);
   if (conflicts.length > 0)
     throw new InputError(conflicts.map(([flag, message]) => ({ file: `--${flag}`, path: "", message: message! })));

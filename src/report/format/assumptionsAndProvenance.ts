@@ -85,10 +85,12 @@ const METHOD_LABELS: Readonly<Record<RunResult["method"], string>> = {
 
 function listMethodRows(result: RunResult): string[][] {
   const { method, replications, cut, effectiveSampleSize } = result;
-  if (replications === 0) return [["Solver", METHOD_LABELS[method]]];
+  const [solver, simulated] =
+    result.solver === "episodes" ? ["failure episodes", "single years"] : [METHOD_LABELS[method], "outage durations"];
+  if (replications === 0) return [["Solver", solver]];
   const runs = `${formatInteger(replications)} ${replications === 1 ? "run" : "runs"}`;
   return [
-    ["Solver", METHOD_LABELS[method] + (method === "exact" ? "; outage durations were simulated" : "")],
+    ["Solver", solver + (method === "exact" ? `; ${simulated} were simulated` : "")],
     ["Sample", `${runs}, ${describeSimulationEffort(result)}${cut ? "; the requested precision was not reached" : ""}`],
     ...(effectiveSampleSize === null
       ? []

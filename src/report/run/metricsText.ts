@@ -81,7 +81,8 @@ function buildPerServiceAndTotalRows(keys: readonly (keyof AllMetricValues)[], r
 /** Drops rows that have neither a label nor a value. */
 const dropEmptyRows = (rows: string[][]): string[][] => rows.filter((row) => row.some((cell) => cell !== ""));
 
-function describeConfidence({ unavailability: { level }, notes }: RunResult): string {
+function describeConfidence({ unavailability: { level }, solver, notes }: RunResult): string {
+  if (solver === "episodes") return "Ranges in parentheses estimate the error of the solver.";
   if (level < 1) return `Ranges in parentheses are ${formatPercent(level)} confidence intervals.`;
   const approximations = summarizeApproximations(notes);
   return approximations === undefined

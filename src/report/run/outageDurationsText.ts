@@ -46,9 +46,14 @@ function buildOutageTimingQuantileRows(result: RunResult): string[][] {
 
 /** Builds a table with one row per quantile and one column per distribution. */
 function buildQuantileRows(series: readonly [string, DurationQuantiles][]): string[][] {
-  return [
+  const rows = [
     ["", ...series.map(([name]) => name)],
     ...QUANTILES.map((key) => [key, ...series.map(([, quantiles]) => formatDurationEstimate(quantiles[key]))]),
+  ];
+  // Solved durations have no sample, and so no maximum.
+  if (series.every(([, { count }]) => count === 0)) return rows;
+  return [
+    ...rows,
     ["max", ...series.map(([, { max }]) => formatDuration(max))],
     ["samples", ...series.map(([, { count }]) => formatInteger(count))],
   ];

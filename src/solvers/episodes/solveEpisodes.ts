@@ -188,3 +188,19 @@ export function sketchRecoveries(model: Model): EpisodeSolution | null {
     throw error;
   }
 }
+
+/**
+ * Estimates the unavailability per service from one coarse resolution, which is enough to rank the effects of inputs.
+ * Returns null if the model does not suit the method.
+ */
+export function estimateUnavailabilityFromEpisodes(model: Model): number | null {
+  try {
+    const graph = new EpisodeGraph(model);
+    graph.maxWork = RESOLUTIONS[0].maxWork;
+    const { unavailability, leftOutShare } = solveAtResolution(graph, RESOLUTIONS[0], undefined).figures;
+    return leftOutShare > Math.max(unavailability, NEGLIGIBLE_ERROR) ? null : unavailability;
+  } catch (error) {
+    if (error instanceof EpisodeRefusalError) return null;
+    throw error;
+  }
+}

@@ -194,10 +194,10 @@ const evaluateContenderTask = registerTaskFunction(
   "contender",
   ({ scenario, design, options }: ScenarioWithDesign & { readonly options: SolverRunOptions }): PartialEvaluation => {
     const choice = chooseSolverUnlessTimedOut({ scenario, design }, options);
-    const { method, sampling, why } = choice;
+    const { run: _run, started: _started, ...transferable } = choice;
     return {
-      choice: { method, sampling, why },
-      result: sampling === "crude" ? null : evaluateDesignWithSolver(choice, scenario, design, options),
+      choice: transferable,
+      result: choice.sampling === "crude" ? null : evaluateDesignWithSolver(choice, scenario, design, options),
     };
   },
 );

@@ -4,6 +4,7 @@ import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
 import type { ClusterOrStackResult, ComparedStackResult } from "../../results/comparableResult.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
+import { withoutEpisodeMethod } from "../method/episodeMethod.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
 import { addStackSloAssessment } from "../slo/addSloMetricsToResult.js";
 import type { ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
@@ -25,8 +26,9 @@ export const isCluster = (query: ComparedScenario): query is ScenarioWithDesign 
 const MAIN_TIME_SHARE = 0.75;
 
 /** Evaluates a stack as one of several, so that the services that they have in common get identical figures. */
-export function evaluateComparedStack(query: ServiceStackWithDesigns, options: SolverRunOptions): ComparedStackResult {
-  const main = query.scenario.slo ? withShareOfRemainingTime(options, MAIN_TIME_SHARE) : options;
+export function evaluateComparedStack(query: ServiceStackWithDesigns, given: SolverRunOptions): ComparedStackResult {
+  const main = query.scenario.slo ? withShareOfRemainingTime(given, MAIN_TIME_SHARE) : given;
+  const options = withoutEpisodeMethod(given);
   const compared: ServiceStackWithDesigns = { ...query, isCompared: true };
   const result = addStackSloAssessment(evaluateStack(compared, main), query, options);
   const isCombined = result.method === "combined" || result.method === "exact";

@@ -1,5 +1,7 @@
 import { formatInteger } from "../../input/format/numbers.js";
 import type { SolverMethod } from "../../results/runResult.js";
+import type { EpisodeRefusal } from "../../solvers/episodes/episodeRefusal.js";
+import type { EpisodeSolution } from "../../solvers/episodes/solveEpisodes.js";
 import { formatRoughCount, type ImportanceSamplingRun } from "./rareEventRun.js";
 import type { SequentialMonteCarloRun } from "./runMonteCarlo.js";
 
@@ -33,6 +35,10 @@ export interface SolverMethodChoice {
   /** How individual outages are sampled, which the exact solver does not track; null if they are not. */
   readonly sampling: Exclude<SolverMethod, "exact"> | null;
   readonly why: string;
+  /** The solution, if the exact method is the episode solver instead of a Markov chain. */
+  readonly episodes?: EpisodeSolution;
+  /** Why episodes were requested but not used. */
+  readonly refusal?: EpisodeRefusal | undefined;
   /**
    * Replications already started, to be continued: `run` for rare-event simulation, `started` for plain Monte Carlo.
    */

@@ -41,8 +41,8 @@ export type ProgressCallback = (
 
 /** Options that control how a result is computed. */
 export interface SolverRunOptions extends WallClockLimit {
-  /** The solution method. For "auto", see `chooseSolverMethod`. */
-  readonly method: SolverMethod | "auto";
+  /** The solution method. For "auto", see `chooseSolverMethod`. Where "episodes" do not apply, "auto" is used. */
+  readonly method: SolverMethod | "episodes" | "auto";
   readonly replications: number | "auto";
   /** The observed seconds per replication, if shorter than the mission. Used to replay a run that was shortened. */
   readonly length?: number | undefined;

@@ -12,6 +12,7 @@ import { annualizeItems } from "../annualCost.js";
 import { assessSystem } from "../assessment/assessSystem.js";
 import { collectStackDataLoss } from "../dataThreats/stackDataLoss.js";
 import { forecastStackDowntime } from "../forecast/stackForecast.js";
+import { warnOfEpisodeFallback, withoutEpisodeMethod } from "../method/episodeMethod.js";
 import { isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
 import { withUnusedInputs } from "../unusedInputs/findUnusedInputs.js";
 import { listUnusedStackInputs } from "../unusedInputs/stackInputs.js";
@@ -41,7 +42,8 @@ import { describeFailureDomains, listUserFacingServices } from "./stackStructure
  * isolation, and the results are combined analytically. Individual outages, and all metrics if a simulation is
  * requested, come from simulating the whole stack.
  */
-export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRunOptions): StackResult {
+export function evaluateStack(query: ServiceStackWithDesigns, given: SolverRunOptions): StackResult {
+  const options = withoutEpisodeMethod(given);
   const { scenario, stack } = query;
   // Reject a stack whose diagram is too large before simulating any service.
   assertStackFitsDiagram(query);
@@ -112,6 +114,7 @@ export function evaluateStack(query: ServiceStackWithDesigns, options: SolverRun
     }),
     cost,
     warnings: [
+      ...(given.method === "episodes" ? [warnOfEpisodeFallback("stack")] : []),
       ...listStackWarnings(query, diagram, isolated, { services, downtimePerYear: reported.downtimePerYear }),
       ...metrics.warnings,
       ...single.warnings,
