@@ -35,8 +35,8 @@ export function describeCloseCall(
   if (calls.length === 0) return undefined;
   const sentences = calls.map(({ target, isMet, figures }) =>
     isMet
-      ? `It meets ${target} only narrowly. ${figures}`
-      : `It probably meets ${target}, and no option is sure to. ${figures}`,
+      ? `The recommendation meets ${target} only narrowly. ${figures}`
+      : `The recommendation probably meets ${target}, and no option is sure to. ${figures}`,
   );
   return { verdict: calls.every(({ isMet }) => isMet) ? "met" : "undecided", text: sentences.join(" ") };
 }

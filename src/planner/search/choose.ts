@@ -114,7 +114,8 @@ export function recommend(
   requirements: PlanRequirements,
   progress?: ProgressCallback,
 ): Choice & { readonly requirements: PlanRequirements } {
-  const sure = { ...choose(space, requirements, progress), requirements };
+  const strict = { ...requirements, acceptsCloseCall: false };
+  const sure = { ...choose(space, strict, progress), requirements: strict };
   if (sure.chosen) return sure;
   const lenient = { ...requirements, acceptsCloseCall: true };
   const probable = { ...choose(space, lenient), requirements: lenient };

@@ -4,7 +4,7 @@ import { plan } from "../../../src/api/libraryCommands.js";
 import { listViolations, sampleQuestions } from "./ordinaryQuestions.js";
 
 // `npm run bench:questions` checks the whole grid.
-test.each(sampleQuestions(2, "ordinary"))("the advice is sound for %j", (question) => {
+test.each(sampleQuestions(100, "ordinary"))("the advice is sound for %j", (question) => {
   expect(listViolations(question)).toEqual([]);
 });
 
@@ -23,9 +23,9 @@ describe("an ordinary question gets an answer", () => {
     expect(inOneSite.unavailability.high).toBeLessThan(1.3 * inOneSite.unavailability.low);
   });
 
-  test("or a relaxation, although the race has eliminated every design that comes close", () => {
-    const { obstacle, search } = plan({ needs: { objectives: { rto: { region: "60s" }, rpo: { region: "0s" } } } });
-    expect(search).not.toBeNull();
+  test("or a relaxation, if no design meets the targets for a region", () => {
+    const { obstacle } = plan({ needs: { objectives: { rto: { region: "60s" }, rpo: { region: "0s" } } } });
+
     expect(obstacle.relaxations).toMatchObject([
       { objective: "rto", to: expect.stringContaining("2-regions-synchronous") },
     ]);

@@ -2,13 +2,12 @@
 import { describe, expect, test } from "vitest";
 import { overridePreset } from "../../../src/input/presets/catalog.js";
 import { getPreset } from "../../../src/input/presets/defaultsTracker.js";
-import { assessRobustness } from "../../../src/planner/advice/sensitivity/assumptions/assessRobustness.js";
 import { listCandidateDefaults } from "../../../src/planner/advice/sensitivity/assumptions/candidateDefaults.js";
 import {
   listPresetHalfRanges,
   writePresetValue,
 } from "../../../src/planner/advice/sensitivity/assumptions/presetRange.js";
-import { chooseRecommendation } from "../../../src/planner/createPlan.js";
+import { chooseRecommendation, explainPlan } from "../../../src/planner/createPlan.js";
 import type { DecisiveAssumption } from "../../../src/results/planRobustnessSchema.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
@@ -19,9 +18,8 @@ function choose(request: object, catalog = shippedCatalog) {
 }
 
 function assess(request: object) {
-  const { context, evaluated, requirements, chosen, untuned } = choose(request);
-  const others = untuned.filter((other) => other !== chosen);
-  return { id: chosen!.candidate.id, ...assessRobustness(context, evaluated.evaluator, requirements, chosen!, others) };
+  const { recommendation } = explainPlan(choose(request));
+  return { id: recommendation.candidate.id, ...recommendation.robustness };
 }
 
 /** Plans again from the start with the assumption at another value, and returns the id of the recommendation. */

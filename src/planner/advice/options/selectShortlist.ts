@@ -44,7 +44,7 @@ export function selectShortlist(
   const total = chosen ? conservativeTotalCost(chosen, requirements) : 0;
   const listed = new Set([
     ...evaluated,
-    ...(chosen ? [] : listClustersForRelaxations(space, requirements)),
+    ...(chosen ? [] : (listClustersForRelaxations(space, requirements) ?? all)),
     ...[chosen, nearMiss].flatMap((one) => (one ? getCandidateBeforePractices(one.candidate) : [])),
     ...all.filter((cluster) => context.needs.thorough || bound(cluster) <= total || cluster.infrastructure <= budget),
     ...(current ? sortByMigrationStepCount(current, byPrice).slice(0, NEAREST_TO_CURRENT) : []),
@@ -64,16 +64,23 @@ export function selectShortlist(
   };
 }
 
-/** Lists what the search evaluates without each objective, and at the shortest RTO that can be met. */
-function listClustersForRelaxations(space: CandidatesWithEvaluator, requirements: PlanRequirements): PlanCandidate[] {
+/**
+ * Lists what the search evaluates without each objective, and at the shortest RTO that can be met. Returns null if none
+ * of that helps, so that several objectives must be relaxed together.
+ */
+function listClustersForRelaxations(
+  space: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+): PlanCandidate[] | null {
   const { rto } = requirements.objectives;
   const isMet = (seconds: number) => findCheapestFeasible(space, requirementsWithRto(requirements, seconds)) !== null;
   const shortest = typeof rto === "number" && findThresholdByBisection(isMet, Math.max(MIN_SEARCHED_RTO, rto));
-  return [
+  const choices = [
     ...listStatedObjectives(requirements).map((name) => withoutObjective(requirements, name)),
     ...(shortest ? [requirementsWithRto(requirements, shortest.at)] : []),
-  ].flatMap((relaxed) => {
-    const { chosen, evaluated } = choose(space, relaxed);
-    return chosen ? [...evaluated, getCandidateBeforePractices(chosen.candidate)] : evaluated;
-  });
+  ].map((relaxed) => choose(space, relaxed));
+  if (choices.every(({ chosen }) => !chosen)) return null;
+  return choices.flatMap(({ chosen, evaluated }) =>
+    chosen ? [...evaluated, getCandidateBeforePractices(chosen.candidate)] : evaluated,
+  );
 }

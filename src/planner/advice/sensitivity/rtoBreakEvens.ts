@@ -14,7 +14,7 @@ import {
   MIN_SEARCHED_RTO,
   requirementsWithRto,
 } from "../../search/candidateSet.js";
-import { findCheapestFeasible } from "../../search/choose.js";
+import { recommend } from "../../search/choose.js";
 
 /** A change of recommendation must hold 1% beyond the break-even RTO. */
 const CONFIRMATION_FACTOR = 1.01;
@@ -32,7 +32,7 @@ const recommendForRto = (
   candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   rto: number,
-): PlanCandidate | undefined => findCheapestFeasible(candidateSet, requirementsWithRto(requirements, rto))?.candidate;
+): PlanCandidate | undefined => recommend(candidateSet, requirementsWithRto(requirements, rto)).chosen?.candidate;
 
 /** Finds the RTOs at which the recommendation changes. */
 export function findRtoBreakEvens(
