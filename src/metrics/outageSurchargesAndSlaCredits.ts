@@ -51,10 +51,7 @@ export function estimateYearlySlaCredits(sample: MonteCarloSample, services: num
  * Returns the most credits that one outage can cause, whenever it starts: for the periods it fills, and for a partial
  * period at each end.
  */
-export function maxSlaCreditsForOutage(
-  { period, amount }: NonNullable<OutageCostModel["credits"]>,
-  seconds: number,
-): number {
+function maxSlaCreditsForOutage({ period, amount }: NonNullable<OutageCostModel["credits"]>, seconds: number): number {
   const whole = Math.floor(seconds / period);
   const atBothEnds = whole * amount(period) + 2 * amount(seconds - whole * period);
   return whole === 0 ? atBothEnds : Math.max(atBothEnds, (whole + 1) * amount(period));

@@ -144,7 +144,7 @@ export function expectedShortfall(years: DurationHistogram, level: number): Esti
  * Whether unserved requests have a price. They have none where work waits, or `service.minimum` accepts a share. With a
  * demand pattern, the share served is weighted by demand, so it cannot tell them from downtime at the peak.
  */
-export const pricesFailedRequests = ({ spec }: Pick<Scenario, "spec">, services: number): boolean =>
+const pricesFailedRequests = ({ spec }: Pick<Scenario, "spec">, services: number): boolean =>
   (spec.stream ?? spec.batch ?? spec.checkpoints ?? spec.pattern) === undefined &&
   services <= 1 &&
   (spec.load?.minimum ?? 1) >= 1;

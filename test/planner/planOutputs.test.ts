@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { check, solve } from "../../src/index.js";
+import { check, simulate } from "../../src/index.js";
 import { parseSavedPlan } from "../../src/planner/request/savedPlan.js";
 import { formatPlanDiff } from "../../src/report/plan/planDiffText.js";
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
@@ -43,9 +43,9 @@ describe("the recommendation as a scenario", () => {
     const planned = cachedPlan(text);
     const exported = formatRecommendedScenario(planned)!;
     expect(check(exported)).toEqual([]);
-    // A plan solves with exponential distributions of the same means.
-    const solved = solve(exported, {}, { exact: { onlyMeans: true } });
-    const { unavailability, infrastructure, copies } = chosen(planned);
+    const { unavailability, infrastructure, copies, solver } = chosen(planned);
+    const solved = simulate(exported, {}, { method: solver === "markov" ? "exact" : "episodes" });
+    expect(solved.solver).toBe(solver);
     expect(solved.perService.unavailability.mean).toBeCloseTo(unavailability.mean!, 15);
     expect(copies * solved.cost.infrastructure).toBeCloseTo(infrastructure, 6);
   });

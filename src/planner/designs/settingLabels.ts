@@ -123,7 +123,7 @@ function getWording(feature: DesignFeature): Wording {
 const formatCountForLabel = (count: number, noun: string): string => `${count || "no"} ${noun}${count > 1 ? "s" : ""}`;
 
 /** Returns the released label of a feature: "copy that lags". */
-export const formatFeatureLabel = (feature: DesignFeature): string => getWording(feature).label;
+const formatFeatureLabel = (feature: DesignFeature): string => getWording(feature).label;
 
 /** Returns the `settings` of a candidate with these features: "in 2 zones, copy that lags"; null if there are none. */
 export const formatSettingsLabel = (features: readonly DesignFeature[]): string | null =>

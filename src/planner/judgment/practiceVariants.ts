@@ -78,17 +78,14 @@ function listAffordableVariants(candidate: PlanCandidate, { objectives }: PlanRe
 }
 
 /** Finds the affordable variant of a cluster with the least downtime. */
-export const findLeastDowntimePracticeVariant = (
-  candidate: PlanCandidate,
-  requirements: PlanRequirements,
-): PlanCandidate =>
+const findLeastDowntimePracticeVariant = (candidate: PlanCandidate, requirements: PlanRequirements): PlanCandidate =>
   minBy(
     listAffordableVariants(candidate, requirements),
     (candidate) => candidate.outageProfile!.adopted.unavailability,
   );
 
 /** Lists the affordable variants in which the environment alone does not violate the availability target. */
-export const listViablePracticeVariants = (candidate: PlanCandidate, requirements: PlanRequirements): PlanCandidate[] =>
+const listViablePracticeVariants = (candidate: PlanCandidate, requirements: PlanRequirements): PlanCandidate[] =>
   listAffordableVariants(candidate, requirements).filter(
     ({ outageProfile }) =>
       !outageProfile || outageProfile.adopted.unavailability <= 1 - (requirements.objectives.availability ?? 0),

@@ -18,28 +18,38 @@ export function findCheaperInconclusive(plan: PlanResult): CandidateResult | und
     .sort((a, b) => cost(a) - cost(b))[0];
 }
 
-/** Says whether the recommendation lies at a target, and whether a cheaper option is inconclusive and why. */
-export function describeInconclusive(plan: PlanResult): string[] {
+/**
+ * Says whether a cheaper option may be enough and why, and then how closely the recommendation meets its targets.
+ * @param advice further sentences on how to settle the cheaper option.
+ */
+export function describeInconclusive(plan: PlanResult, advice: readonly string[] = []): string[] {
+  const { closeCall, crossCheck } = plan.recommendation ?? {};
+  const cheaper = describeCheaperOption(plan);
+  return flattenAndDropFalsy(cheaper && [cheaper, ...advice].join(" "), closeCall?.text, crossCheck?.text);
+}
+
+function describeCheaperOption(plan: PlanResult): string | undefined {
+  const nearMiss = plan.recommendation?.nearMiss;
+  if (nearMiss) return `${nearMiss.text} ${nearMiss.measure}`;
   const [open, own] = [findCheaperInconclusive(plan), findRecommendedResult(plan)];
-  const { nearMiss, crossCheck } = plan.recommendation ?? {};
-  const closeCall = flattenAndDropFalsy(plan.recommendation?.closeCall?.text, crossCheck?.text);
-  if (nearMiss) return [`${nearMiss.text} ${nearMiss.measure}`, ...closeCall];
-  if (!open) return closeCall;
+  if (!open) return undefined;
   const why = toSentence(open.fewObservations ?? open.why[0] ?? "the result is inconclusive");
-  if (!own) return [`The cheapest that may meet them is ${describeCandidate(open)}. ${why}`];
+  if (!own) return `The cheapest that may meet them is ${describeCandidate(open)}. ${why}`;
   const less = roundTotalAnnualCost(own) - roundTotalAnnualCost(open);
   const amount = less >= 1 ? ` (${formatRoughMoney(less, plan.currency)}/year less)` : "";
-  return [...closeCall, `A cheaper option${amount} may be enough: ${describeAlternative(open, own)}. ${why}`];
+  return `A cheaper option${amount} may be enough: ${describeAlternative(open, own)}. ${why}`;
 }
 
 /**
  * Advises `--thorough` if it can settle that option. It simulates for longer, which does not narrow a solved
- * availability and cannot make up for missing measurements.
+ * availability and cannot make up for missing measurements. A near miss names a measurement instead.
  */
 export function adviseThorough(plan: PlanResult): string[] {
   const open = findCheaperInconclusive(plan);
   const isThorough = (plan.asked.needs as { thorough?: boolean } | undefined)?.thorough;
   const isSampled =
     open && !open.fewObservations && (open.rto === "undecided" ? open.kept?.mean != null : open.method !== "exact");
-  return flattenAndDropFalsy(isSampled && !isThorough && "Use --thorough to simulate it for longer.");
+  return flattenAndDropFalsy(
+    isSampled && !isThorough && !plan.recommendation?.nearMiss && "Use --thorough to check it with a long simulation.",
+  );
 }

@@ -58,7 +58,7 @@ export function buildDecisionSection(plan: PlanResult): Section {
     headline(own ? decision : fail(decision)),
     ...toParagraphs(
       flattenAndDropFalsy(
-        [...describeInconclusive(plan), ...adviseThorough(plan)].join(" "),
+        describeInconclusive(plan, adviseThorough(plan)),
         plan.obstacle?.text,
         own && `Cost: ${describeAnnualCost(own, plan.currency)}.`,
         business?.baseline === "today" && describeBusinessCase(business),

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
-import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import { createPlan } from "../../../src/planner/createPlan.js";
 import { type ExcludedDesign, generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import type { CandidateIdentity } from "../../../src/results/planResultSchema.js";
+import { solveEpisodes } from "../../../src/solvers/episodes/solveEpisodes.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { runHasim } from "../../cli/runCli.js";
 import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
@@ -151,8 +151,7 @@ describe("other constraints", () => {
       parseValidScenario("architecture: active-passive\nrepairContract: four-hour\nplatform: {name: patroni}"),
     );
     if ("validationErrors" in resolved) throw new Error("does not fit");
-    const { unavailability } = computeExactMetrics(resolved.design.model, 0, { insight: false, onlyMeans: true });
-    expect(pair?.unavailability.mean).toBeCloseTo(unavailability.mean!, 12);
+    expect(pair?.unavailability.mean).toBeCloseTo(solveEpisodes(resolved.design.model).fine.unavailability, 12);
   });
 });
 

@@ -1,0 +1,71 @@
+// @module-tag deep
+import { expect, test } from "vitest";
+import { plan } from "../../../src/index.js";
+import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
+import { formatPlanSummary } from "../../../src/report/plan/planText.js";
+
+const STYLE = { color: false, width: 160 };
+
+/** A server that is down for 1 hour in 1,000. */
+const server = (needs, life = "999h") => ({
+  environment: "none",
+  state: "stateless",
+  node: { failures: { machine: { life, repair: "1h", crew: false } } },
+  needs: {
+    ...needs,
+    constraints: { architectures: ["single", "active-active"], repairContracts: ["four-hour"], maxNodes: 2 },
+  },
+});
+
+test.each([
+  ["99.89%", 1, undefined],
+  ["99.905%", 2, "single/1/four-hour"],
+  ["99.92%", 2, undefined],
+])("a server with 99.9%% is a near miss only just short of the target: %s", (availability, nodes, id) => {
+  const { recommendation } = plan(server({ objectives: { availability } }));
+  expect([recommendation.candidate.nodes, recommendation.nearMiss?.id]).toEqual([nodes, id]);
+});
+
+test("a plan for two sites leads with the restore that lies at the RTO, and takes the replica that loses no data", () => {
+  const result = plan({ needs: { objectives: { rto: "8h", rpo: "1h", availability: "99.8%" }, sites: { max: 2 } } });
+  const { nearMiss, candidate, scenario } = result.recommendation;
+  expect(nearMiss).toMatchObject({
+    id: expect.stringMatching(/^backup-and-restore/),
+    objective: "rto",
+    measure: "Time a test restore.",
+  });
+  expect(formatPlanSummary(result, STYLE)).toMatch(/^Recommendation: [^$]*\nA cheaper option/);
+  const lagging = result.candidates.find(({ id }) => id === candidate.id.replace("synchronous-copy", "copy-that-lags"));
+  expect(lagging).toMatchObject({ feasible: true, infrastructure: result.options[0].infrastructure });
+  expect(scenario.replication.mode).toBe("sync");
+  expect(formatPlanDetails(result, STYLE)).not.toMatch(/but\s+\./);
+});
+
+test("a thorough plan simulates its recommendation, and both methods give the closed form", () => {
+  const { crossCheck } = plan(server({ objectives: { availability: "99%" }, thorough: true })).recommendation;
+  expect(crossCheck.agrees).toBe(true);
+  for (const { low, high } of [crossCheck.solvedDowntimePerYear, crossCheck.simulatedDowntimePerYear]) {
+    expect(low).toBeLessThan(31_557.61);
+    expect(high).toBeGreaterThan(31_557.59);
+  }
+});
+
+test("a design whose parts age is simulated, and the plan says why", () => {
+  const { candidates, notes } = plan(
+    server({ objectives: { availability: "99%" } }, { weibull: { shape: 3, mean: "999h" } }),
+  );
+  expect(candidates[0]).toMatchObject({ method: "crude", fallback: "aging" });
+  expect(notes.join()).toContain("depend on the seed");
+});
+
+test("a limit on nodes is named as the obstacle if only a much larger cluster survives common causes", () => {
+  const { obstacle } = plan(`environment: none
+state: stateless
+commonCause: {every: 4d, perNode: 1%, repair: {exponential: 100d}, crew: false}
+node: {failures: {machine: {life: 100000y, repair: 1h, crew: false}}}
+needs:
+  objectives: {availability: 99.9%}
+  constraints: {architectures: [active-active], repairContracts: [four-hour], maxNodes: 3}`);
+  // Each node is down a fifth of the time, and 0.2^4 > 0.1% > 0.2^5.
+  expect(obstacle.relaxations).toContainEqual(expect.objectContaining({ objective: "constraints.maxNodes", value: 5 }));
+});
