@@ -19,6 +19,7 @@ export {
   /** @deprecated Use `RenderedChart`. */
   type RenderedChart as Picture,
 } from "./api/charts.js";
+export { type EvaluatedPlan, evaluatePlan, type PlanChanges } from "./api/evaluatePlan.js";
 /** Analysis of outage histories. */
 export { compareWithHistory, fit } from "./api/fitAndCompareHistory.js";
 /** The HTML report of a result. */
@@ -213,6 +214,7 @@ export {
   traceAsync,
   verifyAsync,
 } from "./parallel/asyncApi.js";
+export type { JudgedDesign } from "./planner/createPlanJudge.js";
 /** The names of platforms and of the faults that can be injected into them. */
 export type { FaultKind } from "./platforms/platformFailoverModel.js";
 export type {
@@ -258,7 +260,7 @@ export type {
   /** @deprecated Use `OutageHistoryFitResult`. */
   OutageHistoryFitResult as Fit,
 } from "./results/outageHistoryFitResult.js";
-export type { PlanResult } from "./results/planResultSchema.js";
+export type { DecisionMap, PlanResult, WinningDesign } from "./results/planResultSchema.js";
 export type { PoolCapacityResult } from "./results/poolCapacityResultSchema.js";
 export type { PurchasePlan } from "./results/purchaseSchema.js";
 export type {

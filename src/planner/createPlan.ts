@@ -34,6 +34,7 @@ import {
 } from "./advice/explanation/planCaveats.js";
 import { findUnfencedAlternative } from "./advice/explanation/unfencedAlternative.js";
 import { listUnusedPlanInputs } from "./advice/explanation/unusedPlanInputs.js";
+import { mapDecisions } from "./advice/map/decisionMap.js";
 import { compareOptions } from "./advice/options/compareOptions.js";
 import { buildOfferedOptionDetails, selectOfferedOptions } from "./advice/options/selectOfferedOptions.js";
 import { selectShortlist } from "./advice/options/selectShortlist.js";
@@ -84,6 +85,12 @@ export function createPlan(
   const outcome = chooseRecommendation(request, progress);
   return "problems" in outcome ? outcome : explainPlan(outcome, progress);
 }
+
+/** Creates the plan of a problem with its decision map, or with the reason why it has none. */
+export const createPlanWithMap = (problem: PlanProblem, progress?: ProgressCallback): PlanResult => ({
+  ...explainPlan({ ...problem, ...recommend(problem.space, problem.requirements, progress) }, progress),
+  ...mapDecisions(problem, progress),
+});
 
 /** Builds the plan from the outcome of its search. */
 export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback = () => {}): PlanResult {

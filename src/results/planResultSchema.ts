@@ -44,6 +44,34 @@ const candidateName = z.object(candidateSummary);
 const strategy = z.enum(["none", "dr", "ha", "ha+dr"]);
 const objective = z.enum(OBJECTIVE_NAMES);
 
+const winningDesign = z.object({
+  ...candidateSummary,
+  strategy,
+  infrastructure: numberSchema.describe("Its cost per year, without downtime."),
+});
+
+const decisionMap = z.object({
+  rtos: z
+    .array(numberSchema.nullable())
+    .describe("The RTO of each column in seconds, shortest first; null for no RTO."),
+  rtoOf: z
+    .enum(DISRUPTION_CLASSES)
+    .nullable()
+    .describe("The failure class whose RTO varies; null if one RTO covers all."),
+  downtimeCostsPerHour: z
+    .array(numberSchema)
+    .describe(
+      "The downtime cost of each row, lowest first. Of a cost that rises during an outage, this is the first nonzero rate, and the others keep their ratios to it.",
+    ),
+  designs: z.array(winningDesign).describe("The designs that win somewhere, cheapest first."),
+  cells: z
+    .array(z.array(numberSchema.nullable()))
+    .describe(
+      "By row and then by column, the index in designs of what a plan recommends; null if no option is feasible.",
+    ),
+  own: z.object({ row: numberSchema, column: numberSchema }).describe("The cell of the request itself."),
+});
+
 const decidingFactor = z.object({
   decides: stringSchema.describe(
     "The objective, downtimeCost or slaCredit without which the recommendation would differ; cost if nothing is cheaper; settings for a design choice; or the phase that makes a larger cluster worse, such as manualRecovery.",
@@ -364,6 +392,10 @@ export const planResultSchema = z
     candidates: z.array(candidateResult),
     search: search.nullable().describe("How the options were shortlisted; null if all were evaluated in full."),
     pareto: stringListSchema.describe("Ids on the Pareto front of infrastructure cost and downtime."),
+    map: decisionMap
+      .exactOptional()
+      .describe("The recommendation at other RTOs and downtime costs. Only with --draw map or --report."),
+    mapOmitted: stringSchema.exactOptional().describe("Why there is no map, although one was requested."),
     unfit: z
       .array(z.object({ architecture: stringSchema, why: stringSchema }))
       .describe("Architectures, or variants of them, that were not considered."),
@@ -383,6 +415,10 @@ export const planResultSchema = z
 export interface PlanResult extends InferReadonlySchemaType<typeof planResultSchema> {}
 /** Identifies a candidate. One copy of it can be reproduced with `run --arch … --nodes … --repair-contract …`. */
 export interface CandidateIdentity extends InferReadonlySchemaType<typeof candidateName> {}
+/** A design that a plan recommends under some requirements. */
+export interface WinningDesign extends InferReadonlySchemaType<typeof winningDesign> {}
+/** What a plan recommends over a grid of RTOs and downtime costs, all other inputs held constant. */
+export interface DecisionMap extends InferReadonlySchemaType<typeof decisionMap> {}
 /** An assessed candidate. Costs are per year for all copies; downtime is in seconds per year for one service. */
 export interface CandidateResult extends InferReadonlySchemaType<typeof candidateResult> {}
 /**

@@ -4,6 +4,7 @@ import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectu
 import { isClusterModel } from "../../cluster/clusterModel.js";
 import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { countNodesForLoad, countWorkSlotsNeededAtPeak } from "../../cluster/workload/loadPeriods.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { parseMoneyPeriod } from "../../objectives/moneyRatePeriod.js";
 import type { PricedDesign } from "../../objectives/objectiveDefinition.js";
 import type { CandidateIdentity, PeakLoadMetrics } from "../../results/planResultSchema.js";
@@ -107,8 +108,12 @@ const ROUNDING = 1e-9;
 /**
  * Generates every candidate worth assessing (architecture × size × repair contract × design choices), in registry
  * order.
+ * @param sizedFor the same request with the targets and the downtime cost that select the sizes.
  */
-export function generateCandidates(context: ParsedPlanRequest): {
+export function generateCandidates(
+  context: ParsedPlanRequest,
+  sizedFor = context,
+): {
   readonly candidates: PlanCandidate[];
   readonly unfit: ExcludedDesign[];
 } {
@@ -118,7 +123,7 @@ export function generateCandidates(context: ParsedPlanRequest): {
   for (const architecture of ARCHITECTURES) {
     const exclusion =
       explainArchitectureExclusion(context, architecture) ?? explainMultiWriterExclusion(context, architecture);
-    const attempts = exclusion === undefined ? listForArchitecture(context, architecture, contracts) : [];
+    const attempts = exclusion === undefined ? listForArchitecture(context, sizedFor, architecture, contracts) : [];
     const built = dropRefusals(attempts);
     const refusals = exclusion === undefined ? attempts.filter(isRefusal) : [toExclusion(exclusion)];
     candidates.push(...built);
@@ -162,25 +167,44 @@ export function findClosestExcludedDesign(
 /** Builds an architecture's candidates for every size, design choice and contract. */
 function listForArchitecture(
   context: ParsedPlanRequest,
+  sizedFor: ParsedPlanRequest,
   architecture: Architecture,
   contracts: readonly RepairContractChoice[],
 ): (PlanCandidate | Refusal)[] {
   // Slower repairs require more spares.
   const sized = contracts.flatMap((contract) => {
-    const derived = deriveCandidateScenario(context, contract.changes);
-    return listInitialNodeCounts(context, architecture, "problems" in derived ? context.base : derived).map((size) => ({
-      ...size,
-      contract,
-    }));
+    const derived = deriveCandidateScenario(sizedFor, contract.changes);
+    return listInitialNodeCounts(sizedFor, architecture, "problems" in derived ? sizedFor.base : derived).map(
+      (size) => ({
+        ...size,
+        contract,
+      }),
+    );
   });
   const sizes = new Map(sized.map(({ nodes, domainCount }) => [`${nodes} ${domainCount}`, { nodes, domainCount }]));
   return [...sizes.values()].flatMap(({ nodes, domainCount }) => {
     const applicable = sized
       .filter((entry) => entry.nodes === nodes && entry.domainCount === domainCount)
       .map(({ contract }) => contract);
-    return buildCandidatesWithNodeCount(context, architecture, nodes, applicable, domainCount);
+    return buildSizeOnce(context, architecture, nodes, applicable, domainCount);
   });
 }
+
+const builtSizes = memoize((_: ParsedPlanRequest) => new Map<string, (PlanCandidate | Refusal)[]>(), new WeakMap());
+
+/** Builds the candidates of one size. Every search of a request gets the same objects, so that they are evaluated once. */
+const buildSizeOnce = (
+  context: ParsedPlanRequest,
+  architecture: Architecture,
+  nodes: number,
+  contracts: readonly RepairContractChoice[],
+  domainCount = 0,
+): readonly (PlanCandidate | Refusal)[] =>
+  getOrCompute(
+    builtSizes(context),
+    [architecture.name, nodes, domainCount, ...contracts.map(({ name }) => name)].join(),
+    () => buildCandidatesWithNodeCount(context, architecture, nodes, contracts, domainCount),
+  );
 
 /** Builds an architecture's candidates of one size, spread over at least `domainCount` failure domains. */
 export function buildCandidatesWithNodeCount(

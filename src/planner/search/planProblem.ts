@@ -1,7 +1,7 @@
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import type { ExcludedDesign } from "../designs/generateCandidates.js";
 import { defaultDowntimeCostToNodePrice } from "../designs/trainingJobDowntimeCost.js";
-import { createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
+import { type CandidateEvaluator, createCandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import {
   chooseExternalOutageSources,
   rejectRtoRpoOnExternalOutages,
@@ -27,6 +27,12 @@ export interface PlanProblem {
 
 /** Parses a request and generates its candidates, without evaluating any. Returns all problems of an invalid input instead. */
 export function createPlanProblem(request: PlanRequest): PlanProblem | InvalidInputResult {
+  const context = resolvePlanRequest(request);
+  return "problems" in context ? context : buildPlanProblem(context, createCandidateEvaluator());
+}
+
+/** Parses a request, checks that it can be planned, and adds what a plan assumes: an environment, a job's downtime cost. */
+export function resolvePlanRequest(request: PlanRequest): ParsedPlanRequest | InvalidInputResult {
   const parsed = parsePlanRequest(request);
   if ("problems" in parsed) return parsed;
   const tooLarge = checkDemandWithinPlanLimits(parsed);
@@ -35,11 +41,18 @@ export function createPlanProblem(request: PlanRequest): PlanProblem | InvalidIn
   if ("problems" in withPrice) return withPrice;
   const context = { ...chooseExternalOutageSources(withPrice), spreadsWide: true };
   const uncoverable = rejectRtoRpoOnExternalOutages(context);
-  if (uncoverable) return { problems: [context.problemAt(uncoverable)] };
+  return uncoverable ? { problems: [context.problemAt(uncoverable)] } : context;
+}
+
+/** Generates the candidates of a resolved request. Problems that share an evaluator solve no model twice. */
+export function buildPlanProblem(
+  context: ParsedPlanRequest,
+  evaluator: CandidateEvaluator,
+): PlanProblem | InvalidInputResult {
   const requirements = extractPlanRequirements(context);
   const current = resolveCurrentDeployment(context, requirements);
   if (current && "problem" in current) return { problems: [current.problem] };
-  const { unfit, ...space } = createDesignSpace(context, createCandidateEvaluator());
+  const { unfit, ...space } = createDesignSpace(context, evaluator);
   const candidates = current ? addCurrentDeploymentCandidates(space.candidates, current) : space.candidates;
   return { context, requirements, current, space: { ...space, candidates }, rejected: unfit };
 }

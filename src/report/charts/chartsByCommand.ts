@@ -22,6 +22,7 @@ import {
 } from "./designComparisonCharts.js";
 import { createRecoveryTimeHistogram } from "./drill/recoveryTimeHistogram.js";
 import { createDrillTimelineChart } from "./drill/timelineChart.js";
+import { createDecisionMapChart } from "./map/decisionMapChart.js";
 import { createMonthlyDowntimeChart } from "./monthlyDowntimeChart.js";
 import {
   type CapacityChartData,
@@ -95,6 +96,7 @@ export function createPlanCharts(plan: PlanChartData): ChartsByName {
   return collectCharts({
     front: createParetoChart(plan),
     levers: insight && insight.sensitivity.length > 0 && createSensitivityChart(insight),
+    map: plan.map && createDecisionMapChart(plan.map, plan),
   });
 }
 

@@ -9,6 +9,7 @@ import { describeUncheckedRequirements, listOtherWarnings } from "../format/unch
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import {
   appendix,
+  chart,
   columns,
   folded,
   type KeyFigure,
@@ -105,6 +106,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
             buildObstacles(plan, APPENDIX_LIST_ROOM),
             buildAbridgedList("Other options", describePlanAlternatives(plan), APPENDIX_LIST_ROOM),
           ),
+      appendix("When is high availability worth it?", plan.map ? [chart("map")] : []),
       appendix(
         "Further detail",
         paragraph(
@@ -118,6 +120,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
           buildWarningsSection([...listOtherWarnings(plan), ...(recommendation?.warnings ?? [])]),
           ...buildAnalysisSections(plan),
           buildNotesSection(plan),
+          plan.mapOmitted ? [paragraph(`There is no decision map, because ${plan.mapOmitted}.`)] : [],
         ),
         folded("Defaults used", buildAssumptionList(assumptions)),
       ),

@@ -3,9 +3,11 @@ import { createInputError, InputError } from "../../../api/inputError.js";
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import { escapeControlCharsDeep } from "../../../input/diagnostics/escapeControlChars.js";
 import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
-import { createPlan } from "../../../planner/createPlan.js";
+import { explainMapOmission } from "../../../planner/advice/map/decisionMap.js";
+import { createPlan, createPlanWithMap } from "../../../planner/createPlan.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
 import { type AnyPlanResult, isStackPlan, parseSavedPlan, serializePlan } from "../../../planner/request/savedPlan.js";
+import { createPlanProblem } from "../../../planner/search/planProblem.js";
 import { createStackPlan } from "../../../planner/stack/createStackPlan.js";
 import { isStackPlanRequest } from "../../../planner/stack/stackPlanRequest.js";
 import type { TerminalStyle } from "../../../report/format/renderDocument.js";
@@ -26,7 +28,11 @@ import type { PlanResult } from "../../../results/planResultSchema.js";
 import type { StackPlanResult } from "../../../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../../results/unusedInputWarnings.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
-import { parseChartAndReportFlags, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
+import {
+  type ChartAndReportRequest,
+  parseChartAndReportFlags,
+  writeChartAndReportFiles,
+} from "../../chartAndReportFiles.js";
 import { booleanFlag, type Flags, stringFlag } from "../../flags/flagHelpers.js";
 import { JSON_FLAG } from "../../flags/formatFlag.js";
 import { withChartFlags, withDetailsFlag } from "../../flags/outputFlags.js";
@@ -53,6 +59,7 @@ export const builder = (yargs: Argv): Argv =>
     "levers",
     "services",
     "after",
+    "map",
   ])
     .option("zones", stringFlag("Requirements:", "Number of availability zones that a design may use."))
     .option("regions", stringFlag("Requirements:", "Number of regions that a design may use."))
@@ -75,7 +82,7 @@ export const builder = (yargs: Argv): Argv =>
 /** How a plan is computed and presented, for a single cluster or for a stack. */
 interface Planner<Plan extends AnyPlanResult> {
   readonly kind: "plan" | "stackPlan";
-  create(request: PlanRequest, progress: ProgressCallback): Plan | InvalidInputResult;
+  create(request: PlanRequest, progress: ProgressCallback, visuals: ChartAndReportRequest): Plan | InvalidInputResult;
   formatSummary(plan: Plan, style: TerminalStyle): string;
   formatDetails(plan: Plan, style: TerminalStyle): string;
   formatPurchases(plan: Plan, style: TerminalStyle, dateAfter?: (seconds: number) => string): string;
@@ -84,9 +91,21 @@ interface Planner<Plan extends AnyPlanResult> {
   formatScenario(plan: Plan): string | null;
 }
 
+const drawsMap = ({ chart }: ChartAndReportRequest): boolean => chart?.name === "map";
+
+const createMapError = (reason: string): InputError =>
+  createInputError("--draw", `there is no map, because ${reason}`, "--draw front");
+
 const CLUSTER_PLANNER: Planner<PlanResult> = {
   kind: "plan",
-  create: createPlan,
+  create(request, progress, visuals) {
+    if (!drawsMap(visuals) && !visuals.report) return createPlan(request, progress);
+    const problem = createPlanProblem(request);
+    if ("problems" in problem) return problem;
+    const omission = explainMapOmission(problem);
+    if (omission && drawsMap(visuals)) throw createMapError(omission);
+    return createPlanWithMap(problem, progress);
+  },
   formatSummary: formatPlanSummary,
   formatDetails: formatPlanDetails,
   formatPurchases: formatBillOfMaterials,
@@ -96,7 +115,10 @@ const CLUSTER_PLANNER: Planner<PlanResult> = {
 
 const STACK_PLANNER: Planner<StackPlanResult> = {
   kind: "stackPlan",
-  create: createStackPlan,
+  create(request, progress, visuals) {
+    if (drawsMap(visuals)) throw createMapError("it compares the designs of a single cluster, and this is a stack");
+    return createStackPlan(request, progress);
+  },
   formatSummary: formatStackPlanSummary,
   formatDetails: formatStackPlanDetails,
   formatPurchases: formatStackPurchases,
@@ -120,7 +142,7 @@ export async function handler(flags: Flags): Promise<number> {
       `holds a plan for ${isStack ? "a single cluster, but this is a stack" : "a stack, but this is a single cluster"}; save one for this scenario with --save`,
     );
   const planner: Planner<AnyPlanResult> = isStack ? STACK_PLANNER : CLUSTER_PLANNER;
-  const plan = planner.create(request, createProgressLine("candidates"));
+  const plan = planner.create(request, createProgressLine("candidates"), visuals);
   clearProgressLine();
   if ("problems" in plan) throw new InputError(plan.problems);
   const listsWarnings = !flags.buy && !before && (isStack || plan.recommendation !== null);

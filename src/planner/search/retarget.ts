@@ -1,0 +1,41 @@
+import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
+import { generateCandidates } from "../designs/generateCandidates.js";
+import type { ParsedPlanRequest } from "../request/planRequest.js";
+import { extractPlanRequirements } from "../request/planRequirements.js";
+import { recommend } from "./choose.js";
+import { addCurrentDeploymentCandidates } from "./currentDeployment.js";
+import type { PlanProblem } from "./planProblem.js";
+
+/**
+ * Chooses what a plan recommends for a problem under other targets and another cost of downtime or lost data. These
+ * select the cluster sizes anew; candidates that the problem has already built keep their figures.
+ * @param changed must have the problem's `describeCandidateInputs`, except that all downtime rates may be scaled alike.
+ */
+export function recommendRetargeted(
+  { context, current, space }: PlanProblem,
+  changed: Pick<ParsedPlanRequest, "base" | "needs">,
+): ReturnType<typeof recommend> {
+  const retargeted = { ...context, base: changed.base, needs: changed.needs };
+  const sized = generateCandidates(context, retargeted).candidates;
+  const candidates = current ? addCurrentDeploymentCandidates(sized, current) : sized;
+  return recommend({ ...space, candidates }, extractPlanRequirements(retargeted));
+}
+
+/**
+ * Returns a key for the parts of a request's targets and prices that are built into its candidates: the failure classes
+ * that place the nodes, the RPO that sets a job's checkpoints, a downtime cost that weighs outages, and the price list.
+ */
+export function describeCandidateInputs({ base, document }: ParsedPlanRequest): string {
+  const {
+    objectives: { rto, rpo },
+    downtimeCost: cost,
+    spec,
+  } = base;
+  return JSON.stringify([
+    [rto, rpo].map((objective) => listRtoRpoTargets(objective).flatMap(({ of }) => of ?? [])),
+    spec.checkpoints && rpo,
+    (cost?.later ?? cost?.profile) && cost,
+    document.prices,
+    base.prices,
+  ]);
+}
