@@ -34,6 +34,9 @@ const importerLayers = [
   "inventory",
 ];
 
+/** The folders of src/planner, lowest layer first. */
+const plannerLayers = rules.flatMap(({ name }) => /^planner-(\w+)-imports-down-only$/.exec(name)?.[1] ?? []);
+
 const INDEX = `export { a } from "./cli/a.js"; export { lib } from "./report/bundled.js";`;
 
 /** One violation of each rule: the rule, the file that breaks it, and that file's text. */
@@ -50,6 +53,17 @@ const violatingFiles: [rule: string, file: string, text: string][] = [
       `importers/${layer}/up.ts`,
       `export type { A } from "../${importerLayers[i + 1]}/a.js";`,
     ]),
+  ...plannerLayers.map((layer, i): [string, string, string] => [
+    `planner-${layer}-imports-down-only`,
+    `planner/${layer}/up.ts`,
+    `export type { A } from "../${i + 1 < plannerLayers.length ? `${plannerLayers[i + 1]}/a` : "a"}.js";`,
+  ]),
+  [
+    "evaluation-knows-no-requirements",
+    "planner/evaluation/target.ts",
+    `export type { A } from "../request/planRequirements.js";`,
+  ],
+  ["every-planner-folder-in-a-layer", "planner/strange.ts", `export type { A } from "./elsewhere/a.js";`],
   ["every-importer-folder-in-a-layer", "importers/model/strange.ts", `export type { A } from "../elsewhere/a.js";`],
   ["cluster-root-imports-types-only", "cluster/config.ts", `export { a } from "./node/a.js";`],
   ["every-cluster-folder-in-a-layer", "cluster/strange.ts", `export type { A } from "./elsewhere/a.js";`],
@@ -92,6 +106,7 @@ const violatingFiles: [rule: string, file: string, text: string][] = [
 
 const validFiles: [file: string, text: string][] = [
   ["src/cluster/clusterModel.ts", "export type A = number;"],
+  ["src/planner/request/planRequirements.ts", "export type A = number;"],
   ...[
     "cluster",
     "platforms",
@@ -108,6 +123,7 @@ const validFiles: [file: string, text: string][] = [
     "cluster/elsewhere",
     ...clusterLayers.map((layer) => `cluster/${layer}`),
     ...[...importerLayers, "elsewhere"].map((layer) => `importers/${layer}`),
+    ...[...plannerLayers, "elsewhere"].map((layer) => `planner/${layer}`),
   ].map((folder): [string, string] => [`src/${folder}/a.ts`, `export type A = number; export const a = 1;`]),
   ["src/study/ring2.ts", `import { one } from "./ring.js"; export const two = () => one;`],
   ["src/scenario/down.ts", `import { a } from "../architectures/a.js"; export const registered = a;`],

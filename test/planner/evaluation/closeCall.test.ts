@@ -45,7 +45,7 @@ test("a design at the RTO is recommended on the right side of it, and the plan s
   expect(recommendForShare(0.97)).not.toHaveProperty("closeCall");
   expect(recommendForShare(0.904).closeCall).toEqual({
     verdict: "undecided",
-    text: expect.stringMatching(/^It probably meets the RTO.* in 89\.\d+% to /),
+    text: expect.stringMatching(/^The recommendation probably meets the RTO.* in 89\.\d+% to /),
   });
   expect(recommendForShare(0.89)).toBeNull();
 });

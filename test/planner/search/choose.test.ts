@@ -67,7 +67,7 @@ describe("the search", () => {
   });
 
   test("simulates nothing, and its explanation only the options in the table", async () => {
-    const tasks = [];
+    const tasks: string[] = [];
     const submit = (task) => {
       tasks.push(task.name);
       return { result: task.run, drop() {} };

@@ -10,6 +10,7 @@ const STYLE = { color: false, width: 160 };
 const server = (needs, life = "999h") => ({
   environment: "none",
   state: "stateless",
+  detection: "immediate",
   node: { failures: { machine: { life, repair: "1h", crew: false } } },
   needs: {
     ...needs,

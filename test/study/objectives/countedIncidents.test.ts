@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../../src/api/resolveScenarioDesigns.js";
-import { chooseRecommendation } from "../../../src/planner/createPlan.js";
+import { chooseRecommendation, explainPlan } from "../../../src/planner/createPlan.js";
 import type { Estimate, RunResult } from "../../../src/results/runResult.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
@@ -115,7 +115,7 @@ describe("the planner counts the same incidents", () => {
   constraints: {architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2, settings: false}`;
     const choice = chooseRecommendation({ text, fileName: "x.yaml", catalog: shippedCatalog });
     if ("problems" in choice) throw new Error(JSON.stringify(choice.problems));
-    const candidates = choice.untuned;
+    const { candidates } = explainPlan(choice);
     expect(choice.chosen).toBeNull();
     expect(candidates.length).toBeGreaterThan(0);
     expect(candidates.filter(({ feasible }) => feasible)).toEqual([]);

@@ -1,7 +1,7 @@
 import { camelCaseToWords, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatPercent } from "../../../input/units/fraction.js";
 import { roundDurationUp } from "../../../input/units/roundDuration.js";
-import { minBy } from "../../../kernel/collections.js";
+import { minBy, unique } from "../../../kernel/collections.js";
 import { explainUnmodeledDisruption, formatRtoRpoTarget } from "../../../objectives/formatRtoRpoCompliance.js";
 import type { BestAttainableRelaxationRule } from "../../../objectives/objectiveDefinition.js";
 import { getObjectiveDefinition, getObjectiveLabel, type ObjectiveName } from "../../../objectives/registry.js";
@@ -218,7 +218,10 @@ function relaxToAttainable(
   const { candidates, evaluator } = expandPracticeVariants(candidateSet);
   const meetsOthers = (candidate: PlanCandidate) => assessCandidate(evaluator, candidate, others).feasible;
 
-  const options = candidates.map((candidate) => {
+  // The other objectives may take tuned settings.
+  const cheapest = findCheapestFeasible(candidateSet, others)?.candidate;
+  if (!cheapest) return null;
+  const options = unique([...candidates, cheapest]).map((candidate) => {
     const evidence = createCandidateWithMetrics(candidateSet.evaluator, candidate);
     return { candidate, known: evidence, reach: gives.reach(evidence) };
   });
