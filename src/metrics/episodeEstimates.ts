@@ -75,7 +75,7 @@ export class EpisodeRecoveries {
     const outages = sumBy(kinds, (kind) => sumRateLongerThan([fine.outages[kind]], 0) + fine.unfinishedRates[kind]);
     return {
       perYear,
-      yearWithout: incidentFreeYearProbability(perYear),
+      yearWithout: this.estimateYearWithout(perYear),
       withinShare: outages > 0 ? toOnTimeShare(late, outages) : null,
       kept: this.estimateCompliance(classes, getRto),
     };
@@ -93,6 +93,20 @@ export class EpisodeRecoveries {
       return impact === IncidentEffectKind.STALL && share.mean === 1 ? [] : [share];
     });
     return shares.length === 0 ? null : takeLowestEstimate(shares);
+  }
+
+  /**
+   * The mean treats late outages as a Poisson process. The interval allows for outages that come in bursts, which spoil
+   * fewer years, and for the time in which none can begin because the service is already down.
+   */
+  private estimateYearWithout(perYear: Estimate): Estimate {
+    const { outages, repeatRate, unavailability } = this.solution.fine;
+    const repeatShare = Math.min(1, repeatRate / sumRateLongerThan(outages, 0) || 0);
+    return incidentFreeYearProbability({
+      ...perYear,
+      low: perYear.low * (1 - repeatShare),
+      high: perYear.high / (1 - unavailability),
+    });
   }
 
   private sumLateRates(kinds: readonly number[], getRto: (disruptionClass: number) => number): Estimate {

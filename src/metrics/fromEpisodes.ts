@@ -169,13 +169,16 @@ function createEpisodeSource(model: Model, solution: EpisodeSolution): SolverRes
     frequency(event) {
       if (event === "dataLosses") return countDataLosses(solution, STORAGE_DATA_LOSS_KINDS);
       if (event !== "serviceOutages")
-        return countPerYear(solution, [
-          event === "splits" ? ReplicationResultColumn.SPLIT_BRAINS : ReplicationResultColumn.OUTAGES,
-        ]);
+        return countPerYear(
+          solution,
+          [event === "splits" ? ReplicationResultColumn.SPLIT_BRAINS : ReplicationResultColumn.OUTAGES],
+          YEAR * fine.leftOutRate,
+        );
       return estimateFromEpisodes(
         solution,
         ({ outages, unfinishedRates }) =>
           (YEAR * (sumRateLongerThan(outages, 0) + sum(unfinishedRates))) / model.services.count,
+        YEAR * fine.leftOutRate,
       );
     },
     siteFailovers: () => countPerYear(solution, [ReplicationResultColumn.SITE_FAILOVERS]),

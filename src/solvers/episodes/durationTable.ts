@@ -1,11 +1,16 @@
 import { sumBy } from "../../kernel/collections.js";
 import { bisectFirstTrueInteger, countSortedValuesAtMost } from "../../kernel/math/bisection.js";
-import { replaceWithSortOrder } from "./sortOrder.js";
+import { IndexSorter } from "./indexSorter.js";
 
 /** Durations in any order, each with how often it occurs per second. */
-export interface WeightedDurations {
-  readonly seconds: number[];
-  readonly rates: number[];
+export class WeightedDurations {
+  readonly seconds: number[] = [];
+  readonly rates: number[] = [];
+
+  add(seconds: number, rate: number): void {
+    this.seconds.push(seconds);
+    this.rates.push(rate);
+  }
 }
 
 /** An exceedance curve: ascending durations, and the rate per second of durations at least as long as each. */
@@ -19,24 +24,33 @@ export interface DurationTable {
 /** Durations are rounded up to a neighbor while that raises the rate of exceeding them by less than this share. */
 const MERGED_SHARE = 1e-3;
 
+const sorter = new IndexSorter();
+
 /** Builds the table of several lists, whose rates are multiplied by their weights. Durations of zero do not count. */
 export function buildDurationTable(lists: readonly WeightedDurations[], weights: readonly number[]): DurationTable {
-  const durations = ([] as number[]).concat(...lists.map(({ seconds }) => seconds));
-  const rates = ([] as number[]).concat(...lists.map((list, i) => list.rates.map((rate) => rate * weights[i])));
-  const order = replaceWithSortOrder(new Float64Array(durations));
+  const count = sumBy(lists, ({ seconds }) => seconds.length);
+  // Single precision absorbs rounding errors, so that fixed steps that add up to an RTO meet it.
+  const durations = sorter.reserveKeys(count);
+  const rates = new Float64Array(count);
+  for (let k = 0, at = 0; k < lists.length; k++) {
+    durations.set(lists[k].seconds, at);
+    for (let i = 0; i < lists[k].rates.length; i++) rates[at++] = lists[k].rates[i] * weights[k];
+  }
+  const order = sorter.sort(count);
   const seconds: number[] = [];
   const atLeast: number[] = [];
-  let [total, mergedUpTo, timeShare] = [0, -1, 0];
-  for (let i = order.length - 1; i >= 0 && durations[order[i]] > 0; i--) {
-    // Single precision absorbs rounding errors, so that fixed steps that add up to an RTO meet it.
-    const duration = Math.fround(durations[order[i]]);
+  let total = 0;
+  let mergedUpTo = -1;
+  let timeShare = 0;
+  for (let i = count - 1; i >= 0 && durations[order[i]] > 0; i--) {
+    const duration = durations[order[i]];
     total += rates[order[i]];
     timeShare += rates[order[i]] * duration;
-    if (total > mergedUpTo && duration !== seconds.at(-1)) {
+    if (total > mergedUpTo && (seconds.length === 0 || duration !== seconds[seconds.length - 1])) {
       seconds.push(duration);
+      atLeast.push(total);
       mergedUpTo = total * (1 + MERGED_SHARE);
-    }
-    atLeast[seconds.length - 1] = total;
+    } else atLeast[atLeast.length - 1] = total;
   }
   return { seconds: seconds.reverse(), atLeast: atLeast.reverse(), timeShare };
 }

@@ -2,7 +2,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { minBy, range, sumBy } from "../../kernel/collections.js";
 import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import { DISRUPTION_CLASS_COUNT, ReplicationResultColumn } from "../simulation/observers/measurementSpec.js";
-import type { WeightedDurations } from "./durationTable.js";
+import { WeightedDurations } from "./durationTable.js";
 import type { EpisodeGraph, EpisodeState, Exit, Timer } from "./episodeGraph.js";
 import { EpisodeRefusalError } from "./episodeRefusal.js";
 import type { Flow } from "./pointCloud.js";
@@ -33,6 +33,8 @@ interface Arrivals {
   rate: number;
   /** The probability of getting here after a single failure, summed over the failures. */
   firstOrder: number;
+  /** The rate of the flows in whose episode an outage has already ended. */
+  afterOutage: number;
   isQueued: boolean;
 }
 
@@ -48,11 +50,21 @@ const MIN_REACH = 60;
 /** Episodes that take more visits than this hardly ever end. */
 const MAX_VISITS = 20_000;
 
-const findQuickestTimer = ({ timers }: EpisodeState): Timer =>
-  minBy(timers, ({ distribution, speed }) => distribution.mean / speed);
+const findQuickestTimer = ({ timers }: EpisodeState): Timer => minBy(timers, ({ mean, speed }) => mean / speed);
 
-const listDurationsByKind = (): WeightedDurations[] =>
-  range(PLANNED_OUTAGE + 1).map(() => ({ seconds: [], rates: [] }));
+/** The weight of a race that follows every failure of some kind, where that of the most important state is 1. */
+const RACE_WEIGHT = 0.25;
+
+/** A timer whose mean is this many times that of another hardly ever fires first. */
+const MAX_RACE_RATIO = 100;
+
+function hasCloseRace({ timers, shortest }: EpisodeState): boolean {
+  let contenders = 0;
+  for (const { mean, speed } of timers) if (mean < MAX_RACE_RATIO * shortest * speed) contenders++;
+  return contenders > 1;
+}
+
+const listDurationsByKind = (): WeightedDurations[] => range(PLANNED_OUTAGE + 1).map(() => new WeightedDurations());
 
 /** Returns the rate of all incidents of the class that an incident kind belongs to. */
 export function sumIncidentRateOfClass(eventRates: ArrayLike<number>, kind: number): number {
@@ -76,7 +88,13 @@ export class EpisodeExpansion {
   /** The rate of the flows that were left out, and the share of time that they could take. */
   leftOutRate = 0;
   leftOutShare = 0;
+  /** The rate of outages that follow another in the same episode. */
+  repeatRate = 0;
+  /** The share of the current cloud in whose episode an outage has already ended. */
+  private afterOutage = 0;
   private unavailability = 0;
+  /** The rate at which each open outage of the current cloud ends at the current exit. */
+  private endingRates: number[] = [];
   private troubleShare = 0;
   private readonly arrivals = new Map<EpisodeState, Arrivals>();
   private readonly queue: Arrivals[] = [];
@@ -148,10 +166,16 @@ export class EpisodeExpansion {
     const { state, flows, rate, reach, firstOrder } = arrivals;
     if (!this.matters(state, rate, reach, firstOrder)) return;
     arrivals.flows = [];
-    arrivals.rate = arrivals.firstOrder = 0;
+    this.afterOutage = arrivals.afterOutage / rate;
+    arrivals.rate = arrivals.firstOrder = arrivals.afterOutage = 0;
     const stake = (rate * reach) / this.troubleShare + (rate * this.estimateOutageLeft(state)) / this.downtimeScale;
-    const points = this.resolution.points * Math.sqrt(Math.min(1, stake + this.getIncidentShare(state, rate)));
-    this.leave(PointCloud.merge(state, flows, Math.max(MIN_POINTS, points) / rate), firstOrder / rate);
+    // However brief a race is, its winner may decide whether a long outage follows.
+    const isRace = hasCloseRace(state);
+    const weight = stake + this.getIncidentShare(state, rate) + (isRace ? RACE_WEIGHT * firstOrder : 0);
+    const { points } = this.resolution;
+    const least = isRace ? Math.sqrt(points) / 2 : MIN_POINTS;
+    const count = Math.max(least, points * Math.sqrt(Math.min(1, weight)));
+    this.leave(new PointCloud(state, flows, rate, count), firstOrder / rate);
   }
 
   /** Counts the time that a cloud spends in its state, and sends it on through every exit. */
@@ -159,8 +183,12 @@ export class EpisodeExpansion {
     const { state, timeShare, timerRates } = cloud;
     this.timeShares.set(state.rewards, (this.timeShares.get(state.rewards) ?? 0) + timeShare);
     this.unavailability += timeShare * state.rewards[SERVICE_DOWN_SHARE_REWARD_INDEX];
-    for (let k = 0; k < timerRates.length; k++)
-      if (timerRates[k] > 0) this.send(cloud, k, state.timers[k], timerRates[k], firstOrderPerRate * timerRates[k]);
+    this.endingRates = state.outages.map(() => 0);
+    for (let k = 0; k < timerRates.length; k++) {
+      if (timerRates[k] === 0) continue;
+      this.send(cloud, k, state.timers[k], timerRates[k], firstOrderPerRate * timerRates[k]);
+      this.recordEndedOutages(cloud, k, timerRates[k]);
+    }
     const ownReach = this.arrivals.get(state)?.reach ?? 0;
     for (const clock of state.failureClocks) {
       const rate = timeShare * clock.rate;
@@ -173,22 +201,30 @@ export class EpisodeExpansion {
           this.reachByMode.set(clock.mode, Math.max(modeReach ?? 0, found));
       }
     }
+    this.recordEndedOutages(cloud, BY_FAILURE, timeShare * state.failureRate);
+  }
+
+  private recordEndedOutages(cloud: PointCloud, exit: number, exitRate: number): void {
+    const { outages, timers } = cloud.state;
+    for (let i = 0; i < outages.length; i++) {
+      const rate = this.endingRates[i];
+      if (rate === 0) continue;
+      cloud.recordAge(exit, rate / exitRate, timers.length + 2 * i, this.outages[outages[i].kind]);
+      cloud.recordAge(exit, rate / exitRate, timers.length + 2 * i + 1, this.recoveries[outages[i].kind]);
+      this.repeatRate += rate * this.afterOutage;
+      this.endingRates[i] = 0;
+    }
   }
 
   /** Sends a cloud through the transitions of one activity, and returns the mean reach of where they lead. */
   private send(cloud: PointCloud, exit: number, activity: Exit, exitRate: number, firstOrder: number): number {
-    const { state } = cloud;
     let reach = 0;
-    for (const transition of this.graph.getTransitions(state, activity)) {
+    for (const transition of this.graph.getTransitions(cloud.state, activity)) {
       const { to, probability } = transition;
       const flow = { cloud, exit, transition, rate: exitRate * probability };
       if (flow.rate === 0) continue;
       for (const column of transition.events) this.eventRates[column] += flow.rate;
-      for (const outage of transition.ended) {
-        const { kind } = state.outages[outage];
-        cloud.recordAge(flow, state.timers.length + 2 * outage, this.outages[kind]);
-        cloud.recordAge(flow, state.timers.length + 2 * outage + 1, this.recoveries[kind]);
-      }
+      for (const outage of transition.ended) this.endingRates[outage] += flow.rate;
       if (to.width === 0) this.endRates.set(to, (this.endRates.get(to) ?? 0) + flow.rate);
       else reach += probability * this.arrive(flow, firstOrder * probability).reach;
     }
@@ -199,12 +235,21 @@ export class EpisodeExpansion {
     const state = flow.transition.to;
     let arrivals = this.arrivals.get(state);
     if (!arrivals) {
-      arrivals = { state, reach: this.estimateReach(state, 1), flows: [], rate: 0, firstOrder: 0, isQueued: false };
+      arrivals = {
+        state,
+        reach: this.estimateReach(state, 1),
+        flows: [],
+        rate: 0,
+        firstOrder: 0,
+        afterOutage: 0,
+        isQueued: false,
+      };
       this.arrivals.set(state, arrivals);
     }
     arrivals.flows.push(flow);
     arrivals.rate += flow.rate;
     arrivals.firstOrder += firstOrder;
+    arrivals.afterOutage += flow.rate * (flow.transition.ended.length > 0 ? 1 : this.afterOutage);
     if (!arrivals.isQueued && this.matters(state, arrivals.rate, arrivals.reach, arrivals.firstOrder)) {
       arrivals.isQueued = true;
       this.queue.push(arrivals);

@@ -1,6 +1,5 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import { range } from "../../kernel/collections.js";
-import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { IntSequenceInterner } from "../../kernel/sequenceInterner.js";
 import type { ActivityOrChoiceKind, Model } from "../../kernel/stochasticModel.js";
 import { SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
@@ -59,6 +58,8 @@ export interface Transition {
   readonly to: EpisodeState;
   /** For each coordinate of the next state, the one that it continues. */
   readonly sources: readonly number[];
+  /** The timers of the next state that start, in that order. */
+  readonly started: readonly number[];
   /** The outages that end, by their index in the previous state. */
   readonly ended: readonly number[];
   /** The `ReplicationResultColumn` of each event that is counted. */
@@ -66,7 +67,7 @@ export interface Transition {
 }
 
 /** A further failure tends to fall into a long repair, so the time left can exceed the mean (the inspection paradox). */
-const estimateTimeLeft = ({ mean, variance }: Distribution): number =>
+const estimateTimeLeft = (mean: number, variance: number): number =>
   variance > mean * mean ? (mean + variance / mean) / 2 : mean;
 
 /** The states that a model passes through after failures. It grows on demand, since few of them matter. */
@@ -159,7 +160,9 @@ export class EpisodeGraph {
     }
     const ended: number[] = [];
     for (let i = 0; i < from.outages.length; i++) if (outages.every(({ previous }) => previous !== i)) ended.push(i);
-    this.found.push({ probability, to, sources, ended, events });
+    if (started.length > 1) started.sort((a, b) => step.startedIds.lastIndexOf(a) - step.startedIds.lastIndexOf(b));
+    for (let i = 0; i < started.length; i++) started[i] = pending.indexOf(started[i]);
+    this.found.push({ probability, to, sources, started, ended, events });
   }
 
   /** Returns the state that the step has reached, and sorts its timers into that state's order. */
@@ -192,10 +195,10 @@ export class EpisodeGraph {
     let shortest = YEAR;
     let longest = 0;
     const timers = timerIds.map((id): Timer => {
-      const { distribution, speed } = timings[clocks[id] >> 1];
-      shortest = Math.min(shortest, distribution.mean / speed);
-      longest = Math.max(longest, estimateTimeLeft(distribution) / (speed || 1));
-      return { id, transitions: null, distribution, speed };
+      const { distribution, speed, mean, variance } = timings[clocks[id] >> 1];
+      shortest = Math.min(shortest, mean / speed);
+      longest = Math.max(longest, estimateTimeLeft(mean, variance) / (speed || 1));
+      return { id, transitions: null, distribution, speed, mean, variance };
     });
     const failureClocks = this.mergeFailureClocks();
     const failureRate = failureClocks.reduce((total, { rate }) => total + rate, 0);
@@ -220,7 +223,7 @@ export class EpisodeGraph {
     const merged: FailureClock[] = [];
     for (const id of this.failureClockIds) {
       if (clocks[id] === ACTIVITY_NOT_PENDING) continue;
-      const { distribution, speed } = timings[clocks[id] >> 1];
+      const { mean, speed } = timings[clocks[id] >> 1];
       if (speed === 0) continue;
       const mode = clocks[id] * this.model.activities.length + kindOf[id];
       const twin = merged.find(
@@ -228,8 +231,8 @@ export class EpisodeGraph {
           other.mode === mode &&
           this.symmetry.areEquivalent(this.getKind(id).group, subjectOf[other.id], subjectOf[id]),
       );
-      if (twin) twin.rate += speed / distribution.mean;
-      else merged.push({ id, transitions: null, mode, rate: speed / distribution.mean });
+      if (twin) twin.rate += speed / mean;
+      else merged.push({ id, transitions: null, mode, rate: speed / mean });
     }
     return merged;
   }

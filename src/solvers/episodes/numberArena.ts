@@ -1,16 +1,20 @@
-const ARENA_BLOCK = 1 << 14;
+import { withRoom } from "../../kernel/portable.js";
 
-/** Hands out zeroed parts of large arrays, because a buffer for each of many small arrays is slow to allocate. */
+/** Hands out parts of one reused array, because thousands of small typed arrays are slow to allocate and to collect. */
 export class NumberArena {
-  private block = new ArrayBuffer(0);
+  /** `take` may replace this array with a longer copy. */
+  numbers = new Float64Array(0);
   private used = 0;
 
-  take(length: number): Float64Array {
-    if (this.used + 8 * length > this.block.byteLength) {
-      this.block = new ArrayBuffer(8 * Math.max(ARENA_BLOCK, length));
-      this.used = 0;
-    }
-    this.used += 8 * length;
-    return new Float64Array(this.block, this.used - 8 * length, length);
+  /** Returns the offset of a part, which may hold old values. */
+  take(length: number): number {
+    this.used += length;
+    if (this.used > this.numbers.length) this.numbers = withRoom(this.numbers, this.used);
+    return this.used - length;
+  }
+
+  /** Frees all parts. */
+  clear(): void {
+    this.used = 0;
   }
 }

@@ -24,7 +24,10 @@ export interface EpisodeFigures extends FigureScales {
   readonly outages: readonly DurationTable[];
   readonly recoveries: readonly DurationTable[];
   readonly unfinishedRates: readonly number[];
-  /** The share of episodes that were not followed to their end, and the share of time that they could take. */
+  /** The rate of outages that follow another in the same episode. */
+  readonly repeatRate: number;
+  /** The rate and the share of episodes that were not followed to their end, and the share of time that they could take. */
+  readonly leftOutRate: number;
   readonly leftOutEpisodes: number;
   readonly leftOutShare: number;
 }
@@ -42,7 +45,7 @@ export interface EpisodeSolution {
 const RESOLUTIONS = [
   { points: 256, tolerance: 2e-3, maxWork: 1e6 },
   { points: 1024, tolerance: 2e-4, maxWork: 3e6 },
-  { points: 4096, tolerance: 2e-5, maxWork: 5e6 },
+  { points: MAX_SLICES, tolerance: 2e-5, maxWork: 5e6 },
 ] as const;
 
 /** The largest relative error of the downtime that is accepted, and the largest that another resolution could cure. */
@@ -161,13 +164,15 @@ function combineExpansions(
     share: total(({ timeShares }) => timeShares.get(rewards) ?? 0),
   }));
   return {
-    points: Math.min(points, MAX_SLICES),
+    points,
     occupancy,
     unavailability: sumBy(occupancy, ({ rewards, share }) => share * rewards[SERVICE_DOWN_SHARE_REWARD_INDEX]),
     eventRates: expansions[0].eventRates.map((_, column) => total(({ eventRates }) => eventRates[column])),
     outages: tabulate("outages"),
     recoveries: tabulate("recoveries"),
     unfinishedRates: kinds.map((kind) => total(({ unfinishedRates }) => unfinishedRates[kind])),
+    repeatRate: total(({ repeatRate }) => repeatRate),
+    leftOutRate: total(({ leftOutRate }) => leftOutRate),
     leftOutEpisodes: total(({ leftOutRate }) => leftOutRate) / total(({ rate }) => rate),
     leftOutShare: total(({ leftOutShare }) => leftOutShare),
   };

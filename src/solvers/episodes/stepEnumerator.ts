@@ -20,6 +20,9 @@ import { EpisodeRefusalError } from "./episodeRefusal.js";
 export interface ActivityTiming {
   readonly distribution: Distribution;
   readonly speed: number;
+  /** Those of the distribution, whose many classes make it slow to read. */
+  readonly mean: number;
+  readonly variance: number;
 }
 
 /** A service that is down. */
@@ -54,11 +57,17 @@ export class StepEnumerator extends OutcomeEnumerator<WorldState> {
   readonly timings: ActivityTiming[] = [];
   /** The outages that are open before the step. */
   outagesBefore: readonly OpenOutage[] = [];
+  /** The ids of the timers that the step has started, in order. */
+  startedIds: number[] = [];
+  private readonly firstIds: Int32Array;
   private readonly row = new Float64Array(ReplicationResultColumn.REWARDS);
   private readonly tracker: OutageTracker<DurationCollector>;
   private readonly activities: Model["activities"];
   private readonly timingsOf = memoize((distribution: Distribution) =>
-    memoize((speed: number) => this.timings.push({ distribution, speed }) - 1),
+    memoize(
+      (speed: number) =>
+        this.timings.push({ distribution, speed, mean: distribution.mean, variance: distribution.variance }) - 1,
+    ),
   );
 
   constructor(
@@ -69,9 +78,15 @@ export class StepEnumerator extends OutcomeEnumerator<WorldState> {
   ) {
     super(model, ids, canonicalizer);
     const members = Math.max(...model.layout.groups.map(({ size }) => size));
+    this.firstIds = ids.firstOf;
     this.activities = model.activities;
     this.tracker = new OutageTracker(this.row, model.services.count, model.services.marked, members, HORIZON, 0, true);
     this.tracker.rto.fill(Number.POSITIVE_INFINITY);
+  }
+
+  override start(activity: number, subject: number, distribution: Distribution, speed = 1): void {
+    super.start(activity, subject, distribution, speed);
+    if (!this.activities[activity].clock) this.startedIds.push(this.firstIds[activity] + subject);
   }
 
   mark(mark: number, subject: number): void {
@@ -122,6 +137,7 @@ export class StepEnumerator extends OutcomeEnumerator<WorldState> {
 
   protected onExecution(): void {
     const { tracker } = this;
+    this.startedIds = [];
     tracker.begin(0);
     tracker.now = NOW;
     tracker.dirtyColumns = [];

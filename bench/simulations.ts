@@ -1,0 +1,2 @@
+import "../test/solvers/episodes/longSimulations.js";
+import "../test/solvers/randomClusters.js";

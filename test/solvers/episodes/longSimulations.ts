@@ -1,0 +1,108 @@
+// What the episode solver is compared with. `npm run simulations` stores the simulations of the shipped scenarios.
+import { readdirSync, readFileSync } from "node:fs";
+import { DISRUPTION_CLASSES } from "../../../src/cluster/disruption/disruptionClass.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
+import type { Estimate } from "../../../src/kernel/statistics/estimateArithmetic.js";
+import { computeEpisodeMetrics, measureEpisodeOutages } from "../../../src/metrics/fromEpisodes.js";
+import { computeMonteCarloMetrics } from "../../../src/metrics/fromMonteCarlo.js";
+import type { ModelMetrics } from "../../../src/metrics/solverMetricsResult.js";
+import type { EpisodeSolution } from "../../../src/solvers/episodes/solveEpisodes.js";
+import { buildDesignFromScenario, type ScenarioWithDesign } from "../../../src/study/evaluateDesign.js";
+import { buildMeasurementSpec } from "../../../src/study/method/buildMeasurementSpec.js";
+import { ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
+import { runMonteCarloReplications } from "../../../src/study/method/runMonteCarlo.js";
+import { estimateFromRareEventRun } from "../../../src/study/quickEvaluation.js";
+import { parseValidScenario } from "../../scenario/fixtures.js";
+
+export const SIMULATIONS_FILE = "test/solvers/episodes/longSimulations.jsonl";
+
+/** About four standard errors, so that a thousand intervals rarely hold one that misses. */
+const LEVEL = 0.9999;
+
+const FIGURES = {
+  unavailability: (metrics) => metrics.perService.unavailability,
+  outages: (metrics) => metrics.perService.outagesPerYear,
+  lateOutages: (metrics) => metrics.violations?.perYear,
+  yearWithoutLateOutage: (metrics) => metrics.violations?.yearWithout,
+  dataLosses: (metrics) => metrics.dataLosses(),
+  splitBrains: (metrics) => metrics.splitBrain.incidentsPerYear,
+} satisfies Record<string, (metrics: ModelMetrics) => Estimate | undefined>;
+
+/** The interval and the mean of each figure that is known. */
+export type Figures = Partial<Record<keyof typeof FIGURES, readonly [low: number, mean: number, high: number]>>;
+
+export interface LongSimulation {
+  /** The RTO in seconds, which about a tenth of the outages exceed. */
+  readonly rto: number;
+  readonly figures: Figures;
+}
+
+export const listShippedClusters = (): string[] =>
+  readdirSync("scenarios", { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".yaml") && !name.startsWith("files"))
+    .map((name) => `scenarios/${name}`)
+    .filter((file) => /^architecture:/m.test(readFileSync(file, "utf8")))
+    .sort();
+
+/** Returns null if the scenario does not fit its architecture. */
+export function buildCluster(text: string): ScenarioWithDesign | null {
+  const built = buildDesignFromScenario(parseValidScenario(text));
+  return "design" in built ? built : null;
+}
+
+export const readFigures = (metrics: ModelMetrics): Figures =>
+  Object.fromEntries(
+    Object.entries(FIGURES).flatMap(([name, read]) => {
+      const found = read(metrics);
+      return found && Number.isFinite(found.high) ? [[name, [found.low, found.mean ?? found.low, found.high]]] : [];
+    }),
+  );
+
+const observeWithRto = ({ scenario }: ScenarioWithDesign, rto: number) => ({
+  ...buildMeasurementSpec(scenario),
+  rto: DISRUPTION_CLASSES.map(() => rto),
+  rtoTargetShare: undefined,
+  charges: undefined,
+});
+
+export const readEpisodeFigures = (cluster: ScenarioWithDesign, solution: EpisodeSolution, rto: number): Figures =>
+  readFigures({
+    ...computeEpisodeMetrics(cluster.design.model, solution),
+    ...measureEpisodeOutages(cluster.design.model, solution, observeWithRto(cluster, rto)),
+  });
+
+/** Simulates about this many events. If that leaves the downtime vague, rare-event sampling may give a better one. */
+export function simulateLong(cluster: ScenarioWithDesign, events: number): LongSimulation {
+  const { model } = cluster.design;
+  const rule = { seed: "episodes", replications: "auto", precision: 1e-3, level: LEVEL } as const;
+  const observe = (rto: number) => ({ ...observeWithRto(cluster, rto), horizon: 100 * YEAR });
+  const simulate = (rto: number, maxEvents: number) =>
+    computeMonteCarloMetrics(
+      model,
+      runMonteCarloReplications(model, observe(rto), { ...rule, maxEvents }),
+      null,
+      LEVEL,
+    );
+  const pilot = simulate(YEAR, events / 20).outageDuration;
+  const rto = Number((0.77 * (pilot?.p95.mean ?? pilot?.max ?? 3600)).toPrecision(4));
+  const figures = readFigures(simulate(rto, events));
+  const [low, mean, high] = figures.unavailability!;
+  if (high < 1.05 * mean) return { rto, figures };
+  const run = new ImportanceSamplingRun(model, observe(rto), rule.seed);
+  const rare = estimateFromRareEventRun(model, run, { ...rule, maxEvents: events / 6 });
+  const better = rare && readFigures(rare).unavailability;
+  return {
+    rto,
+    figures: better && better[2] - better[0] < high - low ? { ...figures, unavailability: better } : figures,
+  };
+}
+
+/** Describes the figures whose intervals do not overlap. */
+export const listDisagreements = (solved: Figures, reference: Figures): string[] =>
+  Object.entries(reference).flatMap(([name, expected]) => {
+    const found = solved[name as keyof Figures];
+    const format = (interval: readonly number[]) => interval.map((value) => value.toPrecision(4)).join(" ");
+    return found && !(found[0] <= expected[2] && expected[0] <= found[2])
+      ? [`${name}: solved ${format(found)}, expected ${format(expected)}`]
+      : [];
+  });
