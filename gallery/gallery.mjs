@@ -7,6 +7,7 @@ import {
   compare,
   DEFAULT_ASK,
   drill,
+  evaluatePlan,
   fit as fitOutages,
   parseCapacityFile,
   parseQuotesFile,
@@ -128,6 +129,11 @@ const sections = {
       fitOutages(readFileSync(new URL("../scenarios/files/outages.csv", import.meta.url), "utf8")),
     ),
   "plan scenarios/decisions/crm-rto-2d.yaml": () => charts.createPlanCharts(readStoredPlan("crm-rto-2d")),
+  "plan --rto 4h --downtime-cost '$12000/h' --draw map": () =>
+    selectChart(
+      "map",
+      charts.createPlanCharts(evaluatePlan({ needs: {} }).plan({ rto: "4h", downtimeCost: "$12000/h" })),
+    ),
   "drill scenarios/drills/two-node-split-brain.yaml": () =>
     charts.createDrillCharts(runExperiment("drills/two-node-split-brain")),
   "drill scenarios/drills/retry-storm.yaml": () => charts.createDrillCharts(runExperiment("drills/retry-storm")),

@@ -23,7 +23,7 @@ export interface PlanChanges {
   readonly downtimeCost?: string | undefined;
   /** The cost of lost writes: "$1000/min". */
   readonly dataLossCost?: string | undefined;
-  /** A price list: "cloud", or "{server: $9000}". */
+  /** A price list: "cloud", or "{like: own-hardware, server: $9000}". */
   readonly prices?: string | undefined;
 }
 

@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { buildPlanReport } from "../../../src/report/plan/planReport.js";
+import { report } from "../../../src/api/htmlReport.js";
 import type { PlanResult } from "../../../src/results/planResultSchema.js";
 import { launchBrowser, skipBrowserTests } from "../charts/browserHelpers.js";
+import { buildExampleMap } from "../charts/exampleMap.js";
 import { readStoredPlan } from "../storedPlans.js";
-import { renderWithoutCharts } from "./reportHelpers.js";
 
 /** Makes every list of a plan longer than the first page can hold, and its title several lines long. */
 function lengthen(result: PlanResult): PlanResult {
@@ -38,6 +38,8 @@ const PLANS: Readonly<Record<string, () => PlanResult>> = {
   "five targets, many risks and a long title": () => lengthen(readStoredPlan("five-targets")),
 };
 
+const MAP = buildExampleMap("5432111111111", ...Array<string>(13).fill("1111111110000"));
+
 /** The widest font that a report falls back to. */
 const WIDE_FONT_CSS = ["", "-Bold"]
   .map((kind) => {
@@ -57,7 +59,7 @@ describe.skipIf(skipBrowserTests)("a plan's report, printed", () => {
     "has one page for the decision and three at most, on A4 and Letter, with %s",
     async (_, create) => {
       const page = await browser.newPage({ viewport: { width: 375, height: 700 } });
-      await page.setContent(await renderWithoutCharts(buildPlanReport(create())));
+      await page.setContent(await report({ ...create(), map: MAP }));
       expect(await page.evaluate("document.documentElement.scrollWidth"), "on a phone").toBe(375);
       const countPages = async (format: string) =>
         (await page.pdf({ format })).toString("latin1").match(/\/Type \/Page\b/g)!.length;

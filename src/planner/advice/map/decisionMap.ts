@@ -15,10 +15,15 @@ import { extractCandidateIdentity } from "../explanation/candidateResult.js";
 import { fillGrid } from "./fillGrid.js";
 
 const USUAL_RTOS = [
-  ...[10, 30],
   ...[1, 2, 5, 15, 30].map((minutes) => minutes * MINUTE),
   ...[1, 2, 4, 8, 12, 24, 48, 96].map((hours) => hours * HOUR),
 ];
+
+/**
+ * Only a request with an RTO of a minute or less gets these columns. They decide between kinds of HA, and take the
+ * longest, since a search evaluates nearly every design if few are feasible.
+ */
+const SHORT_RTOS = [10, 30];
 
 /** The powers of ten that the downtime costs span. */
 const COST_DECADES = 4;
@@ -43,7 +48,9 @@ export function mapDecisions(
   const { rto } = requirements.objectives;
   const targets = listRtoRpoTargets(rto);
   const varied = targets.find(({ of }) => of === "node") ?? targets[0];
-  const rtos = varied ? insertSorted(USUAL_RTOS, varied.seconds) : [...USUAL_RTOS, null];
+  const rtos = varied
+    ? insertSorted([...(varied.seconds <= MINUTE ? SHORT_RTOS : []), ...USUAL_RTOS], varied.seconds)
+    : [...USUAL_RTOS, null];
   // Converting between hours and seconds must not turn a round cost into a row of its own.
   const ownCost = Number((requirements.downtimeCost * HOUR).toPrecision(12));
   const costs = insertSorted(listRoundCostsPerHour(context.base, ownCost), ownCost);

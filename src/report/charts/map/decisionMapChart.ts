@@ -1,5 +1,6 @@
 import { formatMoneyAmount, formatRoughMoney } from "../../../input/format/numbers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { groupBy } from "../../../kernel/collections.js";
 import { formatCandidate } from "../../../planner/designs/candidateNames.js";
 import type { DecisionMap, PlanResult, WinningDesign } from "../../../results/planResultSchema.js";
 import { getScenarioTitle } from "../scenarioTitle.js";
@@ -17,10 +18,12 @@ import {
   SMALL_FONT_SIZE,
 } from "../vegaLitePrimitives.js";
 import { describeMapFinding } from "./mapFinding.js";
-import { type CellRange, listMapRegions, listRectangles, type MapCell, type MapRegion } from "./mapRegions.js";
+import { listMapRegions, listRectangles, type MapCell, type MapRegion } from "./mapRegions.js";
 
 /** Sizes in pixels. The title of the cost axis is above the plot, and the RTO axis below it. */
 const [PLOT_TOP, ROW_HEIGHT, AXIS_HEIGHT, LINE_HEIGHT, PADDING] = [20, 32, 48, 14, 2];
+/** The pixels that a one-line subtitle has for the title of the scenario. */
+const MAX_NAME_WIDTH = 380;
 
 const STRATEGY_COLORS: Readonly<Record<WinningDesign["strategy"], string>> = {
   none: CHART_COLORS[1],
@@ -54,8 +57,9 @@ export function createDecisionMapChart(
   return {
     title: createChartTitle(
       describeMapFinding(map, currency),
-      name && truncateToPixels(name, 230, SMALL_FONT_SIZE),
-      "The design with the lowest total cost that meets all your requirements",
+      name
+        ? `${truncateToPixels(name, MAX_NAME_WIDTH, SMALL_FONT_SIZE)}: the feasible design with the lowest total cost`
+        : "The design with the lowest total cost that meets your requirements. Prices exclude downtime",
     ),
     ...createBoxAndLineDiagram(MAX_CHART_WIDTH, bottom + AXIS_HEIGHT + key.length * (LINE_HEIGHT + PADDING), [
       ...regions.map((region) => fillRegion(map, region, locate)),
@@ -77,12 +81,14 @@ interface TextLine {
   readonly y: number;
   readonly text: string;
   readonly isBold?: boolean;
+  readonly isRotated?: boolean;
 }
 
-const drawText = (lines: readonly TextLine[], align = "center"): DiagramShapes[] => [
-  { labels: lines.filter(({ isBold }) => !isBold), mark: { align } },
-  { labels: lines.filter(({ isBold }) => isBold), mark: { align, fontWeight: "bold" } },
-];
+const drawText = (lines: readonly TextLine[], align = "center"): DiagramShapes[] =>
+  [...groupBy(lines, ({ isBold, isRotated }) => `${isBold} ${isRotated}`).values()].map((labels) => ({
+    labels,
+    mark: { align, fontWeight: labels[0]!.isBold ? "bold" : "normal", angle: labels[0]!.isRotated ? 270 : 0 },
+  }));
 
 const getCenter = ({ left, right, top, bottom }: DiagramBox) => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
 
@@ -154,7 +160,7 @@ function labelRegions(
   const labels = regions.flatMap(({ design, cells }) => {
     const { name, details } = describeRegion(map, design, currency);
     const free = cells.filter(({ row, column }) => row !== map.own.row || column !== map.own.column);
-    const boxes = listRectangles(free).map((range: CellRange) => locate(...range));
+    const boxes = listRectangles(free).map((range) => locate(...range));
     const whole = fitLabel(boxes, name, details);
     if (whole) return whole;
     const sign = free.length === 0 ? "You" : `(${++count})`;
@@ -169,23 +175,28 @@ function labelRegions(
 
 /** Names a design. The repair contract is named only where it differs from that of the cheapest design. */
 function describeRegion({ designs }: DecisionMap, index: number | null, currency: string) {
-  if (index === null) return { name: "No option", details: "" };
+  if (index === null) return { name: "No feasible option", details: "" };
   const design = designs[index]!;
   const [name, ...details] = formatCandidate(design, { ...designs[0]!, settings: null, practices: [] }).split(", ");
   return { name: name!, details: [...details, `${formatRoughMoney(design.infrastructure, currency)}/yr`].join(", ") };
 }
 
-/** Centers a bold name and its details in the first box that has room for them. */
+/** Centers a bold name and its details in the first box that has room for them, reading upward if none is wide enough. */
 function fitLabel(boxes: readonly DiagramBox[], name: string, details: string): TextLine[] | undefined {
-  for (const box of boxes) {
-    const width = box.right - box.left - 2 * PADDING;
-    const wrap = (words: string, isBold: boolean) =>
-      wrapToPixels(words, width - 2 * PADDING, SMALL_FONT_SIZE, isBold).map((text) => ({ text, isBold }));
-    const lines = [...wrap(name, true), ...wrap(details, false)];
-    if (lines.length * LINE_HEIGHT > box.bottom - box.top - 2 * PADDING) continue;
-    if (lines.some(({ text, isBold }) => estimateTextWidth(text, SMALL_FONT_SIZE, isBold) > width)) continue;
-    const { x, y } = getCenter(box);
-    return lines.map((line, i) => ({ ...line, x, y: y + (i - (lines.length - 1) / 2) * LINE_HEIGHT }));
-  }
+  for (const isRotated of [false, true])
+    for (const box of boxes) {
+      const [across, down] = [box.right - box.left - 2 * PADDING, box.bottom - box.top - 2 * PADDING];
+      const [width, height] = isRotated ? [down, across] : [across, down];
+      const wrap = (words: string, isBold: boolean) =>
+        wrapToPixels(words, width - 2 * PADDING, SMALL_FONT_SIZE, isBold).map((text) => ({ text, isBold, isRotated }));
+      const lines = [...wrap(name, true), ...wrap(details, false)];
+      if (lines.length * LINE_HEIGHT > height) continue;
+      if (lines.some(({ text, isBold }) => estimateTextWidth(text, SMALL_FONT_SIZE, isBold) > width)) continue;
+      const { x, y } = getCenter(box);
+      return lines.map((line, i) => {
+        const offset = (i - (lines.length - 1) / 2) * LINE_HEIGHT;
+        return isRotated ? { ...line, x: x + offset, y } : { ...line, x, y: y + offset };
+      });
+    }
   return undefined;
 }

@@ -21,9 +21,9 @@ export function describeMapFinding(
   const cost = costs.find((_, row) => isAllHa(cells.slice(row)));
   const conditions = flattenAndDropFalsy(
     typeof rto === "number" && `the RTO is ${formatDuration(rto)} or less`,
-    cost !== undefined && `an hour of downtime costs ${formatMoneyAmount(cost, currency)} or more`,
+    cost !== undefined && `downtime costs ${formatMoneyAmount(cost, currency)}/h or more`,
   );
   return conditions.length > 0
-    ? `High availability wins if ${conditions.join(", or if ")}`
+    ? `HA wins if ${conditions.join(", or ")}`
     : "High availability wins only at some combinations of RTO and downtime cost";
 }

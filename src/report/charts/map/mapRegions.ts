@@ -10,7 +10,7 @@ export interface MapRegion {
 }
 
 /** A rectangle of cells, from its lowest row and column to its highest. */
-export type CellRange = readonly [first: MapCell, last: MapCell];
+type CellRange = readonly [first: MapCell, last: MapCell];
 
 /** Splits a map into its regions by flood fill. */
 export function listMapRegions({ cells }: DecisionMap): MapRegion[] {
