@@ -23,6 +23,9 @@ import type { SimulationMeasurementSpec } from "../solvers/simulation/observers/
 import { DISRUPTION_CLASS_COUNT, ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
 
 /** The least relative error of a figure, since two resolutions can agree by chance. */
+const MIN_ERROR = 0.01;
+
+/** The relative difference below which two designs tie. Similar designs share their points, and so much of their error. */
 export const EPISODE_TOLERANCE = 0.005;
 
 /**
@@ -35,7 +38,7 @@ export function estimateFromEpisodes(
   leftOut = 0,
 ): Estimate {
   const mean = read(fine);
-  const error = Math.abs(mean - read(coarse)) + EPISODE_TOLERANCE * mean;
+  const error = Math.abs(mean - read(coarse)) + MIN_ERROR * mean;
   return { mean, low: Math.max(0, mean - error), high: mean + error + leftOut, level: 1 };
 }
 
@@ -48,7 +51,7 @@ export const isKindTested = ({ fine }: EpisodeSolution, kind: number): boolean =
   sumIncidentRate(fine, [kind]) > NEGLIGIBLE_KIND_SHARE * sumIncidentRateOfClass(fine.eventRates, kind);
 
 /** The error of a lattice, as a share of the standard error that as many random points would have. */
-const LATTICE_ERROR = 0.55;
+const LATTICE_ERROR = 0.3;
 
 /** Answers questions about recovery times for any RTO, without solving again. */
 export class EpisodeRecoveries {

@@ -1,5 +1,7 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import { minBy, range, sumBy } from "../../kernel/collections.js";
+import { getOrCompute } from "../../kernel/memoize.js";
+import { withRoom } from "../../kernel/portable.js";
 import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import { DISRUPTION_CLASS_COUNT, ReplicationResultColumn } from "../simulation/observers/measurementSpec.js";
 import { WeightedDurations } from "./durationTable.js";
@@ -52,6 +54,9 @@ const MAX_VISITS = 20_000;
 
 const findQuickestTimer = ({ timers }: EpisodeState): Timer => minBy(timers, ({ mean, speed }) => mean / speed);
 
+/** The time that a state takes is a guess at its importance, which counts this much once its downtime is known. */
+const KNOWN_TROUBLE_WEIGHT = 1 / 16;
+
 /** The weight of a race that follows every failure of some kind, where that of the most important state is 1. */
 const RACE_WEIGHT = 0.25;
 
@@ -94,15 +99,19 @@ export class EpisodeExpansion {
   private afterOutage = 0;
   private unavailability = 0;
   /** The rate at which each open outage of the current cloud ends at the current exit. */
-  private endingRates: number[] = [];
+  private endingRates = new Float64Array(4);
+  private readonly clouds: PointCloud[] = [];
   private troubleShare = 0;
   private readonly arrivals = new Map<EpisodeState, Arrivals>();
   private readonly queue: Arrivals[] = [];
   private readonly outageLeft = new Map<EpisodeState, number>();
+  /** For each state, the rate of its visits and the unavailability from there to the end of their episodes. */
+  private readonly importance = new Map<EpisodeState, { rate: number; downtime: number }>();
   private readonly reachByMode = new Map<number, number>();
 
   /**
    * @param rate the episodes per second.
+   * @param coarser the expansion of the same state at the previous resolution.
    * @throws EpisodeRefusalError if the model does not suit the method.
    */
   constructor(
@@ -111,6 +120,7 @@ export class EpisodeExpansion {
     readonly rate: number,
     private readonly resolution: Resolution,
     private readonly scales: FigureScales,
+    private readonly coarser?: EpisodeExpansion,
   ) {
     this.leave(PointCloud.start(root, rate), 0);
     for (const one of this.arrivals.values()) this.troubleShare += one.rate * one.reach;
@@ -120,6 +130,24 @@ export class EpisodeExpansion {
     }
     for (const one of this.arrivals.values()) this.leaveOut(one.state, one.rate, one.reach);
     this.arrivals.clear();
+    this.traceDowntimeBack();
+    if (coarser) this.keepRareEnds(coarser);
+  }
+
+  /** Credits the downtime of each cloud to those that lead to it, so that a finer resolution knows where points matter. */
+  private traceDowntimeBack(): void {
+    for (let cloud = this.clouds.pop(); cloud; cloud = this.clouds.pop()) {
+      for (const flow of cloud.flows) flow.cloud.downtimeAhead += (cloud.downtimeAhead * flow.rate) / cloud.rate;
+      const sums = getOrCompute(this.importance, cloud.state, () => ({ rate: 0, downtime: 0 }));
+      sums.rate += cloud.rate;
+      sums.downtime += cloud.downtimeAhead;
+    }
+  }
+
+  /** A healthy state that has turned out to be rare is followed less far, but must not lose the ways out of it. */
+  private keepRareEnds({ endRates, rate }: EpisodeExpansion): void {
+    for (const [end, endRate] of endRates)
+      if (!this.endRates.has(end)) this.endRates.set(end, (endRate / rate) * this.rate);
   }
 
   private get downtimeScale(): number {
@@ -168,7 +196,10 @@ export class EpisodeExpansion {
     arrivals.flows = [];
     this.afterOutage = arrivals.afterOutage / rate;
     arrivals.rate = arrivals.firstOrder = arrivals.afterOutage = 0;
-    const stake = (rate * reach) / this.troubleShare + (rate * this.estimateOutageLeft(state)) / this.downtimeScale;
+    const known = this.coarser?.importance.get(state);
+    const secondsDown = known ? known.downtime / known.rate : this.estimateOutageLeft(state);
+    const trouble = ((known ? KNOWN_TROUBLE_WEIGHT : 1) * rate * reach) / this.troubleShare;
+    const stake = trouble + (rate * secondsDown) / this.downtimeScale;
     // However brief a race is, its winner may decide whether a long outage follows.
     const isRace = hasCloseRace(state);
     const weight = stake + this.getIncidentShare(state, rate) + (isRace ? RACE_WEIGHT * firstOrder : 0);
@@ -180,14 +211,16 @@ export class EpisodeExpansion {
 
   /** Counts the time that a cloud spends in its state, and sends it on through every exit. */
   private leave(cloud: PointCloud, firstOrderPerRate: number): void {
-    const { state, timeShare, timerRates } = cloud;
+    const { state, timeShare } = cloud;
+    this.clouds.push(cloud);
     this.timeShares.set(state.rewards, (this.timeShares.get(state.rewards) ?? 0) + timeShare);
     this.unavailability += timeShare * state.rewards[SERVICE_DOWN_SHARE_REWARD_INDEX];
-    this.endingRates = state.outages.map(() => 0);
-    for (let k = 0; k < timerRates.length; k++) {
-      if (timerRates[k] === 0) continue;
-      this.send(cloud, k, state.timers[k], timerRates[k], firstOrderPerRate * timerRates[k]);
-      this.recordEndedOutages(cloud, k, timerRates[k]);
+    this.endingRates = withRoom(this.endingRates, state.outages.length);
+    for (let k = 0; k < state.timers.length; k++) {
+      const rate = cloud.getTimerRate(k);
+      if (rate === 0) continue;
+      this.send(cloud, k, state.timers[k], rate, firstOrderPerRate * rate);
+      this.recordEndedOutages(cloud, k, rate);
     }
     const ownReach = this.arrivals.get(state)?.reach ?? 0;
     for (const clock of state.failureClocks) {

@@ -151,9 +151,10 @@ export class EpisodeGraph {
       clocks[id] &= ~1;
     }
     const to = this.intern(pending, outages);
-    const sources = pending.map((id) =>
-      started.includes(id) ? NEW_COORDINATE : from.timers.findIndex((timer) => timer.id === id),
-    );
+    // Loops instead of `map`, whose arrays change their kind once it is optimized, and then deoptimize their readers.
+    const sources: number[] = [];
+    for (const id of pending)
+      sources.push(started.includes(id) ? NEW_COORDINATE : from.timers.findIndex((timer) => timer.id === id));
     for (const { previous, isJustDeclared } of outages) {
       const age = from.timers.length + 2 * previous;
       sources.push(previous < 0 ? NEW_COORDINATE : age, previous < 0 || isJustDeclared ? NEW_COORDINATE : age + 1);
@@ -194,12 +195,13 @@ export class EpisodeGraph {
     packed.set(clocks, world.cells.length);
     let shortest = YEAR;
     let longest = 0;
-    const timers = timerIds.map((id): Timer => {
+    const timers: Timer[] = [];
+    for (const id of timerIds) {
       const { distribution, speed, mean, variance } = timings[clocks[id] >> 1];
       shortest = Math.min(shortest, mean / speed);
       longest = Math.max(longest, estimateTimeLeft(mean, variance) / (speed || 1));
-      return { id, transitions: null, distribution, speed, mean, variance };
-    });
+      timers.push({ id, transitions: null, distribution, speed, mean, variance });
+    }
     const failureClocks = this.mergeFailureClocks();
     const failureRate = failureClocks.reduce((total, { rate }) => total + rate, 0);
     const width = timers.length + 2 * outages.length;

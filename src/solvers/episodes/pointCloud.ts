@@ -1,5 +1,5 @@
-import { maxBy } from "../../kernel/collections.js";
 import { expm1, log1p } from "../../kernel/math/deterministicMath.js";
+import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import type { SliceSpread } from "./distributionSlices.js";
 import { getLastSliceSpread, getSliceMeans } from "./distributionSlices.js";
 import type { WeightedDurations } from "./durationTable.js";
@@ -68,8 +68,10 @@ const sorter = new IndexSorter();
 export class PointCloud {
   /** The share of all time that is spent here. */
   readonly timeShare: number;
-  /** The rate at which each timer ends the visit. */
-  readonly timerRates: number[] = [];
+  /** The unavailability that arises here, to which an expansion adds that of the clouds that follow. */
+  downtimeAhead: number;
+  /** The offset in the arena of the rate at which each timer ends the visit. */
+  private readonly timerRates: number;
   /** The timers in the order in which the largest flow has started them. As in a simulation, that order breaks ties. */
   private readonly startOrder: number[] = [];
   /** The number of lattice dimensions that the points have used. */
@@ -92,13 +94,14 @@ export class PointCloud {
    */
   constructor(
     readonly state: EpisodeState,
-    flows: readonly Flow[],
-    rate: number,
+    readonly flows: readonly Flow[],
+    readonly rate: number,
     points: number,
   ) {
     let capacity = 1;
     for (const flow of flows) capacity += toSliceCount((flow.rate / rate) * points) + 1;
     this.size = COORDINATES + state.width;
+    this.timerRates = arena.take(state.timers.length);
     this.begin = this.end = arena.take(capacity * this.size);
     if (flows.length > 0) this.merge(flows, rate, points);
     else {
@@ -106,6 +109,12 @@ export class PointCloud {
       this.end += this.size;
     }
     this.timeShare = this.race();
+    this.downtimeAhead = this.timeShare * state.rewards[SERVICE_DOWN_SHARE_REWARD_INDEX];
+  }
+
+  /** Returns the rate at which a timer ends the visit. */
+  getTimerRate(timer: number): number {
+    return arena.numbers[this.timerRates + timer];
   }
 
   /** Adds the values that an age has at an exit to a list of durations, for a share of what takes that exit. */
@@ -150,7 +159,7 @@ export class PointCloud {
     const { startOrder, timerRates, end, size } = this;
     const { numbers } = arena;
     let timeShare = 0;
-    for (let k = 0; k < timers.length; k++) timerRates.push(0);
+    for (let k = 0; k < timers.length; k++) numbers[timerRates + k] = 0;
     for (let point = this.begin; point < end; point += size) {
       let wait = Number.POSITIVE_INFINITY;
       let first = -1;
@@ -167,7 +176,7 @@ export class PointCloud {
       numbers[point + FIRST_TIMER] = first;
       numbers[point + FAILURE_CHANCE] = chance;
       timeShare += numbers[point + WEIGHT] * (failureRate > 0 ? chance / failureRate : wait);
-      if (first >= 0) timerRates[first] += numbers[point + WEIGHT] * (1 - chance);
+      if (first >= 0) numbers[timerRates + first] += numbers[point + WEIGHT] * (1 - chance);
     }
     return timeShare;
   }
@@ -348,9 +357,10 @@ const MIN_SPREAD = 1e-3;
 /** Returns the timer with the largest variance if its coefficient of variation is over 0.7, and otherwise −1. */
 function findLongTailedTimer({ timers }: EpisodeState): number {
   if (timers.length === 0) return -1;
-  const widest = maxBy(timers, ({ variance }) => variance);
-  const { mean, variance } = widest;
-  return variance > (mean * mean) / 2 ? timers.indexOf(widest) : -1;
+  let widest = 0;
+  for (let k = 1; k < timers.length; k++) if (timers[k].variance > timers[widest].variance) widest = k;
+  const { mean, variance } = timers[widest];
+  return variance > (mean * mean) / 2 ? widest : -1;
 }
 
 /** Finds the continued timer with the largest variance, or else the oldest outage, or else any timer; −1 if all are new. */

@@ -50,7 +50,7 @@ const RESOLUTIONS = [
 
 /** The largest relative error of the downtime that is accepted, and the largest that another resolution could cure. */
 const MAX_ERROR = 0.05;
-const MAX_CURABLE_ERROR = 0.3;
+const MAX_CURABLE_ERROR = 0.5;
 
 /** An error of a second a year is accepted however small the downtime is. */
 const NEGLIGIBLE_ERROR = 1 / YEAR;
@@ -86,6 +86,7 @@ export function solveEpisodes(model: Model): EpisodeSolution | { readonly refusa
 
 interface Pass {
   readonly figures: EpisodeFigures;
+  readonly expansions: ReadonlyMap<EpisodeState, EpisodeExpansion>;
   /** The episodes per second that begin in each healthy state. */
   readonly startRates: ReadonlyMap<EpisodeState, number>;
 }
@@ -110,6 +111,7 @@ function solveAtResolution(
       previous?.startRates.get(root) || root.failureRate,
       resolution,
       scales,
+      previous?.expansions.get(root),
     );
     expansions.push(expansion);
     for (const end of expansion.endRates.keys()) roots.add(end);
@@ -117,6 +119,7 @@ function solveAtResolution(
   const weights = weighExpansions([...roots], expansions);
   return {
     figures: combineExpansions(expansions, weights, resolution),
+    expansions: new Map([...roots].map((root, i) => [root, expansions[i]])),
     startRates: new Map([...roots].map((root, i) => [root, weights[i] * expansions[i].rate])),
   };
 }
