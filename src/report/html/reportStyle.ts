@@ -84,7 +84,7 @@ details { margin: .5em 0; } summary { color: var(--accent); font-weight: bold; c
   .table, figure { overflow: visible; }
   figure svg { max-width: 90%; }
   :is(#services, #after) svg { max-width: 100%; max-height: 225mm; }
-  #after svg { max-height: 110mm; }
+  :is(#after, #map) svg { max-height: 110mm; }
   tr, figure, li, .conclusion, .diagram, .figures { break-inside: avoid; }
   h2, h3, thead, p:has(+ .table, + ul, + pre) { break-after: avoid; }
 }`;

@@ -26,7 +26,7 @@ const USUAL_RTOS = [
 const SHORT_RTOS = [10, 30];
 
 /** The powers of ten that the downtime costs span. */
-const COST_DECADES = 4;
+const COST_DECADES = 3;
 
 /** Returns a clause that says why a problem has no decision map; undefined if it has one. */
 export function explainMapOmission({ context, space }: PlanProblem): string | undefined {
@@ -53,7 +53,7 @@ export function mapDecisions(
     : [...USUAL_RTOS, null];
   // Converting between hours and seconds must not turn a round cost into a row of its own.
   const ownCost = Number((requirements.downtimeCost * HOUR).toPrecision(12));
-  const costs = insertSorted(listRoundCostsPerHour(context.base, ownCost), ownCost);
+  const costs = insertSorted(listRoundCostsPerHour(context, ownCost), ownCost);
 
   let searches = 0;
   // Total costs are linear in the downtime cost, and a longer RTO only adds options, so each winner's cells are adjacent.
@@ -96,12 +96,12 @@ const insertSorted = (values: readonly number[], value: number): number[] =>
   unique([...values, value]).sort((a, b) => a - b);
 
 /**
- * Lists costs in steps of 1, 2, 5. They follow the price of a node, so that they suit any currency: $100 to $1,000,000
- * an hour at a few thousand dollars a year. The range moves as far as it must to include `own`, unless that is zero.
+ * Lists costs in steps of 1, 2, 5. They follow the price of a node for each service, so that they suit any currency:
+ * $100 to $100,000 an hour at a few thousand dollars a year. The range moves to include `own`, unless that is zero.
  */
-function listRoundCostsPerHour(scenario: Scenario, own: number): number[] {
+function listRoundCostsPerHour({ base, services }: ParsedPlanRequest, own: number): number[] {
   const getExponent = (value: number): number => Number(value.toExponential().split("e")[1]);
-  const usual = getExponent(computeAnnualCostPerNode(scenario) || 1000) - 1;
+  const usual = getExponent(services * computeAnnualCostPerNode(base) || 1000) - 1;
   const first = own === 0 ? usual : Math.min(getExponent(own), Math.max(usual, getExponent(own) + 1 - COST_DECADES));
   return range(3 * COST_DECADES + 1).map((i) => Number(`${[1, 2, 5][i % 3]}e${first + Math.floor(i / 3)}`));
 }
