@@ -1,13 +1,10 @@
 // @module-tag deep
 import { expect, test } from "vitest";
 import { runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
 import { REPOSITORY, readAdviceFile } from "./adviceFile.mjs";
 import { describeAdvice } from "./describeAdvice.mjs";
 
 // This detects changes, and does not show that the advice is right. If a change is intended, run `npm run advice`.
-
-
 
 const cases = readAdviceFile().filter(({ command }) => command);
 

@@ -193,7 +193,7 @@ function listForArchitecture(
 const builtSizes = memoize((_: ParsedPlanRequest) => new Map<string, (PlanCandidate | Refusal)[]>(), new WeakMap());
 
 /** Builds the candidates of one size. Every search of a request gets the same objects, so that they are evaluated once. */
-const buildSizeOnce = (
+export const buildSizeOnce = (
   context: ParsedPlanRequest,
   architecture: Architecture,
   nodes: number,

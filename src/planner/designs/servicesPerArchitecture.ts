@@ -14,16 +14,16 @@ export function allNodesServeOneService(architecture: Architecture, base: Scenar
 
 /** Returns the services of a design at its default size. */
 export const getArchitectureDefaultServices = (architecture: Architecture, base: Scenario): Services =>
-  cachedServices(base)(architecture);
+  cachedServices(base.spec)(architecture);
 
 type Services = ClusterDesign["model"]["services"];
 
 const cachedServices = memoize(
-  (base: Scenario) => memoize((architecture: Architecture) => computeServices(architecture, base)),
+  (spec: Scenario["spec"]) => memoize((architecture: Architecture) => computeServices(architecture, spec)),
   new WeakMap(),
 );
 
-function computeServices(architecture: Architecture, { spec }: Scenario): Services {
+function computeServices(architecture: Architecture, spec: Scenario["spec"]): Services {
   const { defaultNodes: nodes } = architecture;
   const [first] = spec.classes;
   const classes = first ? [{ ...first, count: nodes }] : [];

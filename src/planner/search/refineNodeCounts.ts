@@ -1,15 +1,10 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy } from "../../kernel/collections.js";
-import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { computeAnnualCostPerNode } from "../../study/annualCost.js";
 import { isTwoSitePair } from "../designs/designExclusionRules.js";
 import { getCandidateBeforePractices } from "../designs/environment/candidateBeforePractices.js";
-import {
-  buildCandidatesWithNodeCount,
-  listRepairContractChoices,
-  type PlanCandidate,
-} from "../designs/generateCandidates.js";
+import { buildSizeOnce, listRepairContractChoices, type PlanCandidate } from "../designs/generateCandidates.js";
 import { createNodeCountFilter, listNodeCountsSurvivingDomainLoss } from "../designs/initialNodeCounts.js";
 import { isRefusal } from "../designs/refusal.js";
 import { annualDowntime } from "../evaluation/candidateEvaluator.js";
@@ -76,17 +71,6 @@ export function findNextNodeCountsToEvaluate(
       .flatMap((other) => (isRefusal(other) ? [] : other));
   });
 }
-
-const builtSizes = memoize(
-  (_: ParsedPlanRequest) => new Map<string, ReturnType<typeof buildCandidatesWithNodeCount>>(),
-  new WeakMap(),
-);
-
-/** Every search of a request gets the same objects, so that they are evaluated once. */
-const buildSizeOnce: typeof buildCandidatesWithNodeCount = (context, architecture, nodes, contracts, domainCount) =>
-  getOrCompute(builtSizes(context), [architecture.name, nodes, contracts?.[0]?.name, domainCount].join(), () =>
-    buildCandidatesWithNodeCount(context, architecture, nodes, contracts, domainCount),
-  );
 
 const countDomains = ({ scenario }: PlanCandidate): number => scenario.spec.sites?.length ?? 0;
 

@@ -123,11 +123,15 @@ function describeBreakEven({ variation, position, overturn }: BreakEven, chosen:
   const value = findValueAt(variation, position);
   const direction = limit > assumed ? "above" : "below";
   const format = (amount: number) => formatAssumedValue(amount, unit, chosen.scenario.prices.currency);
-  const condition = `${subject} is ${direction === "above" ? "over" : "under"} ${format(value)}`;
+  const side = direction === "above" ? "over" : "under";
+  const condition =
+    format(value) === format(assumed)
+      ? `${subject} is slightly ${side} the assumed ${format(assumed)}`
+      : `${subject} is ${side} ${format(value)}${unit === "factor" ? "" : ` (assumed: ${format(assumed)})`}`;
   const consequence = overturn.to
     ? `choose ${describeAlternative(overturn.to, chosen)}`
     : `${getObjectiveDefinition(overturn.misses).label} is missed`;
-  const text = `If ${condition}${unit === "factor" ? "" : ` (assumed: ${format(assumed)})`}, ${consequence}.`;
+  const text = `If ${condition}, ${consequence}.`;
   const outcome = { misses: overturn.misses ?? null, to: overturn.to?.id ?? null };
   return { what, preset, unit, assumed, direction, value, limit, ...outcome, text, measure };
 }
