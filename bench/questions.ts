@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { withTaskPool } from "../src/kernel/tasks/taskPool.js";
 import {
-  listViolations,
+  checkQuestion,
   planFor,
   QUESTIONS,
   sampleQuestions,
@@ -45,23 +45,27 @@ function measureSpeed(): void {
 
 async function checkProperties(folder: string): Promise<void> {
   const pool = createCachingPool(folder);
-  const log = join(folder, "violations.jsonl");
+  const log = join(folder, "outcomes.jsonl");
   const lines = existsSync(log) ? readFileSync(log, "utf8").split("\n").filter(Boolean) : [];
-  const done = new Map<string, string[]>(lines.map((line) => JSON.parse(line)));
-  let failed = 0;
+  const done = new Map<string, ReturnType<typeof checkQuestion>>(lines.map((line) => JSON.parse(line)));
+  let [failed, options, fallbacks] = [0, 0, 0];
   for (const [i, question] of questions.entries()) {
     const key = JSON.stringify(question);
-    const violations = done.get(key) ?? (await withTaskPool(pool, () => listViolations(question)));
+    const outcome = done.get(key) ?? (await withTaskPool(pool, () => checkQuestion(question)));
     if (!done.has(key)) {
       // Now and then, confirm that the cache does not change a plan.
       if (i % 100 === 0) deepStrictEqual(await withTaskPool(pool, () => planFor(question)), planFor(question));
-      appendFileSync(log, `${JSON.stringify([key, violations])}\n`);
+      appendFileSync(log, `${JSON.stringify([key, outcome])}\n`);
     }
+    const { violations } = outcome;
     if (violations.length > 0) failed++;
+    options += outcome.options;
+    fallbacks += outcome.fallbacks;
     const progress = `${i + 1}/${questions.length}, ${(process.cpuUsage().user / 1e6).toFixed(0)} CPU s`;
     console.log([`${progress}: ${key}`, ...violations].join("\n    "));
   }
   console.log(`${failed} of ${questions.length} questions violate a property.`);
+  console.log(`${fallbacks} of ${options} options fell back to simulation.`);
   process.exitCode = failed > 0 ? 1 : 0;
 }
 

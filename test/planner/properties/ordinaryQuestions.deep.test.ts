@@ -1,11 +1,11 @@
 // @module-tag deep
 import { describe, expect, test } from "vitest";
 import { plan } from "../../../src/api/libraryCommands.js";
-import { listViolations, sampleQuestions } from "./ordinaryQuestions.js";
+import { checkQuestion, sampleQuestions } from "./ordinaryQuestions.js";
 
 // `npm run bench:questions` checks the whole grid.
 test.each(sampleQuestions(100, "ordinary"))("the advice is sound for %j", (question) => {
-  expect(listViolations(question)).toEqual([]);
+  expect(checkQuestion(question).violations).toEqual([]);
 });
 
 describe("an ordinary question gets an answer", () => {

@@ -195,15 +195,23 @@ function checkTicks({ context, requirements, considered }: SearchOutcome, { comp
   });
 }
 
-/** Plans for a question and its neighbors, and lists the properties of sound advice that do not hold. */
-export function listViolations(question: Question): string[] {
+/**
+ * Plans for a question and its neighbors. Lists the properties of sound advice that do not hold, and counts the plan's
+ * options and those that fell back to simulation.
+ */
+export function checkQuestion(question: Question) {
   const outcome = search(question);
   const plan = explainPlan(outcome);
   const chosen = plan.candidates.find(({ id }) => id === plan.recommendation?.candidate.id);
-  return [
+  const violations = [
     ...checkAnswer(question, plan),
     ...(chosen ? [...checkLaxerTargets(question, chosen), ...checkDowntimeCost(question, chosen)] : []),
     ...checkSeed(question, plan),
     ...checkTicks(outcome, plan),
   ];
+  return {
+    violations,
+    options: plan.candidates.length,
+    fallbacks: plan.candidates.filter(({ fallback }) => fallback).length,
+  };
 }
