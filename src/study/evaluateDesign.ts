@@ -46,6 +46,8 @@ import { buildMeasurementSpec } from "./method/buildMeasurementSpec.js";
 import { chooseSolverMethod, type SolverMethodChoice } from "./method/chooseSolverMethod.js";
 import {
   explainEpisodeLimits,
+  mergeEpisodesAndSampled,
+  preferEpisodes,
   readEpisodeMetrics,
   warnOfEpisodeFallback,
   withoutEpisodeMethod,
@@ -113,15 +115,15 @@ export function resolveSolverMethod(
     case "crude":
     case "accelerated":
       return { method: options.method, sampling: options.method, why: AS_REQUESTED };
-    case "auto":
-      return chooseSolverMethod(
-        measureModelForSolverChoice(
-          model,
-          buildMeasurementSpec(scenario),
-          scenario.seed,
-          withShareOfRemainingTime(options, CHOICE_TIME_SHARE),
-        ),
+    case "auto": {
+      const measured = measureModelForSolverChoice(
+        model,
+        buildMeasurementSpec(scenario),
+        scenario.seed,
+        withShareOfRemainingTime(options, CHOICE_TIME_SHARE),
       );
+      return preferEpisodes(chooseSolverMethod(measured), measured, scenario, model, options);
+    }
   }
 }
 
@@ -182,8 +184,11 @@ export function evaluateDesignWithSolver(
   const run =
     choice.run ?? new ImportanceSamplingRun(model, buildMeasurementSpec(scenario), scenario.seed, options.effort);
   // Leave time for plain Monte Carlo in case the rare-event estimate cannot be trusted.
-  const sample = run.runUntil(withShareOfRemainingTime(budgeted, RARE_EVENT_TIME_SHARE), options.progress);
-  const doubts = "refused" in sample ? [sample.refused] : sample.diagnostics;
+  const limited = withShareOfRemainingTime(budgeted, RARE_EVENT_TIME_SHARE);
+  const replications = episodes && options.replications === "auto" ? run.replications : options.replications;
+  const sample = run.runUntil({ ...limited, replications }, options.progress);
+  // The diagnostics are about the sampled downtime, which episodes replace.
+  const doubts = "refused" in sample ? [sample.refused] : episodes ? [] : sample.diagnostics;
   if ("refused" in sample || doubts.length > 0) return fallBack(doubts, choice, scenario, design, options);
   const metrics = {
     ...computeRareEventMetrics(model, sample, scenario.horizon, options.level),
@@ -296,6 +301,7 @@ function mergeWithExact(
   options: SolverRunOptions,
 ): ModelMetrics {
   if (choice.method !== "exact") return sampled;
+  if (choice.episodes) return mergeEpisodesAndSampled(scenario, design.model, choice.episodes, sampled);
   const exact = solve(scenario, design, options.exact);
   const simulation = sampled.method === "accelerated" ? "rare-event sampling" : "Monte Carlo simulation";
   return {
@@ -357,7 +363,10 @@ function buildResult(
   );
   const extra = { ...metrics.figures, ...storageGroups?.figures, ...metrics.work, ...inHours };
   const isJudgedAlone = rtoAndRpoExcludeEnvironment(scenario);
-  const getAlone = lazily(() => evaluateClusterAlone(scenario, isJudgedAlone ? options : withDefaultEffort(options)));
+  // Without a workload to simulate, the cluster alone needs nothing that episodes lack.
+  const isSolved = metrics.solver === "episodes" && Object.keys(metrics.work ?? {}).length === 0;
+  const alone: SolverRunOptions = isSolved ? { ...options, method: "episodes" } : options;
+  const getAlone = lazily(() => evaluateClusterAlone(scenario, isJudgedAlone ? alone : withDefaultEffort(alone)));
   const { rto, rpo } = isJudgedAlone ? getAlone() : judgeRecovery(scenario, design, metrics);
   const objectives = [
     ...listObjectiveRows({ ...metrics, figures: extra, rto, rpo }, scenario),

@@ -65,6 +65,8 @@ const CHECKPOINTS = [2, 5, 10, 20, 40] as const;
 const NEGLIGIBLE_FACTOR = 1.05;
 /** A larger factor from a short plain simulation may be due to one rare, long outage, and needs confirmation. */
 const SUSPICIOUS_FACTOR = 4;
+/** The index of the only variation that should lower the downtime. */
+const FAVORABLE = 1;
 /** The index of the first variation of a single default, after the baseline and the two extremes. */
 const FIRST_SINGLE_DEFAULT = 3;
 
@@ -108,7 +110,7 @@ export function analyzeInputUncertainty(
       ? [exactEstimate(reported), ...simulateRareEvents(baseline, builders.slice(1), options)]
       : simulateAllPlain(builders, options);
   const [base = ZERO, good, bad, ...varied] =
-    solver === "episodes" ? expandAll(builders, options) : (solveAll(builders, options) ?? simulated());
+    solver === "episodes" ? expandAll(builders, reported ?? 0, options) : (solveAll(builders, options) ?? simulated());
   return {
     inputUncertainty: good && bad ? computeSpread(base.down, [good.down, bad.down], reported) : null,
     defaultsThatMatter: rankInfluentialDefaults(worstCases, base.down, varied),
@@ -156,11 +158,12 @@ function rankInfluentialDefaults(
 }
 
 /** Expands the episodes of every variation, and simulates those that do not suit the method. */
-const expandAll = (builders: readonly QueryFactory[], options: SolverRunOptions): DownEstimate[] =>
-  mapWithinTimeLimit(builders, options, (build) => {
+const expandAll = (builders: readonly QueryFactory[], reported: number, options: SolverRunOptions): DownEstimate[] =>
+  mapWithinTimeLimit([...builders.entries()], options, ([index, build]) => {
     const query = build();
-    const unavailability = estimateUnavailabilityFromEpisodes(query.design.model);
-    return unavailability === null ? simulatePlain(query, options) : exactEstimate(unavailability);
+    const unavailability = estimateUnavailabilityFromEpisodes(query.design.model, index === FAVORABLE ? 0 : reported);
+    if (unavailability !== null) return exactEstimate(unavailability);
+    return index === 0 ? exactEstimate(reported) : (simulateRareEvents(query, [() => query], options)[0] ?? ZERO);
   });
 
 /** Solves the chain of every variation; null if any is too large. */

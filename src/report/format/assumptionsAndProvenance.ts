@@ -86,7 +86,9 @@ const METHOD_LABELS: Readonly<Record<RunResult["method"], string>> = {
 function listMethodRows(result: RunResult): string[][] {
   const { method, replications, cut, effectiveSampleSize } = result;
   const [solver, simulated] =
-    result.solver === "episodes" ? ["failure episodes", "single years"] : [METHOD_LABELS[method], "outage durations"];
+    result.solver === "episodes"
+      ? ["failure episodes", "detection times and first outages"]
+      : [METHOD_LABELS[method], "outage durations"];
   if (replications === 0) return [["Solver", solver]];
   const runs = `${formatInteger(replications)} ${replications === 1 ? "run" : "runs"}`;
   return [

@@ -126,7 +126,7 @@ function describeMethod(result: RunResult): string {
   const { method, replications, notes } = result;
   if (method !== "exact") return describeSimulationEffort(result);
   if (result.solver === "episodes")
-    return `solved from failure episodes${replications > 0 ? `. Single years were simulated, seed ${result.seed}` : ""}`;
+    return `solved from failure episodes${replications > 0 ? `, with a short simulation, seed ${result.seed}` : ""}`;
   const approximations = summarizeApproximations(notes);
   const solver = `exact solver${approximations === undefined ? "" : `, with ${approximations}`}`;
   return replications > 0 ? `${solver}. Outage durations were simulated, seed ${result.seed}` : solver;

@@ -17,6 +17,8 @@ export interface Resolution {
   readonly points: number;
   /** A flow is left out if it could cause less than this share of the downtime, and of the incidents of its kind. */
   readonly tolerance: number;
+  /** True if only the downtime is wanted, so that no outage needs to be measured. */
+  readonly skipDurations?: boolean;
 }
 
 /** What flows are compared with: the figures of a coarser solution, or zeros. */
@@ -156,6 +158,7 @@ export class EpisodeExpansion {
 
   /** Returns the largest share that a flow has of the incidents of a kind, over its open outages. */
   private getIncidentShare({ outages }: EpisodeState, rate: number): number {
+    if (this.resolution.skipDurations) return 0;
     let share = 0;
     for (const { kind } of outages) {
       if (kind === PLANNED_OUTAGE) continue;
@@ -238,6 +241,7 @@ export class EpisodeExpansion {
   }
 
   private recordEndedOutages(cloud: PointCloud, exit: number, exitRate: number): void {
+    if (this.resolution.skipDurations) return;
     const { outages, timers } = cloud.state;
     for (let i = 0; i < outages.length; i++) {
       const rate = this.endingRates[i];

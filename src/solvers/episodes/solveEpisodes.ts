@@ -185,28 +185,26 @@ function combineExpansions(
  * Follows only the flows that matter to recovery times, at one resolution. That is many times faster, and enough to
  * compare two variants of a model; its downtime is too low. Returns null if the model does not suit the method.
  */
-export function sketchRecoveries(model: Model): EpisodeSolution | null {
-  try {
-    const graph = new EpisodeGraph(model);
-    graph.maxWork = RESOLUTIONS[0].maxWork;
-    const { figures } = solveAtResolution(graph, { points: 512, tolerance: 2e-3 }, undefined, 1);
-    return { fine: figures, coarse: figures, states: graph.states.length, isMarkovian: graph.isMarkovian };
-  } catch (error) {
-    if (error instanceof EpisodeRefusalError) return null;
-    throw error;
-  }
-}
+export const sketchRecoveries = (model: Model): EpisodeSolution | null =>
+  solveOnce(model, { points: 512, tolerance: 2e-3 }, 1);
 
 /**
  * Estimates the unavailability per service from one coarse resolution, which is enough to rank the effects of inputs.
  * Returns null if the model does not suit the method.
+ * @param expected roughly the least that it can be, which saves following what is negligible beside that.
  */
-export function estimateUnavailabilityFromEpisodes(model: Model): number | null {
+export function estimateUnavailabilityFromEpisodes(model: Model, expected: number): number | null {
+  const figures = solveOnce(model, { ...RESOLUTIONS[0], skipDurations: true }, expected)?.fine;
+  if (!figures || figures.leftOutShare > Math.max(figures.unavailability, NEGLIGIBLE_ERROR)) return null;
+  return figures.unavailability;
+}
+
+function solveOnce(model: Model, resolution: Resolution, downtimeScale: number): EpisodeSolution | null {
   try {
     const graph = new EpisodeGraph(model);
     graph.maxWork = RESOLUTIONS[0].maxWork;
-    const { unavailability, leftOutShare } = solveAtResolution(graph, RESOLUTIONS[0], undefined).figures;
-    return leftOutShare > Math.max(unavailability, NEGLIGIBLE_ERROR) ? null : unavailability;
+    const { figures } = solveAtResolution(graph, resolution, undefined, downtimeScale);
+    return { fine: figures, coarse: figures, states: graph.states.length, isMarkovian: graph.isMarkovian };
   } catch (error) {
     if (error instanceof EpisodeRefusalError) return null;
     throw error;

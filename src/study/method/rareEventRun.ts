@@ -146,6 +146,11 @@ export class ImportanceSamplingRun {
     };
   }
 
+  /** The number of replications so far. */
+  get replications(): number {
+    return this.state?.rows.count ?? 0;
+  }
+
   private begin(): RunState {
     const { model, seed, observation, pilot, tuning } = this;
     this.state = new RunState({ model, observation, seed, reach: pilot.meanExcursion, tuning });

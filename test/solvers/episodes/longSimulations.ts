@@ -32,17 +32,27 @@ const FIGURES = {
 export type Figures = Partial<Record<keyof typeof FIGURES, readonly [low: number, mean: number, high: number]>>;
 
 export interface LongSimulation {
-  /** The RTO in seconds, which about a tenth of the outages exceed. */
+  /** The RTO in seconds, which typically a tenth of the outages exceed. */
   readonly rto: number;
   readonly figures: Figures;
 }
 
-export const listShippedClusters = (): string[] =>
-  readdirSync("scenarios", { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(".yaml") && !name.startsWith("files"))
-    .map((name) => `scenarios/${name}`)
+/** Lists the files of the shipped clusters, and of the cases beside this file. */
+export const listClusterFiles = (): string[] =>
+  ["scenarios", "test/solvers/episodes"]
+    .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => `${folder}/${name}`))
+    .filter((file) => file.endsWith(".yaml") && !file.startsWith("scenarios/files"))
     .filter((file) => /^architecture:/m.test(readFileSync(file, "utf8")))
     .sort();
+
+/** Reads the stored simulations, by the file of their scenario. */
+export const readSimulations = (): Map<string, LongSimulation> =>
+  new Map(
+    readFileSync(SIMULATIONS_FILE, "utf8")
+      .split("\n")
+      .filter(Boolean)
+      .map((line) => JSON.parse(line)),
+  );
 
 /** Returns null if the scenario does not fit its architecture. */
 export function buildCluster(text: string): ScenarioWithDesign | null {

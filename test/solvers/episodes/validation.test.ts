@@ -1,0 +1,103 @@
+// @module-tag deep
+
+import { readFileSync } from "node:fs";
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { hasApproximatedDistributions } from "../../../src/metrics/fromMarkovChain.js";
+import { solveEpisodes } from "../../../src/solvers/episodes/solveEpisodes.js";
+import { evaluateDesign, type ScenarioWithDesign } from "../../../src/study/evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
+import { solveSmallChain } from "../../../src/study/quickEvaluation.js";
+import { createMetricLookup } from "../../../src/study/verify/metricLookup.js";
+import { selectCount } from "../../releaseRun.js";
+import { listScenarioProblems } from "../../scenario/fixtures.js";
+import { ANY_DISTRIBUTIONS, EXPONENTIAL_ONLY, randomCluster } from "../randomClusters.js";
+import {
+  buildCluster,
+  type LongSimulation,
+  listClusterFiles,
+  listDisagreements,
+  readEpisodeFigures,
+  readFigures,
+  readSimulations,
+  simulateLong,
+} from "./longSimulations.js";
+
+const readCluster = (file: string) => buildCluster(readFileSync(file, "utf8"))!;
+
+describe("episodes of shipped clusters", () => {
+  const simulations = readSimulations();
+
+  it.each(listClusterFiles())("agree with a long simulation of %s, or are refused", (file) => {
+    const cluster = readCluster(file);
+    const solution = solveEpisodes(cluster.design.model);
+    const advice = `If the scenario or its model has changed, run: npm run simulations -- ${file}`;
+    expect(!("refusal" in solution), advice).toBe(simulations.has(file));
+    if ("refusal" in solution) return;
+    const { rto, figures } = simulations.get(file)!;
+    expect(listDisagreements(readEpisodeFigures(cluster, solution, rto), figures), advice).toEqual([]);
+  });
+
+  it("contain the known long-run values of the reference cases", () => {
+    const misses: string[] = [];
+    let checked = 0;
+    for (const file of [...simulations.keys()].filter((name) => name.startsWith("scenarios/reference"))) {
+      const { scenario, design } = readCluster(file);
+      const find = createMetricLookup(evaluateDesign(scenario, design, { ...DEFAULT_RUN_OPTIONS, method: "episodes" }));
+      for (const { figure, value } of scenario.expect) {
+        const found = find(figure);
+        if (value === undefined || found.kind !== "estimate" || found.level < 1) continue;
+        checked++;
+        const rounding = 1e-9 * value;
+        if (!(found.low - rounding <= value && value <= found.high + rounding))
+          misses.push(`${file} ${figure}: ${value} is not within ${found.low} to ${found.high}`);
+      }
+    }
+    expect(misses).toEqual([]);
+    expect(checked).toBeGreaterThan(40);
+  });
+});
+
+/** Describes each of the first generated clusters whose episodes disagree with a reference. */
+function compareGenerated(
+  { time }: typeof ANY_DISTRIBUTIONS,
+  count: number,
+  getReference: (cluster: ScenarioWithDesign) => LongSimulation | null,
+): string[] {
+  const life = (low: number, high: number) => EXPONENTIAL_ONLY.life(5 * low, 5 * high);
+  const misses: string[] = [];
+  for (let seed = 1000, compared = 0; compared < count; seed++) {
+    expect(seed - 1000, "too many clusters were refused").toBeLessThan(5 * count);
+    const [text] = fc.sample(fc.noBias(randomCluster({ life, time }, 1)), { seed, numRuns: 1 });
+    const cluster = listScenarioProblems(text).length === 0 && buildCluster(text);
+    if (!cluster) continue;
+    const solution = solveEpisodes(cluster.design.model);
+    if ("refusal" in solution) continue;
+    const reference = getReference(cluster);
+    if (!reference) continue;
+    compared++;
+    const found = listDisagreements(readEpisodeFigures(cluster, solution, reference.rto), reference.figures);
+    if (found.length > 0) misses.push(`${found.join("\n")}\n${text}`);
+  }
+  return misses;
+}
+
+/** The error is an estimate. Like a 95% confidence interval, it may miss in one of twenty clusters. */
+const MAX_MISSED_SHARE = 0.05;
+
+describe("episodes of generated clusters", () => {
+  it("agree with the Markov chain where all times are exponential", () => {
+    const count = selectCount(15, 200);
+    const misses = compareGenerated(EXPONENTIAL_ONLY, count, ({ design }) => {
+      const exact = solveSmallChain(design.model);
+      return exact && !hasApproximatedDistributions(exact.notes) ? { rto: 60, figures: readFigures(exact) } : null;
+    });
+    expect(misses.length, misses.join("\n")).toBeLessThanOrEqual(MAX_MISSED_SHARE * count);
+  });
+
+  it("agree with a simulation where they are not", () => {
+    const count = selectCount(8, 100);
+    const misses = compareGenerated(ANY_DISTRIBUTIONS, count, (cluster) => simulateLong(cluster, 5e5));
+    expect(misses.length, misses.join("\n")).toBeLessThanOrEqual(MAX_MISSED_SHARE * count);
+  });
+});
