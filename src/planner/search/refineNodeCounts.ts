@@ -1,6 +1,6 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, sumBy } from "../../kernel/collections.js";
 import { computeAnnualCostPerNode } from "../../study/annualCost.js";
 import { isTwoSitePair } from "../designs/designExclusionRules.js";
 import { getCandidateBeforePractices } from "../designs/environment/candidateBeforePractices.js";
@@ -104,13 +104,13 @@ function findLeader(
 
 /**
  * Whether more nodes could pay for themselves, or meet a missed availability target, if they removed all waiting for
- * capacity.
+ * capacity or a quorum.
  */
 function mayBenefitFromNodes(assessment: CandidateAssessment, requirements: PlanRequirements, price: number): boolean {
   const { candidate, metrics, feasible, misses } = assessment;
   const cluster = metrics.cluster ?? metrics;
   const phases = Object.values(cluster.phases).reduce((sum, { mean }) => sum + (mean ?? 0), 0);
-  const waiting = (cluster.phases.capacityLost?.mean ?? 0) + (cluster.phases.overload?.mean ?? 0);
+  const waiting = sumBy(["capacityLost", "quorumLost", "overload"], (phase) => cluster.phases[phase]?.mean ?? 0);
   const avoidable = waiting > 0 ? waiting / phases : 0;
   if (feasible)
     return (

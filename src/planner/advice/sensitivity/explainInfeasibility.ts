@@ -240,7 +240,7 @@ function relaxToAttainable(
 const toMinimized = (gives: BestAttainableRelaxationRule<unknown>, value: number): number =>
   gives.toMinimized?.(value) ?? value;
 
-/** Finds the shortest time at which a candidate is feasible, and the cheapest candidate within 3% of it. */
+/** Finds the shortest time at which a candidate is feasible, and the cheapest candidate within 10% of it. */
 function relaxTime(
   candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
@@ -296,7 +296,7 @@ function relaxTime(
 }
 
 /** The factor by which a more expensive candidate must be faster to be the better relaxation. */
-const MIN_SPEEDUP = 1.03;
+const MIN_SPEEDUP = 1.1;
 /** If relaxing one objective is not enough, relaxes two, or else as many as needed. */
 function relaxSeveral(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements): ObjectiveRelaxation[] {
   const pairs = relaxPairs(candidateSet, requirements);
