@@ -43,7 +43,7 @@ export function estimateFromEpisodes(
 }
 
 /** Returns the rate per second of the incidents of some kinds, over all services. */
-export const sumIncidentRate = ({ eventRates }: EpisodeFigures, kinds: readonly number[]): number =>
+const sumIncidentRate = ({ eventRates }: EpisodeFigures, kinds: readonly number[]): number =>
   sumBy(kinds, (kind) => eventRates[ReplicationResultColumn.INCIDENTS_BY_KIND + kind]);
 
 /** Whether incidents of a kind are common enough within their class to test a target. */

@@ -229,8 +229,8 @@ export function listScenarioSectionWarnings(
   { spec, architecture, state, platform }: Scenario,
   {
     perService,
-    solver,
-  }: Pick<ModelMetrics, "solver"> & { readonly perService: Pick<ModelMetrics["perService"], "unavailability"> },
+    method,
+  }: Pick<ModelMetrics, "method"> & { readonly perService: Pick<ModelMetrics["perService"], "unavailability"> },
 ): ScenarioWarning[] {
   const { mean, high } = perService.unavailability;
   const context: ScenarioWarningContext = {
@@ -238,7 +238,7 @@ export function listScenarioSectionWarnings(
     architecture,
     state,
     onPlatform: platform !== undefined,
-    isSolved: solver === "markov",
+    isSolved: method === "exact",
     unavailability: mean ?? high,
   };
   return sections.flatMap((section) => section.warnings?.(spec, context) ?? []);

@@ -21,7 +21,7 @@ test.each([
   ["hasim run --failover", ["--failover-time", "--failover-success"]],
   ["hasim run --help", ["--help", "--help-all"]],
   ["hasim drill --fault kill --fau", ["--fault", "--fault-at"]],
-  ["hasim run --method ", ["auto", "monte-carlo", "rare-event", "exact"]],
+  ["hasim run --method ", ["auto", "monte-carlo", "rare-event", "exact", "episodes"]],
   ["hasim plan --rto 1h -o m", ["markdown"]],
   ["hasim run --arch active-", ["active-passive", "active-active"]],
   ["hasim drill --platform patr", ["patroni"]],
