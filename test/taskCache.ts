@@ -3,7 +3,18 @@ import { DiskResultCache } from "../src/parallel/diskResultCache.js";
 import { serializeTask } from "../src/parallel/serializedTask.js";
 
 /** The tasks of plans, sizings and stacks that different questions have in common. */
-const STORED_TASKS = ["chain", "episodes", "recoveries", "rare events", "years", "levers", "flip", "size", "service"];
+const STORED_TASKS = [
+  "chain",
+  "episodes",
+  "recoveries",
+  "fine recoveries",
+  "rare events",
+  "years",
+  "levers",
+  "flip",
+  "size",
+  "service",
+];
 /** A quicker task is not worth a file. */
 const MIN_STORED_MS = 4;
 

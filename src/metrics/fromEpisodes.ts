@@ -60,6 +60,7 @@ export function computeEpisodeMetrics(model: Model, solution: EpisodeSolution): 
     solved: {
       up: 1 - metrics.unavailability.mean!,
       outages: fine.eventRates[ReplicationResultColumn.OUTAGES],
+      error: metrics.unavailability.mean ? metrics.unavailability.high / metrics.unavailability.mean - 1 : 0,
       mean: (evaluate) => average(fine, evaluate),
     },
     incidents: (of) => incidents[disruptionClassIndex(of)],

@@ -24,10 +24,12 @@ import type { CandidateMetrics } from "./candidateMetrics.js";
 import { ClusterEvaluation, readCompliance } from "./clusterEvaluation.js";
 import type { P95AnnualDowntimeAndCost } from "./simulatedYears.js";
 import { PLAN_CONFIDENCE, SimulatedYears } from "./simulatedYears.js";
-import { episodesTask, sketchTask } from "./solverTasks.js";
+import { episodesTask, RECOVERY_TASKS } from "./solverTasks.js";
 import { weighOutages } from "./weighOutages.js";
 
 export type { CandidateMetrics };
+
+type RecoveryResolution = keyof typeof RECOVERY_TASKS;
 
 /** Gives the figures of candidates. They depend on no target, and not on the order of calls. */
 export interface CandidateEvaluator {
@@ -47,11 +49,12 @@ export interface CandidateEvaluator {
     compliance: RtoRpoComplianceTarget,
     bySimulation?: boolean,
   ): Estimate;
-  /** Estimates the same roughly and quickly; null if only a simulation can tell. */
-  sketchRtoCompliance(
+  /** Solves the same at another resolution; null if only a simulation can tell. */
+  solveRtoCompliance(
     candidate: PlanCandidate,
     time: RtoRpoTarget,
     compliance: RtoRpoComplianceTarget,
+    resolution: RecoveryResolution,
   ): Estimate | null;
   /** Simulates the workload metrics, such as the fraction of years in which a deadline is met. */
   workloadMetrics(candidate: PlanCandidate): Readonly<Record<string, Estimate>>;
@@ -70,6 +73,10 @@ const describeModel = memoize(
 const toPlainCluster = (candidate: PlanCandidate): PlanCandidate =>
   withoutDataThreats(getCandidateBeforePractices(candidate));
 
+/** Data threats are of the class corruption, so they do not affect the RTO of another class. */
+const toClusterFor = (candidate: PlanCandidate, { of = "corruption" }: RtoRpoTarget): PlanCandidate =>
+  of === "corruption" ? candidate : toPlainCluster(candidate);
+
 /** Creates an evaluator that solves each distinct model once. */
 export function createCandidateEvaluator(): CandidateEvaluator {
   const solutions = new Map<unknown, () => ReturnType<typeof solveEpisodes>>();
@@ -79,7 +86,7 @@ export function createCandidateEvaluator(): CandidateEvaluator {
       return lazily(() => task.result());
     });
 
-  const sketches = new Map<unknown, EpisodeSolution | null>();
+  const recoveries = memoize((_: RecoveryResolution) => new Map<unknown, EpisodeSolution | null>());
   const evaluations = new WeakMap<ClusterDesign, ClusterEvaluation>();
   const evaluate = (cluster: PlanCandidate) =>
     getOrCompute(evaluations, cluster.design, () => new ClusterEvaluation(cluster, startSolving(cluster)()));
@@ -109,16 +116,15 @@ export function createCandidateEvaluator(): CandidateEvaluator {
       return measure(candidate);
     },
     rtoCompliance(candidate, time, compliance, bySimulation) {
-      // Data threats are of the class corruption, so they do not affect the RTO of another class.
-      const isAffected = (time.of ?? "corruption") === "corruption";
-      const evaluation = evaluate(isAffected ? candidate : toPlainCluster(candidate));
+      const evaluation = evaluate(toClusterFor(candidate, time));
       return bySimulation
         ? evaluation.simulateCompliance(time, compliance)
         : evaluation.estimateCompliance(time, compliance);
     },
-    sketchRtoCompliance({ scenario, design }, time, compliance) {
-      const solution = getOrCompute(sketches, describeModel(design), () =>
-        currentTaskPool.submit(sketchTask(design.model)).result(),
+    solveRtoCompliance(candidate, time, compliance, resolution) {
+      const { scenario, design } = toClusterFor(candidate, time);
+      const solution = getOrCompute(recoveries(resolution), describeModel(design), () =>
+        currentTaskPool.submit(RECOVERY_TASKS[resolution](design.model)).result(),
       );
       return (
         solution &&

@@ -5,7 +5,7 @@ import { currentTaskPool, registerTaskFunction } from "../../kernel/tasks/taskPo
 import { hasApproximatedDistributions } from "../../metrics/fromMarkovChain.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
-import { sketchRecoveries, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
+import { refineRecoveries, sketchRecoveries, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
 import type { WorkloadTracker } from "../../solvers/simulation/observers/workProgressTracker.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import { buildMeasurementSpec } from "../../study/method/buildMeasurementSpec.js";
@@ -47,7 +47,11 @@ const fromPlainData = (metrics: PlainMetrics): ModelMetrics => ({
 
 export const episodesTask = registerTaskFunction("episodes", solveEpisodes);
 
-export const sketchTask = registerTaskFunction("recoveries", sketchRecoveries);
+/** Tasks that solve only the recovery times: more quickly than a full solution does, or more precisely. */
+export const RECOVERY_TASKS = {
+  sketch: registerTaskFunction("recoveries", sketchRecoveries),
+  fine: registerTaskFunction("fine recoveries", refineRecoveries),
+};
 
 const chainTask = registerTaskFunction(
   "chain",

@@ -1,4 +1,5 @@
 import { minBy } from "../../kernel/collections.js";
+import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { collectMeasuredRecoveryTimes } from "../../objectives/empiricalRecoveryTimes.js";
 import { isSharePrecise } from "../../objectives/formatRtoRpoCompliance.js";
 import type { CandidateWithMetrics, RtoCompliance } from "../../objectives/objectiveDefinition.js";
@@ -43,13 +44,18 @@ export function createCandidateWithMetrics(
     const estimated = evaluator.rtoCompliance(candidate, time, compliance);
     const first = low > estimated.low && low <= estimated.high ? bound : estimated;
     const required = getRequiredComplianceShare(compliance);
+    const narrow = (share: Estimate, estimateAgain: () => Estimate | null): Estimate =>
+      judgeAgainstLowerLimit(share, required) === "undecided"
+        ? minBy([share, estimateAgain() ?? share], (one) => one.high - one.low)
+        : share;
+    const solved = narrow(first, () =>
+      metrics.fallback ? null : evaluator.solveRtoCompliance(candidate, time, compliance, "fine"),
+    );
     // Episodes are too coarse for a share such as 99.9%, and a thorough simulation is finer than they are at any share.
-    const needsSimulation =
-      judgeAgainstLowerLimit(first, required) === "undecided" &&
-      (scenario.needs?.thorough || !isSharePrecise(first, required));
-    const kept = needsSimulation
-      ? minBy([first, evaluator.rtoCompliance(candidate, time, compliance, true)], (share) => share.high - share.low)
-      : first;
+    const kept =
+      scenario.needs?.thorough || !isSharePrecise(solved, required)
+        ? narrow(solved, () => evaluator.rtoCompliance(candidate, time, compliance, true))
+        : solved;
     const incidentsPerYear = typeof compliance === "number" ? undefined : countAnnualIncidents(metrics, time.of);
     const evidence = collectMeasuredRecoveryTimes(design.model, time);
     const rerouting = computeClientReroutingCompliance(design.model, time, {

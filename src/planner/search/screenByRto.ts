@@ -17,6 +17,6 @@ export function clearlyMissesRto(
 ): boolean {
   if (typeof rto !== "number" || typeof compliance !== "number") return false;
   if (cluster.nodes <= 2 || listSitesWithNodes(cluster.scenario.spec.sites ?? []).length < 2) return false;
-  const kept = evaluator.sketchRtoCompliance(cluster, { seconds: rto }, compliance);
+  const kept = evaluator.solveRtoCompliance(cluster, { seconds: rto }, compliance, "sketch");
   return kept !== null && kept.high + MARGIN < compliance;
 }

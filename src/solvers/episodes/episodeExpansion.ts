@@ -95,6 +95,8 @@ export class EpisodeExpansion {
   /** The rate of the flows that were left out, and the share of time that they could take. */
   leftOutRate = 0;
   leftOutShare = 0;
+  /** How often a state was visited, which is proportional to the time that the expansion takes. */
+  visits = 0;
   /** The rate of outages that follow another in the same episode. */
   repeatRate = 0;
   /** The share of the current cloud in whose episode an outage has already ended. */
@@ -126,8 +128,8 @@ export class EpisodeExpansion {
   ) {
     this.leave(PointCloud.start(root, rate), 0);
     for (const one of this.arrivals.values()) this.troubleShare += one.rate * one.reach;
-    for (let visits = 0; this.queue.length > 0; visits++) {
-      if (visits > MAX_VISITS) throw new EpisodeRefusalError("size");
+    for (; this.queue.length > 0; this.visits++) {
+      if (this.visits > MAX_VISITS) throw new EpisodeRefusalError("size");
       this.visit(this.takeNext());
     }
     for (const one of this.arrivals.values()) this.leaveOut(one.state, one.rate, one.reach);

@@ -18,6 +18,8 @@ import { PLANNED_OUTAGE } from "./stepEnumerator.js";
 /** The steady state of a model at one resolution, as plain data. Rates are per second. */
 export interface EpisodeFigures extends FigureScales {
   readonly points: number;
+  /** The visits to states in all expansions, as a measure of work. */
+  readonly visits: number;
   /** Each vector of reward variables and causes that occurs, with its share of the time. */
   readonly occupancy: readonly { readonly rewards: Float64Array; readonly share: number }[];
   /** By kind of outage: their lengths, the times since their declaration, and the rate of those not followed to the end. */
@@ -168,6 +170,7 @@ function combineExpansions(
   }));
   return {
     points,
+    visits: sumBy(expansions, ({ visits }) => visits),
     occupancy,
     unavailability: sumBy(occupancy, ({ rewards, share }) => share * rewards[SERVICE_DOWN_SHARE_REWARD_INDEX]),
     eventRates: expansions[0].eventRates.map((_, column) => total(({ eventRates }) => eventRates[column])),
@@ -186,7 +189,11 @@ function combineExpansions(
  * compare two variants of a model; its downtime is too low. Returns null if the model does not suit the method.
  */
 export const sketchRecoveries = (model: Model): EpisodeSolution | null =>
-  solveOnce(model, { points: 512, tolerance: 2e-3 }, 1);
+  solveUnchecked(model, [{ points: 512, tolerance: 2e-3 }], 1);
+
+/** Does the same at the two finest resolutions, for a share of recoveries that lies too close to its target to tell. */
+export const refineRecoveries = (model: Model): EpisodeSolution | null =>
+  solveUnchecked(model, RESOLUTIONS.slice(-2), 1);
 
 /**
  * Estimates the unavailability per service from one coarse resolution, which is enough to rank the effects of inputs.
@@ -194,17 +201,24 @@ export const sketchRecoveries = (model: Model): EpisodeSolution | null =>
  * @param expected roughly the least that it can be, which saves following what is negligible beside that.
  */
 export function estimateUnavailabilityFromEpisodes(model: Model, expected: number): number | null {
-  const figures = solveOnce(model, { ...RESOLUTIONS[0], skipDurations: true }, expected)?.fine;
+  const figures = solveUnchecked(model, [{ ...RESOLUTIONS[0], skipDurations: true }], expected)?.fine;
   if (!figures || figures.leftOutShare > Math.max(figures.unavailability, NEGLIGIBLE_ERROR)) return null;
   return figures.unavailability;
 }
 
-function solveOnce(model: Model, resolution: Resolution, downtimeScale: number): EpisodeSolution | null {
+/** Solves at one or two resolutions, without checking the error of the downtime. */
+function solveUnchecked(
+  model: Model,
+  resolutions: readonly Resolution[],
+  downtimeScale: number,
+): EpisodeSolution | null {
   try {
     const graph = new EpisodeGraph(model);
     graph.maxWork = RESOLUTIONS[0].maxWork;
-    const { figures } = solveAtResolution(graph, resolution, undefined, downtimeScale);
-    return { fine: figures, coarse: figures, states: graph.states.length, isMarkovian: graph.isMarkovian };
+    const [coarse, fine = coarse] = resolutions.map(
+      (one) => solveAtResolution(graph, one, undefined, downtimeScale).figures,
+    );
+    return { fine, coarse, states: graph.states.length, isMarkovian: graph.isMarkovian };
   } catch (error) {
     if (error instanceof EpisodeRefusalError) return null;
     throw error;

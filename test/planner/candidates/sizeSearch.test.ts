@@ -68,6 +68,8 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
     expect(recommendation!.candidate.nodes - 16).toBe(bestAt(withoutSpares));
     expect(recommendation!.scenario.downtimeCost).toBe(`${(withoutSpares / HOURS).toFixed(2)} USD/h`);
     expect(assumptions.map(({ what }) => what)).toContain("downtimeCost");
+    // Solving so busy a fleet for other failure rates would take minutes.
+    expect(recommendation!.wouldChangeIf.map(({ input }) => input)).not.toContain("nodeLife");
   });
 });
 

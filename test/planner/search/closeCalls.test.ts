@@ -3,6 +3,8 @@ import { expect, test } from "vitest";
 import { plan } from "../../../src/index.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import { formatPlanSummary } from "../../../src/report/plan/planText.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
+import { findRecommendation } from "../recommendationHelpers.js";
 
 const STYLE = { color: false, width: 160 };
 
@@ -69,4 +71,13 @@ needs:
   constraints: {architectures: [active-active], repairContracts: [four-hour], maxNodes: 3}`);
   // Each node is down a fifth of the time, and 0.2^4 > 0.1% > 0.2^5.
   expect(obstacle.relaxations).toContainEqual(expect.objectContaining({ objective: "constraints.maxNodes", value: 5 }));
+});
+
+test("a share just above its target is confirmed at a finer resolution, and a long simulation agrees", () => {
+  const { nodes, kept, out } = findRecommendation("needs: {objectives: {rto: 30s}}");
+  expect(nodes).toBe(3);
+  expect(kept.low).toBeGreaterThan(0.9);
+  const { rto } = evaluateLongRun(out, { method: "crude", replications: 1000 });
+  expect(rto.kept.low).toBeLessThan(kept.high);
+  expect(rto.kept.high).toBeGreaterThan(kept.low);
 });

@@ -1,5 +1,7 @@
 import { FIVE_NINES_UNAVAILABILITY, NO_COMMON_CAUSE_WARNING_CODE } from "../../../cluster/node/commonCauseSection.js";
-import { exactEstimate, unavailabilityToNines } from "../../../kernel/statistics/estimateArithmetic.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
+import { type Estimate, exactEstimate, unavailabilityToNines } from "../../../kernel/statistics/estimateArithmetic.js";
+import { parseDowntimeCause } from "../../../metrics/solverMetricsResult.js";
 import type {
   CandidateIdentity,
   CandidateResult,
@@ -66,8 +68,23 @@ export function buildOfferedOptionDetails(
     objectives: assessEachObjective(evaluator, candidate, requirements).flatMap((result) => result.rows()),
     nines: unavailabilityToNines(unavailability),
     downtimeByPhase: phases,
-    downtimeByOrigin: { ...origins, ...Object.fromEntries(uncounted.map((cause) => [cause, exactEstimate(0)])) },
+    downtimeByOrigin: {
+      ...origins,
+      ...boundUnfollowedOrigins(evaluator, candidate),
+      ...Object.fromEntries(uncounted.map((cause) => [cause, exactEstimate(0)])),
+    },
   };
+}
+
+/** Returns a range for the causes that were too rare for the episode solver to follow, since programs read causes by name. */
+function boundUnfollowedOrigins(evaluator: CandidateEvaluator, candidate: PlanCandidate): Record<string, Estimate> {
+  const { origins, modelMetrics } = evaluator.measure(candidate);
+  if (modelMetrics.solver !== "episodes") return {};
+  const high = evaluator.evaluate(candidate).episodes!.fine.leftOutShare * YEAR;
+  const unseen = candidate.design.model.causes
+    .flatMap((cause) => parseDowntimeCause(cause) ?? [])
+    .filter(({ partition, name }) => partition === "origin" && !(name in origins));
+  return Object.fromEntries(unseen.map(({ name }) => [name, { ...exactEstimate(0), high }]));
 }
 
 function findOptionsByKind({

@@ -42,6 +42,9 @@ const MAX_FACTOR = 10;
 const BRACKET_RATIO = 1.005;
 const CONFIRMATION_FACTOR = 1.01;
 
+/** A candidate is solved about a hundred times here, which takes minutes for a fleet that always has nodes in repair. */
+const MAX_VISITS = 2000;
+
 const failedFailovers: ModelParameter = {
   input: "takeoversThatFail",
   read: ({ takeover: { coverage } }) => Math.max(1 - coverage, 1e-4),
@@ -97,7 +100,7 @@ const withModes = (spec: ClusterSpec, change: (mode: Mode) => Mode): ClusterSpec
 
 /**
  * Finds the model parameter values at which the recommendation changes, varying one parameter at a time. It covers only
- * solved candidates, and only plans that need only mean downtime (without an RTO, a deadline or duration-dependent outage
+ * quickly solved candidates, and only plans that need only mean downtime (without an RTO, a deadline or duration-dependent outage
  * costs). Otherwise each step would take as long as the plan.
  */
 export function findParameterBreakEvens(
@@ -107,8 +110,11 @@ export function findParameterBreakEvens(
 ): (BreakEvenPoint | null)[] {
   const needsYears = listStatedObjectives(requirements).some((name) => getObjectiveDefinition(name).basis === "years");
   const dependsOnDurations = requirements.slaCredit || chosen.candidate.scenario.downtimeCost?.later !== undefined;
-  if (chosen.metrics.method !== "exact" || dependsOnDurations || needsYears) return [];
-  const isSolved = (candidate: PlanCandidate) => candidateSet.evaluator.measure(candidate).method === "exact";
+  const { evaluator } = candidateSet;
+  const isSolved = (candidate: PlanCandidate) =>
+    evaluator.measure(candidate).method === "exact" &&
+    (evaluator.evaluate(candidate).episodes?.fine.visits ?? Number.POSITIVE_INFINITY) <= MAX_VISITS;
+  if (!isSolved(chosen.candidate) || dependsOnDurations || needsYears) return [];
   const solved = {
     candidates: candidateSet.candidates.filter(isSolved),
     isShortlist: candidateSet.isShortlist === true,

@@ -28,11 +28,13 @@ export interface WorkloadTracker {
   fromSteadyState?(chain: MarkovSteadyStateView): Readonly<Record<string, ConfidenceInterval>>;
 }
 
-/** The steady state of a Markov chain, as a tracker sees it. */
+/** A solved steady state, as a tracker sees it. */
 export interface MarkovSteadyStateView {
   /** The fraction of time up, and the outages per second. */
   readonly up: number;
   readonly outages: number;
+  /** The relative error of the time down and of the outages; absent if they are exact. */
+  readonly error?: number;
   /** Returns the steady-state mean of a function of the rewards. */
   mean(evaluate: (rewards: Float64Array) => number): number;
 }

@@ -103,9 +103,9 @@ export function createCheckpointedWorkTracker(spec: JobCheckpointSpec, model: Mo
       const last = after > before ? since + after * (schedule.every + schedule.stall) : a;
       slowSince = (after > before ? 0 : slowSince) + slowFrom(last);
     },
-    fromSteadyState({ up, outages }) {
-      const isMemoryless = speed < 0 && Math.abs(up / mtbf / outages - 1) < 1e-9;
-      return isMemoryless ? solveByRenewal(spec, schedule, mtbf, outages) : {};
+    fromSteadyState({ up, outages, error = 0 }) {
+      const isMemoryless = speed < 0 && Math.abs(up / mtbf / outages - 1) < 1e-9 + error;
+      return isMemoryless ? solveByRenewal(spec, schedule, mtbf, up / mtbf, error) : {};
     },
     metrics: {
       ...TIME_METRICS,
@@ -116,19 +116,28 @@ export function createCheckpointedWorkTracker(spec: JobCheckpointSpec, model: Mo
   };
 }
 
-/** Computes a job's metrics by the renewal-reward formula, for memoryless interruptions at `outages` per second. */
+/**
+ * Computes a job's metrics by the renewal-reward formula, for memoryless interruptions at `outages` per second.
+ * @param error the relative error of the outages, and so of the time that is lost.
+ */
 function solveByRenewal(
   { work }: JobCheckpointSpec,
   schedule: JobCheckpointSchedule,
   mtbf: number,
   outages: number,
+  error: number,
 ): Record<string, ConfidenceInterval> {
   const effective = outages * meanWorkSavedPerInterruption(schedule, mtbf);
+  const lostError = (error * (1 - effective)) / effective;
+  const within = (mean: number, share: number) =>
+    error === 0
+      ? exactEstimate(mean)
+      : { mean, low: mean * Math.max(0, 1 - share), high: mean * (1 + share), level: 1 };
   return {
-    effectiveTime: exactEstimate(effective),
-    interruptionsPerDay: exactEstimate(outages * DAY),
-    betweenInterruptions: exactEstimate(mtbf),
-    ...(work !== undefined && { jobTakes: exactEstimate(work / effective) }),
+    effectiveTime: within(effective, lostError),
+    interruptionsPerDay: within(outages * DAY, error),
+    betweenInterruptions: within(mtbf, error),
+    ...(work !== undefined && { jobTakes: within(work / effective, lostError) }),
   };
 }
 

@@ -33,7 +33,9 @@ export class ClusterProbe {
     compliance: RtoRpoComplianceTarget,
   ): number {
     const clusters = [original, varied];
-    const sketched = clusters.flatMap((cluster) => this.evaluator.sketchRtoCompliance(cluster, time, compliance) ?? []);
+    const sketched = clusters.flatMap(
+      (cluster) => this.evaluator.solveRtoCompliance(cluster, time, compliance, "sketch") ?? [],
+    );
     const shares =
       sketched.length === 2
         ? sketched

@@ -1,5 +1,5 @@
 import { memoize } from "../../../../kernel/memoize.js";
-import { scaleEstimate } from "../../../../kernel/statistics/estimateArithmetic.js";
+import { type Estimate, scaleEstimate } from "../../../../kernel/statistics/estimateArithmetic.js";
 import type { ObjectiveName } from "../../../../objectives/registry.js";
 import type { RtoRpoTarget } from "../../../../objectives/rtoRpoTargets.js";
 import type { RtoRpoComplianceTarget } from "../../../../objectives/verdict.js";
@@ -81,18 +81,18 @@ function createWhatIfEvaluator({ evaluator }: PlanDecision, clusters: readonly W
       const { outageProfile } = candidate;
       return outageProfile ? addExternalOutagesToMetrics(own, candidate, outageProfile.adopted) : own;
     }),
-    sketchRtoCompliance: () => null,
     rtoCompliance(candidate, time, compliance, bySimulation) {
       const { original, shiftCompliance } = find(candidate);
-      const estimate = evaluator.rtoCompliance(original, time, compliance, bySimulation);
-      const shift = shiftCompliance?.(time, compliance) ?? 0;
-      const move = (share: number) => Math.min(1, Math.max(0, share + shift));
-      return {
-        ...estimate,
-        mean: estimate.mean === null ? null : move(estimate.mean),
-        low: move(estimate.low),
-        high: move(estimate.high),
-      };
+      return shiftShare(
+        evaluator.rtoCompliance(original, time, compliance, bySimulation),
+        shiftCompliance?.(time, compliance),
+      );
+    },
+    solveRtoCompliance(candidate, time, compliance, resolution) {
+      const { original, shiftCompliance } = find(candidate);
+      // The original is solved already, so a sketch would save nothing.
+      const share = resolution === "fine" ? evaluator.solveRtoCompliance(original, time, compliance, resolution) : null;
+      return share && shiftShare(share, shiftCompliance?.(time, compliance));
     },
     workloadMetrics: (candidate) => evaluator.workloadMetrics(toOriginal(candidate)),
   };
@@ -112,4 +112,9 @@ function scaleDowntime(metrics: CandidateMetrics, factors: DowntimeFactors | und
       perService: { ...perService, unavailability: scaleEstimate(perService.unavailability, factors.unavailability) },
     },
   };
+}
+
+function shiftShare({ mean, low, high, level }: Estimate, shift = 0): Estimate {
+  const move = (share: number) => Math.min(1, Math.max(0, share + shift));
+  return { mean: mean === null ? null : move(mean), low: move(low), high: move(high), level };
 }
