@@ -91,6 +91,9 @@ class LongestFirstSequencer extends BaseSequencer {
 // Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed.
 const inSharedProcess = { isolate: false, setupFiles: ["test/setup.ts"], testTimeout: 120_000, hookTimeout: 120_000 };
 
+/** Solvers and parsers create many short-lived objects, which a larger young generation collects less often. */
+const execArgv = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
+
 export default defineConfig(({ mode }) => ({
   test: {
     maxWorkers: availableParallelism(),
@@ -105,7 +108,7 @@ export default defineConfig(({ mode }) => ({
       },
       { name: "deep", include: taggedFiles, exclude: [isolatedFiles], ...inSharedProcess, testTimeout: 300_000 },
       { name: "isolated", include: [isolatedFiles], testTimeout: 300_000 },
-    ].map((project) => ({ mode, plugins: [built], test: { server, tags, ...project } })),
+    ].map((project) => ({ mode, plugins: [built], test: { server, tags, execArgv, ...project } })),
     reporters: report ? ["default", skips, ["json", { outputFile: report }]] : ["default", skips],
   },
 }));

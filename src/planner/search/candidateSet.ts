@@ -13,8 +13,10 @@ import { withObjective } from "../request/planRequirements.js";
 export interface CandidatesWithEvaluator {
   readonly candidates: readonly PlanCandidate[];
   readonly evaluator: CandidateEvaluator;
-  /** True if the candidates are a shortlist of a larger set. Later searches cover only the shortlist. */
+  /** True if the candidates are a shortlist of a larger set. */
   readonly isShortlist?: boolean;
+  /** The designs of the plan's own search, with all their sizes. */
+  readonly whole?: CandidatesWithEvaluator;
   /** The plan context, if settings may be tuned; absent if they are fixed. */
   readonly tuningContext?: ParsedPlanRequest | undefined;
   /** Rules out clusters by a quick estimate, before they are evaluated. */

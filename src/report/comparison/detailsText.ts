@@ -56,7 +56,9 @@ export const formatComparisonDetails = createDocumentFormatter<StackComparisonRe
 ]);
 
 /** Builds the line that explains the numbers in parentheses. */
-export const buildIntervalLegend = (): Section => [paragraph(muted("Ranges in parentheses are confidence intervals."))];
+export const buildIntervalLegend = (): Section => [
+  paragraph(muted("Ranges in parentheses are confidence intervals, or a solver's error.")),
+];
 
 /** Builds the sections of `compare --details` that follow the conclusion, each with a heading. */
 export function buildComparisonDetailSections(comparison: StackComparisonResult): Section[] {

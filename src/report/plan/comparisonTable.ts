@@ -105,13 +105,14 @@ export function explainSharedOutages(shown: readonly ComparisonRow[]): string[] 
 
 const NOT_EVALUATED = "–";
 
-/** Selects at most `max` rows, unless more are the recommendation, the current setup or the best of a strategy. */
+/** Selects at most `max` rows, unless more are the recommendation, a near miss, the current setup or the best of a strategy. */
 function selectMainRows(plan: PlanResult, max: number): ComparisonRow[] {
   const all = listComparisonRows(plan).filter(({ option }) => !option.isBaselineOnly);
   const today = all.find(({ option }) => option.id === findTodayId(plan))?.option;
   const isMain = ({ option, isRecommended }: ComparisonRow): boolean =>
     isRecommended ||
     option === today ||
+    option.id === plan.recommendation?.nearMiss?.id ||
     (option.isBestOfStrategy && !(option.strategy === "none" && today?.strategy === "none"));
   const isRival = ({ option }: ComparisonRow): number =>
     Number(plan.recommendation?.because.some(({ instead }) => instead === option.id) ?? false);

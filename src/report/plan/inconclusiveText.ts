@@ -42,14 +42,12 @@ function describeCheaperOption(plan: PlanResult): string | undefined {
 
 /**
  * Advises `--thorough` if it can settle that option. It simulates for longer, which does not narrow a solved
- * availability and cannot make up for missing measurements. A near miss names a measurement instead.
+ * availability and cannot make up for missing measurements.
  */
 export function adviseThorough(plan: PlanResult): string[] {
   const open = findCheaperInconclusive(plan);
   const isThorough = (plan.asked.needs as { thorough?: boolean } | undefined)?.thorough;
   const isSampled =
     open && !open.fewObservations && (open.rto === "undecided" ? open.kept?.mean != null : open.method !== "exact");
-  return flattenAndDropFalsy(
-    isSampled && !isThorough && !plan.recommendation?.nearMiss && "Use --thorough to check it with a long simulation.",
-  );
+  return flattenAndDropFalsy(isSampled && !isThorough && "Use --thorough to simulate it at length.");
 }

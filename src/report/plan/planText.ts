@@ -197,7 +197,7 @@ function buildUnusedInputsSection(plan: PlanResult): Section {
 export function describeSearch(plan: PlanResult): string {
   const { search, recommendation, assumed } = plan;
   const count = listEvaluatedOptions(plan).length;
-  const compared = `Compared ${formatCountWithNoun(count, search ? "shortlisted option" : "option")}`;
+  const compared = `Compared ${formatCountWithNoun(count, "option")}`;
   const tied = search && recommendation ? recommendation.ties.length : 0;
   const ties = tied > 0 ? `; ${tied} ${tied === 1 ? "costs" : "cost"} about the same as the recommendation` : "";
   return `${compared}${ties}${assumed ? `. ${assumed}` : ""}`;

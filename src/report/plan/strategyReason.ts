@@ -17,7 +17,9 @@ function explainStrategyChoice({ recommendation, comparison, currency }: PlanRes
   if (!recommendation || !comparison) return [];
   const [strategy, name] = recommendation.strategy.startsWith("ha") ? ["dr", "DR alone"] : ["ha", "HA"];
   const own = comparison.rows.find(({ id }) => id === recommendation.candidate.id);
-  const rival = comparison.rows.find((row) => row.strategy === strategy && row.isBestOfStrategy);
+  // HA in two sites is HA too.
+  const rivals = comparison.rows.filter((row) => row.strategy.startsWith(strategy!) && row.isBestOfStrategy);
+  const rival = rivals.find(({ verdicts }) => !Object.values(verdicts).includes("missed")) ?? rivals[0];
   if (!own || !rival || recommendation.because.some(({ instead }) => instead === rival.id)) return [];
   const missed = comparison.targets
     .filter(({ objective }) => rival.verdicts[objective] === "missed")

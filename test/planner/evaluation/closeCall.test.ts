@@ -43,7 +43,7 @@ const recommendForShare = (share: number) =>
 
 test("a design at the RTO is recommended on the right side of it, and the plan says how close it is", () => {
   expect(recommendForShare(0.97)).not.toHaveProperty("closeCall");
-  expect(recommendForShare(0.904).closeCall).toEqual({
+  expect(recommendForShare(0.9015).closeCall).toEqual({
     verdict: "undecided",
     text: expect.stringMatching(/^The recommendation probably meets the RTO.* in 89\.\d+% to /),
   });

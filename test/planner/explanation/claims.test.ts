@@ -22,10 +22,10 @@ describe("statements about the candidates that lost", () => {
     tags: "deep",
   }, () => {
     const seen = new Set<string>();
-    // A third node costs more, so it gets only a quick assessment.
     for (const [rto, nodes] of [
       ["55s", 2],
-      ["55.8s", 2],
+      ["56.2s", 2],
+      ["57s", 3],
       ["60s", 2],
       ["60s", 3],
     ] as const) {
@@ -48,12 +48,12 @@ describe("statements about the candidates that lost", () => {
     tags: "deep",
   }, () => {
     // The estimates lie just below the target, so none is a last resort.
-    const { obstacle, candidates } = at("55s");
+    const { obstacle, candidates } = at("56.2s");
     const [rto] = obstacle?.excludes ?? [];
     expect(rto?.unclear).toBe(candidates.filter(({ unclear }) => unclear).length);
     expect(rto?.unclear).toBeGreaterThan(0);
-    expect(formatDetails(at("55s"))).toMatch(/^No option is known to meet the requirements\./);
-    expect(formatDetails(at("55s"))).toContain(`inconclusive for ${rto?.unclear} `);
+    expect(formatDetails(at("56.2s"))).toMatch(/^No option is known to meet the requirements\./);
+    expect(formatDetails(at("56.2s"))).toContain(`inconclusive for ${rto?.unclear} `);
   });
 });
 
@@ -71,7 +71,7 @@ describe("compliance percentages", () => {
   test("a plan never says 100%, whatever compliance is required", { tags: "deep" }, () => {
     const result = cachedPlan(MINUTE, { "objectives.rto": "48h", "objectives.compliance": "99.99%" });
     expect(formatDetails(result)).not.toMatch(/\b100% of incidents/);
-    expect(result.candidates[0]?.why[0]).toMatch(/too few incidents were simulated .*99\.99% required/);
+    expect(result.candidates[0]?.why[0]).toMatch(/inconclusive.* at least 99\.9\d% of incidents .*99\.99% required/);
     expect(formatDetails(at("60s"))).not.toMatch(/\b100% of incidents/);
   });
 });

@@ -13,6 +13,7 @@ const server = (needs, life = "999h") => ({
   environment: "none",
   state: "stateless",
   detection: "immediate",
+  takeover: "immediate",
   node: { failures: { machine: { life, repair: "1h", crew: false } } },
   needs: {
     ...needs,
@@ -35,7 +36,7 @@ test("a plan for two sites leads with the restore that lies at the RTO, and take
   expect(nearMiss).toMatchObject({
     id: expect.stringMatching(/^backup-and-restore/),
     objective: "rto",
-    measure: "Time a test restore.",
+    measure: expect.stringContaining("restore time"),
   });
   expect(formatPlanSummary(result, STYLE)).toMatch(/^Recommendation: [^$]*\nA cheaper option/);
   const lagging = result.candidates.find(({ id }) => id === candidate.id.replace("synchronous-copy", "copy-that-lags"));

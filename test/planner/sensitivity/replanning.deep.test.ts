@@ -1,9 +1,11 @@
 // @module-tag deep
 
 import { describe, expect, test } from "vitest";
+import { plan } from "../../../src/index.js";
 import { describeBreakEvenInFull } from "../../../src/report/plan/decision.js";
 import type { BreakEvenPoint } from "../../../src/results/planResultSchema.js";
 import { cachedPlan, chooseCandidate, type PlanChoice } from "../planHelpers.js";
+import { findRecommendation } from "../recommendationHelpers.js";
 
 // Requests with few candidates, since each is planned many times. Some specify their own failure rate.
 const requests: Readonly<Record<string, string>> = {
@@ -90,3 +92,17 @@ needs: {constraints: {architectures: [single, active-passive], maxNodes: 2}}`);
     expect(inputs.includes("downtimeCost")).toBe(isNamed);
   },
 );
+
+test("break-even points at the defaults hold among all designs and settings, not only those on the shortlist", () => {
+  const chooseAt = (rto: number, cost: number) =>
+    findRecommendation(`needs: {objectives: {rto: ${rto}s, rpo: 30m}, downtimeCost: $${cost}/s}`).id;
+  const { candidate, wouldChangeIf } = plan(
+    "needs: {objectives: {rto: 6h, rpo: 30m}, downtimeCost: $2/s}",
+  ).recommendation;
+  const [cost, rto] = ["downtimeCost", "rto"].map((name) =>
+    wouldChangeIf.find(({ input, direction }) => input === name && direction === "above"),
+  );
+  expect([0.99, 1.01].map((factor) => chooseAt(21_600, factor * cost.value))).toEqual([candidate.id, cost.to]);
+  expect([0.98 * rto.value, rto.surelyAt].map((seconds) => chooseAt(seconds, 2))).toEqual([candidate.id, rto.to]);
+  expect(rto.to).toMatch(/^backup-and-restore/);
+});

@@ -13,7 +13,7 @@ import { subtractRoundedTotals } from "./roundedTotals.js";
 /** An option lies at a target if it would meet one that allows this many times the downtime, or the late recoveries. */
 const SLACK = 1.15;
 
-/** An option is much cheaper if it costs at most this share of the recommendation, in total. */
+/** An option is much cheaper if it costs at most this share of the recommendation, in total or to buy. */
 const MUCH_CHEAPER = 0.9;
 
 const loosen = (share: number): number => Math.max(0, 1 - SLACK * (1 - share));
@@ -31,8 +31,10 @@ export function findNearMiss(
     compliance: typeof compliance === "number" ? loosen(compliance) : { years: loosen(compliance.years) },
   };
   const found = findCheapestFeasible(space, { ...requirements, objectives });
-  if (!found || conservativeTotalCost(found, requirements) > MUCH_CHEAPER * conservativeTotalCost(chosen, requirements))
-    return null;
+  if (!found) return null;
+  const totalRatio = conservativeTotalCost(found, requirements) / conservativeTotalCost(chosen, requirements);
+  const priceRatio = found.candidate.infrastructure / chosen.candidate.infrastructure;
+  if (!(totalRatio < 1 && Math.min(totalRatio, priceRatio) <= MUCH_CHEAPER)) return null;
   const assessment = assessCandidate(space.evaluator, found.candidate, requirements);
   return assessment.feasible ? null : assessment;
 }
@@ -46,7 +48,7 @@ const MEASUREMENTS: Partial<Record<ObjectiveName, string>> = {
 /** @param measure how to measure the default that comes closest to deciding, if there is one. */
 export function describeNearMiss(
   space: CandidatesWithEvaluator,
-  { candidate, misses }: CandidateAssessment,
+  { candidate, misses, unclear }: CandidateAssessment,
   chosen: CandidateAssessment,
   requirements: PlanRequirements,
   measure: string | undefined,
@@ -54,7 +56,7 @@ export function describeNearMiss(
   const { objective } = misses[0]!;
   const savingPerYear = subtractRoundedTotals(space, chosen.candidate, candidate, requirements);
   const saving = formatRoughMoney(savingPerYear, candidate.scenario.prices.currency);
-  const why = toSentence(joinShortfalls(misses));
+  const why = toSentence(`${unclear ? "" : "it falls just short: "}${joinShortfalls(misses)}`);
   return {
     id: candidate.id,
     objective,

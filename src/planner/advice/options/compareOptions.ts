@@ -136,8 +136,11 @@ function listEliminated(
   { considered, requirements, chosen }: ComparisonQuery,
   strategy: PlanCandidate["strategy"],
 ): PlanCandidate[] {
+  // A second facility that nobody asked for is priced among the risks that are not covered.
   const small = considered
-    .filter((candidate) => candidate.strategy === strategy && candidate.nodes <= MAX_NODES_TO_EVALUATE)
+    .filter(
+      (candidate) => candidate.strategy === strategy && !candidate.isWide && candidate.nodes <= MAX_NODES_TO_EVALUATE,
+    )
     .sort((a, b) => a.infrastructure - b.infrastructure);
   if (small.length === 0) return [];
   const best = minBy(small, (candidate) => listObjectivesMissedUpFront(candidate, requirements).length);

@@ -61,6 +61,7 @@ export function selectShortlist(
     evaluator,
     tuningContext,
     isShortlist: inOrder.length < all.length,
+    whole: space,
   };
 }
 

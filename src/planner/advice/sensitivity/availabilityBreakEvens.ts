@@ -9,7 +9,7 @@ import {
   expandPracticeVariants,
   formatNewRecommendation,
 } from "../../search/candidateSet.js";
-import { findCheapestFeasible } from "../../search/choose.js";
+import { replan } from "./replan.js";
 
 /** The relative offset in unavailability at which the near side of a break-even point is checked. */
 const NEAR_SIDE_OFFSET = 1e-6;
@@ -55,8 +55,7 @@ function confirmBreakEven(
   unavailability: number,
   direction: BreakEvenPoint["direction"],
 ): BreakEvenPoint | null {
-  const recommendAt = (down: number) =>
-    findCheapestFeasible(candidateSet, withObjective(requirements, "availability", 1 - down))?.candidate;
+  const recommendAt = (down: number) => replan(candidateSet, withObjective(requirements, "availability", 1 - down));
   const [near, far] =
     direction === "below"
       ? [unavailability * (1 - NEAR_SIDE_OFFSET), unavailability * CONFIRMATION_FACTOR]

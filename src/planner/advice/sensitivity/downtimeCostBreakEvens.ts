@@ -111,16 +111,21 @@ function confirmBreakEven(
   const crossing = crossings.find(({ other }) => assessCandidate(candidateSet.evaluator, other, requirements).feasible);
   if (!crossing) return null;
   const recommendAt = (downtimeCost: number) =>
-    findCheapestFeasible(candidateSet, { ...requirements, downtimeCost })!.candidate;
-  // A tie goes to the lower price and settings may pay off, so the change is not always where the lines cross.
-  const far = direction === "above" ? 1 + CHECK_OFFSET : 1 - CHECK_OFFSET;
+    findCheapestFeasible(candidateSet.whole ?? candidateSet, { ...requirements, downtimeCost })?.candidate ?? chosen;
   const hasChanged = (price: number) => recommendAt(price).id !== chosen.id;
-  const end = [far, direction === "above" ? 2 : 0.5].map((factor) => crossing.at * factor).find(hasChanged);
-  if (end === undefined) return null;
-  const start = hasChanged(crossing.at / far)
-    ? requirements.downtimeCost || crossing.at * CHECK_OFFSET
-    : crossing.at / far;
-  const { low, high } = bisect([start, end], hasChanged, {
+  // Ties, settings and designs beyond the shortlist can move the change away from where the lines cross. The price rises
+  // in steps, since a search evaluates more designs the higher it is.
+  const factors =
+    direction === "above"
+      ? [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1 - CHECK_OFFSET, 1 + CHECK_OFFSET, 2]
+      : [1 + CHECK_OFFSET, 1 - CHECK_OFFSET, 1 / 2];
+  const steps = factors
+    .map((factor) => crossing.at * factor)
+    .filter((price) => price > requirements.downtimeCost === (direction === "above"));
+  const first = steps.findIndex(hasChanged);
+  if (first < 0) return null;
+  const start = steps[first - 1] ?? (requirements.downtimeCost || crossing.at * CHECK_OFFSET);
+  const { low, high } = bisect([start, steps[first]], hasChanged, {
     midpoint: geometricMean,
     isNarrow: (a, b) => Math.abs(a / b - 1) < 3 * CHECK_OFFSET,
   });

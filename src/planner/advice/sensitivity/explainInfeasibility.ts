@@ -1,7 +1,7 @@
 import { camelCaseToWords, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatPercent } from "../../../input/units/fraction.js";
 import { roundDurationUp } from "../../../input/units/roundDuration.js";
-import { minBy, unique } from "../../../kernel/collections.js";
+import { groupBy, minBy, unique } from "../../../kernel/collections.js";
 import { explainUnmodeledDisruption, formatRtoRpoTarget } from "../../../objectives/formatRtoRpoCompliance.js";
 import type { BestAttainableRelaxationRule } from "../../../objectives/objectiveDefinition.js";
 import { getObjectiveDefinition, getObjectiveLabel, type ObjectiveName } from "../../../objectives/registry.js";
@@ -240,7 +240,7 @@ function relaxToAttainable(
 const toMinimized = (gives: BestAttainableRelaxationRule<unknown>, value: number): number =>
   gives.toMinimized?.(value) ?? value;
 
-/** Finds the shortest time at which a candidate is feasible, and the cheapest candidate within 10% of it. */
+/** Finds the shortest time at which a candidate is feasible, and the cheapest candidate within 3% of it. */
 function relaxTime(
   candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
@@ -296,10 +296,14 @@ function relaxTime(
 }
 
 /** The factor by which a more expensive candidate must be faster to be the better relaxation. */
-const MIN_SPEEDUP = 1.1;
+const MIN_SPEEDUP = 1.03;
 /** If relaxing one objective is not enough, relaxes two, or else as many as needed. */
 function relaxSeveral(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements): ObjectiveRelaxation[] {
-  const pairs = relaxPairs(candidateSet, requirements);
+  // Relaxing two objectives in either order often leads to the same design.
+  const byOutcome = groupBy(relaxPairs(candidateSet, requirements), ({ candidate, objective, after }) =>
+    [candidate.id, objective, after?.objective].sort().join(),
+  );
+  const pairs = [...byOutcome.values()].map((alike) => minBy(alike, (one) => totalRelaxationFactor(one, requirements)));
   return pairs.length > 0 ? pairs : relaxSequentially(candidateSet, requirements);
 }
 

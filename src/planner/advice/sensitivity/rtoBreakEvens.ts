@@ -5,16 +5,15 @@ import type { PlanCandidate } from "../../designs/generateCandidates.js";
 import { assessCandidate } from "../../judgment/assessCandidate.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import {
-  applyCheapestPracticesToEach,
   type CandidatesWithEvaluator,
-  estimateCandidateCost,
   findThresholdByBisection,
   formatNewRecommendation,
   MAX_SEARCHED_RTO,
   MIN_SEARCHED_RTO,
   requirementsWithRto,
 } from "../../search/candidateSet.js";
-import { recommend } from "../../search/choose.js";
+import { findCheapestFeasible } from "../../search/choose.js";
+import { replan } from "./replan.js";
 
 /** A change of recommendation must hold 1% beyond the break-even RTO. */
 const CONFIRMATION_FACTOR = 1.01;
@@ -32,7 +31,7 @@ const recommendForRto = (
   candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   rto: number,
-): PlanCandidate | undefined => recommend(candidateSet, requirementsWithRto(requirements, rto)).chosen?.candidate;
+): PlanCandidate | undefined => replan(candidateSet, requirementsWithRto(requirements, rto));
 
 /** Finds the RTOs at which the recommendation changes. */
 export function findRtoBreakEvens(
@@ -99,16 +98,11 @@ function findUpperBreakEven(
   rto: number | undefined,
 ): BreakEvenPoint | null {
   if (rto === undefined) return null;
-  const own = estimateCandidateCost(candidateSet, chosen, requirements).total;
-  let enough: number | null = null;
-  for (const candidate of applyCheapestPracticesToEach(candidateSet, requirements)) {
-    if (estimateCandidateCost(candidateSet, candidate, requirements).total.low >= own.low || candidate.id === chosen.id)
-      continue;
-    const meets = (seconds: number) =>
-      assessCandidate(candidateSet.evaluator, candidate, requirementsWithRto(requirements, seconds)).feasible;
-    enough = findThresholdByBisection(meets, rto, enough ?? MAX_SEARCHED_RTO)?.at ?? enough;
-  }
-  if (enough === null) return null;
+  const hasChanged = (seconds: number) =>
+    (findCheapestFeasible(candidateSet, requirementsWithRto(requirements, seconds))?.candidate ?? chosen).id !==
+    chosen.id;
+  const enough = findThresholdByBisection(hasChanged, Math.max(MIN_SEARCHED_RTO, rto))?.at;
+  if (enough === undefined) return null;
   const value = roundDurationUp(enough);
   const surelyAt = roundDurationUp(value * CONFIRMATION_FACTOR);
   const next = recommendForRto(candidateSet, requirements, surelyAt);

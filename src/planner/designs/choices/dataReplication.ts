@@ -12,7 +12,8 @@ import { REPLICATION_MODES } from "./designFeature.js";
 import type { NodePlacement } from "./nodePlacement.js";
 
 export const REPLICATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
-  varies: "how data reaches the standby: shared storage, a sync replica or an async replica",
+  varies:
+    "how data reaches the standby: shared storage or a replica; an async one only between facilities, or if the scenario has `replication`",
   costs: "`dataStorage`, `crossZoneTraffic`, `crossRegionTraffic`",
   fixedBy: "`sites.writeWithin`",
 };

@@ -9,6 +9,7 @@ import { getCandidateBeforePractices } from "../../../designs/environment/candid
 import type { PlanCandidate } from "../../../designs/generateCandidates.js";
 import type { CandidateEvaluator } from "../../../evaluation/candidateEvaluator.js";
 import type { CandidateAssessment } from "../../../judgment/assessCandidate.js";
+import { toSentence } from "../../../judgment/sentences.js";
 import type { ParsedPlanRequest } from "../../../request/planRequest.js";
 import type { PlanRequirements } from "../../../request/planRequirements.js";
 import { listStatedObjectives } from "../../../request/planRequirements.js";
@@ -65,9 +66,9 @@ export function assessRobustness(
     robustness: { decisive, notVaried: [], uncheckedTargets, text: summarize(ranked.length, uncheckedTargets) },
     measureFor(rival) {
       const deciding = found.filter(({ overturn }) => overturn.to?.id === rival.id);
-      return deciding.length > 0
-        ? describeAssumption(minBy(deciding, ({ position }) => position).variation).measure
-        : undefined;
+      if (deciding.length === 0) return undefined;
+      const { subject, measure } = describeAssumption(minBy(deciding, ({ position }) => position).variation);
+      return `${toSentence(`${subject} decides`)} ${measure}`;
     },
   };
 }
