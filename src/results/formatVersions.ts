@@ -119,7 +119,11 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       ...RESULT_1_3,
       adds: `${RESULT_1_3.adds}, scope, measures.rows.scope, release, hazards, candidates.fewObservations, notCovered.design, comparison.rows.mainCause, and in recommendation closeCall, insightCovers, robustness and purchases.owned`,
     },
-    { ...WITH_WARNINGS, version: "1.4", adds: `${WITH_WARNINGS.adds}, map, mapOmitted` },
+    {
+      ...WITH_WARNINGS,
+      version: "1.4",
+      adds: `${WITH_WARNINGS.adds}, map, mapOmitted, candidates.solver, candidates.fallback, and in recommendation nearMiss and crossCheck`,
+    },
   ],
   "stack-plan": [
     { ...INITIAL_VERSION, since: "0.3.0" },

@@ -63,7 +63,20 @@ describe("results are byte-identical when tasks run remotely, for", () => {
       constraints: { architectures: ["single", "active-passive"], maxNodes: 2 },
     };
     const taskNames = await expectSameWhenIsolated(() => plan({ environment: "none", needs }));
-    expect([...taskNames]).toEqual(expect.arrayContaining(["chain", "flip", "levers", "replications"]));
+    expect([...taskNames]).toEqual(expect.arrayContaining(["episodes", "flip", "levers", "replications"]));
+  });
+
+  it("a plan with an RTO", async () => {
+    const needs = { objectives: { rto: "60s" }, constraints: { architectures: ["active-passive"], maxNodes: 2 } };
+    const taskNames = await expectSameWhenIsolated(() => plan({ environment: "none", needs }));
+    expect([...taskNames]).toEqual(expect.arrayContaining(["recoveries", "fine recoveries"]));
+  });
+
+  it("a plan with exponential times", async () => {
+    const node = { failures: { machine: { life: "1y", repair: { exponential: "1h" }, crew: false } } };
+    const needs = { constraints: { architectures: ["single"] } };
+    const request = { environment: "none", detection: "immediate", takeover: "immediate", node, needs };
+    expect(await expectSameWhenIsolated(() => plan(request))).toContain("chain");
   });
 
   it("a plan with an environment and practices", async () => {

@@ -25,7 +25,11 @@ export function findCheaperInconclusive(plan: PlanResult): CandidateResult | und
 export function describeInconclusive(plan: PlanResult, advice: readonly string[] = []): string[] {
   const { closeCall, crossCheck } = plan.recommendation ?? {};
   const cheaper = describeCheaperOption(plan);
-  return flattenAndDropFalsy(cheaper && [cheaper, ...advice].join(" "), closeCall?.text, crossCheck?.text);
+  return flattenAndDropFalsy(
+    cheaper && [cheaper, ...advice].join(" "),
+    closeCall?.text,
+    crossCheck?.agrees === false && crossCheck.text,
+  );
 }
 
 function describeCheaperOption(plan: PlanResult): string | undefined {

@@ -53,6 +53,7 @@ export function buildDecisionSection(plan: PlanResult): Section {
   const own = findRecommendedResult(plan);
   const business = computeBusinessCase(plan);
   const decision = describeDecision(plan);
+  const crossCheck = plan.recommendation?.crossCheck;
   return [
     ...buildUncheckedRequirementsSection(plan),
     headline(own ? decision : fail(decision)),
@@ -64,6 +65,7 @@ export function buildDecisionSection(plan: PlanResult): Section {
         business?.baseline === "today" && describeBusinessCase(business),
         describeSafeguardsAndPractices(plan.recommendation),
         plan.hazards,
+        crossCheck?.agrees && crossCheck.text,
       ),
     ),
   ];

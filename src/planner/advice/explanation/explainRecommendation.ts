@@ -48,7 +48,7 @@ function explainCost(
   const among =
     rivals === 0
       ? `No other ${scope}option ${others.some(({ unclear }) => unclear) ? "is known to meet" : "meets"} the requirements.`
-      : `It is the cheapest ${scope}option that meets the requirements.`;
+      : "It is the cheapest option that meets the requirements.";
   const down = formatOrBound(scaleEstimate(metrics.unavailability, YEAR), formatRoughDuration);
   const formatPaid = (estimate: Estimate) => formatOrBound(estimate, (amount) => formatRoughMoney(amount, currency));
   const bought = candidate.practices?.length ? "infrastructure and practices" : "infrastructure";

@@ -13,6 +13,7 @@ import {
   assessCandidate,
   type CandidateAssessment,
   computeCandidateCost,
+  conservativeTotalCost,
   listObjectivesMissedUpFront,
 } from "../../judgment/assessCandidate.js";
 import { withOperatingPractices } from "../../judgment/practiceVariants.js";
@@ -108,7 +109,12 @@ function findBestOfStrategy(
   strategy: PlanCandidate["strategy"],
 ): CandidateAssessment | undefined {
   const { candidateSet, requirements, assessments, chosen } = query;
-  const evaluated = assessments.filter(({ candidate }) => candidate.strategy === strategy);
+  // A second facility that nobody asked for, and that cannot win, is priced among the risks that are not covered.
+  const evaluated = assessments.filter(
+    ({ candidate }) =>
+      candidate.strategy === strategy &&
+      !(candidate.isWide && chosen && candidate.infrastructure > conservativeTotalCost(chosen, requirements)),
+  );
   const feasible = evaluated.find((assessment) => assessment.feasible);
   if (feasible) return feasible;
   const candidates =
@@ -136,7 +142,6 @@ function listEliminated(
   { considered, requirements, chosen }: ComparisonQuery,
   strategy: PlanCandidate["strategy"],
 ): PlanCandidate[] {
-  // A second facility that nobody asked for is priced among the risks that are not covered.
   const small = considered
     .filter(
       (candidate) => candidate.strategy === strategy && !candidate.isWide && candidate.nodes <= MAX_NODES_TO_EVALUATE,

@@ -240,7 +240,7 @@ function relaxToAttainable(
 const toMinimized = (gives: BestAttainableRelaxationRule<unknown>, value: number): number =>
   gives.toMinimized?.(value) ?? value;
 
-/** Finds the shortest time at which a candidate is feasible, and the cheapest candidate within 3% of it. */
+/** Finds the shortest time at which a candidate is feasible, and the cheapest candidate within 10% of it. */
 function relaxTime(
   candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
@@ -262,7 +262,7 @@ function relaxTime(
   // Ransomware defeats any target unless the backups are protected.
   const protectedSet = addBackupProtectionVariants(candidateSet, at(requirements, MAX_SEARCHED_RTO));
   for (const candidate of rankByTotalCost(protectedSet, requirements)) {
-    const max: number = best ? best.value / MIN_SPEEDUP : MAX_SEARCHED_RTO;
+    const max: number = best ? best.value / MIN_SPEEDUP.design : MAX_SEARCHED_RTO;
     if (max < target) break;
 
     const found: ReturnType<typeof from> = from(candidate, max);
@@ -283,7 +283,7 @@ function relaxTime(
   const shorter =
     getObjectiveDefinition(objective).basis === "figures"
       ? findThresholdByBisection(isMet, target, reached)
-      : tuned && from(tuned, Math.max(target, reached / MIN_SPEEDUP));
+      : tuned && from(tuned, Math.max(target, reached / MIN_SPEEDUP.settings));
   const value = roundDurationUp(shorter && isMet(roundDurationUp(shorter.at)) ? shorter.at : reached);
   const to = findCheapestFeasible(candidateSet, at(requirements, value))?.candidate ?? best.candidate;
   return {
@@ -295,8 +295,8 @@ function relaxTime(
   };
 }
 
-/** The factor by which a more expensive candidate must be faster to be the better relaxation. */
-const MIN_SPEEDUP = 1.03;
+/** The factors by which a more expensive design, or the same one with settings, must be faster to be the better relaxation. */
+const MIN_SPEEDUP = { design: 1.1, settings: 1.03 } as const;
 /** If relaxing one objective is not enough, relaxes two, or else as many as needed. */
 function relaxSeveral(candidateSet: CandidatesWithEvaluator, requirements: PlanRequirements): ObjectiveRelaxation[] {
   // Relaxing two objectives in either order often leads to the same design.
