@@ -1,4 +1,4 @@
-import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
 import type { PlanCandidate } from "../designs/generateCandidates.js";
 import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
@@ -7,16 +7,20 @@ import type { PlanRequirements } from "../request/planRequirements.js";
 const MARGIN = 0.03;
 
 /**
- * Whether a sketch shows that a cluster misses a single RTO by far. Only clusters with more than two nodes in several
- * failure domains are sketched, since they take the longest to solve.
+ * Whether a sketch shows that a cluster misses an RTO by far. Only clusters with more than two nodes in failure
+ * domains are sketched, since they take the longest to evaluate.
  */
 export function clearlyMissesRto(
   evaluator: CandidateEvaluator,
   cluster: PlanCandidate,
   { objectives: { rto, compliance } }: PlanRequirements,
 ): boolean {
-  if (typeof rto !== "number" || typeof compliance !== "number") return false;
-  if (cluster.nodes <= 2 || listSitesWithNodes(cluster.scenario.spec.sites ?? []).length < 2) return false;
-  const kept = evaluator.solveRtoCompliance(cluster, { seconds: rto }, compliance, "sketch");
-  return kept !== null && kept.high + MARGIN < compliance;
+  if (typeof compliance !== "number" || cluster.nodes <= 2 || !cluster.scenario.spec.sites?.length) return false;
+  return listRtoRpoTargets(rto).some((time) => {
+    // A fleet that is too large to sketch at least needs no simulation of its downtime.
+    const kept =
+      evaluator.solveRtoCompliance(cluster, time, compliance, "sketch") ??
+      evaluator.rtoCompliance(cluster, time, compliance);
+    return kept.high + MARGIN < compliance;
+  });
 }

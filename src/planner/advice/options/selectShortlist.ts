@@ -1,21 +1,18 @@
-import { unique } from "../../../kernel/collections.js";
+import { groupBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
+import { listRtoRpoTargets, withRtoRpoTarget } from "../../../objectives/rtoRpoTargets.js";
 import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../../designs/generateCandidates.js";
 import type { CandidateAssessment } from "../../judgment/assessCandidate.js";
 import { conservativeTotalCost } from "../../judgment/assessCandidate.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
-import { listStatedObjectives, withoutObjective } from "../../request/planRequirements.js";
+import { listStatedObjectives, withObjective, withoutObjective } from "../../request/planRequirements.js";
 import type { CandidatesWithEvaluator } from "../../search/candidateSet.js";
-import {
-  boundTotalCost,
-  findThresholdByBisection,
-  MIN_SEARCHED_RTO,
-  requirementsWithRto,
-} from "../../search/candidateSet.js";
+import { boundTotalCost, findThresholdByBisection, MIN_SEARCHED_RTO } from "../../search/candidateSet.js";
 import type { Choice } from "../../search/choose.js";
 import { choose, findCheapestFeasible } from "../../search/choose.js";
 import type { PlanProblem } from "../../search/planProblem.js";
+import { clearlyMissesRto } from "../../search/screenByRto.js";
 import { addBackupProtectionVariants } from "../../search/tuneSettings.js";
 import { sortByMigrationStepCount } from "./selectOfferedOptions.js";
 
@@ -42,15 +39,23 @@ export function selectShortlist(
   const byPrice = all.toSorted((a, b) => bound(a) - bound(b));
   const { budget = 0 } = requirements.objectives;
   const total = chosen ? conservativeTotalCost(chosen, requirements) : 0;
+  // Of the cheaper clusters that miss the RTO by far, one of each size shows that.
+  const tooSlow = byPrice.filter((one) => bound(one) <= total && clearlyMissesRto(evaluator, one, requirements));
+  const repeats = [...groupBy(tooSlow, ({ architecture, nodes }) => `${architecture} ${nodes}`).values()].flatMap(
+    (alike) => alike.slice(1),
+  );
+  const notable = context.needs.thorough ? byPrice : byPrice.filter((one) => !repeats.includes(one));
   const listed = new Set([
     ...evaluated,
     ...(chosen ? [] : (listClustersForRelaxations(space, requirements) ?? all)),
     ...[chosen, nearMiss].flatMap((one) => (one ? getCandidateBeforePractices(one.candidate) : [])),
-    ...all.filter((cluster) => context.needs.thorough || bound(cluster) <= total || cluster.infrastructure <= budget),
+    ...notable.filter(
+      (cluster) => context.needs.thorough || bound(cluster) <= total || cluster.infrastructure <= budget,
+    ),
     ...(current ? sortByMigrationStepCount(current, byPrice).slice(0, NEAREST_TO_CURRENT) : []),
   ]);
   let states = 0;
-  for (const [i, cluster] of byPrice.filter((one) => !listed.has(one)).entries()) {
+  for (const [i, cluster] of notable.filter((one) => !listed.has(one)).entries()) {
     if (i >= EXTRA.min && states >= EXTRA.states) break;
     listed.add(cluster);
     states += evaluator.evaluate(cluster).episodes?.states ?? EXTRA.states / 3;
@@ -74,11 +79,17 @@ function listClustersForRelaxations(
   requirements: PlanRequirements,
 ): PlanCandidate[] | null {
   const { rto } = requirements.objectives;
-  const isMet = (seconds: number) => findCheapestFeasible(space, requirementsWithRto(requirements, seconds)) !== null;
-  const shortest = typeof rto === "number" && findThresholdByBisection(isMet, Math.max(MIN_SEARCHED_RTO, rto));
+  const atShortestRtos = listRtoRpoTargets(rto).flatMap((time) => {
+    const at = (seconds: number) => withObjective(requirements, "rto", withRtoRpoTarget(rto, { ...time, seconds }));
+    const isMet = (seconds: number) => findCheapestFeasible(space, at(seconds)) !== null;
+    const shortest = findThresholdByBisection(isMet, Math.max(MIN_SEARCHED_RTO, time.seconds));
+    return shortest ? [at(shortest.at)] : [];
+  });
+  // The RTOs of several classes may have to be relaxed together.
+  if (typeof rto === "object" && atShortestRtos.length === 0) return null;
   const choices = [
     ...listStatedObjectives(requirements).map((name) => withoutObjective(requirements, name)),
-    ...(shortest ? [requirementsWithRto(requirements, shortest.at)] : []),
+    ...atShortestRtos,
   ].map((relaxed) => choose(space, relaxed));
   if (choices.every(({ chosen }) => !chosen)) return null;
   return choices.flatMap(({ chosen, evaluated }) =>

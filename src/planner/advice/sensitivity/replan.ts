@@ -1,7 +1,7 @@
 import type { PlanCandidate } from "../../designs/generateCandidates.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import type { CandidatesWithEvaluator } from "../../search/candidateSet.js";
-import { recommend } from "../../search/choose.js";
+import { findCheapestFeasible, recommend } from "../../search/choose.js";
 /**
  * Returns what a plan would recommend under other requirements. Returns undefined if nothing on the shortlist meets them,
  * since it would take every design to show that no other does.
@@ -10,6 +10,6 @@ export function replan(
   candidateSet: CandidatesWithEvaluator,
   requirements: PlanRequirements,
 ): PlanCandidate | undefined {
-  const { chosen } = recommend(candidateSet, requirements);
-  return ((chosen && candidateSet.whole && recommend(candidateSet.whole, requirements).chosen) ?? chosen)?.candidate;
+  const { chosen, requirements: met } = recommend(candidateSet, requirements);
+  return ((chosen && candidateSet.whole && findCheapestFeasible(candidateSet.whole, met)) ?? chosen)?.candidate;
 }

@@ -121,12 +121,16 @@ export function listModelVariations(
         uses(cluster, range) ? probe.compareDowntime(cluster, rebuild(cluster, [[range, value]])) : UNCHANGED,
       ),
     );
+    // Building a cluster takes as long as solving it, and is needless if only its own downtime changes.
+    const changesMore = contenders.map((cluster) =>
+      hasOtherEffects(cluster, rebuild(cluster, [[range, range.limit]]), requirements),
+    );
     const findAt = (value: number) =>
       findOverturn(
         decision,
         contenders.map((original, i) => ({
           original,
-          varied: rebuild(original, [[range, value]]),
+          varied: changesMore[i] ? rebuild(original, [[range, value]]) : original,
           downtime: curves[i]!(value),
         })),
       );
@@ -144,6 +148,12 @@ export function listModelVariations(
     ...hopeful.flatMap(({ candidate }) => listRecoveryVariations(getCandidateBeforePractices(candidate))),
   ];
 }
+
+/** Whether a varied cluster may differ in its price, in the outages of its environment or in the cost of lost data. */
+const hasOtherEffects = (original: PlanCandidate, varied: PlanCandidate, { dataLossCost }: PlanRequirements): boolean =>
+  (dataLossCost ?? original.scenario.dataValue) !== undefined ||
+  varied.infrastructure !== original.infrastructure ||
+  varied.outageProfile?.adopted.unavailability !== original.outageProfile?.adopted.unavailability;
 
 const setsDataAge = ({ preset }: PresetHalfRange): boolean => DATA_AGE_PRESETS.test(preset.id);
 
