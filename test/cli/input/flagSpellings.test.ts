@@ -46,7 +46,7 @@ describe("a usage error names its cause", () => {
       "run s.yaml downtimeCost=$5/h",
       "downtimeCost=$5/h: unexpected argument; a flag begins with two dashes; try \"--downtime-cost '$5/h'\"",
     ],
-    ["run --method exac", '--method: "exac" is not one of auto, monte-carlo, rare-event, exact; try "exact"'],
+    ["run --method exac", '--method: "exac" is not one of auto, monte-carlo, rare-event, exact, episodes; try "exact"'],
     ["export single", "--to: is required (one of prism, prism-explicit, json)"],
     ["fit", 'hasim fit: needs at least one file; try "hasim fit outages.csv --since 2024-01-01 --until 2024-12-31"'],
     ["nines 99 98", '98: unexpected argument for hasim nines; try "hasim nines --help"'],
