@@ -21,7 +21,7 @@ const CASES = {
   training: "plan scenarios/decisions/training-job.yaml --environment none",
   large:
     "plan --state stateless --demand 40000/s --capacity-per-node 1000/s --availability 99.99% --rto zone=5min --environment none",
-  race: "plan scenarios/bench/six-data-centres.yaml --environment none",
+  sites: "plan scenarios/bench/six-data-centres.yaml --environment none",
   thorough: "plan scenarios/decisions/training-job.yaml --thorough --environment none",
 };
 
