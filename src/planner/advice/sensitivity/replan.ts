@@ -1,5 +1,8 @@
 import type { PlanCandidate } from "../../designs/generateCandidates.js";
+import { conservativeTotalCost } from "../../judgment/assessCandidate.js";
+import { totalCostLowerBound } from "../../judgment/practiceVariants.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
+import { computeTieMargin } from "../../search/breakTie.js";
 import type { CandidatesWithEvaluator } from "../../search/candidateSet.js";
 import { findCheapestFeasible, recommend } from "../../search/choose.js";
 /**
@@ -11,5 +14,9 @@ export function replan(
   requirements: PlanRequirements,
 ): PlanCandidate | undefined {
   const { chosen, requirements: met } = recommend(candidateSet, requirements);
-  return ((chosen && candidateSet.whole && findCheapestFeasible(candidateSet.whole, met)) ?? chosen)?.candidate;
+  if (!chosen || !candidateSet.whole) return chosen?.candidate;
+  // Only a design that could beat the best on the shortlist needs solving.
+  const limit = conservativeTotalCost(chosen, met) + computeTieMargin(chosen, met);
+  const isPlausible = (cluster: PlanCandidate) => totalCostLowerBound(cluster, met) <= limit;
+  return (findCheapestFeasible({ ...candidateSet.whole, isPlausible }, met) ?? chosen).candidate;
 }
