@@ -82,3 +82,8 @@ test("a share just above its target is confirmed at a finer resolution, and a lo
   expect(rto.kept.low).toBeLessThan(kept.high);
   expect(rto.kept.high).toBeGreaterThan(kept.low);
 });
+
+test("a finer resolution does not confirm a share that overlapping failures put below its target", () => {
+  const { out } = findRecommendation("needs: {objectives: {rto: 30s}, downtimeCost: $50000/h}");
+  expect(evaluateLongRun(out, { method: "episodes" }).rto.kept.mean).toBeGreaterThan(0.9);
+});
