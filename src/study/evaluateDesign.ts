@@ -3,16 +3,10 @@ import { buildClusterDesign, findArchitecture } from "../architectures/registry.
 import { autoFailoverSuccessProbability } from "../cluster/replication/replicationSection.js";
 import type { AssumedDefault } from "../input/presets/assumedDefault.js";
 import { lazily } from "../kernel/memoize.js";
-import { complementEstimate, UNKNOWN_ESTIMATE } from "../kernel/statistics/estimateArithmetic.js";
-import { computeExactMetrics, type ExactSolverOptions } from "../metrics/fromMarkovChain.js";
-import { computeMonteCarloMetrics } from "../metrics/fromMonteCarlo.js";
-import { computeRareEventMetrics } from "../metrics/fromRareEventSample.js";
+import { complementEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import { withDerivedMetrics } from "../metrics/metricRegistry.js";
-import type { MonteCarloSample } from "../metrics/monteCarloSample.js";
-import { estimateYearlySlaCredits } from "../metrics/outageSurchargesAndSlaCredits.js";
 import { countApproximatedDistributions } from "../metrics/phaseTypeApproximationNotes.js";
-import { type ModelMetrics, mergeExactAndSimulated } from "../metrics/solverMetricsResult.js";
-import { estimateWorkloadMetrics, solveWorkloadMetrics } from "../metrics/workloadMetrics.js";
+import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
 import { estimateYearlyDowntimeDistribution } from "../metrics/yearlyDowntimeDistribution.js";
 import { resolveServiceHours } from "../objectives/availability.js";
 import { collectMeasuredRecoveryTimes } from "../objectives/empiricalRecoveryTimes.js";
@@ -26,8 +20,6 @@ import { formatPlatformName } from "../platforms/productNames.js";
 import { reportDefaults } from "../results/assumptionSchemas.js";
 import type { RunResult } from "../results/runResult.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { solveEpisodes } from "../solvers/episodes/solveEpisodes.js";
-import type { SimulationMeasurementSpec } from "../solvers/simulation/observers/measurementSpec.js";
 import { warnIfRtoRpoMetOnlyPerYear } from "./ambiguousInputWarnings.js";
 import { anyFailureNeedsBackupRestore, computeAnnualCost } from "./annualCost.js";
 import { applyPlatformFailoverTiming } from "./applyPlatformTiming.js";
@@ -38,29 +30,13 @@ import { listDefaultPricesOfDesign } from "./defaultPrices.js";
 import { evaluateRpo } from "./evaluateRpo.js";
 import { settleDegradedTime } from "./evictionStall.js";
 import { splitClusterDowntime } from "./forecast/clusterForecast.js";
-import { listModeledEnvironmentOutages } from "./forecast/environmentOutages.js";
 import { forecastProductionDowntime } from "./forecast/productionForecast.js";
-import {
-  removeEnvironmentOutages,
-  rtoAndRpoExcludeEnvironment,
-  withoutHostingEnvironment,
-} from "./forecast/removeEnvironmentOutages.js";
-import { buildMeasurementSpec } from "./method/buildMeasurementSpec.js";
-import { chooseSolverMethod, type SolverMethodChoice } from "./method/chooseSolverMethod.js";
-import {
-  explainEpisodeLimits,
-  mergeEpisodesAndSampled,
-  preferEpisodes,
-  readEpisodeMetrics,
-  warnOfEpisodeFallback,
-  withoutEpisodeMethod,
-} from "./method/episodeMethod.js";
-import { ImportanceSamplingRun } from "./method/rareEventRun.js";
-import { explainShortenedRun, getShortenedObservationLength } from "./method/replicationLengthLimits.js";
-import { runMonteCarloReplications, type SequentialMonteCarloRun } from "./method/runMonteCarlo.js";
-import { DEFAULT_RUN_OPTIONS, type SolverRunOptions, withShareOfRemainingTime } from "./method/solverRunOptions.js";
-import { measureModelForSolverChoice } from "./method/solverSelectionMetrics.js";
-import { estimateMttfFromSample, simulateMttf } from "./method/timeToFirstOutage.js";
+import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "./forecast/removeEnvironmentOutages.js";
+import type { Measurement } from "./measureDesign.js";
+import { measureDesign, resolveSolverMethod } from "./measureDesign.js";
+import type { SolverMethodChoice } from "./method/chooseSolverMethod.js";
+import { warnOfEpisodeFallback } from "./method/episodeMethod.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "./method/solverRunOptions.js";
 import { listModelingAssumptionNotes } from "./modelingAssumptionNotes.js";
 import { listResultWarnings, listUnmodeledEffects } from "./resultWarnings.js";
 import { simulateSiteFailover, summarizeClusterLayout } from "./siteLayoutAndFailoverTimes.js";
@@ -74,7 +50,6 @@ import { buildCheckpointEfficiencyCurve } from "./workload/checkpoints/lostWork.
 import { assessGpuJob } from "./workload/gpuJob.js";
 import { listOverloadRows } from "./workload/loadHeadroom.js";
 import { repairsOnlyInWorkingHours, scaleDowntimeToServiceHours } from "./workload/serviceHoursDowntime.js";
-import { buildWorkloadTrackers } from "./workload/workloadTrackers.js";
 
 /** A scenario together with the design built from it: the input to an evaluation. */
 export interface ScenarioWithDesign {
@@ -107,53 +82,6 @@ export function evaluateDesign(scenario: Scenario, design: ClusterDesign, option
   return evaluateDesignWithSolver(resolveSolverMethod(scenario, design, options), scenario, design, options);
 }
 
-/** Returns the solution method: the one requested, or the one that `chooseSolverMethod` selects. */
-export function resolveSolverMethod(
-  scenario: Scenario,
-  design: ClusterDesign,
-  options: SolverRunOptions,
-): SolverMethodChoice {
-  const { model } = design;
-  switch (options.method) {
-    case "episodes": {
-      const episodes = solveEpisodes(model);
-      return "refusal" in episodes
-        ? { ...resolveSolverMethod(scenario, design, withoutEpisodeMethod(options)), refusal: episodes.refusal }
-        : { method: "exact", sampling: null, why: AS_REQUESTED, episodes };
-    }
-    case "exact":
-      return { method: "exact", sampling: null, why: AS_REQUESTED };
-    case "crude":
-    case "accelerated":
-      return { method: options.method, sampling: options.method, why: AS_REQUESTED };
-    case "auto": {
-      const measured = measureModelForSolverChoice(
-        model,
-        buildMeasurementSpec(scenario),
-        scenario.seed,
-        withShareOfRemainingTime(options, CHOICE_TIME_SHARE),
-      );
-      return preferEpisodes(chooseSolverMethod(measured), measured, scenario, model, options);
-    }
-  }
-}
-
-/** The share of the time limit spent on choosing a method. */
-const CHOICE_TIME_SHARE = 0.3;
-
-const AS_REQUESTED = "as requested";
-/**
- * The share of the event budget for a supplementary simulation: of single outages next to an exact solution, or of the
- * workload next to a rare-event simulation.
- */
-const SIDE_RUN_SHARE = 0.1;
-/** The share of the time limit that a rare-event simulation may use. */
-const RARE_EVENT_TIME_SHARE = 0.75;
-const withSideRunBudget = (options: SolverRunOptions): SolverRunOptions => ({
-  ...options,
-  maxEvents: options.maxEvents * SIDE_RUN_SHARE,
-});
-
 /** Evaluates a design with a method that has already been chosen. */
 export function evaluateDesignWithSolver(
   choice: SolverMethodChoice,
@@ -161,202 +89,18 @@ export function evaluateDesignWithSolver(
   design: ClusterDesign,
   options: SolverRunOptions,
 ): RunResult {
-  const { model } = design;
-  const { sampling, why, episodes, refusal } = choice;
-  const methodInfo = { asked: options.method, why, fellBack: false, refusal };
-  if (sampling === null) {
-    const goOn = options.method === "exact" ? options.goOn : undefined;
-    const metrics = episodes
-      ? readEpisodeMetrics(scenario, model, episodes)
-      : solve(scenario, design, { ...options.exact, goOn });
-    const notes = [
-      ...metrics.notes,
-      ...(episodes ? [explainEpisodeLimits(scenario)] : listUnsolvedNotes(scenario, metrics)),
-    ];
-    return buildResult(
-      scenario,
-      design,
-      { ...metrics, notes, work: solveWorkloadMetrics(buildWorkloadTrackers(scenario, design), metrics) },
-      methodInfo,
-      options,
-    );
-  }
-  const budgeted = choice.method === "exact" ? withSideRunBudget(options) : options;
-  if (sampling === "crude") {
-    const started = choice.method === "exact" ? undefined : choice.started;
-    return buildResultFromMonteCarlo(
-      choice,
-      simulateDesign(scenario, design, budgeted, started),
-      scenario,
-      design,
-      options,
-    );
-  }
-  const run =
-    choice.run ?? new ImportanceSamplingRun(model, buildMeasurementSpec(scenario), scenario.seed, options.effort);
-  // Leave time for plain Monte Carlo in case the rare-event estimate cannot be trusted.
-  const limited = withShareOfRemainingTime(budgeted, RARE_EVENT_TIME_SHARE);
-  const replications = episodes && options.replications === "auto" ? run.replications : options.replications;
-  const sample = run.runUntil({ ...limited, replications }, options.progress);
-  // The diagnostics are about the sampled downtime, which episodes replace.
-  const doubts = "refused" in sample ? [sample.refused] : episodes ? [] : sample.diagnostics;
-  if ("refused" in sample || doubts.length > 0) return fallBack(doubts, choice, scenario, design, options);
-  const metrics = {
-    ...computeRareEventMetrics(model, sample, scenario.horizon, options.level),
-    ...simulateWorkAndCredits(scenario, design, options),
-  };
-  return buildResult(scenario, design, mergeWithExact(choice, metrics, scenario, design, options), methodInfo, options);
+  return buildRunResult(scenario, design, measureDesign(choice, scenario, design, options), options);
 }
 
-/**
- * Estimates workload metrics and monthly SLA credits by plain Monte Carlo. The branches of a rare-event simulation
- * carry no workload and do not form months.
- */
-function simulateWorkAndCredits(
-  scenario: Scenario,
-  design: ClusterDesign,
-  options: SolverRunOptions,
-): Pick<ModelMetrics, "work" | "credits"> {
-  const trackers = buildWorkloadTrackers(scenario, design);
-  if (trackers.length === 0 && !scenario.slaCredit) return { work: {}, credits: UNKNOWN_ESTIMATE };
-  const sample = simulateDesign(scenario, design, withSideRunBudget(options));
-  const { services } = design.model;
-  return {
-    work: estimateWorkloadMetrics(sample, options.level),
-    credits: estimateYearlySlaCredits(sample, services.count, options.level),
-  };
-}
-
-/**
- * Solves the Markov chain of a design. The outages of its environment are independent of it, and are added in closed
- * form.
- */
-function solve(scenario: Scenario, { model }: ClusterDesign, options: ExactSolverOptions = {}): ModelMetrics {
-  if (scenario.environment.modeledOutages.length === 0) return computeExactMetrics(model, scenario.horizon, options);
-  const cluster = buildClusterDesign(scenario.architecture, removeEnvironmentOutages(scenario.spec));
-  return computeExactMetrics(cluster.model, scenario.horizon, {
-    ...options,
-    inSeries: listModeledEnvironmentOutages(scenario),
-  });
-}
-
-/** Returns notes on what the Markov solution cannot provide. */
-function listUnsolvedNotes(
-  { downtimeCost, slaCredit, environment }: Scenario,
-  { yearlyDowntime }: ModelMetrics,
-): string[] {
-  const costs = [
-    ...(downtimeCost?.later ? ["the extra cost of long outages"] : []),
-    ...(slaCredit ? ["SLA credits"] : []),
-  ];
-  const costNote = costs.length > 0 ? ` The same goes for ${costs.join(" and ")}.` : "";
-  const years =
-    "The Markov chain is too large to compute how downtime varies from year to year. Use hasim run to simulate it.";
-  return [
-    `Outage duration percentiles need a simulation (hasim run).${costNote}`,
-    ...(yearlyDowntime || environment.modeledOutages.length > 0 ? [] : [years]),
-  ];
-}
-
-const NO_OUTAGE_NOTE =
-  "No outage occurred in the simulation. For an estimate, use hasim solve, which approximates all distributions as exponential.";
-
-/** Falls back to plain Monte Carlo when the rare-event simulation cannot be trusted. */
-function fallBack(
-  doubts: readonly string[],
-  choice: SolverMethodChoice,
-  scenario: Scenario,
-  design: ClusterDesign,
-  options: SolverRunOptions,
-): RunResult {
-  const result = evaluateDesignWithSolver(
-    { ...choice, method: choice.method === "exact" ? "exact" : "crude", sampling: "crude" },
-    scenario,
-    design,
-    options,
-  );
-  const why = `${choice.why}. Fell back to Monte Carlo, because ${doubts.join(", and ")}`;
-  const notes = result.unavailability.mean === null ? [NO_OUTAGE_NOTE, ...result.notes] : result.notes;
-  return { ...result, notes, choice: { ...result.choice, why, fellBack: true } };
-}
-
-/** Builds the result of a design from plain Monte Carlo replications. */
-export function buildResultFromMonteCarlo(
-  choice: SolverMethodChoice,
-  sample: MonteCarloSample,
-  scenario: Scenario,
-  design: ClusterDesign,
-  options: SolverRunOptions,
-): RunResult {
-  const { model } = design;
-  const mttf =
-    choice.method === "exact"
-      ? null
-      : (estimateMttfFromSample(sample, options.level) ?? simulateMttf(model, scenario.seed, options));
-  const simulated = computeMonteCarloMetrics(model, sample, mttf, options.level, scenario.horizon);
-  const metrics = {
-    ...simulated,
-    notes: [...simulated.notes, ...explainShortenedRun(sample, buildMeasurementSpec(scenario), options)],
-  };
-  const cut = getShortenedObservationLength(sample.observation, buildMeasurementSpec(scenario));
-  const methodInfo = { asked: options.method, why: choice.why, fellBack: false, refusal: choice.refusal, ...cut };
-  return buildResult(scenario, design, mergeWithExact(choice, metrics, scenario, design, options), methodInfo, options);
-}
-
-/** If the method is exact, solves the chain and lets its metrics take precedence over the sampled ones. */
-function mergeWithExact(
-  choice: SolverMethodChoice,
-  sampled: ModelMetrics,
-  scenario: Scenario,
-  design: ClusterDesign,
-  options: SolverRunOptions,
-): ModelMetrics {
-  if (choice.method !== "exact") return sampled;
-  if (choice.episodes) return mergeEpisodesAndSampled(scenario, design.model, choice.episodes, sampled);
-  const exact = solve(scenario, design, options.exact);
-  const simulation = sampled.method === "accelerated" ? "rare-event sampling" : "Monte Carlo simulation";
-  return {
-    ...mergeExactAndSimulated(exact, sampled),
-    notes: [...exact.notes, `Outage durations come from ${simulation}.`],
-  };
-}
-
-/**
- * Simulates replications of a design. It continues from `started` unless workload trackers are needed, which those
- * replications lack.
- */
-export function simulateDesign(
-  scenario: Scenario,
-  design: ClusterDesign,
-  options: SolverRunOptions,
-  started?: SequentialMonteCarloRun,
-): MonteCarloSample {
-  const observation = buildMeasurementSpecWithWorkload(scenario, design);
-  const first = observation.accounts ? undefined : started;
-  return runMonteCarloReplications(
-    design.model,
-    observation,
-    { seed: scenario.seed, ...options },
-    options.progress,
-    first,
-  );
-}
-
-/** Builds a scenario's observation, including workload trackers if the scenario has a workload to track. */
-export function buildMeasurementSpecWithWorkload(scenario: Scenario, design: ClusterDesign): SimulationMeasurementSpec {
-  const trackers = buildWorkloadTrackers(scenario, design);
-  return trackers.length === 0
-    ? buildMeasurementSpec(scenario)
-    : { ...buildMeasurementSpec(scenario), accounts: trackers };
-}
-
-function buildResult(
+/** Judges and prices a measured design. */
+export function buildRunResult(
   given: Scenario,
   design: ClusterDesign,
-  metrics: ModelMetrics,
-  { refusal, ...choice }: RunResult["choice"] & Pick<SolverMethodChoice, "refusal">,
+  measurement: Measurement,
   options: SolverRunOptions,
 ): RunResult {
+  const { metrics } = measurement;
+  const { refusal, ...choice } = measurement.choice;
   const { level } = options;
   const scenario = { ...given, objectives: withoutSiteLoss(given.objectives) };
   const siteLoss = evaluateSiteLoss({ scenario: given, design });

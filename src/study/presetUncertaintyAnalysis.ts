@@ -10,7 +10,8 @@ import { estimateUnavailabilityFromEpisodes } from "../solvers/episodes/solveEpi
 import { nullIfTooManyStates } from "../solvers/markov/stateSpace/generateChain.js";
 import type { RareEventPilotResult } from "../solvers/rareEvent/pilotRun.js";
 import { ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
-import { type ScenarioWithDesign, simulateDesign } from "./evaluateDesign.js";
+import type { ScenarioWithDesign } from "./evaluateDesign.js";
+import { simulateDesign } from "./measureDesign.js";
 import { buildMeasurementSpec } from "./method/buildMeasurementSpec.js";
 import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "./method/rareEventRun.js";
 import { isOutOfTime, type SolverRunOptions } from "./method/solverRunOptions.js";

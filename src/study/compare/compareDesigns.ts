@@ -18,14 +18,9 @@ import type {
 import { listServiceImpactDifferences, subtractResults } from "../../results/resultDifferences.js";
 import type { RunResult } from "../../results/runResult.js";
 import { ReplicationResultColumn } from "../../solvers/simulation/observers/measurementSpec.js";
-import {
-  buildMeasurementSpecWithWorkload,
-  buildResultFromMonteCarlo,
-  evaluateDesignWithSolver,
-  resolveSolverMethod,
-  type ScenarioWithDesign,
-} from "../evaluateDesign.js";
+import { buildRunResult, evaluateDesignWithSolver, type ScenarioWithDesign } from "../evaluateDesign.js";
 import { listModeledEnvironmentOutages } from "../forecast/environmentOutages.js";
+import { buildMeasurementSpecWithWorkload, measureFromMonteCarlo, resolveSolverMethod } from "../measureDesign.js";
 import { FALLBACK_SOLVER_ON_TIMEOUT, type SolverMethodChoice } from "../method/chooseSolverMethod.js";
 import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
 import { startEqualLengthMonteCarloRuns } from "../method/runMonteCarlo.js";
@@ -180,7 +175,9 @@ function evaluateClusters(contenders: readonly ScenarioWithDesign[], options: So
   return contenders.map(({ scenario, design }, i) => {
     const [{ choice, result }, sample] = [partials[i]!, samples[i] ?? null];
     const limited = withShareOfRemainingTime(options, 1 / (contenders.length - i));
-    return { result: result ?? buildResultFromMonteCarlo(choice, sample!, scenario, design, limited), sample };
+    if (result) return { result, sample };
+    const measurement = measureFromMonteCarlo(choice, sample!, scenario, design, limited);
+    return { result: buildRunResult(scenario, design, measurement, limited), sample };
   });
 }
 

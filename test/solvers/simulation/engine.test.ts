@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import fc from "fast-check";
@@ -19,7 +20,7 @@ import {
   type SimulationMeasurementSpec,
 } from "../../../src/solvers/simulation/observers/measurementSpec.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
-import { buildMeasurementSpecWithWorkload } from "../../../src/study/evaluateDesign.js";
+import { buildMeasurementSpecWithWorkload } from "../../../src/study/measureDesign.js";
 import { anyDraft, buildDraftModel, HOUR, runOptions } from "../../architectures/specArbitraries.js";
 import { createReplicationRunner } from "./createRunner.js";
 
