@@ -104,10 +104,18 @@ const MOVES = [
     { tab: "decide", decide: { site: { "restore-rate": "400MB/s" } } },
     { "restore-rate": ["200MB/s", "300MB/s", "600MB/s", "1GB/s", "2GB/s"] },
   ],
-  [{ tab: "compare" }, { services: ["4", "6"] }],
+  [
+    { tab: "compare" },
+    {
+      services: ["4", "8", "6"],
+      "downtime-cost": ["$1500/h", "$2500/h", "$3000/h", "$800/h", "$400/h", "$4000/h", "$6000/h"],
+      availability: ["99.9%", "99.95%", "99.99%", "99.995%", "99.999%"],
+      rto: ["1m", "2m", "5m"],
+    },
+  ],
 ];
 
-/** Runs in the page. Enters a value, and returns the ms until the answer is current, and the longest gap between frames. */
+/** Runs in the page. Enters a value, and returns the ms until the first figures and the answer, and the longest gap between frames. */
 async function timeMove([name, value]) {
   const field = document.getElementById(`field-${name}`);
   const start = performance.now();
@@ -117,14 +125,18 @@ async function timeMove([name, value]) {
     last = performance.now();
     if (!isDone) requestAnimationFrame(watch);
   });
+  let estimate;
   await new Promise((done) => {
     const lead = document.querySelector(".lead");
-    new MutationObserver(() => lead.ariaBusy === "false" && done()).observe(lead, { attributeFilter: ["aria-busy"] });
+    new MutationObserver(() => {
+      if (lead.matches(".estimate, [aria-busy=false]")) estimate ??= performance.now() - start;
+      if (lead.ariaBusy === "false") done();
+    }).observe(lead, { attributeFilter: ["aria-busy", "class"] });
     field.value = value;
     field.dispatchEvent(new Event("input"));
   });
   isDone = true;
-  return { answer: performance.now() - start, frozen };
+  return { estimate, answer: performance.now() - start, frozen };
 }
 
 /** Waits until the page and its workers have nothing left to do. */
@@ -149,7 +161,11 @@ async function measureMoves() {
           times.map((one) => one[key]),
           0,
         );
-      rows[`${state.tab}: ${name}`] = { "to the answer": column("answer"), "longest frame": column("frozen") };
+      rows[`${state.tab}: ${name}`] = {
+        "to first figures": column("estimate"),
+        "to the answer": column("answer"),
+        "longest frame": column("frozen"),
+      };
     }
     await page.close();
   }

@@ -2,7 +2,7 @@ import type { ClusterDesign, DesignValidationError } from "../architectures/arch
 import { buildClusterDesign, findArchitecture } from "../architectures/registry.js";
 import { autoFailoverSuccessProbability } from "../cluster/replication/replicationSection.js";
 import type { AssumedDefault } from "../input/presets/assumedDefault.js";
-import { lazily } from "../kernel/memoize.js";
+import { getOrCompute, lazily } from "../kernel/memoize.js";
 import { complementEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import { withDerivedMetrics } from "../metrics/metricRegistry.js";
 import { countApproximatedDistributions } from "../metrics/phaseTypeApproximationNotes.js";
@@ -127,7 +127,9 @@ export function buildRunResult(
   // Without a workload to simulate, the cluster alone needs nothing that episodes lack.
   const isSolved = metrics.solver === "episodes" && Object.keys(metrics.work ?? {}).length === 0;
   const alone: SolverRunOptions = isSolved ? { ...options, method: "episodes" } : options;
-  const getAlone = lazily(() => evaluateClusterAlone(scenario, isJudgedAlone ? alone : withDefaultEffort(alone)));
+  const getAlone = lazily(() =>
+    evaluateClusterAlone(scenario, measurement, isJudgedAlone ? alone : withDefaultEffort(alone)),
+  );
   const { rto, rpo } = isJudgedAlone ? getAlone() : judgeRecovery(scenario, design, metrics);
   const objectives = [
     ...listObjectiveRows({ ...metrics, figures: extra, rto, rpo }, scenario),
@@ -235,12 +237,17 @@ const withDefaultEffort = (options: SolverRunOptions): SolverRunOptions => ({
   mttfEvents: 1,
 });
 
-function evaluateClusterAlone(scenario: Scenario, options: SolverRunOptions): RunResult {
+/** The measurement of a cluster without its environment, by that with it, which may be judged more than once. */
+const measurementsAlone = new WeakMap<Measurement, Measurement>();
+
+function evaluateClusterAlone(scenario: Scenario, whole: Measurement, given: SolverRunOptions): RunResult {
   const cluster = withoutHostingEnvironment(scenario);
-  return evaluateDesign(cluster, buildClusterDesign(cluster.architecture, cluster.spec), {
-    ...options,
-    progress: undefined,
-  });
+  const design = buildClusterDesign(cluster.architecture, cluster.spec);
+  const options = { ...given, progress: undefined };
+  const measurement = getOrCompute(measurementsAlone, whole, () =>
+    measureDesign(resolveSolverMethod(cluster, design, options), cluster, design, options),
+  );
+  return buildRunResult(cluster, design, measurement, options);
 }
 
 function warnOfSlowRerouting({ objectives }: Scenario, { model }: ClusterDesign): RunResult["warnings"] {

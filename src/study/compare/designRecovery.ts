@@ -4,6 +4,7 @@ import { findRestoreSourceAfterLoss, maxBackupAge } from "../../cluster/repair/b
 import { YEAR } from "../../input/units/timeConstants.js";
 import { range } from "../../kernel/collections.js";
 import { log1p } from "../../kernel/math/deterministicMath.js";
+import { BoundedCache, getOrCompute } from "../../kernel/memoize.js";
 import { findSurvivingDataCopyKind } from "../../objectives/dataLoss/lossModes.js";
 import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
 import type { DesignLimits, DesignRecovery } from "../../results/comparisonResultSchema.js";
@@ -11,6 +12,7 @@ import type { RunResult } from "../../results/runResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { prepareSingleFault, type SingleFault } from "../drill/prepareSingleFault.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
+import { identifyBehavior } from "../identifyBehavior.js";
 import { findServerDataLoss } from "../serverDataLoss.js";
 import { getRecoveryShare } from "../siteLoss/assessSiteLoss.js";
 import { summarizeDisasterRecovery } from "../siteLoss/summarizeRecovery.js";
@@ -62,16 +64,20 @@ function describeSiteLoss(
   );
 }
 
+const recoveryTimes = new BoundedCache<number | null>();
+
 /** Returns a quantile of the time from a fault until full service, or null if the service does not return. */
 function measureRecoveryTime(
   { scenario, design }: ScenarioWithDesign,
   fault: SingleFault,
   share: number,
 ): number | null {
-  const { solver } = prepareSingleFault(scenario, design, fault);
-  const times = Float64Array.from(range(TRIALS), (trial) => solver.runTrial(trial).faults[0]!.recovered).sort();
-  const time = times[Math.max(0, Math.ceil(share * TRIALS) - 1)]!;
-  return Number.isFinite(time) ? time : null;
+  return getOrCompute(recoveryTimes, JSON.stringify([identifyBehavior(scenario), fault, share]), () => {
+    const { solver } = prepareSingleFault(scenario, design, fault);
+    const times = Float64Array.from(range(TRIALS), (trial) => solver.runTrial(trial).faults[0]!.recovered).sort();
+    const time = times[Math.max(0, Math.ceil(share * TRIALS) - 1)]!;
+    return Number.isFinite(time) ? time : null;
+  });
 }
 
 function findWorstDataLoss({ scenario, design }: ScenarioWithDesign, { rpo, dataThreats }: RunResult): number | null {

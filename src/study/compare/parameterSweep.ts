@@ -7,7 +7,6 @@ import { evaluateDesignWithSolver, type ScenarioWithDesign } from "../evaluateDe
 import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
 import type { SolverRunOptions } from "../method/solverRunOptions.js";
 import { addSloAssessment } from "../slo/addSloMetricsToResult.js";
-import { chooseSolverUnlessTimedOut } from "./compareDesigns.js";
 import {
   type ComparedScenario,
   evaluateComparedStack,
@@ -16,6 +15,7 @@ import {
   warnOfUnmodeledSiteLoss,
 } from "./comparedScenario.js";
 import { describeDomainLoss } from "./domainLoss.js";
+import { chooseSolverUnlessTimedOut } from "./evaluateClusters.js";
 
 /** Lists every combination of the varied values, with the last name changing fastest. */
 export const listSweepPoints = (vary: readonly SweepAxis[]): SweepCoordinates[] =>

@@ -2,11 +2,13 @@ import { buildClusterDesign } from "../../architectures/registry.js";
 import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
+import { BoundedCache, getOrCompute } from "../../kernel/memoize.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { EvaluatedService } from "../assessment/evaluatedSystem.js";
+import { identifyBehavior } from "../identifyBehavior.js";
 import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { startEqualLengthMonteCarloRuns } from "../method/runMonteCarlo.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
@@ -71,12 +73,16 @@ const hasPresetRate = ({ assumptions }: Scenario, cause: string): boolean =>
  */
 const SHORT_RUN = { years: 100, replications: 20, minReplications: 2, maxEvents: 100_000 } as const;
 
+const addedCauses = new BoundedCache<UnavailabilityByCause[]>();
+
 /** Estimates the downtime from the environment's sites and partitions, if a cluster's own scope leaves them out. */
 export function simulateAddedCauses(scenario: Scenario): UnavailabilityByCause[] {
   const { scope, otherSpec, simulatedCauses } = scenario.environment;
   if (scope !== "cluster" || otherSpec === undefined) return [];
-  const metrics = simulateWithoutNodeFailures(replaceSpecAndReapplyPlatform(scenario, otherSpec));
-  return listCauses(metrics).filter(({ cause }) => simulatedCauses.includes(cause));
+  return getOrCompute(addedCauses, identifyBehavior(scenario), () => {
+    const metrics = simulateWithoutNodeFailures(replaceSpecAndReapplyPlatform(scenario, otherSpec));
+    return listCauses(metrics).filter(({ cause }) => simulatedCauses.includes(cause));
+  });
 }
 
 /** Simulates a cluster's sites and partitions. Node failures are disabled, so that all events go to those causes. */

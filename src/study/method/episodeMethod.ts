@@ -15,9 +15,11 @@ import { hasLargeStateVector } from "./stateSpaceSize.js";
 
 const FALLBACK_REASONS = { ...EPISODE_REFUSALS, stack: "they apply to one cluster, not to a stack of services" };
 
+export const EPISODE_FALLBACK_WARNING_CODE = "episodes-not-used";
+
 /** Returns the warning that `--method episodes` fell back to `auto`. */
 export const warnOfEpisodeFallback = (reason: keyof typeof FALLBACK_REASONS): ModelMetrics["warnings"][number] => ({
-  code: "episodes-not-used",
+  code: EPISODE_FALLBACK_WARNING_CODE,
   text: `failure episodes were not used, because ${FALLBACK_REASONS[reason]}. The result is that of --method auto`,
 });
 

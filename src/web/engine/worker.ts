@@ -1,3 +1,4 @@
+import { failClusters } from "./jobs/failClusters.js";
 import "../../input/disableZodJit.js";
 import { applyFixes } from "../../api/fixableScenario.js";
 import { InputError } from "../../api/inputError.js";
@@ -9,7 +10,7 @@ import { findConfigText, importConfigFiles, reviewConfigFiles } from "./configFi
 import { applyDesignControlToScenario } from "./designControls.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "./jobs/buy.js";
-import { answerComparison, failClusters } from "./jobs/compare.js";
+import { answerComparison } from "./jobs/compare.js";
 import { answerService, extendMap, judgeService, planServiceWithMap } from "./jobs/decide.js";
 import { readTables, recognizeTables } from "./jobs/readTables.js";
 import { answerSiteRecovery } from "./jobs/recoverSite.js";

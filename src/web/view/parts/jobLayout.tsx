@@ -1,3 +1,4 @@
+import type { ReadonlySignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import type { JobAnswer } from "../../engine/jobs/jobAnswer.js";
 import type { Field } from "../../forms/field.js";
@@ -16,7 +17,11 @@ import { ResultChart } from "./resultChart.js";
 interface JobProps {
   /** The name of the downloads. */
   readonly name: string;
-  readonly job: Pick<LiveResult<JobAnswer>, "result" | "problems" | "isBusy" | "whenCurrent">;
+  readonly job: Pick<LiveResult<JobAnswer>, "problems" | "isBusy" | "whenCurrent"> & {
+    readonly result: ReadonlySignal<JobAnswer | undefined>;
+  };
+  /** Whether the result is a first estimate for the present inputs. */
+  readonly isEstimate?: boolean;
   readonly fields: readonly Field[];
   readonly inputs: ComponentChildren;
   /** What the tab says until its first answer. */
@@ -31,10 +36,11 @@ interface JobProps {
 }
 
 /** Lays out a tab: its inputs, and beside them the conclusion, the chart, the table and the caveats. */
-export function JobLayout({ name, job, fields, inputs, waiting, lacks, isReading, actions, above, below }: JobProps) {
+export function JobLayout(props: JobProps) {
+  const { name, job, isEstimate = false, fields, inputs, waiting, lacks, isReading, actions, above, below } = props;
   const answer = lacks ? undefined : job.result.value;
   const problems = job.problems.value;
-  const state = { isBusy: job.isBusy.value || isReading === true, isOutdated: problems.length > 0 };
+  const state = { isBusy: job.isBusy.value || isReading === true, isOutdated: problems.length > 0, isEstimate };
   return (
     <div class="job">
       <LiveCard label="Answer" class="lead" {...state}>
@@ -47,6 +53,7 @@ export function JobLayout({ name, job, fields, inputs, waiting, lacks, isReading
         {answer && (
           <div class="row actions">
             {actions}
+            {isEstimate && <span class="aside estimating">A first estimate; simulating…</span>}
             <DownloadButtons takeaway={{ name, getAnswer: () => job.whenCurrent() }} />
           </div>
         )}

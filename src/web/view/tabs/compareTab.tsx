@@ -1,8 +1,8 @@
 import { COMPARED_ARCHITECTURES } from "../../../architectures/commonChoices.js";
-import type { SharedFault } from "../../engine/jobs/compare.js";
+import type { SharedFault } from "../../engine/jobs/failClusters.js";
 import { describeProblem, type Field, isProblemOf } from "../../forms/field.js";
 import { ARCHITECTURES_FIELD, COMPARE_FIELDS, WORK_FIELDS } from "../../forms/jobFields.js";
-import { compareForm, compareSubject, comparison, keptScenarios, sharedFault } from "../../state/compareState.js";
+import { compareForm, compareSubject, keptScenarios, sharedFault, shownComparison } from "../../state/compareState.js";
 import { openInSimulate } from "../../state/scenarioAndFaultActions.js";
 import { FieldProblem, FormFields, SubjectSwitch } from "../parts/formFields.js";
 import { JobLayout } from "../parts/jobLayout.js";
@@ -16,13 +16,14 @@ export function CompareTab() {
   const [chooser, fields] = isOwn
     ? [SCENARIOS_FIELD, COMPARE_FIELDS]
     : [ARCHITECTURES_FIELD, [...WORK_FIELDS, ...COMPARE_FIELDS]];
-  const problems = comparison.problems.value;
+  const problems = shownComparison.problems.value;
   const problem = problems.find((one) => isProblemOf(chooser, one));
-  const canFail = Boolean(comparison.result.value?.clusters[0]);
+  const canFail = Boolean(shownComparison.result.value?.clusters[0]);
   return (
     <JobLayout
       name="comparison"
-      job={comparison}
+      job={shownComparison}
+      isEstimate={shownComparison.isEstimate.value}
       fields={[chooser, ...fields]}
       waiting="Simulating each design…"
       inputs={

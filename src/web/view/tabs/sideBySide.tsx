@@ -1,9 +1,9 @@
 import { signal, useSignal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import type { FailedCluster, SharedFault } from "../../engine/jobs/compare.js";
+import type { FailedCluster, SharedFault } from "../../engine/jobs/failClusters.js";
 import { formatPlaybackTime } from "../../formatTimeAndMetricChanges.js";
 import { PlaybackTimeScale } from "../../playbackTimeScale.js";
-import { comparison, failedClusters, sharedFault } from "../../state/compareState.js";
+import { failedClusters, sharedFault, shownComparison } from "../../state/compareState.js";
 import { openInSimulate } from "../../state/scenarioAndFaultActions.js";
 import { ClusterDiagramAt } from "../clusterDiagramView.js";
 import { InputProblems, LiveCard } from "../parts/answerParts.js";
@@ -15,7 +15,7 @@ const TITLES: Readonly<Record<SharedFault, string>> = { server: "A server fails"
 
 /** Plays one fault in all compared designs, on one clock. */
 export function SideBySide({ fault }: { fault: SharedFault }) {
-  const isBusy = failedClusters.isBusy.value || comparison.isBusy.value;
+  const isBusy = failedClusters.isBusy.value || (shownComparison.isBusy.value && !shownComparison.isEstimate.value);
   // The last result is of other designs, or of the other fault.
   const clusters = isBusy ? undefined : failedClusters.result.value;
   const heading = useRef<HTMLDivElement>(null);

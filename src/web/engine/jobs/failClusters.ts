@@ -1,0 +1,81 @@
+import { listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import { formatNodeName } from "../../../cluster/trace/traceEvent.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import { DAY, MINUTE } from "../../../input/units/timeConstants.js";
+import { range } from "../../../kernel/collections.js";
+import type { ScheduledFault } from "../../shareLink.js";
+import { type ExperimentPlayback, simulateExperimentPlayback } from "../experimentPlayback.js";
+import { parseScenarioOrThrow, parseScenarioUnvalidated, serializeEditedScenario } from "../parseScenarioText.js";
+import type { ComparedCluster } from "./compare.js";
+
+/** What fails in every design at once. */
+export type SharedFault = "server" | "site";
+
+export interface FailedCluster extends ComparedCluster {
+  readonly play: ExperimentPlayback;
+  /** The second at which the fault ends, which is not played. */
+  readonly repairAt: number;
+  /** The second at which the service is back. Null if it waits for the repair. */
+  readonly backAt: number | null;
+  readonly outcome: string;
+}
+
+/** The fault lasts so long that any design which can recover without a repair does. */
+const [FAULT_AT, FAULT_SECONDS] = [2, 2 * DAY];
+
+/** Describes the loss of the first server or site. A cluster without sites is all in one, which its recovery may replace. */
+function describeFault(scenario: string, fault: SharedFault): ScheduledFault {
+  const [at, lasts] = [`${FAULT_AT}s`, `${FAULT_SECONDS}s`];
+  if (fault === "server") return { at, kind: "shutdown", target: formatNodeName(0), for: lasts };
+  const [site] = listSitesWithNodes(parseScenarioOrThrow(scenario).scenario.spec.sites ?? []);
+  if (!site) return { at, kind: "zoneDown", target: "all", destroys: true };
+  if (parseScenarioUnvalidated(scenario).sites)
+    return { at, kind: "zoneDown", target: `zone:${site.name}`, for: lasts };
+  // A fault cannot name the sites that an architecture has by default.
+  const target = range(site.end - site.first).map((i) => formatNodeName(site.first + i));
+  return { at, kind: "shutdown", target, for: lasts };
+}
+
+const TRIALS = 9;
+
+/** Plays the trial with the median time to recover, because any one can be far off. */
+function playMedianTrial(scenario: string, fault: ScheduledFault): ExperimentPlayback {
+  const fields = parseScenarioUnvalidated(scenario);
+  const play = (seed: number, injected: ScheduledFault) =>
+    simulateExperimentPlayback({
+      scenario: serializeEditedScenario({ ...fields, seed }, scenario),
+      faults: [injected],
+    })!;
+  const getSeconds = ({ result }: ExperimentPlayback) => result.faults[0].recoveredAfter ?? Number.MAX_VALUE;
+  const first = play(1, fault);
+  // Whether a design can recover at all does not depend on the trial.
+  if (getSeconds(first) >= FAULT_SECONDS) return first;
+  // A shorter fault is faster to simulate, and only has to outlast the median.
+  const short = { ...fault, ...(fault.for && { for: `${Math.ceil(10 * MINUTE + 5 * getSeconds(first))}s` }) };
+  const trials = range(TRIALS).map((i) => ({ seed: i + 1, seconds: getSeconds(i === 0 ? first : play(i + 1, short)) }));
+  return play(trials.sort((a, b) => a.seconds - b.seconds)[TRIALS >> 1].seed, fault);
+}
+
+/**
+ * Plays a typical trial of the same fault in each cluster.
+ * @throws Error if one cannot have it.
+ */
+export function failClusters(clusters: readonly ComparedCluster[], fault: SharedFault): FailedCluster[] {
+  return clusters.map((cluster) => {
+    const injected = describeFault(cluster.scenario, fault);
+    const play = playMedianTrial(cluster.scenario, injected);
+    // A playback replaces a fault that does not fit its cluster.
+    if (play.faults[0].fault !== injected)
+      throw new Error(`The loss of a ${fault} cannot be played for ${cluster.name}.`);
+    const [{ recoveredAfter }] = play.result.faults;
+    const common = { ...cluster, play, repairAt: FAULT_AT + FAULT_SECONDS };
+    if (recoveredAfter === null || recoveredAfter >= FAULT_SECONDS)
+      return {
+        ...common,
+        backAt: null,
+        outcome: `Down until the ${fault} is ${fault === "site" ? "rebuilt" : "repaired"}`,
+      };
+    const outcome = recoveredAfter === 0 ? "Stays up" : `Back after ${formatDuration(recoveredAfter)}`;
+    return { ...common, backAt: FAULT_AT + recoveredAfter, outcome };
+  });
+}
