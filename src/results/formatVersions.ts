@@ -179,7 +179,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       ...WITH_WARNINGS,
       version: "1.1",
-      adds: `${WITH_WARNINGS.adds}, density, today.density, today.canRebuild, today.isLimitedByPods, ${PURCHASE_KEYS_0_5_0}`,
+      adds: `${WITH_WARNINGS.adds}, density, today.density, today.canRebuild, today.isLimitedByPods, purchase.zoneLossUtilization, ${PURCHASE_KEYS_0_5_0}`,
     },
   ],
   verify: [INITIAL_VERSION],

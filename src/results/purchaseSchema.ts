@@ -113,6 +113,10 @@ export const purchaseSchema = z
     utilization: z
       .record(stringSchema, numberSchema)
       .describe("The share of each resource in use with the largest host down, or with none down if none is spare."),
+    zoneLossUtilization: z
+      .record(stringSchema, numberSchema)
+      .exactOptional()
+      .describe("The same with the largest zone down. Only for an inventory that must survive the loss of one."),
     currency: stringSchema,
     growth: numberSchema.describe("Annual growth of the demand, as a fraction."),
     horizon: numberSchema.describe("The planning period, in seconds."),

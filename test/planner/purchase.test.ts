@@ -77,6 +77,20 @@ describe("a purchase for an inventory", () => {
     expect(plan(KUBERNETES, { zones: 3 }).purchase).toMatchObject({ hosts: 9, basis: "zone" });
   });
 
+  it("says how full the hosts are without their largest zone", () => {
+    for (const zones of [2, 3, 4]) {
+      const { hosts, zoneLossUtilization } = plan(VMWARE, { ...HOST, zones }).purchase;
+      expect(zoneLossUtilization.cores).toBeCloseTo(2160 / (256 * (hosts - Math.ceil(hosts / zones))), 10);
+    }
+    expect(plan(VMWARE, HOST).purchase.zoneLossUtilization).toBeUndefined();
+  });
+
+  it("warns if all hosts are to be kept, but none is listed", () => {
+    const listFields = (cluster) => plan(cluster, { ...HOST, owned: "all" }).warnings.map(({ field }) => field);
+    expect(listFields(VMWARE)).toContain("purchase.owned");
+    expect(listFields(KUBERNETES)).not.toContain("purchase.owned");
+  });
+
   it("goes without a spare only if it is waived or downtime is cheaper", () => {
     const count = (options: PurchaseOptions, overrides = {}) =>
       plan(VMWARE, { ...HOST, ...options }, overrides).purchase.hosts;

@@ -91,7 +91,7 @@ const PURPOSES: Partial<Record<PurchasePlan["basis"], string>> = {
 
 /** Says what to buy now, what the hosts are for, and which resource is the limit. */
 function describePurchase(purchase: PurchasePlan): string[] {
-  const { hosts, minimumHosts, hostsForGrowth = 0, ownedHosts, utilization, basis } = purchase;
+  const { hosts, minimumHosts, hostsForGrowth = 0, ownedHosts, utilization, zoneLossUtilization, basis } = purchase;
   const spare = hosts - hostsForGrowth - minimumHosts;
   const parts = flattenAndDropFalsy(
     `${formatInteger(minimumHosts)} for the load`,
@@ -103,12 +103,14 @@ function describePurchase(purchase: PurchasePlan): string[] {
     hostsForGrowth > 0 && `${formatInteger(hostsForGrowth)} for growth`,
   );
   const limit = getLimit(purchase);
-  const share = limit === null ? undefined : utilization[limit];
+  // Storage is not rebuilt after the loss of a zone, so its limit is the loss of a host.
+  const withoutZone = limit === "storage" ? undefined : zoneLossUtilization;
+  const share = limit === null ? undefined : (withoutZone ?? utilization)[limit];
+  const lost = withoutZone ? "one zone" : getChosenSize(purchase).spares > 0 ? "one host" : "no host";
   const resource = limit === "pods" ? "The number of pods" : capitalize(formatResource(limit));
   const total = ownedHosts > 0 ? `. You need ${formatInteger(hosts)} in all` : "";
   return flattenAndDropFalsy(
     `${formatPurchaseHeadline(purchase)}${total}: ${joinWithAnd(parts)}.`,
-    share !== undefined &&
-      `${resource} is the limit, at ${formatUtilization(share)} with ${getChosenSize(purchase).spares > 0 ? "one host" : "no host"} down.`,
+    share !== undefined && `${resource} is the limit, at ${formatUtilization(share)} with ${lost} down.`,
   );
 }

@@ -131,12 +131,13 @@ export class HostFleet {
     return findFirst(countHostsToRebuild(this.storage!), canRebuild, MAX_POOL_HOSTS);
   }
 
-  /** Returns the share of each resource in use after the worst loss of some hosts, and the resource with the highest. */
+  /** Returns the share of each resource in use after the worst loss of some hosts or of one of `zones`, and the resource with the highest. */
   measureUtilization(
     hosts: number,
     spares: number,
+    zones?: number,
   ): { limit: ResourceName | null; isLimitedByPods?: true; utilization: Record<string, number> } {
-    const survivors = this.listSurvivors(hosts, { spares, mayFill: true });
+    const survivors = this.listSurvivors(hosts, { spares, zones, mayFill: true });
     const all = survivors.map(({ utilization }) => utilization);
     const pods = Math.max(...survivors.map((left) => left.pods));
     const names = Object.keys(all[0]!) as ResourceName[];

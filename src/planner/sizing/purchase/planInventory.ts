@@ -183,7 +183,14 @@ export function planInventory(
     document: { ...kept, scope: document.scope, stack },
     result: {
       ...{ ...common, assessment },
-      purchase: fleet.storage ? { ...purchase, hostsToRebuild: fleet.countHostsToRebuild() } : purchase,
+      purchase: {
+        ...purchase,
+        ...(fleet.storage && { hostsToRebuild: fleet.countHostsToRebuild() }),
+        ...(zones &&
+          spares > 0 && {
+            zoneLossUtilization: fleet.measureUtilization(hosts, 0, zones).utilization,
+          }),
+      },
       ...(density && { density }),
       ...(meetsTarget === false && {
         outOfReach: {
@@ -200,7 +207,7 @@ export function planInventory(
             : [],
         ),
         ...(fleet.storage ? listStorageWarnings(fleet.storage, zones) : []),
-        ...warnOfUnusedInputs(listUnusedInventoryInputs(scenario.overrides, request)),
+        ...warnOfUnusedInputs(listUnusedInventoryInputs(scenario.overrides, request, cluster)),
       ],
       notes: flattenAndDropFalsy(
         notConsidered,

@@ -48,6 +48,7 @@ export function explainUnusedPurchaseOptions({ models }: PurchaseRequest, growth
 export const listUnusedInventoryInputs = (
   overrides: ScenarioOverrides | undefined,
   request: PurchaseRequest,
+  { hosts }: InventoryCluster,
 ): UnusedInput[] =>
   findUnusedInputs(
     { ...listStatedInputs({}, overrides), ...listPurchaseInputs(request) },
@@ -55,6 +56,8 @@ export const listUnusedInventoryInputs = (
       standby: "every host runs workloads, and none stands by",
       ...explainUnusedSimulationFields(false),
       ...explainUnusedPurchaseOptions(request, request.growth ?? 0),
+      "purchase.owned":
+        request.owned === "all" && hosts.length === 0 && "the inventory lists no hosts. Give their number instead",
     },
   );
 
