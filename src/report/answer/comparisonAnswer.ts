@@ -14,7 +14,12 @@ import { formatScopeDowntime } from "../assessment/assessmentText.js";
 import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { describePortfolioDowntime } from "../comparison/applicationsTable.js";
 import type { ComparedDesign } from "../comparison/comparedDesigns.js";
-import { formatEstimatedAnnualCost, listComparedDesigns, listNamedResults } from "../comparison/comparedDesigns.js";
+import {
+  formatEstimatedAnnualCost,
+  listComparedDesigns,
+  listNamedResults,
+  preparesForSiteLoss,
+} from "../comparison/comparedDesigns.js";
 import { areDowntimesPriced } from "../comparison/conclusion.js";
 import { MAX_LISTED_SERVICES } from "../comparison/serviceDifferences.js";
 import { describeWorseDataLosses, listRecoveryColumnsOfDesigns } from "../comparison/suitability.js";
@@ -112,11 +117,6 @@ function formatVerdict(design: ComparedDesign): Inline {
   );
   return [markVerdict(worst), worst === "met" ? "" : ` ${listSome(names, MAX_NAMED_TARGETS)}`];
 }
-
-/** Whether a design is meant to outlast its site. Otherwise a sentence says what is lost, and the table needs no column. */
-const preparesForSiteLoss = ({ purchase: { recovery } }: ComparedDesign): boolean =>
-  !recovery?.disasterRecovery ||
-  (recovery.disasterRecovery.strategy !== "none" && recovery.disasterRecovery.place !== "new-hardware");
 
 /** Says what a lost site does to designs that are not meant to outlast it. */
 function describeUnpreparedSiteLoss(designs: readonly ComparedDesign[]): string | undefined {

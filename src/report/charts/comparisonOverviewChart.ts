@@ -5,7 +5,12 @@ import { log } from "../../kernel/math/deterministicMath.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import { getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
 import { describeResultCauses } from "../assessment/countedCauses.js";
-import { type ComparedDesign, formatEstimatedAnnualCost, listComparedDesigns } from "../comparison/comparedDesigns.js";
+import {
+  type ComparedDesign,
+  formatEstimatedAnnualCost,
+  listComparedDesigns,
+  preparesForSiteLoss,
+} from "../comparison/comparedDesigns.js";
 import { describeComparisonConclusion } from "../comparison/conclusion.js";
 import { formatFailoverTime, formatWorstDataLoss } from "../comparison/recoveryLabels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
@@ -40,10 +45,20 @@ interface Panel {
   readonly title: string;
   /** The target that it shows. A panel without one is linear, and the others are logarithmic. */
   readonly objective?: "availability" | "rto" | "rpo";
-  getFigure(design: ComparedDesign): Figure | undefined;
+  /** @param withSite whether any of the designs is meant to outlast its site, so that all must say what its loss does. */
+  getFigure(design: ComparedDesign, withSite: boolean): Figure | undefined;
 }
 
 const orUnlimited = (value: number | null): number => value ?? Number.POSITIVE_INFINITY;
+
+function buildFigure(
+  value: number | null,
+  ofSite: number | null | undefined,
+  format: (value: number | null) => string,
+): Figure {
+  if (ofSite === undefined) return { value: orUnlimited(value), text: format(value) };
+  return { value: orUnlimited(value), ofSite: orUnlimited(ofSite), text: `${format(value)}; site: ${format(ofSite)}` };
+}
 
 const PANELS: readonly Panel[] = [
   {
@@ -62,27 +77,23 @@ const PANELS: readonly Panel[] = [
   {
     title: "Failover time",
     objective: "rto",
-    getFigure({ purchase: { recovery, limits } }) {
+    getFigure({ purchase: { recovery, limits } }, withSite) {
       if (!recovery) return undefined;
-      const { failoverTime, siteFailoverTime } = recovery;
-      const site = siteFailoverTime === undefined ? "" : `; site ${formatFailoverTime(siteFailoverTime)}`;
-      return {
-        value: orUnlimited(failoverTime),
-        ofSite: siteFailoverTime === undefined ? undefined : orUnlimited(siteFailoverTime),
-        text: formatFailoverTime(failoverTime) + site,
-        limit: limits?.failoverTime,
-      };
+      const { failoverTime, siteFailoverTime, disasterRecovery } = recovery;
+      const ofSite = siteFailoverTime === undefined && withSite ? disasterRecovery?.recoveryTime : siteFailoverTime;
+      return { ...buildFigure(failoverTime, ofSite, formatFailoverTime), limit: limits?.failoverTime };
     },
   },
   {
     title: "Data loss",
     objective: "rpo",
-    getFigure: ({ purchase: { recovery, limits } }) =>
-      recovery && {
-        value: orUnlimited(recovery.dataLoss),
-        text: formatWorstDataLoss(recovery.dataLoss),
-        limit: limits?.dataLoss,
-      },
+    getFigure({ purchase: { recovery, limits } }, withSite) {
+      if (!recovery) return undefined;
+      const { dataLoss, disasterRecovery } = recovery;
+      const isWorse = withSite && disasterRecovery && orUnlimited(disasterRecovery.dataLoss) > orUnlimited(dataLoss);
+      const ofSite = isWorse ? disasterRecovery.dataLoss : undefined;
+      return { ...buildFigure(dataLoss, ofSite, formatWorstDataLoss), limit: limits?.dataLoss };
+    },
   },
 ];
 
@@ -96,7 +107,7 @@ export function createComparisonOverviewChart(comparison: StackComparisonResult)
     const { copies } = designs[i]!.purchase;
     return copies > 1 ? `${copies} × ${name}` : name;
   });
-  const panels = PANELS.filter((panel) => designs.some(panel.getFigure));
+  const panels = PANELS.filter((panel) => designs.some((design) => panel.getFigure(design, false)));
   const width = Math.floor((MAX_CHART_WIDTH - measureWidestLabel(rows) - 10) / panels.length) - PANEL_SPACING;
   const { services } = comparison.unit;
   return {
@@ -118,7 +129,8 @@ function createPanel(
   width: number,
   hasNames: boolean,
 ) {
-  const figures = designs.map(getFigure);
+  const withSite = designs.some(preparesForSiteLoss);
+  const figures = designs.map((design) => getFigure(design, withSite));
   const limits = unique(figures.flatMap((figure) => figure?.limit ?? []));
   const place = createScale(
     [...figures.flatMap((figure) => (figure ? [figure.value, figure.ofSite ?? 0] : [])), ...limits],

@@ -98,3 +98,8 @@ export const buildDesignWarningsSection = (
       return paragraph([warning(`Warning (${names}):`), ` ${text} `, muted(`[${code}]`)], { hang: 2 });
     },
   );
+
+/** Whether a design is meant to outlast its site. If none is, a sentence says what is lost, and tables and charts leave it out. */
+export const preparesForSiteLoss = ({ purchase: { recovery } }: ComparedDesign): boolean =>
+  !recovery?.disasterRecovery ||
+  (recovery.disasterRecovery.strategy !== "none" && recovery.disasterRecovery.place !== "new-hardware");

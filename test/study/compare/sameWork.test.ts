@@ -106,6 +106,13 @@ describe("the failover times of a comparison", () => {
       expect(svg).toContain(text);
   });
 
+  it("are drawn with the loss of the site for every design, if one is meant to outlast it", async () => {
+    const draw = async (...names: string[]) =>
+      renderChartSvg(createComparisonCharts(await compare(names)).get("overview"));
+    expect(await draw("active-passive", "pilot-light")).toMatch(/site: never.*none; site: all data/s);
+    expect(await draw("active-passive", "n+1")).not.toContain("site:");
+  });
+
   it("do not call a single server's repair a restart", async () => {
     const { downtimeByPhase, downtimePerYear } = (await compare(["single", "quorum"])).results[0]!;
     expect(downtimeByPhase.capacityLost!.mean! / downtimePerYear.mean!).toBeGreaterThan(0.99);
