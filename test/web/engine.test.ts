@@ -94,6 +94,26 @@ describe("a design control", () => {
     ]);
   });
 
+  it("shows the fencing that was chosen, after any other", () => {
+    const kinds = ["none", "self-fencing", "on"];
+    for (const first of kinds)
+      for (const second of kinds) {
+        const { scenario } = setControl(setControl(PAIR, "fencing", first).scenario, "fencing", second);
+        const { fencing, controls } = simulateExperimentPlayback({ scenario });
+        expect([fencing, controls.find(({ name }) => name === "fencing").value]).toEqual([second, second]);
+      }
+  });
+
+  it.each([
+    ["{lognormal: {mean: 15s, sigma: 0.5}}", "15s"],
+    ["{exponential: 15s}", "{exponential: 15s}"],
+  ])("shows the distribution %s as %s", (takeover, shown) => {
+    const { controls } = simulateExperimentPlayback({
+      scenario: PAIR.replace("takeover: 5s", `takeover: ${takeover}`),
+    });
+    expect(controls.find(({ name }) => name === "takeover").value).toBe(shown);
+  });
+
   it("changes only the displayed service of a stack", () => {
     const stack = readScenario("stack/shop-in-three-zones.yaml");
     const { scenario } = setControl(stack, "nodes", "3", "database");

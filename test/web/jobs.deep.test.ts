@@ -46,6 +46,12 @@ async function expectReadable(page: Page): Promise<void> {
   await waitForFinalMetrics(page);
   expect(await findAccessibilityViolations(page)).toEqual([]);
   expect(await page.evaluate("document.documentElement.scrollWidth - innerWidth")).toBeLessThanOrEqual(0);
+  const clipped = await page
+    .locator(".tables tbody :is(th, td)")
+    .evaluateAll((cells) =>
+      cells.filter((cell) => cell.scrollWidth > cell.clientWidth + 1).map((cell) => cell.textContent),
+    );
+  expect(clipped).toEqual([]);
   const texts = await page.locator(".job .card:not(.reproduce)").allTextContents();
   expect(texts.join("\n").match(/.{0,60}--[a-z].{0,30}/g)).toBeNull();
 }
@@ -151,6 +157,14 @@ describe.skipIf(skipBrowserTests)("the four jobs in Chromium", { timeout: 600_00
     await expectSameAsCommand(page);
     await expectProblemAtField(page, "Services to run", "many");
     await expectDownloads(page, "n+1");
+    await field(page, "Services to run").fill("3");
+    await page.locator(".lead.estimate", { hasText: "3 services" }).waitFor();
+    await waitForFinalMetrics(page);
+    await unfold(page, "More settings");
+    await field(page, "Downtime cost").fill("$2000/h");
+    expect(await expectSameAsCommand(page)).toContain("Total/yr");
+    await expectDownloads(page, "cost.total95");
+    await field(page, "Downtime cost").fill("");
 
     await useDarkPhone(page);
     await field(page, "Services to run").fill("1");

@@ -8,12 +8,13 @@ import { judgeService } from "../../src/web/engine/jobs/decide.js";
 import { failClusters } from "../../src/web/engine/jobs/failClusters.js";
 import { readTables, recognizeTables } from "../../src/web/engine/jobs/readTables.js";
 import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
+import { parseTierRows } from "../../src/web/engine/jobs/tierTable.js";
 import { parseAnswers, serializeAnswers } from "../../src/web/exampleAnswers.js";
 import { formatCommand } from "../../src/web/formatCommand.js";
 import { CLUSTER_EXAMPLE_FILES, SITE_EXAMPLE_FILES } from "../../src/web/forms/exampleTables.js";
 import { describeProblem, isProblemOf, nameFields } from "../../src/web/forms/field.js";
 import * as forms from "../../src/web/forms/jobFields.js";
-import { EXAMPLE_TIERS } from "../../src/web/forms/tierRows.js";
+import { EXAMPLE_TIERS, nameTierCell } from "../../src/web/forms/tierRows.js";
 
 const readExample = (name: string) => readFileSync(join(import.meta.dirname, "../../scenarios", name), "utf8");
 
@@ -108,6 +109,30 @@ describe("a bad value", { tags: "deep" }, () => {
       expect(problem, JSON.stringify([field.name, error.problems])).toBeDefined();
       expect(describeProblem(problem, fields)).not.toContain("--");
     }
+  });
+
+  it.each(["compare", "service", "inventory", "load"])(
+    "in another currency gets a fix that works, for %s",
+    { tags: "deep" },
+    async (job) => {
+      const [fields, answer] = JOBS[job];
+      const form = { "downtime-cost": "€2000/h", price: job === "inventory" ? "" : "€9000" };
+      const { problems } = await (async () => answer(form))().catch((thrown) => thrown);
+      expect(describeProblem(problems[0], fields)).toMatch(/fill in “Value of one dollar”$/);
+      expect(JSON.stringify(await answer({ ...form, exchange: "0,90 €" }))).toContain('"currency":"EUR"');
+    },
+  );
+
+  it.each([
+    [1, "after", "Cor"],
+    [0, "after", "ERP"],
+    [2, "tier", ""],
+    [2, "downtimeCost", "€5/h"],
+  ])("of tier %i in its %s is shown at a cell of that column", async (row, column, text) => {
+    const rows = EXAMPLE_TIERS.with(row, { ...EXAMPLE_TIERS[row], [column]: text });
+    const { problems } = await parseTierRows(rows).catch((thrown) => thrown);
+    // The cycle of Core and ERP is closed by the second of them.
+    expect(problems[0].file).toBe(`--${nameTierCell(Math.max(1, row), column)}`);
   });
 });
 

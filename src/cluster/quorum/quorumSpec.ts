@@ -106,3 +106,12 @@ interface ShrinkingQuorumSpec {
   /** Votes outside the nodes, which fail only as `outsideVoters` says. */
   readonly outsideVotes: number;
 }
+
+/**
+ * Whether only one side of a partition can have quorum, and a primary on another side stops writing as soon as it
+ * notices.
+ */
+export function stopsAtOnce({ policy, votequorum, whenLost, stop }: QuorumSpec): boolean {
+  const needsMajority = policy !== "none" && !votequorum?.twoNode && !votequorum?.lastManStanding;
+  return needsMajority && whenLost === "stop" && stop.mean === 0;
+}

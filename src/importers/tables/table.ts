@@ -121,7 +121,8 @@ export class Table<Role extends string> {
   createError({ line }: SheetRow, column: Column | undefined, message: string): UnparsableFileError {
     const sheet = this.sheet.name === undefined ? "" : `sheet ${quoteValueForMessage(this.sheet.name)}, `;
     const cell = column ? `, column ${formatColumnIndex(column.index)} (${quoteValueForMessage(column.header)})` : "";
-    return new UnparsableFileError({ file: this.sheet.file }, `${sheet}row ${line}${cell}: ${message}`);
+    const error = new UnparsableFileError({ file: this.sheet.file }, `${sheet}row ${line}${cell}: ${message}`);
+    return column ? Object.assign(error, { cell: { line, columnIndex: column.index, message } }) : error;
   }
 
   /** Creates the error that a cell's value has a problem. */

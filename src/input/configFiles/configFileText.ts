@@ -41,6 +41,8 @@ export const formatSourceLocation = ({ file, line }: SourceLocation): string => 
 /** Thrown when parsing a file cannot continue. */
 export class UnparsableFileError extends Error {
   readonly problem: Problem;
+  /** The cell of a table that it is about, and the message without that place. */
+  declare readonly cell?: { readonly line: number; readonly columnIndex: number; readonly message: string };
 
   constructor(at: SourceLocation | { readonly file: string }, message: string, suggestion?: string) {
     super(message);

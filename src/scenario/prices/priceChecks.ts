@@ -220,7 +220,8 @@ function checkPriceUnit(
   if (isPerData && per !== "terabyte")
     return [{ path, message: `is not priced per unit of data; expected a value such as ${EXAMPLE_BY_UNIT[unit]}` }];
   if (typeof value !== "string" && priceToAmountAndUnit(value).unit === unit) return [];
-  return [{ path, message: `has the wrong unit; expected a value such as ${EXAMPLE_BY_UNIT[unit]}` }];
+  const example = item === PRICES_EXCHANGE_RATE_KEY ? formatExampleExchangeRate("EUR") : EXAMPLE_BY_UNIT[unit];
+  return [{ path, message: `has the wrong unit; expected a value such as ${example}` }];
 }
 
 /** Checks that all amounts are in the price list's currency, since they are added together. */

@@ -38,6 +38,10 @@ function parsePrice(text: string): QuantityParseResult<RawPriceListValue> {
       message: `${quoteValueForMessage(text)} is a currency, not a price; to convert the price list, give the value of one dollar (such as ${example})`,
     };
   }
+  if (/^\d[.,]\d{1,2}$/.test(text)) {
+    const examples = `a price such as $0.08/GB-month, or an exchange rate such as €${text}`;
+    return { message: `${quoteValueForMessage(text)} has no currency; write ${examples}` };
+  }
   return { message: `${quoteValueForMessage(text)} is not a price (such as $9000, $500/y, $0.08/GB-month)` };
 }
 

@@ -1,3 +1,4 @@
+import { stringify } from "yaml";
 import { extractInputProblems, InputError } from "../../api/inputError.js";
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
@@ -9,6 +10,7 @@ import { applyScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
 import { getValueAtPath } from "../../scenario/parseNormalizedDocument.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { getFencing } from "./diagramModel.js";
 import {
   parseScenarioOrThrow,
   parseScenarioUnvalidated,
@@ -106,7 +108,7 @@ export function buildDesignControls(
     },
     choice("environment", "Environment", root.environment ?? TYPICAL, [TYPICAL, ...HOSTING_ENVIRONMENT_NAMES]),
     choice("quorum", "Quorum", quorum, [defaultQuorum, "majority", WITNESS]),
-    choice("fencing", "Fencing", cluster.fencing ? "on" : NONE, [NONE, "on"]),
+    choice("fencing", "Fencing", getFencing(spec), [NONE, "self-fencing", "on"]),
     { ...field("mtbf", "MTBF of a node", "such as 2y"), value: formatInline(getStatedMtbf(cluster)) },
     field("takeover", "Failover time"),
     field("coverage", "Failover success rate"),
@@ -139,8 +141,13 @@ function getStatedMtbf({ mtbf, node }: UnvalidatedScenarioObject): unknown {
   return mtbf ?? (modes.length === 1 ? modes[0]?.life : undefined);
 }
 
-const formatInline = (value: unknown = ""): string =>
-  typeof value === "object" ? JSON.stringify(value) : String(value);
+/** Writes a value for a text field. Of a distribution that states its mean, that is enough. */
+function formatInline(value: unknown = ""): string {
+  if (typeof value !== "object" || value === null) return String(value);
+  const [only, other] = Object.values(value);
+  if (only?.mean !== undefined && other === undefined) return String(only.mean);
+  return stringify(value, { collectionStyle: "flow", flowCollectionPadding: false, lineWidth: 0 }).trim();
+}
 
 /** Distributes nodes evenly over the innermost failure domains that already have some. */
 function spread(nodes: number, domains: UnvalidatedScenarioObject[] = []): void {
@@ -159,6 +166,11 @@ function setNodes(cluster: UnvalidatedScenarioObject, nodes: number): void {
   spread(nodes, cluster.network?.racks);
   if (cluster.in && !Array.isArray(cluster.in)) cluster.in = Object.keys(cluster.in);
 }
+
+const createSelfFencingQuorum = (nodes: number, witness: object | undefined = nodes % 2 === 0 ? {} : undefined) => ({
+  ...{ policy: "majority", stop: "immediate" },
+  ...(witness && { witness }),
+});
 
 /** The setters for controls that do not map to a single field. `now` is the scenario currently being played. */
 const SETTERS: Readonly<Record<string, (cluster: UnvalidatedScenarioObject, value: string, now: Scenario) => void>> = {
@@ -202,8 +214,10 @@ const SETTERS: Readonly<Record<string, (cluster: UnvalidatedScenarioObject, valu
     if (value.trim() === "" && getStatedMtbf(cluster) !== undefined) remove(cluster, ["node", "failures"]);
     setField(cluster, "mtbf", value);
   },
-  fencing(cluster, value) {
-    cluster.fencing = value === NONE ? undefined : {};
+  fencing(cluster, value, { spec }) {
+    cluster.fencing = value === "on" ? {} : undefined;
+    if (value === "self-fencing") cluster.quorum = createSelfFencingQuorum(spec.nodes, cluster.quorum?.witness);
+    else if (value === NONE && cluster.quorum?.stop) delete cluster.quorum.stop;
   },
   stalls(cluster, value) {
     const [, every] = value.split("every ");
@@ -211,7 +225,7 @@ const SETTERS: Readonly<Record<string, (cluster: UnvalidatedScenarioObject, valu
   },
   /** Prevents split brain: only a majority continues, and only after the other nodes are fenced. */
   guard(cluster, _, { spec }) {
-    cluster.quorum = { policy: "majority", stop: "immediate", ...(spec.nodes % 2 === 0 && { witness: {} }) };
+    cluster.quorum = createSelfFencingQuorum(spec.nodes);
     cluster.fencing ??= {};
   },
 };

@@ -1,4 +1,6 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
+import { stopsAtOnce } from "../../cluster/quorum/quorumSpec.js";
 import { formatNodeName } from "../../cluster/trace/traceEvent.js";
 import type { ChaosExperimentResult, ComponentStateTimeline } from "../../results/drillResult.js";
 import { resolveFaultTargetNodes } from "../../scenario/drill/experimentSpec.js";
@@ -21,11 +23,17 @@ export interface DiagramFailureDomain {
   readonly target: string | readonly string[];
 }
 
+/** How a cluster keeps a node that is cut off from writing. With self-fencing, the node stops as soon as it loses quorum. */
+export type Fencing = "none" | "self-fencing" | "on";
+
+export const getFencing = ({ fencing, quorum }: ClusterSpec): Fencing =>
+  fencing ? "on" : quorum && stopsAtOnce(quorum) ? "self-fencing" : "none";
+
 /** Everything that the cluster diagram shows. */
 export interface ClusterDiagram {
   readonly actors: readonly DiagramNode[];
   readonly witness: boolean;
-  readonly fencing: boolean;
+  readonly fencing: Fencing;
   readonly data: string;
 }
 
@@ -75,7 +83,7 @@ export function buildClusterDiagram(
   return {
     actors,
     witness: spec.quorum?.witness !== undefined,
-    fencing: spec.fencing !== undefined,
+    fencing: getFencing(spec),
     data: scenario.state === "stateless" ? "stateless" : DATA_LABELS[design.recoveryPoint],
   };
 }

@@ -137,7 +137,7 @@ export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): 
     stateLabels: TIMELINE_STATE_LABELS,
     faults: faults.map((fault, i) => ({ at: result.experiment.faults[i].at, fault })),
     canPartition,
-    isSplitBrainGuarded: cluster.quorum?.policy === "majority" && diagram.fencing,
+    isSplitBrainGuarded: cluster.quorum?.policy === "majority" && diagram.fencing === "on",
     timeout: getDetectionTimeout(scenario),
     outcome: classifyFaultOutcome(result),
     controls: clusters[0] === PLACEHOLDER_CLUSTER ? [] : buildDesignControls(scenario, cluster, root),

@@ -20,13 +20,24 @@ export interface Field {
   /** The value of a switch that is on. */
   readonly whenOn?: string;
   readonly isFolded?: true;
+  /** Set if it shares a flag with another field. */
+  readonly part?: {
+    readonly flagName: string;
+    /** Returns the value of the whole flag, unless the other field does. */
+    getValue(form: Form): string | undefined;
+    /** Whether a problem with this path is one of this field. */
+    hasPath(path: string): boolean;
+  };
 }
 
-export const toFlag = ({ name }: Pick<Field, "name">): string => `--${name}`;
+export const toFlag = ({ name, part }: Pick<Field, "name" | "part">): string => `--${part?.flagName ?? name}`;
 
 /** Lists the fields that are not blank, each with its value. */
 export const listEntered = (fields: readonly Field[], form: Form): [Field, string][] =>
-  fields.flatMap((field): [Field, string][] => (form[field.name]?.trim() ? [[field, form[field.name].trim()]] : []));
+  fields.flatMap((field): [Field, string][] => {
+    const value = (field.part ? field.part.getValue(form) : form[field.name])?.trim();
+    return value ? [[field, value]] : [];
+  });
 
 /** Converts a form to scenario overrides. */
 export const toOverrides = (fields: readonly Field[], form: Form): Record<string, string> =>
@@ -36,7 +47,8 @@ export const toOverrides = (fields: readonly Field[], form: Form): Record<string
 export const toArguments = (fields: readonly Field[], form: Form): string[] =>
   listEntered(fields, form).flatMap(([field, value]) => [toFlag(field), value]);
 
-export const isProblemOf = (field: Pick<Field, "name">, { file }: Problem): boolean => file === toFlag(field);
+export const isProblemOf = (field: Field, { file, path }: Problem): boolean =>
+  file === toFlag(field) && (field.part?.hasPath(path) ?? true);
 
 const FLAG = /(?<![\w-])--[a-z][a-z-]*[a-z]/g;
 
@@ -45,9 +57,12 @@ const FLAG = /(?<![\w-])--[a-z][a-z-]*[a-z]/g;
  * field is left out, be it in parentheses, a later clause or a later sentence.
  */
 export function nameFields(message: string, fields: readonly Pick<Field, "name" | "label">[]): string {
-  const findLabel = (flag: string) => fields.find((field) => toFlag(field) === flag)?.label;
+  const findLabel = (flag: string) => fields.find(({ name }) => toFlag({ name }) === flag)?.label;
   const lacksField = (text: string) => (text.match(FLAG) ?? []).some((flag) => !findLabel(flag));
   return message
+    .replace(/convert the prices with prices: \{.*\}/, (advice) =>
+      findLabel("--exchange") ? "fill in --exchange" : advice,
+    )
     .replace(/ \([^()]*\)/g, (remark) => (lacksField(remark) ? "" : remark))
     .replace(/[;.] (?:(?![;.] ).)*?(?=[;.] |\.?$)/g, (clause) => (lacksField(clause) ? "" : clause))
     .replace(/--columns (?:\w+=HEADER,?)+(?: \([^()]*\))?/g, "the lists under Columns")

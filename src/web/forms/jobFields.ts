@@ -49,6 +49,20 @@ const PRICES: Field = {
     ["", "Own hardware"],
     ["cloud", "Cloud"],
   ],
+  part: {
+    flagName: "prices",
+    getValue: ({ prices, exchange }) => (exchange?.trim() ? undefined : prices),
+    hasPath: (path) => !EXCHANGE_RATE.part!.hasPath(path),
+  },
+};
+const EXCHANGE_RATE: Field = {
+  ...{ name: "exchange", label: "Value of one dollar", path: "prices", hint: "such as €0.92" },
+  part: {
+    flagName: "prices",
+    getValue: ({ prices, exchange }) =>
+      exchange?.trim() && `{like: ${prices || "own-hardware"}, exchange: ${JSON.stringify(exchange.trim())}}`,
+    hasPath: (path) => path.endsWith("exchange"),
+  },
 };
 const RECOVERY_PLACE: Field = {
   ...{ name: "recovery-place", label: "Recover in", path: "recovery.place" },
@@ -87,6 +101,7 @@ export const COMPARE_FIELDS: readonly Field[] = fold(
   MTBF,
   { name: "failover-time", label: "Failover time", path: "failover", hint: "such as 30s" },
   PRICES,
+  EXCHANGE_RATE,
   scope("cluster"),
 );
 export const COMPARE_EXAMPLE: Form = { arch: "n+1,active-passive,active-active", services: "5" };
@@ -108,6 +123,7 @@ export const SERVICE_FIELDS: readonly Field[] = [
     BACKUP_EVERY,
     MTBF,
     PRICES,
+    EXCHANGE_RATE,
     scope("infrastructure"),
   ),
 ];
@@ -170,6 +186,7 @@ export const INVENTORY_FIELDS: readonly Field[] = [
     DELIVERY,
     AVAILABILITY,
     PLAIN_DOWNTIME_COST,
+    EXCHANGE_RATE,
     scope("infrastructure"),
   ),
 ];
@@ -188,6 +205,7 @@ export const LOAD_FIELDS: readonly Field[] = [
     { ...HORIZON, path: "horizon" },
     DELIVERY,
     PLAIN_DOWNTIME_COST,
+    EXCHANGE_RATE,
     scope("infrastructure"),
   ),
 ];

@@ -86,16 +86,22 @@ async function handOverToDecide(needs: string): Promise<void> {
   if (!currentPlayback.value) await loadSetup(DEFAULT_PLAYBACK_SCENARIO, undefined, 0);
 }
 
-/** Shows Simulate, and plays a setup there. */
-export function openInSimulate(setting: PlaybackScenarioAndFaults): Promise<void> {
+/** Plays a setup, and shows it in Simulate once it is ready. */
+export async function openInSimulate(setting: PlaybackScenarioAndFaults): Promise<void> {
+  await playScenarioFromStart(setting);
   activeTab.value = "simulate";
   scrollTo(0, 0);
-  return playScenarioFromStart(setting);
 }
+
+/** Counts the setups that have replaced the one before, as opposed to changing it. */
+export const openedSetupCount = signal(0);
 
 /** Plays a setup from the start, with nothing to compare it to. */
 export const playScenarioFromStart = (setting: PlaybackScenarioAndFaults): Promise<void> =>
-  enqueue(() => loadSetup(setting, undefined, 0));
+  enqueue(async () => {
+    await loadSetup(setting, undefined, 0);
+    openedSetupCount.value++;
+  });
 
 /** Plays from the start what `change` makes of the setup that is current when its turn comes. */
 export const changeSetupAndReplay = (

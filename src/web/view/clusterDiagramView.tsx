@@ -220,6 +220,8 @@ function Target({ label, onActivate, children }: { label: string; onActivate(): 
   );
 }
 
+const FENCING_LABELS = { none: "fencing off", "self-fencing": "self-fencing", on: "fencing on" };
+
 /** Shows the state of the cluster as a whole: network, quorum, fencing and data. */
 function ClusterStatus({
   play: { result, actors, witness, fencing, data, stateLabels },
@@ -246,7 +248,7 @@ function ClusterStatus({
       {fenced.length > 0 ? (
         <li class="doubt">↯ fencing {fenced.join(", ")}</li>
       ) : (
-        <li class="idle">{fencing ? "fencing on" : "fencing off"}</li>
+        <li class="idle">{FENCING_LABELS[fencing]}</li>
       )}
       <li class="idle">{data}</li>
       {nodes > actors.length && (

@@ -4,7 +4,11 @@ import type { DesignSettingControl } from "../engine/designControls.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { describeProblem } from "../forms/field.js";
 import { currentPlayback } from "../state/playbackState.js";
-import { changeDesignControlAndReplay, pendingDesignControlValues } from "../state/scenarioAndFaultActions.js";
+import {
+  changeDesignControlAndReplay,
+  openedSetupCount,
+  pendingDesignControlValues,
+} from "../state/scenarioAndFaultActions.js";
 import { FieldProblem } from "./parts/formFields.js";
 
 const VISIBLE_CONTROLS = 5;
@@ -12,9 +16,9 @@ const VISIBLE_CONTROLS = 5;
 export function DesignControls({ play: { controls } }: { play: ExperimentPlayback }) {
   const fields = controls.map((control) => {
     const Kind = control.options ? Choice : control.range ? Slider : TextField;
-    return (
-      <Kind key={control.name} {...control} value={pendingDesignControlValues.value[control.name] ?? control.value} />
-    );
+    // What was typed, but rejected, belongs to its setup.
+    const key = `${control.name} ${Kind === TextField && openedSetupCount.value}`;
+    return <Kind key={key} {...control} value={pendingDesignControlValues.value[control.name] ?? control.value} />;
   });
   if (fields.length === 0) return null;
   return (

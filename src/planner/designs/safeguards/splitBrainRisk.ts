@@ -1,6 +1,6 @@
 import { createArchitectureTraitsLookup } from "../../../architectures/registry.js";
 import { runsSingleJob, servesFromAllSites } from "../../../cluster/architectureTraits.js";
-import type { QuorumSpec } from "../../../cluster/quorum/quorumSpec.js";
+import { stopsAtOnce } from "../../../cluster/quorum/quorumSpec.js";
 import { type Estimate, exactEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
 import { getPartitionServingRules } from "../../../platforms/partitionServingRules.js";
 import { formatPlatformName } from "../../../platforms/productNames.js";
@@ -48,15 +48,6 @@ export function explainHowSplitBrainOccurs({ spec, state, platform, architecture
     return "every node accepts writes until it detects a partition, unless a platform such as galera prevents that";
   if (fencing || (quorum && stopsAtOnce(quorum))) return undefined;
   return "a partitioned node can still accept writes after a failover";
-}
-
-/**
- * Whether only one side of a partition can have quorum, and a primary on another side stops writing as soon as it
- * notices.
- */
-function stopsAtOnce({ policy, votequorum, whenLost, stop }: QuorumSpec): boolean {
-  const needsMajority = policy !== "none" && !votequorum?.twoNode && !votequorum?.lastManStanding;
-  return needsMajority && whenLost === "stop" && stop.mean === 0;
 }
 
 /** Two votes without a third survive no loss, which `check` reports as an error (even-voters). */

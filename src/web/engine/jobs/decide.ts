@@ -27,7 +27,7 @@ export interface ServiceQuestion {
 const NEEDS_FILE = "needs.yaml";
 /** The fields that a judge can change without generating its designs again. */
 const JUDGED_FIELDS = SERVICE_FIELDS.filter(({ name }) =>
-  [RTO.name, RPO.name, DOWNTIME_COST.name, "availability", "budget", "prices"].includes(name),
+  [RTO.name, RPO.name, DOWNTIME_COST.name, "availability", "budget", "prices", "exchange"].includes(name),
 );
 const BUILT_IN_FIELDS = SERVICE_FIELDS.filter((field) => !JUDGED_FIELDS.includes(field));
 

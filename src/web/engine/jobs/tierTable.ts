@@ -1,10 +1,12 @@
 // Converts between a table of tiers and the rows of its editor.
+
 import { CapacityFileReader } from "../../../api/capacityInputs.js";
-import { InputError } from "../../../api/inputError.js";
+import { createInputError, InputError } from "../../../api/inputError.js";
 import { foldTierName, readTierTable, TIER_COLUMNS, type TierTable } from "../../../importers/recovery/tierTable.js";
 import type { Sheet } from "../../../importers/tables/sheets.js";
 import { findTable } from "../../../importers/tables/table.js";
 import type { TableReading } from "../../../importers/tables/tableReading.js";
+import { catchUnparsable, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import { CURRENCY_SYMBOLS } from "../../../input/format/numbers.js";
 import { parseDuration } from "../../../input/units/duration.js";
@@ -79,7 +81,13 @@ export async function parseTierRows(rows: readonly TierRow[]): Promise<{ tiers: 
   });
   const tiers = await new CapacityFileReader(undefined).readTable(
     { name: "tiers.csv", bytes: new TextEncoder().encode(csv) },
-    (file, sheets, reading) => readTierTable(file, sheets.map(renumber), reading),
+    (file, sheets, reading) => {
+      const read = catchUnparsable(() => readTierTable(file, sheets.map(renumber), reading));
+      if (!(read instanceof UnparsableFileError)) return read;
+      if (!read.cell) throw read;
+      const { line, columnIndex, message } = read.cell;
+      throw createInputError(toFlag({ name: nameTierCell(line - 1, TIER_COLUMN_NAMES[columnIndex]) }), message);
+    },
   );
   return { tiers, csv };
 }

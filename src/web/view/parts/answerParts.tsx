@@ -65,8 +65,17 @@ export function InputProblems({ problems, fields }: { problems: readonly Problem
   );
 }
 
+/** Gives each cell the header of its column, which a narrow screen shows above it. */
+function labelCells(box: HTMLElement | null): void {
+  for (const table of box?.querySelectorAll("table") ?? []) {
+    const headers = table.tHead?.rows[0]?.cells;
+    for (const cell of table.querySelectorAll<HTMLTableCellElement>("tbody > tr > *"))
+      if (cell.textContent) cell.dataset.label = headers?.[cell.cellIndex]?.textContent ?? "";
+  }
+}
+
 export const AnswerTables = ({ tables }: Pick<DisplayedAnswer, "tables">) => (
-  <div class="tables" dangerouslySetInnerHTML={{ __html: tables }} />
+  <div key={tables} ref={labelCells} class="tables" dangerouslySetInnerHTML={{ __html: tables }} />
 );
 
 const renderCaveat = ({ text, warningCode }: Caveat) => (

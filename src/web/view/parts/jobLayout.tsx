@@ -53,7 +53,7 @@ export function JobLayout(props: JobProps) {
         {answer && (
           <div class="row actions">
             {actions}
-            {isEstimate && <span class="aside estimating">A first estimate; simulating…</span>}
+            {isEstimate && <span class="aside estimating">A first estimate, refining…</span>}
             <DownloadButtons takeaway={{ name, getAnswer: () => job.whenCurrent() }} />
           </div>
         )}

@@ -80,9 +80,9 @@ function Recommendation({ design }: { design: NamedDesign | null }) {
   const watch = async () => {
     isWaiting.value = true;
     const scenario = (await reasons.whenCurrent())?.scenario;
-    isWaiting.value = false;
     if (scenario) await openInSimulate({ scenario });
     else userNoticeMessage.value = "There is no recommended design to play.";
+    isWaiting.value = false;
   };
   return (
     <>

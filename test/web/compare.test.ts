@@ -1,0 +1,64 @@
+// @module-tag deep
+import { expect, it } from "vitest";
+import { answerComparison } from "../../src/web/engine/jobs/compare.js";
+import { runHasim } from "../cli/runCli.js";
+
+/** Removes what a live answer leaves to the downloads. */
+const omitDetails = (result: unknown) =>
+  JSON.parse(
+    JSON.stringify(result, (key, value) => (/^(total95|shortfall95|costOrder)$/.test(key) ? undefined : value)),
+  );
+
+const FREQUENT = { mtbf: "20d" };
+const CHANGES = [
+  {},
+  { "downtime-cost": "$2000/h" },
+  { "downtime-cost": "$90k/h", availability: "99.99%" },
+  { rto: "1m" },
+  { rto: "1m", "downtime-cost": "€500/h", exchange: "€0.9" },
+  { "failover-time": "5m", availability: "99%" },
+];
+
+it.each([
+  { arch: "n+1,active-passive", services: "3", ...FREQUENT },
+  { arch: "single,multi-site", scope: "infrastructure", ...FREQUENT },
+])(
+  "answers every change to $arch as the command does, whatever was asked before",
+  { timeout: 600_000 },
+  async (designs) => {
+    for (const change of CHANGES) {
+      const { source, command } = answerComparison({ ...designs, ...change }, undefined, "live");
+      const { results, purchases, differences } = JSON.parse((await runHasim([...command, "--json"])).stdout);
+      const pick = ({ downtimePerYear, cost, objectives, rto, assessment }) => ({
+        downtimePerYear,
+        cost,
+        objectives,
+        rto,
+        assessment,
+      });
+      expect(
+        omitDetails([source.result.results.map(pick), source.result.purchases, source.result.differences]),
+        command.join(" "),
+      ).toEqual(omitDetails([results.map(pick), purchases, differences]));
+    }
+  },
+);
+
+it("has the cost of a bad year in a complete answer, after a live one", () => {
+  const form = { arch: "single,active-passive", "downtime-cost": "$2000/h", ...FREQUENT };
+  answerComparison(form, undefined, "live");
+  const { cost } = answerComparison(form, undefined, "complete").source.result.results[0];
+  expect(cost.total95.mean).toBeGreaterThan(cost.total.mean);
+});
+
+it("estimates each downtime within the interval of the simulation, and does not speak of its method", () => {
+  const form = { arch: "single,n+1,active-passive,active-active", services: "5" };
+  const [estimate, live] = ["estimate", "live"].map((effort) => answerComparison(form, undefined, effort));
+  for (const [i, { downtimePerYear }] of live.source.result.results.entries()) {
+    // The whole width of a 95% interval is about four standard errors.
+    const error = Math.abs(estimate.source.result.results[i].downtimePerYear.mean - downtimePerYear.mean);
+    expect(error).toBeLessThan(downtimePerYear.high - downtimePerYear.low);
+  }
+  const stacks = ["2", "3"].map((nodes) => `stack: {services: {db: {architecture: active-active, nodes: ${nodes}}}}`);
+  expect(JSON.stringify(answerComparison({}, stacks, "estimate").caveats)).not.toContain("episodes");
+});
