@@ -83,7 +83,10 @@ export function listReturnFigures(business: Investment): KeyFigure[] {
     {
       label: "Payback",
       value: formatPayback(business, saving),
-      note: saving > 0 ? purchases : "it is bought to meet the targets",
+      note:
+        saving > 0
+          ? purchases
+          : `${business.omitsSiteLoss ? "unless a site is lost; " : ""}it is bought to meet the targets`,
     },
   ];
 }
