@@ -38,7 +38,7 @@ function withoutConstantPrice({ scenario, design }: ScenarioWithDesign): Scenari
 
 function listMeasuredInputs(scenario: Scenario): unknown[] {
   const { objectives, downtimeCost, slaCredit } = scenario;
-  return [identifyBehavior(scenario), { ...objectives, availability: undefined }, downtimeCost, slaCredit];
+  return [identifyBehavior(scenario), objectives.rto, objectives.rpo, downtimeCost, slaCredit];
 }
 
 function measureClusters(

@@ -64,7 +64,7 @@ function describeSiteLoss(
   );
 }
 
-const recoveryTimes = new BoundedCache<number | null>();
+const recoveryTimes = new BoundedCache<number | null>(64);
 
 /** Returns a quantile of the time from a fault until full service, or null if the service does not return. */
 function measureRecoveryTime(

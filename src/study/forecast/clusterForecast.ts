@@ -73,7 +73,7 @@ const hasPresetRate = ({ assumptions }: Scenario, cause: string): boolean =>
  */
 const SHORT_RUN = { years: 100, replications: 20, minReplications: 2, maxEvents: 100_000 } as const;
 
-const addedCauses = new BoundedCache<UnavailabilityByCause[]>();
+const addedCauses = new BoundedCache<UnavailabilityByCause[]>(32);
 
 /** Estimates the downtime from the environment's sites and partitions, if a cluster's own scope leaves them out. */
 export function simulateAddedCauses(scenario: Scenario): UnavailabilityByCause[] {

@@ -31,7 +31,7 @@ const simulatedKey = signal<string>();
 
 const comparison = new LiveResult<ComparisonAnswer>(
   () => {
-    if (activeTab.value !== "compare") return undefined;
+    if (activeTab.value !== "compare" && !isDownloading.value) return undefined;
     const [form, scenarios, sample] = [compareForm.value, getScenarios(), sampleKey.value];
     const effort = isDownloading.value ? "complete" : "live";
     return {
