@@ -19,7 +19,7 @@ it("distinguishes a stated value from an equal default, and the moments at which
   const { scenario } = parseScenarioOrThrow("architecture: n+1\n");
   const others = [
     { ...scenario, assumptions: scenario.assumptions.slice(1) },
-    { ...scenario, objectives: { ...scenario.objectives, rtoAt: "other" } },
+    { ...scenario, objectives: { ...scenario.objectives, rtoAt: "server" } },
   ];
   for (const other of others) expect(identifyBehavior(other)).not.toBe(identifyBehavior(scenario));
 });
