@@ -237,7 +237,7 @@ const withDefaultEffort = (options: SolverRunOptions): SolverRunOptions => ({
   mttfEvents: 1,
 });
 
-/** The measurement of a cluster without its environment, by that with it, which may be judged more than once. */
+/** For each measurement, that of the same cluster without its environment. A measurement may be judged more than once. */
 const measurementsAlone = new WeakMap<Measurement, Measurement>();
 
 function evaluateClusterAlone(scenario: Scenario, whole: Measurement, given: SolverRunOptions): RunResult {

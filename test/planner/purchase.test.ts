@@ -85,6 +85,15 @@ describe("a purchase for an inventory", () => {
     expect(plan(VMWARE, HOST).purchase.zoneLossUtilization).toBeUndefined();
   });
 
+  it.each([
+    ["$34,000", "€2000/h", "{like: own-hardware, exchange: €0.5}"],
+    ["€34,000", "$2000/h", "cloud"],
+  ])("does not add hosts at %s to downtime at %s", (price, downtimeCost, prices) => {
+    expect(() => plan(VMWARE, { host: `cores=64,memory=1TB,price=${price}` }, { downtimeCost, prices })).toThrow(
+      expect.objectContaining({ problems: [expect.objectContaining({ file: "--downtime-cost" })] }),
+    );
+  });
+
   it("warns if all hosts are to be kept, but none is listed", () => {
     const listFields = (cluster) => plan(cluster, { ...HOST, owned: "all" }).warnings.map(({ field }) => field);
     expect(listFields(VMWARE)).toContain("purchase.owned");

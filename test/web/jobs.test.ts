@@ -111,17 +111,25 @@ describe("a bad value", { tags: "deep" }, () => {
     }
   });
 
-  it.each(["compare", "service", "inventory", "load"])(
+  it.each(["compare", "service", "load"])(
     "in another currency gets a fix that works, for %s",
     { tags: "deep" },
     async (job) => {
       const [fields, answer] = JOBS[job];
-      const form = { "downtime-cost": "€2000/h", price: job === "inventory" ? "" : "€9000" };
+      const form = { "downtime-cost": "€2000/h", price: "€9000" };
       const { problems } = await (async () => answer(form))().catch((thrown) => thrown);
       expect(describeProblem(problems[0], fields)).toMatch(/fill in “Value of one dollar”$/);
       expect(JSON.stringify(await answer({ ...form, exchange: "0,90 €" }))).toContain('"currency":"EUR"');
     },
   );
+
+  it("in another currency than the hosts of an inventory is told to use theirs", async () => {
+    const [fields, answer] = JOBS.inventory;
+    const form = { "downtime-cost": "€2000/h", cores: "48", memory: "768GB", price: "$24k" };
+    const { problems } = await answer(form).catch((thrown) => thrown);
+    expect(describeProblem(problems[0], fields)).toMatch(/use one currency$/);
+    expect((await answer({ ...form, price: "€24k" })).source.result.purchase.currency).toBe("EUR");
+  });
 
   it.each([
     [1, "after", "Cor"],

@@ -186,7 +186,6 @@ export const INVENTORY_FIELDS: readonly Field[] = [
     DELIVERY,
     AVAILABILITY,
     PLAIN_DOWNTIME_COST,
-    EXCHANGE_RATE,
     scope("infrastructure"),
   ),
 ];

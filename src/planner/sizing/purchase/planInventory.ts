@@ -75,6 +75,11 @@ export function planInventory(
   if ("problems" in downtime) return downtime;
   const { today, asked, document } = downtime.parsed;
   const { platform, prices } = today.stack.pools![0]!.scenario;
+  if (today.scenario.downtimeCost && (setting.currency ?? prices.currency) !== prices.currency)
+    return reject(
+      "--downtime-cost",
+      `is in ${prices.currency}, but the hosts are priced in ${setting.currency}; use one currency`,
+    );
   const stated = resolveInventoryRules(request, platform?.name, defaults);
   const pricing = resolveHostPricing(request, prices.currency, platform?.name, defaults);
   const whole = mergeClusters(clusters);
