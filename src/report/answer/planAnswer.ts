@@ -4,6 +4,8 @@ import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelp
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
 import { describeClusterThenRecovery } from "../../planner/designs/candidateNames.js";
+import { WITNESS_LABELS } from "../../planner/designs/safeguards/summarizeDataSafeguards.js";
+import { describeFeature, getFeatures } from "../../planner/designs/settingLabels.js";
 import { formatOperatingPractices } from "../../planner/request/environment/operatingPractices.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import type { Span } from "../format/document.js";
@@ -103,8 +105,13 @@ function describeRecommendedDesign(plan: PlanResult): string {
 function describeCost(plan: PlanResult): string {
   const { safeguards, disasterRecovery: recovery, candidate } = plan.recommendation!;
   const own = findRecommendedResult(plan)!;
+  // The sentence before has named these.
+  const named = flattenAndDropFalsy<string>(
+    getFeatures(candidate).map(describeFeature),
+    recovery?.needsThirdSite && Object.values(WITNESS_LABELS),
+  );
   const parts = flattenAndDropFalsy(
-    safeguards?.required && safeguards.included.map(({ text }) => text),
+    safeguards?.required && safeguards.included.map(({ text }) => text).filter((text) => !named.includes(text)),
     recovery?.isRequired && recovery.link && `a ${formatLinkSpeed(recovery.link.bitsPerSecond)} link`,
     candidate.practices?.length ? formatOperatingPractices(candidate.practices) : undefined,
   );

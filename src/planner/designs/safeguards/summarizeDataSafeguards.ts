@@ -50,15 +50,16 @@ export function summarizeDataSafeguards(
 
 /** The label for a primary that stops writing as soon as it loses quorum. */
 export const SELF_FENCING_LABEL = "self-fencing";
+export const WITNESS_LABELS = { anywhere: "a witness", atThirdSite: "a witness at a third site" } as const;
 
 function describeFencing(scenario: Scenario): string[] | null {
   const { spec, platform, architecture } = scenario;
   const { design } = createArchitectureTraitsLookup(architecture);
   if (spec.nodes === 1 || runsSingleJob(design)) return [];
-  if (spec.recovery?.automatic) return ["a witness at a third site"];
+  if (spec.recovery?.automatic) return [WITNESS_LABELS.atThirdSite];
   if (design.secondSite) return ["an operator who confirms a site failover"];
   if (explainHowSplitBrainOccurs(scenario) !== undefined) return null;
-  const witness = spec.quorum?.witness && "a witness";
+  const witness = spec.quorum?.witness && WITNESS_LABELS.anywhere;
   if (design.majorityDecides) return flattenAndDropFalsy(witness, "synchronous replication to a majority of nodes");
   if (hasFenceDevices(scenario))
     return flattenAndDropFalsy(witness, spec.fencing?.watchdog ? "watchdog fencing" : "fencing");
