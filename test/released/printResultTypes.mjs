@@ -4,7 +4,7 @@ import ts from "typescript";
 
 /** The modules whose functions return the results of commands. */
 const COMMAND_MODULES =
-  /\/api\/(libraryCommands|importConfigFiles|fitAndCompareHistory|sweepAndCompareStacks|capacityAndTrace|sloImport)\.d\.ts$/;
+  /\/api\/(libraryCommands|importConfigFiles|fitAndCompareHistory|sweepAndCompareStacks|capacityAndTrace|sloImport|recoveryPlan)\.d\.ts$/;
 
 /**
  * Formats the return types of the library's commands, and all types that they refer to, as TypeScript source. String
@@ -74,7 +74,8 @@ function formatResultTypes(entry) {
     // A union is made of the results of other signatures.
     if (type.isUnion()) return [];
     const declaration = signature.getDeclaration();
-    const name = declaration.type.getText().match(/^(\w+)(\[\])?$/)?.[1] ?? `${declaration.name.text}Result`;
+    const functionName = (declaration.name ?? declaration.parent.name).text;
+    const name = declaration.type.getText().match(/^(\w+)(\[\])?$/)?.[1] ?? `${functionName}Result`;
     return getInterfaceName(checker.isArrayType(type) ? checker.getTypeArguments(type)[0] : type, name);
   });
   const declared = [...named.values()].map(({ name, members }) => `interface ${name} ${members}`);

@@ -21,6 +21,12 @@ const COMMANDS = [
   "capacity pool.yaml",
   "capacity vms.csv --quotes quotes.csv --growth 30% --horizon 2y",
   "drill drill.yaml",
+  // Since 0.5.0.
+  "compare --arch n+1,active-passive,active-active --services 5 --method episodes",
+  "compare --arch single,active-passive,warm-standby --survive site --rto 4h --downtime-cost $2000/h --method episodes",
+  `run lost-site.yaml ${QUICK}`,
+  `run gpus.yaml ${QUICK}`,
+  "plan upgrades.yaml --survive site --rto 24h --data-size 1TB",
 ];
 
 const lines = COMMANDS.flatMap((typed) => {

@@ -9,6 +9,7 @@ import { parseSavedPlan } from "../../src/planner/request/savedPlan.js";
 import { parseDrillHistory } from "../../src/report/drill/auditHistoryAndJunitRecords.js";
 import { configReviewSchema, importResultSchema } from "../../src/results/configImportAndReviewSchemas.js";
 import { formatJson } from "../../src/results/json.js";
+import { recoveryPlanResultSchema } from "../../src/results/recoveryPlanResultSchema.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { decodeShareLink } from "../../src/web/shareLink.js";
@@ -43,8 +44,15 @@ describe.each(releases)("files that %s stored", (release) => {
   /** Saved plans and baselines state their release since 0.4.0. */
   const savedBy = `saved by ${parse("plan.json").release ? `hasim ${release}` : "an earlier release of hasim"}`;
 
-  it.each(listStored("plan.json", "stack-plan.json"))("the saved %s opens with all its content", (name) => {
-    expect(JSON.parse(formatJson(parseSavedPlan(files[name]!)!))).toMatchObject(parse(name));
+  it.each(listStored("plan.json", "map-plan.json", "stack-plan.json"))(
+    "the saved %s opens with all its content",
+    (name) => {
+      expect(JSON.parse(formatJson(parseSavedPlan(files[name]!)!))).toMatchObject(parse(name));
+    },
+  );
+
+  it.each(listStored("recovery-plan.json"))("%s opens with all its content", (name) => {
+    expect(recoveryPlanResultSchema.parse(parse(name))).toMatchObject(parse(name));
   });
 
   it.each([
@@ -121,7 +129,10 @@ describe.each(releases)("files that %s stored", (release) => {
 
   // ../results/upgradeStoredResult.test.ts opens those of the releases before assessments.
   const results = readLines(join(folder, "results.jsonl")).map((line) => JSON.parse(line));
-  const plans = listStored("plan.json", "stack-plan.json").map((name) => [name, parse(name)]);
+  const plans = listStored("plan.json", "map-plan.json", "stack-plan.json", "recovery-plan.json").map((name) => [
+    name,
+    parse(name),
+  ]);
   it.each("assessment" in results[0][1] ? [...results, ...plans] : [])(
     "the result of %s opens as a report and as charts",
     async (_, result) => {
@@ -172,7 +183,8 @@ describe.each(releases)("files that %s stored", (release) => {
     expect(moved.filter((line: string) => /^(New|Changed|Resolved|Removed) /.test(line))).toEqual([]);
   });
 
-  it.each(["link.json", ...listStored("purchase-link.json")])(
+  // tabLinks.test.ts opens the links of version 2 and later.
+  it.each("simulate-link.json" in files ? [] : ["link.json", ...listStored("purchase-link.json")])(
     "%s opens with all its content, and its faults play",
     async (name) => {
       const { link, sent } = parse(name);

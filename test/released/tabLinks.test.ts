@@ -1,0 +1,55 @@
+// @module-tag deep
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
+import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
+import { answerComparison } from "../../src/web/engine/jobs/compare.js";
+import { answerService } from "../../src/web/engine/jobs/decide.js";
+import type { JobAnswer } from "../../src/web/engine/jobs/jobAnswer.js";
+import { readTables } from "../../src/web/engine/jobs/readTables.js";
+import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
+import { CLUSTER_EXAMPLE_FILES, nameTables, SITE_EXAMPLE_FILES } from "../../src/web/forms/exampleTables.js";
+import { decodeShareLink, type ShareLinkState } from "../../src/web/shareLink.js";
+import { RELEASES, readFiles } from "./releaseFolders.mjs";
+
+/** The stored links that name a tab. storedFiles.test.ts opens those of version 1. */
+const links = RELEASES.flatMap((release) =>
+  Object.entries<string>(readFiles(join(import.meta.dirname, release)))
+    .filter(([name]) => /^(simulate|compare|decide|buy)-.*link\.json$/.test(name))
+    .map(([name, text]) => ({ name: `${release}/${name}`, ...JSON.parse(text) })),
+);
+
+const open = (link: string) => decodeShareLink(link.slice(link.indexOf("#")));
+
+/** Answers the form in a link, with the example files of its tab. */
+async function answerForm({ compare, decide, buy }: ShareLinkState): Promise<JobAnswer> {
+  if (compare) return answerComparison(compare.form, compare.scenarios, "estimate");
+  if (decide?.service) return answerService({ form: decide.service, needs: decide.needs });
+  const files = decide ? SITE_EXAMPLE_FILES : buy!.inventory ? CLUSTER_EXAMPLE_FILES : [];
+  const [tables, names] = [await readTables(files, ["inventory", "quotes"]), nameTables(files)];
+  if (decide) return answerSiteRecovery(decide.site!, decide.tiers!, tables, names);
+  const answerPurchase = buy!.inventory ? answerInventoryPurchase : answerLoadPurchase;
+  return answerPurchase({ form: buy![buy!.shows!]!, tables, names, cluster: "", model: "typed" });
+}
+
+it.each(links)("$name opens with all its content", async ({ link, sent }) => {
+  expect(await open(link)).toEqual(sent);
+});
+
+it.each(links.filter(({ sent }) => sent.tab === "simulate"))("the faults of $name play", async ({ link, sent }) => {
+  const { faults } = simulateExperimentPlayback((await open(link)).setting!)!;
+  expect(faults.map(({ fault }) => fault)).toEqual(sent.setting.faults);
+});
+
+it.each(links.filter(({ sent }) => sent.tab !== "simulate"))(
+  "$name gets an answer that uses every field",
+  async ({ link, sent }) => {
+    const { command, files } = await answerForm(await open(link));
+    const { form, service, site, inventory, load, scenarios } = sent[sent.tab];
+    if (scenarios) return expect(files.map(({ text }) => text)).toEqual(scenarios);
+    // The fields of a host are parts of one flag: --host cores=64.
+    const typed = command.join(" ").replaceAll("=", " ");
+    for (const [name, value] of Object.entries(form ?? service ?? site ?? inventory ?? load))
+      expect(typed).toContain(`${name} ${value}`);
+  },
+);
