@@ -21,6 +21,7 @@ const layers = [
   ["planner", "Return data: text and charts belong in src/report."],
   ["exporters", "Take a model and return its text: src/cli writes the file."],
   ["report", "Take a result and return a string: files, flags and the terminal belong in src/cli."],
+  ["jobs", "Take parsed input and return data: reading arguments, files and forms belongs in the front ends."],
   ["api", "Keep files, flags and the terminal in src/cli: this layer is what src/index.ts exports."],
   ["web", "Move what the browser and the command line share into src/api."],
   ["parallel", "Keep flags and messages in src/cli: this layer only runs tasks on threads and other machines."],

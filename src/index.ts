@@ -63,7 +63,6 @@ export {
   /** @deprecated Use `PlatformWithDefaults`. */
   type PlatformWithDefaults as Protocol,
 } from "./api/platformsWithDefaults.js";
-export type { PurchaseOptions } from "./api/purchaseOptions.js";
 export { parseRestoresFile, parseTiersFile, planSiteRecovery, type RecoveryPlanOptions } from "./api/recoveryPlan.js";
 /** Importing an SLO's target and window from Sloth, Pyrra and OpenSLO files. */
 export { importSlo } from "./api/sloImport.js";
@@ -188,6 +187,7 @@ export type { MeasuredRestores } from "./importers/recovery/restoreTable.js";
 export type { TierTable } from "./importers/recovery/tierTable.js";
 export type { ImportedSlo } from "./importers/slo/selectStrictestSlo.js";
 export type { Problem } from "./input/diagnostics/inputProblem.js";
+export type { PurchaseOptions } from "./jobs/requests/purchaseOptions.js";
 export type {
   Distribution,
   /** @deprecated Use `Distribution`. */

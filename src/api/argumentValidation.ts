@@ -1,3 +1,4 @@
+import { InputError } from "../input/diagnostics/inputError.js";
 import {
   formatInputError,
   type InvalidInputResult,
@@ -5,6 +6,7 @@ import {
   quoteValueForMessage,
 } from "../input/diagnostics/inputProblem.js";
 import { type RelatedTerms, suggestNames, withSuggestions } from "../input/diagnostics/suggestNames.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
 import { isObject, listEntries } from "../kernel/collections.js";
 import type { PlanRequest } from "../planner/request/planRequest.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
@@ -17,10 +19,8 @@ import {
   type SolverRunOptions,
 } from "../study/method/solverRunOptions.js";
 import type { ServiceStackWithDesigns } from "../study/stack/clusterDesignsAndDomains.js";
-import { InputError } from "./inputError.js";
 import { expandPlanShorthand } from "./planShorthand.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "./resolveScenarioDesigns.js";
 
 /** A scenario as YAML or JSON text, or as the equivalent object. Any object compiles; `ScenarioDocument` is strict. */
 export type ScenarioInput = string | ScenarioDocument | object;

@@ -1,4 +1,6 @@
 import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
+import { PURCHASE_OPTION_NAMES, type PurchaseOptions, parsePurchaseOptions } from "../jobs/requests/purchaseOptions.js";
+import { parseStartDate } from "../jobs/requests/startDate.js";
 import { isObject } from "../kernel/collections.js";
 import { planCapacity } from "../planner/sizing/capacity/planCapacity.js";
 import { planPoolCapacity } from "../planner/sizing/capacity/planPoolCapacity.js";
@@ -25,10 +27,8 @@ import {
 import { type InventoryCapacityOptions, planInventoryPurchase } from "./inventoryCapacity.js";
 import { LOAD_PURCHASE_OPTIONS, type LoadPurchaseOptions, parseLoadPurchaseOptions } from "./loadCapacity.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { PURCHASE_OPTION_NAMES, type PurchaseOptions, parsePurchaseOptions } from "./purchaseOptions.js";
 import { selectStackService } from "./selectStackService.js";
 import { selectTrace } from "./selectTrace.js";
-import { parseStartDate } from "./startDate.js";
 
 /** The options of `capacity` for a single cluster. */
 export interface CapacityOptions extends LoadPurchaseOptions {

@@ -1,4 +1,4 @@
-import type { HostQuote, Inventory, InventoryCluster, LoadHistory } from "../importers/inventory/inventoryTypes.js";
+import type { HostQuote, Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
 import { LOAD_COLUMNS } from "../importers/inventory/loadTable.js";
 import { findLoadUnit } from "../importers/inventory/loadUnits.js";
 import { HOST_COLUMNS, VM_COLUMNS } from "../importers/inventory/machineColumns.js";
@@ -12,10 +12,9 @@ import type { ColumnUse } from "../importers/tables/columns.js";
 import type { InputFile, Sheet } from "../importers/tables/sheets.js";
 import { TableReading } from "../importers/tables/tableReading.js";
 import { catchUnparsable, UnparsableFileError } from "../input/configFiles/configFileText.js";
-import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
+import { createInputError, InputError } from "../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { unique } from "../kernel/collections.js";
-import { createInputError, InputError } from "./inputError.js";
 
 /** The roles that `--columns` can give in any table. */
 const COLUMN_ROLES = unique(
@@ -109,20 +108,4 @@ export async function parseQuotesFile(
   const { quotes } = await reader.readQuotes(file);
   reader.finish();
   return quotes;
-}
-
-/**
- * Finds the cluster that `--cluster` names.
- * @throws InputError
- */
-export function selectCluster({ clusters }: Inventory, name: string): InventoryCluster {
-  const found =
-    clusters.find((one) => one.name === name) ?? clusters.find((one) => one.name.toLowerCase() === name.toLowerCase());
-  if (found) return found;
-  const names = clusters.map((one) => one.name);
-  throw createInputError(
-    "--cluster",
-    `no cluster is named ${quoteValueForMessage(name)}; the file has ${names.slice(0, 20).join(", ")}${names[20] ? " and more" : ""}`,
-    findClosestMatch(name, names) ?? names[0],
-  );
 }

@@ -1,5 +1,8 @@
 import type { Inventory } from "../importers/inventory/inventoryTypes.js";
+import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
+import { type PurchaseOptions, parsePurchaseOptions } from "../jobs/requests/purchaseOptions.js";
+import { selectCluster } from "../jobs/requests/selectCluster.js";
 import type { RawScenarioFields } from "../planner/request/rawScenarioFields.js";
 import { planInventory } from "../planner/sizing/purchase/planInventory.js";
 import { warnOfDoubts } from "../planner/sizing/purchase/unusedPurchaseInputs.js";
@@ -7,9 +10,6 @@ import { describeInventory, listInventoryWarnings } from "../report/plan/invento
 import type { InventoryCapacityResult } from "../results/inventoryCapacityResultSchema.js";
 import { getCliFlagForField } from "../scenario/cliFlagForField.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
-import { selectCluster } from "./capacityInputs.js";
-import { createInputError, unwrapOrThrowInputError } from "./inputError.js";
-import { type PurchaseOptions, parsePurchaseOptions } from "./purchaseOptions.js";
 
 /** The options of `capacity` for an inventory. */
 export interface InventoryCapacityOptions extends PurchaseOptions {

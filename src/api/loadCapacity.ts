@@ -1,10 +1,10 @@
 import type { LoadHistory } from "../importers/inventory/inventoryTypes.js";
+import { createInputError } from "../input/diagnostics/inputError.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { getPreset } from "../input/presets/defaultsTracker.js";
+import { type PurchaseOptions, parsePurchaseOptions } from "../jobs/requests/purchaseOptions.js";
 import type { PurchaseRequest } from "../planner/sizing/purchase/purchaseRequest.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
-import { createInputError } from "./inputError.js";
-import { type PurchaseOptions, parsePurchaseOptions } from "./purchaseOptions.js";
 
 /** The options of a purchase that apply to the nodes of a load. */
 export const LOAD_PURCHASE_OPTIONS = ["host", "owned", "license", "powerPrice", "delivery", "orderEvery"] as const;

@@ -1,11 +1,11 @@
+import { unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { buildBestAndWorstCasePresets, formatWorstCasePresetValue } from "../input/presets/bestAndWorstCase.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { summarizePresetValue } from "../input/presets/summarizePresetValue.js";
+import { type ParsedValidScenario, resolveDesignOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
 import { listDefaultsUsedByDesign, type ScenarioWithDesign } from "../study/evaluateDesign.js";
 import type { PresetRangeVariants } from "../study/presetUncertaintyAnalysis.js";
-import { unwrapOrThrowInputError } from "./inputError.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { type ParsedValidScenario, resolveDesignOrThrow } from "./resolveScenarioDesigns.js";
 
 /**
  * Creates variants of a query with its presets at the ends of their ranges: all at their best, all at their worst, and

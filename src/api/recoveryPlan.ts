@@ -5,10 +5,19 @@ import type { TierTable } from "../importers/recovery/tierTable.js";
 import { readTierTable } from "../importers/recovery/tierTable.js";
 import type { InputFile, Sheet } from "../importers/tables/sheets.js";
 import type { TableReading } from "../importers/tables/tableReading.js";
+import {
+  createInputError,
+  extractInputProblems,
+  InputError,
+  runStepsCollectingProblems,
+  unwrapOrThrowInputError,
+} from "../input/diagnostics/inputError.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { formatDataSize } from "../input/format/numbers.js";
 import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { parseDataRate } from "../input/units/dataSize.js";
+import { parsePurchaseOptions, RECOVERY_HOST_OPTIONS, toFlagName } from "../jobs/requests/purchaseOptions.js";
+import { selectCluster } from "../jobs/requests/selectCluster.js";
 import { isObject } from "../kernel/collections.js";
 import { planInventoryRecovery, planStackRecovery } from "../planner/recovery/createRecoveryPlan.js";
 import type { PlanRequest } from "../planner/request/planRequest.js";
@@ -31,17 +40,9 @@ import {
 } from "./argumentValidation.js";
 import { PURCHASE_VALIDATORS } from "./capacityAndTrace.js";
 import type { CapacityFileOptions } from "./capacityInputs.js";
-import { CapacityFileReader, selectCluster } from "./capacityInputs.js";
-import {
-  createInputError,
-  extractInputProblems,
-  InputError,
-  runStepsCollectingProblems,
-  unwrapOrThrowInputError,
-} from "./inputError.js";
+import { CapacityFileReader } from "./capacityInputs.js";
 import type { InventoryCapacityOptions } from "./inventoryCapacity.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { parsePurchaseOptions, RECOVERY_HOST_OPTIONS, toFlagName } from "./purchaseOptions.js";
 
 /** The options of a plan for the loss of a whole site. Those for hosts apply to an inventory, as in `planPurchase`. */
 export interface RecoveryPlanOptions

@@ -1,9 +1,9 @@
+import { catchInputProblems, InputError } from "../input/diagnostics/inputError.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import type { SweepAxis, SweepCoordinates } from "../results/sweepResultSchema.js";
 import { STACK_OVERRIDE_FLAG } from "../scenario/stack/stackOverrides.js";
 import type { ComparedScenario } from "../study/compare/comparedScenario.js";
 import { listSweepPoints, type SweepPointDesignOrProblems } from "../study/compare/parameterSweep.js";
-import { catchInputProblems, InputError } from "./inputError.js";
 
 /** The maximum number of sweep points. With more, the JSON would exceed the maximum string length. */
 export const MAX_SWEEP_POINTS = 10_000;

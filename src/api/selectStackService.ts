@@ -1,6 +1,8 @@
+import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { checkNameIsDefined } from "../input/diagnostics/undefinedNameCheck.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
+import { listClusterNames } from "../jobs/requests/resolveScenarioDesigns.js";
 import { omitUndefined, unique } from "../kernel/collections.js";
 import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../scenario/parseScenario.js";
@@ -8,9 +10,7 @@ import type { Scenario, ServiceStackSpec } from "../scenario/resolvedScenarioTyp
 import type { RawScenario } from "../scenario/schema.js";
 import { serializeScenario } from "../scenario/serializeScenario.js";
 import { extractServiceScenario } from "../scenario/stack/stackSpec.js";
-import { createInputError, unwrapOrThrowInputError } from "./inputError.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { listClusterNames } from "./resolveScenarioDesigns.js";
 
 /**
  * Returns one cluster of a stack as a scenario of its own, without its dependencies, for the commands that need a

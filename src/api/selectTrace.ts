@@ -1,4 +1,5 @@
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
+import { createInputError } from "../input/diagnostics/inputError.js";
 import type { TraceSelection } from "../report/drill/traceText.js";
 import {
   findFirstFailover,
@@ -9,7 +10,6 @@ import {
   traceOutage,
 } from "../study/drill/traceTrialOrOutage.js";
 import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
-import { createInputError } from "./inputError.js";
 
 /** The outage or trial that a user asks for. */
 interface TraceRequest extends Omit<OutageTraceSelector, "outage"> {

@@ -1,4 +1,6 @@
+import { unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
+import { resolveClusterOrStackOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
 import { listEntries, unique } from "../kernel/collections.js";
 import { type StackComparisonResult, stackComparisonResultSchema } from "../results/comparisonResultSchema.js";
 import { toPublicResult } from "../results/json.js";
@@ -17,9 +19,7 @@ import {
   throwAsScenarioError,
   toScenarioText,
 } from "./argumentValidation.js";
-import { unwrapOrThrowInputError } from "./inputError.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { resolveClusterOrStackOrThrow } from "./resolveScenarioDesigns.js";
 import { MAX_SWEEP_POINTS, resolveSweepPoints } from "./resolveSweepPoints.js";
 
 const load = (text: string, name: string, overrides: ScenarioOverrides): ComparedScenario =>

@@ -1,4 +1,6 @@
+import { createInputError, extractInputProblems, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import type { InvalidInputResult } from "../input/diagnostics/inputProblem.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
 import { registerTaskFunction } from "../kernel/tasks/taskPool.js";
 import { createPlan } from "../planner/createPlan.js";
 import { createStackPlan } from "../planner/stack/createStackPlan.js";
@@ -12,9 +14,7 @@ import {
   verifyScenarioExpectations,
   verifyStackExpectations,
 } from "../study/verify/verifyScenario.js";
-import { createInputError, extractInputProblems, unwrapOrThrowInputError } from "./inputError.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "./resolveScenarioDesigns.js";
 
 /** The text of a scenario, and the options for verifying it. */
 interface VerifyRequest {

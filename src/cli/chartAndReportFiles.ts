@@ -1,6 +1,6 @@
 import { lstatSync } from "node:fs";
-import { runStepsCollectingProblemsAsync } from "../api/inputError.js";
 import { escapeControlCharsDeep } from "../input/diagnostics/escapeControlChars.js";
+import { runStepsCollectingProblemsAsync } from "../input/diagnostics/inputError.js";
 import { undefinedIfThrows } from "../kernel/undefinedIfThrows.js";
 import { sha256Hex } from "../parallel/serializedTask.js";
 import type { CHART_AND_REPORT_BUILDERS } from "../report/chartAndReportBuilders.js";

@@ -1,5 +1,5 @@
-import { createInputError } from "../api/inputError.js";
 import { loadPngRenderer, renderPng } from "../api/pngRenderer.js";
+import { createInputError } from "../input/diagnostics/inputError.js";
 import type { ChartsByName } from "../report/charts/chartsByCommand.js";
 import type { ChartTheme } from "../report/charts/style/theme.js";
 import { writeFileAtomically } from "./outputs/atomicWrite.js";

@@ -1,6 +1,6 @@
-import { createInputError } from "../api/inputError.js";
 import { isSettingsFile } from "../importers/repository/findDeployables.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
+import { createInputError } from "../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { joinWithAnd } from "../input/format/wordingHelpers.js";

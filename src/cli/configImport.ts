@@ -1,5 +1,4 @@
 import { explainEmptyRepository } from "../api/importFileTrees.js";
-import { createInputError, InputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { countWorkloadsInYamlText } from "../importers/formats/kubernetes/manifests.js";
 import { listNeededUnmodeledServices } from "../importers/inference/modeledSystem.js";
@@ -16,6 +15,7 @@ import {
 } from "../importers/scenario/toScenario.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
+import { createInputError, InputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { sumBy, unique } from "../kernel/collections.js";

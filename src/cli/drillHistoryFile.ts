@@ -1,5 +1,5 @@
-import { createInputError } from "../api/inputError.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
+import { createInputError } from "../input/diagnostics/inputError.js";
 import { sha256Hex } from "../parallel/serializedTask.js";
 import {
   type DrillHistoryEntry,

@@ -1,4 +1,3 @@
-import { createInputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import type { ImportedService } from "../importers/model/importedService.js";
 import { formatDistinctNames } from "../importers/model/listHelpers.js";
@@ -9,6 +8,7 @@ import {
   overridePoolSizes,
 } from "../importers/repository/serviceOverrides.js";
 import { formatServicesAsScenario } from "../importers/scenario/toScenario.js";
+import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { stripNounFromCount } from "../input/document/coerceScalar.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import { type Flags, parseIntegerFlag, parseSetFlagOverrides } from "./flags/flagHelpers.js";

@@ -1,6 +1,5 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, type Stats, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { createInputError, InputError } from "../api/inputError.js";
 import { COMPILED_PRESETS_PATH, packageRootDir } from "../api/presetCatalog.js";
 import type { ImportedSystem } from "../importers/repository/importSystem.js";
 import {
@@ -10,6 +9,7 @@ import {
 } from "../input/configFiles/configFileText.js";
 import { decodeLeniently, detectEncoding } from "../input/configFiles/decodeText.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
+import { createInputError, InputError } from "../input/diagnostics/inputError.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { parsePresetCatalog } from "../input/presets/catalog.js";
 import { undefinedIfThrows } from "../kernel/undefinedIfThrows.js";

@@ -1,11 +1,11 @@
-import { selectCluster } from "../api/capacityInputs.js";
-import { createInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { inventoryToSystem } from "../importers/inventory/inventoryToScenario.js";
 import { sumResources } from "../importers/inventory/inventoryTotals.js";
 import type { Inventory, InventoryCluster } from "../importers/inventory/inventoryTypes.js";
 import type { ImportedSystem } from "../importers/repository/importSystem.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
+import { createInputError } from "../input/diagnostics/inputError.js";
+import { selectCluster } from "../jobs/requests/selectCluster.js";
 import { maxBy, unique } from "../kernel/collections.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
 import { list, paragraph } from "../report/format/document.js";

@@ -1,5 +1,5 @@
-import { createInputError } from "../api/inputError.js";
 import type { InjectedFaultKind } from "../cluster/faultInjection/injectedFault.js";
+import { createInputError } from "../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { mapSpellingsToEnumValues } from "../input/document/synonyms.js";

@@ -1,7 +1,7 @@
-import { unwrapOrThrowInputError } from "../api/inputError.js";
 import type { OutageHistoryOptions } from "../importers/outages/options.js";
 import type { ImportedTextFile } from "../input/configFiles/configFileText.js";
 import { findFixedOffsetZone, parseUtcOffset, type TimeZone } from "../input/dates/timeZone.js";
+import { unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { DAY } from "../input/units/timeConstants.js";
 import { getOrCompute } from "../kernel/memoize.js";
 import { undefinedIfThrows } from "../kernel/undefinedIfThrows.js";

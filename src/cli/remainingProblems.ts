@@ -1,5 +1,5 @@
-import { extractInputProblems, InputError, runStepsCollectingProblemsAsync } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
+import { extractInputProblems, InputError, runStepsCollectingProblemsAsync } from "../input/diagnostics/inputError.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { findMalformedOverrides } from "../scenario/parseScenario.js";
 import type { Command } from "./commandRegistry.js";

@@ -1,7 +1,7 @@
 import { explainEmptyRepository, isEmptyRepository } from "../api/importFileTrees.js";
-import { createInputError, InputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import type { ImportedSystem } from "../importers/repository/importSystem.js";
+import { createInputError, InputError } from "../input/diagnostics/inputError.js";
 import { parseDuration } from "../input/units/duration.js";
 import type { ConfigReview, RevisionComparison } from "../results/configImportAndReviewSchemas.js";
 import { compareRevisions } from "../study/configReview/compareRevisions.js";

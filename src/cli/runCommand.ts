@@ -1,5 +1,5 @@
 import yargs, { type Argv } from "yargs";
-import { extractInputProblems, InputError } from "../api/inputError.js";
+import { extractInputProblems, InputError } from "../input/diagnostics/inputError.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { loadCapacityInput } from "./capacityFiles.js";
 import { type Command, type CommandName, loadCommand, withCommandFlags } from "./commandRegistry.js";

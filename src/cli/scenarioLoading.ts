@@ -1,11 +1,11 @@
-import { createInputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { createPresetRangeVariants } from "../api/presetRangeVariants.js";
+import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import {
   resolveClusterOrStackOrThrow,
   resolveDesignOrThrow,
   resolveStackDesignsOrThrow,
-} from "../api/resolveScenarioDesigns.js";
+} from "../jobs/requests/resolveScenarioDesigns.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../scenario/parseScenario.js";

@@ -1,5 +1,5 @@
-import { createInputError } from "../api/inputError.js";
 import { listOccupiedPlaces } from "../cluster/failureDomains/separateSites.js";
+import { createInputError } from "../input/diagnostics/inputError.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { drillSiteLoss } from "../study/siteLoss/drillSiteLoss.js";
 import { loadScenarioAndClusterDesign } from "./scenarioLoading.js";

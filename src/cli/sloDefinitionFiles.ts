@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
-import { createInputError, InputError, unwrapOrThrowInputError } from "../api/inputError.js";
 import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
 import type { SloFile } from "../importers/slo/parseDefinitions.js";
 import type { ImportedSlo } from "../importers/slo/selectStrictestSlo.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
+import { createInputError, InputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { parseAvailability } from "../input/units/timeFraction.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
 import { paragraph } from "../report/format/document.js";

@@ -1,6 +1,5 @@
 import { relative, sep } from "node:path";
 import { loadHclParser } from "../api/hclParser.js";
-import { createInputError, InputError } from "../api/inputError.js";
 import { isModuleFile } from "../importers/formats/terraform/source/moduleSource.js";
 import { createTerraformFormat } from "../importers/formats/terraform/source/terraformFormat.js";
 import { isVariableFile } from "../importers/formats/terraform/source/variableFiles.js";
@@ -9,6 +8,7 @@ import { joinPath } from "../importers/model/paths.js";
 import type { RepositoryFiles } from "../importers/model/project.js";
 import { type ImportedTextFile, normalizeLineEnds, UnparsableFileError } from "../input/configFiles/configFileText.js";
 import { decodeLeniently } from "../input/configFiles/decodeText.js";
+import { createInputError, InputError } from "../input/diagnostics/inputError.js";
 import { joinWithAnd } from "../input/format/wordingHelpers.js";
 import { groupBy } from "../kernel/collections.js";
 import { readInputBytes, readThirdPartyFile } from "./inputFiles.js";

@@ -1,5 +1,4 @@
 import { existsSync } from "node:fs";
-import { createInputError } from "../api/inputError.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import {
   holdsOnlyComments,
@@ -8,6 +7,7 @@ import {
 } from "../importers/formats/recognized/unsupportedFiles.js";
 import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
+import { createInputError } from "../input/diagnostics/inputError.js";
 import { resemblesScenario, textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
 import { readMachineFiles } from "./capacityFiles.js";
 import type { ImportedScenarioKind } from "./configImport.js";

@@ -82,6 +82,7 @@ const violatingFiles: [rule: string, file: string, text: string][] = [
   ["planner-imports-down-only", "planner/up.ts", `export const later = () => import("../report/a.js");`],
   ["exporters-imports-down-only", "exporters/up.ts", `export { a } from "../report/a.js";`],
   ["report-imports-down-only", "report/up.ts", `export { a } from "../api/a.js";`],
+  ["jobs-imports-down-only", "jobs/up.ts", `export { a } from "../api/a.js";`],
   ["api-imports-down-only", "api/up.ts", `export { a } from "../cli/a.js";`],
   ["web-imports-down-only", "web/engine/up.ts", `export { a } from "../../cli/a.js";`],
   ["parallel-imports-down-only", "parallel/up.ts", `export { a } from "../cli/a.js";`],

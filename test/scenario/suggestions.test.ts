@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { InputError } from "../../src/api/inputError.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../src/api/resolveScenarioDesigns.js";
+import { InputError } from "../../src/input/diagnostics/inputError.js";
 import type { FieldPathSegment, Problem } from "../../src/input/diagnostics/inputProblem.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../src/jobs/requests/resolveScenarioDesigns.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 
 type Path = readonly FieldPathSegment[];

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { resolveDesignOrThrow } from "../../src/api/resolveScenarioDesigns.js";
+import { resolveDesignOrThrow } from "../../src/jobs/requests/resolveScenarioDesigns.js";
 import { computeExactMetrics } from "../../src/metrics/fromMarkovChain.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import type { ErlangPhaseCountByActivity } from "../../src/solvers/markov/stateSpace/phaseTypeApproximation.js";

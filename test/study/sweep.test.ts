@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { InputError } from "../../src/api/inputError.js";
 import { parseSweepAxisFlags } from "../../src/cli/flags/sweepAxisFlags.js";
+import { InputError } from "../../src/input/diagnostics/inputError.js";
 import { listSweepPoints } from "../../src/study/compare/parameterSweep.js";
 import { runHasim } from "../cli/runCli.js";
 

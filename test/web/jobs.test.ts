@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { InputError } from "../../src/api/inputError.js";
+import { InputError } from "../../src/input/diagnostics/inputError.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { judgeService } from "../../src/web/engine/jobs/decide.js";

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { applyFixes } from "../../src/api/fixableScenario.js";
-import { resolveStackDesignsOrThrow } from "../../src/api/resolveScenarioDesigns.js";
 import type { DisplayedReview } from "../../src/api/reviewForPage.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
+import { resolveStackDesignsOrThrow } from "../../src/jobs/requests/resolveScenarioDesigns.js";
 import { type Section, toPlainText } from "../../src/report/format/document.js";
 import { buildEstimatedDiagram } from "../../src/study/stack/estimateStack.js";
 import { parseScenarioOrThrow } from "../../src/web/engine/parseScenarioText.js";

@@ -1,11 +1,11 @@
+import { InputError } from "../../input/diagnostics/inputError.js";
 import { formatFieldPath, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { type CommentedYamlField, formatCommentedYaml } from "../../input/yaml/commentedYaml.js";
+import { resolveDesignOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { SCOPE_COMMENT } from "../../scenario/environment/scope.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import { InputError } from "../inputError.js";
 import { loadPresetCatalog } from "../presetCatalog.js";
-import { resolveDesignOrThrow } from "../resolveScenarioDesigns.js";
 import {
   createExchangeRateQuestion,
   findCurrency,

@@ -1,8 +1,8 @@
 import type { Argv } from "yargs";
-import { createInputError, extractInputProblems, InputError } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
-import { resolveStackDesignsOrThrow } from "../../api/resolveScenarioDesigns.js";
+import { createInputError, extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { resolveStackDesignsOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { sha256Hex } from "../../parallel/serializedTask.js";
 import { checkStackPlanRequest } from "../../planner/stack/createStackPlan.js";

@@ -5,7 +5,7 @@ import {
   InputError,
   runStepsCollectingProblems,
   runStepsCollectingProblemsAsync,
-} from "../../api/inputError.js";
+} from "../../input/diagnostics/inputError.js";
 import { findProduct } from "../../platforms/products.js";
 import { formatComparisonAnswer } from "../../report/answer/comparisonAnswer.js";
 import { formatComparisonDetails } from "../../report/comparison/detailsText.js";

@@ -1,10 +1,10 @@
 import type { Argv } from "yargs";
-import { createInputError, InputError, runStepsCollectingProblemsAsync } from "../../api/inputError.js";
-import { rejectStack } from "../../api/resolveScenarioDesigns.js";
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
+import { createInputError, InputError, runStepsCollectingProblemsAsync } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { rejectStack } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
 import { formatDrillAnswer } from "../../report/answer/drillAnswer.js";
 import {

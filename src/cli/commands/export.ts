@@ -1,9 +1,9 @@
 import type { Argv } from "yargs";
-import { createInputError, runStepsCollectingProblemsAsync } from "../../api/inputError.js";
 import { isClusterModel } from "../../cluster/clusterModel.js";
 import { exportPrismExplicit } from "../../exporters/prism/prismExplicit.js";
 import { exportPrismModel, formatPrismProperties } from "../../exporters/prism/prismModel.js";
 import { escapeControlChars, escapeJsonControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { createInputError, runStepsCollectingProblemsAsync } from "../../input/diagnostics/inputError.js";
 import { formatScenarioJson } from "../../report/resolvedScenarioJson.js";
 import { generateMarkovChain } from "../../solvers/markov/stateSpace/generateChain.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";

@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
-import { catchInputProblems, InputError } from "../../api/inputError.js";
 import { escapeControlChars, escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
+import { catchInputProblems, InputError } from "../../input/diagnostics/inputError.js";
 import { formatInputError } from "../../input/diagnostics/inputProblem.js";
 import { createOutageHistoryCharts } from "../../report/charts/chartsByCommand.js";
 import { formatOutageHistoryFit } from "../../report/fitText.js";

@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputError.js";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { formatImportSummary } from "../../report/configReview/importText.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import { importResultSchema } from "../../results/configImportAndReviewSchemas.js";

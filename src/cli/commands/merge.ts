@@ -1,6 +1,6 @@
 import yargs, { type Argv } from "yargs";
-import { InputError } from "../../api/inputError.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { InputError } from "../../input/diagnostics/inputError.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { decodeTaskResult, getBuildId } from "../../parallel/serializedTask.js";
 import type { TaskResultCache } from "../../parallel/taskDispatcher.js";

@@ -1,9 +1,9 @@
 import type { Argv } from "yargs";
 import { z } from "zod";
-import type { InputError } from "../../api/inputError.js";
-import { createInputError } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import type { InputError } from "../../input/diagnostics/inputError.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
 import { clientSettingsSchema } from "../../platforms/shared/clients/clientSettings.js";

@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputError.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { parseMoneyRate } from "../../input/units/money.js";
 import { parseAvailability } from "../../input/units/timeFraction.js";
 import { buildNinesTable, formatNinesTable } from "../../report/ninesTable.js";

@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { createInputError, InputError, runStepsCollectingProblemsAsync } from "../../api/inputError.js";
+import { createInputError, InputError, runStepsCollectingProblemsAsync } from "../../input/diagnostics/inputError.js";
 import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
 import { formatRunAnswer } from "../../report/answer/runAnswer.js";
 import { formatStackAnswer } from "../../report/answer/stackAnswer.js";

@@ -1,7 +1,7 @@
 import type { Argv } from "yargs";
-import { createInputError, extractInputProblems, InputError } from "../../api/inputError.js";
 import { createVerifyRunOptions, verifyScenarioTask } from "../../api/verifyExpectationsTask.js";
 import { escapeControlCharsDeep, escapeJsonControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { createInputError, extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { yieldTaskResultsInOrder } from "../../kernel/tasks/taskPool.js";
 import { formatVerification, hasFailedVerification, type VerifiedFile } from "../../report/verifyText.js";

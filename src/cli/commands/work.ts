@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputError.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { getQueueName } from "../../parallel/queue/bullmqSetup.js";
 import { JobQueueWorker } from "../../parallel/queue/queueWorker.js";

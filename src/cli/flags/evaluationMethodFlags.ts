@@ -1,7 +1,7 @@
 import type { Argv } from "yargs";
-import { createInputError, runStepsCollectingProblems } from "../../api/inputError.js";
 import { TIMED_ACTIVITY_NAMES } from "../../cluster/trace/parameterLabels.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import { createInputError, runStepsCollectingProblems } from "../../input/diagnostics/inputError.js";
 import { parseDuration } from "../../input/units/duration.js";
 import { parseFraction } from "../../input/units/fraction.js";
 import {

@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputError.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { getCliFlagForField } from "../../scenario/cliFlagForField.js";

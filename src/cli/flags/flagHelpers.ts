@@ -1,4 +1,4 @@
-import { createInputError } from "../../api/inputError.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { stripNounFromCount } from "../../input/document/coerceScalar.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";

@@ -1,7 +1,7 @@
 import { extname } from "node:path";
 import type { Argv } from "yargs";
-import { createInputError, type InputError } from "../../api/inputError.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
+import { createInputError, type InputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import { booleanFlag, type Flags, stringFlag } from "./flagHelpers.js";

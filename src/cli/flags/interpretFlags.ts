@@ -1,5 +1,5 @@
 // Reads the values that people type for flags as what they can only mean, and says what that assumes.
-import { createInputError, runStepsCollectingProblems } from "../../api/inputError.js";
+import { createInputError, runStepsCollectingProblems } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { findProduct } from "../../platforms/products.js";
 import type { PlatformName } from "../../platforms/registry.js";

@@ -1,9 +1,9 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputError.js";
 import { STATUSPAGE_IMPACT_LEVELS } from "../../importers/outages/historyTypes.js";
 import { OUTAGE_COLUMN_ROLES, type OutageHistoryOptions } from "../../importers/outages/options.js";
 import { parseSeverityThreshold } from "../../importers/outages/severity.js";
 import { DATE_ORDERS } from "../../input/dates/parseDateTime.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { booleanFlag, camelCase, choiceFlag, type Flags, stringFlag } from "./flagHelpers.js";
 
 const GROUP = "Outage history:";

@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { PURCHASE_OPTION_NAMES, type PurchaseOptions, toFlagName } from "../../api/purchaseOptions.js";
+import { PURCHASE_OPTION_NAMES, type PurchaseOptions, toFlagName } from "../../jobs/requests/purchaseOptions.js";
 import { getQuotes } from "../capacityFiles.js";
 import { booleanFlag, type Flags, stringFlag } from "./flagHelpers.js";
 

@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { RECOVERY_HOST_OPTIONS, toFlagName } from "../../api/purchaseOptions.js";
+import { RECOVERY_HOST_OPTIONS, toFlagName } from "../../jobs/requests/purchaseOptions.js";
 import type { Flags } from "./flagHelpers.js";
 import { stringFlag } from "./flagHelpers.js";
 import { withPurchaseFlags } from "./purchaseFlags.js";

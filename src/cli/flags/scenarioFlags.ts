@@ -1,7 +1,7 @@
 import type { Argv } from "yargs";
 import type { z } from "zod";
-import { createInputError, runStepsCollectingProblems } from "../../api/inputError.js";
 import { listArchitectureNames } from "../../architectures/registry.js";
+import { createInputError, runStepsCollectingProblems } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";

@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputError.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { stringFlag } from "./flagHelpers.js";
 

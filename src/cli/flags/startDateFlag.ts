@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { parseStartDate } from "../../api/startDate.js";
+import { parseStartDate } from "../../jobs/requests/startDate.js";
 import { type Flags, stringFlag } from "./flagHelpers.js";
 
 /** Adds `--from`, the start date that turns times into dates. */

@@ -1,6 +1,6 @@
 import type { z } from "zod";
-import { createInputError } from "../../api/inputError.js";
 import { MAX_SWEEP_POINTS } from "../../api/resolveSweepPoints.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { type AcceptedInputShapes, getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";

@@ -1,5 +1,5 @@
 import type { Argv } from "yargs";
-import { createInputError } from "../../api/inputError.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { type JobQueueServerAddress, parseJobQueueUrl } from "../../parallel/queue/queueUrl.js";
 import { MAX_WORKER_THREADS } from "../../parallel/threadExecutor.js";
 import type { WORKER_POOL_FLAG_NAMES } from "../parallel/reproductionArgs.js";

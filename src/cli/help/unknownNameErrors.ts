@@ -1,4 +1,4 @@
-import { createInputError, type InputError } from "../../api/inputError.js";
+import { createInputError, type InputError } from "../../input/diagnostics/inputError.js";
 import { MAX_REPORTED_INPUT_ERRORS, type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { suggestNames, withSuggestions } from "../../input/diagnostics/suggestNames.js";
 import { unique } from "../../kernel/collections.js";

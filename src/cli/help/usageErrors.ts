@@ -1,4 +1,4 @@
-import { createInputError, InputError } from "../../api/inputError.js";
+import { createInputError, InputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { suggestNames, withSuggestions } from "../../input/diagnostics/suggestNames.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";

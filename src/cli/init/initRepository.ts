@@ -1,12 +1,12 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { explainEmptyRepository, isEmptyRepository } from "../../api/importFileTrees.js";
-import { createInputError, InputError } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { restoreSecondaryServices } from "../../importers/inference/secondaryServices.js";
 import { isSettingsFile } from "../../importers/repository/findDeployables.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { createInputError, InputError } from "../../input/diagnostics/inputError.js";
 import { formatQuestion, formatStake } from "../../report/configReview/questionText.js";
 import { formatSettingsFile } from "../../report/configReview/settingsFileText.js";
 import type { OpenQuestion } from "../../results/systemReviewSchemas.js";

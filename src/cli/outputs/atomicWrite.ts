@@ -16,7 +16,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { createInputError } from "../../api/inputError.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { describeFileWriteError, type ResolvedOutputPath, resolveOutputPath } from "./outputPathResolution.js";
 

@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, fstatSync, statfsSync, statSync } from "node:fs";
 import { dirname, extname, join } from "node:path";
-import { createInputError } from "../../api/inputError.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import type { Flags } from "../flags/flagHelpers.js";

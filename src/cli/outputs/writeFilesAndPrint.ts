@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
-import { extractInputProblems, InputError } from "../../api/inputError.js";
 import { escapeControlCharsDeep, escapeJsonControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { TerminalStyle } from "../../report/format/renderDocument.js";
 import { detectTerminalStyle } from "../terminal/terminalStyle.js";

@@ -1,5 +1,5 @@
-import { createInputError } from "../../api/inputError.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { JobQueueUserNotice } from "../../parallel/queue/queueExecutor.js";
 import { JobQueueError, type JobQueueServerAddress } from "../../parallel/queue/queueUrl.js";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { createInputError, extractInputProblems, InputError } from "../../api/inputError.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { createInputError, extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
 import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { groupBy } from "../../kernel/collections.js";
 import { listFolder } from "../inputFiles.js";

@@ -1,5 +1,5 @@
-import { createInputError, InputError } from "../../api/inputError.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { createInputError, InputError } from "../../input/diagnostics/inputError.js";
 import {
   currentTaskPool,
   type PureFunctionTask,

@@ -1,5 +1,5 @@
-import { createInputError, runStepsCollectingProblemsAsync } from "../../api/inputError.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { createInputError, runStepsCollectingProblemsAsync } from "../../input/diagnostics/inputError.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { withTaskPool } from "../../kernel/tasks/taskPool.js";
 import { DiskResultCache } from "../../parallel/diskResultCache.js";

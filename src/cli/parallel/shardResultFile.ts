@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { createInputError } from "../../api/inputError.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { getBuildId, sha256Hex } from "../../parallel/serializedTask.js";
 import {

@@ -1,7 +1,7 @@
-import { InputError } from "../../api/inputError.js";
 import type { FileTree } from "../../importers/model/walkTree.js";
 import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import { readRepositorySettings } from "../../importers/repository/repositorySettings.js";
+import { InputError } from "../../input/diagnostics/inputError.js";
 import type { Revisions } from "../../study/configReview/compareRevisions.js";
 import { listSettingsChanges, withVariablesOf } from "../../study/configReview/compareSettings.js";
 import type { Flags } from "../flags/flagHelpers.js";

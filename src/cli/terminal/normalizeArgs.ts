@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
-import { createInputError, InputError } from "../../api/inputError.js";
 import { mapArchitectureSpellings } from "../../architectures/registry.js";
+import { createInputError, InputError } from "../../input/diagnostics/inputError.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { findProduct } from "../../platforms/products.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";

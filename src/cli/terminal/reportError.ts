@@ -1,5 +1,5 @@
-import { InputError } from "../../api/inputError.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
+import { InputError } from "../../input/diagnostics/inputError.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { ComputationTooLargeError } from "../../kernel/computationTooLargeError.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";

@@ -1,6 +1,6 @@
 import { createPresetRangeVariants } from "../../api/presetRangeVariants.js";
-import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../api/resolveScenarioDesigns.js";
 import { YEAR } from "../../input/units/timeConstants.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { explainScopes, labelTargets, listScopeRows, type ScopeRow } from "../../report/assessment/assessmentText.js";
 import { formatResultsCsv } from "../../report/csv.js";
 import {

@@ -1,8 +1,8 @@
 import { stringify } from "yaml";
-import { extractInputProblems, InputError } from "../../api/inputError.js";
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
 import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
 import { getPreferredKey } from "../../input/document/synonyms.js";
 import { evenSplitPartSize } from "../../kernel/collections.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";

@@ -1,11 +1,11 @@
-import { extractInputProblems } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
-import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../api/resolveScenarioDesigns.js";
 import { ARCHITECTURES } from "../../architectures/registry.js";
 import { TIMELINE_STATE_LABELS } from "../../cluster/trace/timelineStates.js";
 import { formatTraceSubject } from "../../cluster/trace/traceEvent.js";
+import { extractInputProblems } from "../../input/diagnostics/inputError.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { getPlatform } from "../../platforms/registry.js";
 import { formatEventKind } from "../../report/drill/drillLabels.js";
 import { describeCollapse } from "../../report/drill/overloadText.js";

@@ -1,10 +1,10 @@
-import { unwrapOrThrowInputError } from "../../api/inputError.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
+import { unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import {
   type ParsedValidScenario,
   resolveDesignOrThrow,
   resolveStackDesignsOrThrow,
-} from "../../api/resolveScenarioDesigns.js";
+} from "../../jobs/requests/resolveScenarioDesigns.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { serializeScenario } from "../../scenario/serializeScenario.js";

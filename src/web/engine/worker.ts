@@ -1,7 +1,7 @@
 import { failClusters } from "./jobs/failClusters.js";
 import "../../input/disableZodJit.js";
 import { applyFixes } from "../../api/fixableScenario.js";
-import { InputError } from "../../api/inputError.js";
+import { InputError } from "../../input/diagnostics/inputError.js";
 import { formatInputError } from "../../input/diagnostics/inputProblem.js";
 import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { InputError } from "../../../src/api/inputError.js";
 import { decodeTextFile } from "../../../src/cli/inputFiles.js";
+import type { InputError } from "../../../src/input/diagnostics/inputError.js";
 
 const text = "title: Büro №1\narchitecture: single\n";
 const utf16 = (swap: boolean) => {

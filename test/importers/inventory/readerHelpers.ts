@@ -1,6 +1,6 @@
 import { parseCapacityFile } from "../../../src/api/capacityInputs.js";
-import { extractInputProblems } from "../../../src/api/inputError.js";
 import { sumResources } from "../../../src/importers/inventory/inventoryTotals.js";
+import { extractInputProblems } from "../../../src/input/diagnostics/inputError.js";
 import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
 import type { Rows } from "./workbook.js";
 

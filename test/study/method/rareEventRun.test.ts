@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
-import { resolveDesignOrThrow } from "../../../src/api/resolveScenarioDesigns.js";
+import { resolveDesignOrThrow } from "../../../src/jobs/requests/resolveScenarioDesigns.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
 import { buildMeasurementSpec } from "../../../src/study/method/buildMeasurementSpec.js";
 import { ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";

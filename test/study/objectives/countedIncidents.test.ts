@@ -1,6 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../../src/api/resolveScenarioDesigns.js";
+import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../../src/jobs/requests/resolveScenarioDesigns.js";
 import { chooseRecommendation, explainPlan } from "../../../src/planner/createPlan.js";
 import type { Estimate, RunResult } from "../../../src/results/runResult.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";

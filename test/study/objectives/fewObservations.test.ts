@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { resolveDesignOrThrow } from "../../../src/api/resolveScenarioDesigns.js";
 import { plan } from "../../../src/index.js";
+import { resolveDesignOrThrow } from "../../../src/jobs/requests/resolveScenarioDesigns.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import type { RunResult } from "../../../src/results/runResult.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";

@@ -1,12 +1,12 @@
 import type { Argv } from "yargs";
+import { addLoadHistory, parseLoadPurchaseOptions } from "../../../api/loadCapacity.js";
+import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import {
   createInputError,
   InputError,
   runStepsCollectingProblemsAsync,
   unwrapOrThrowInputError,
-} from "../../../api/inputError.js";
-import { addLoadHistory, parseLoadPurchaseOptions } from "../../../api/loadCapacity.js";
-import { loadPresetCatalog } from "../../../api/presetCatalog.js";
+} from "../../../input/diagnostics/inputError.js";
 import { type PlanRequest, parsePlanRequest } from "../../../planner/request/planRequest.js";
 import { planCapacityWithScenario } from "../../../planner/sizing/capacity/planCapacity.js";
 import { warnOfDoubts } from "../../../planner/sizing/purchase/unusedPurchaseInputs.js";

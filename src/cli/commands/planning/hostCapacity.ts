@@ -1,11 +1,11 @@
 // The part of `hasim capacity` that sizes hosts: those of an inventory, or the pools of a stack.
 
 import { stringify } from "yaml";
-import { createInputError, unwrapOrThrowInputError } from "../../../api/inputError.js";
 import { planInventoryPurchase } from "../../../api/inventoryCapacity.js";
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
-import { parsePurchaseOptions } from "../../../api/purchaseOptions.js";
 import type { Inventory } from "../../../importers/inventory/inventoryTypes.js";
+import { createInputError, unwrapOrThrowInputError } from "../../../input/diagnostics/inputError.js";
+import { parsePurchaseOptions } from "../../../jobs/requests/purchaseOptions.js";
 import { sumBy } from "../../../kernel/collections.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
 import type { RawScenarioFields } from "../../../planner/request/rawScenarioFields.js";

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Argv } from "yargs";
-import { createInputError, runStepsCollectingProblems } from "../../../api/inputError.js";
+import { createInputError, runStepsCollectingProblems } from "../../../input/diagnostics/inputError.js";
 import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { quoteShellWord } from "../../../report/format/assumptionsAndProvenance.js";
 import type { Flags } from "../../flags/flagHelpers.js";

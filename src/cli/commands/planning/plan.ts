@@ -1,13 +1,13 @@
 import type { Argv } from "yargs";
+import { loadPresetCatalog } from "../../../api/presetCatalog.js";
+import { addRecoveryToStackPlan } from "../../../api/recoveryPlan.js";
+import { escapeControlCharsDeep } from "../../../input/diagnostics/escapeControlChars.js";
 import {
   createInputError,
   InputError,
   runStepsCollectingProblemsAsync,
   unwrapOrThrowInputError,
-} from "../../../api/inputError.js";
-import { loadPresetCatalog } from "../../../api/presetCatalog.js";
-import { addRecoveryToStackPlan } from "../../../api/recoveryPlan.js";
-import { escapeControlCharsDeep } from "../../../input/diagnostics/escapeControlChars.js";
+} from "../../../input/diagnostics/inputError.js";
 import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
 import { formatInteger } from "../../../input/format/numbers.js";
 import { sumBy } from "../../../kernel/collections.js";

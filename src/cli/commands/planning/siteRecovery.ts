@@ -1,8 +1,8 @@
 // The part of `hasim plan` that plans for the loss of a whole site: that of an inventory, or of a stack.
 
-import { createInputError } from "../../../api/inputError.js";
-import { RECOVERY_HOST_OPTIONS, toFlagName } from "../../../api/purchaseOptions.js";
 import { createRecoveryPlan } from "../../../api/recoveryPlan.js";
+import { createInputError } from "../../../input/diagnostics/inputError.js";
+import { RECOVERY_HOST_OPTIONS, toFlagName } from "../../../jobs/requests/purchaseOptions.js";
 import { filterOverrides } from "../../../planner/recovery/recoveryTerms.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
 import { formatRecoveryAnswer } from "../../../report/answer/recoveryAnswer.js";

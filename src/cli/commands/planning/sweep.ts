@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
-import { runStepsCollectingProblemsAsync } from "../../../api/inputError.js";
 import { resolveSweepPoints } from "../../../api/resolveSweepPoints.js";
+import { runStepsCollectingProblemsAsync } from "../../../input/diagnostics/inputError.js";
 import { formatSweepCsv } from "../../../report/comparison/sweepCsv.js";
 import { formatSweepDetails, formatSweepText } from "../../../report/comparison/sweepText.js";
 import { meetsTargets } from "../../../results/assessmentSchema.js";

@@ -1,18 +1,18 @@
+import { planInventoryPurchase } from "../../../api/inventoryCapacity.js";
+import { addLoadHistory, parseLoadPurchaseOptions } from "../../../api/loadCapacity.js";
+import { loadPresetCatalog } from "../../../api/presetCatalog.js";
+import type { HostQuote, Inventory, LoadHistory } from "../../../importers/inventory/inventoryTypes.js";
 import {
   createInputError,
   extractInputProblems,
   InputError,
   runStepsCollectingProblems,
   unwrapOrThrowInputError,
-} from "../../../api/inputError.js";
-import { planInventoryPurchase } from "../../../api/inventoryCapacity.js";
-import { addLoadHistory, parseLoadPurchaseOptions } from "../../../api/loadCapacity.js";
-import { loadPresetCatalog } from "../../../api/presetCatalog.js";
-import { parsePurchaseOptions } from "../../../api/purchaseOptions.js";
-import type { HostQuote, Inventory, LoadHistory } from "../../../importers/inventory/inventoryTypes.js";
+} from "../../../input/diagnostics/inputError.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { getPreset } from "../../../input/presets/defaultsTracker.js";
 import type { Money } from "../../../input/units/money.js";
+import { parsePurchaseOptions } from "../../../jobs/requests/purchaseOptions.js";
 import { planCapacity } from "../../../planner/sizing/capacity/planCapacity.js";
 import { warnOfDoubts } from "../../../planner/sizing/purchase/unusedPurchaseInputs.js";
 import { formatBillOfMaterialsCsv } from "../../../report/plan/billOfMaterialsCsv.js";

@@ -1,7 +1,11 @@
-import { catchInputProblems, createInputError, unwrapOrThrowInputError } from "../../../api/inputError.js";
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
-import { resolveClusterOrStackOrThrow, resolveDesignOrThrow } from "../../../api/resolveScenarioDesigns.js";
+import {
+  catchInputProblems,
+  createInputError,
+  unwrapOrThrowInputError,
+} from "../../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../../input/diagnostics/inputProblem.js";
+import { resolveClusterOrStackOrThrow, resolveDesignOrThrow } from "../../../jobs/requests/resolveScenarioDesigns.js";
 import { formatPurchaseName, listComparedDesigns } from "../../../report/comparison/comparedDesigns.js";
 import { formatResultsCsv } from "../../../report/csv.js";
 import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";

@@ -1,6 +1,7 @@
 // Decides for one service. The recommendation is judged at once, and its reasons, which take seconds, follow.
-import { unwrapOrThrowInputError } from "../../../api/inputError.js";
+
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
+import { unwrapOrThrowInputError } from "../../../input/diagnostics/inputError.js";
 import { BoundedCache, getOrCompute } from "../../../kernel/memoize.js";
 import { fillGrid } from "../../../planner/advice/map/fillGrid.js";
 import { createPlanWithMap, explainPlan } from "../../../planner/createPlan.js";

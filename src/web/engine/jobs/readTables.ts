@@ -1,6 +1,5 @@
 // Reads the files that are dropped on Decide and Buy. Each is used, or refused with a reason.
 import { CapacityFileReader } from "../../../api/capacityInputs.js";
-import { createInputError, extractInputProblems } from "../../../api/inputError.js";
 import type { HostQuote, Inventory, LoadHistory } from "../../../importers/inventory/inventoryTypes.js";
 import { LOAD_COLUMNS } from "../../../importers/inventory/loadTable.js";
 import { HOST_COLUMNS, VM_COLUMNS } from "../../../importers/inventory/machineColumns.js";
@@ -13,6 +12,7 @@ import { ColumnChoices } from "../../../importers/tables/columnChoices.js";
 import type { ColumnUse } from "../../../importers/tables/columns.js";
 import type { InputFile, Sheet } from "../../../importers/tables/sheets.js";
 import { findTable } from "../../../importers/tables/table.js";
+import { createInputError, extractInputProblems } from "../../../input/diagnostics/inputError.js";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import { unique } from "../../../kernel/collections.js";
 import { describeInventory, describeLoadHistory, describeQuotes } from "../../../report/plan/inventoryText.js";

@@ -1,12 +1,12 @@
 // Converts between a table of tiers and the rows of its editor.
 
 import { CapacityFileReader } from "../../../api/capacityInputs.js";
-import { createInputError, InputError } from "../../../api/inputError.js";
 import { foldTierName, readTierTable, TIER_COLUMNS, type TierTable } from "../../../importers/recovery/tierTable.js";
 import type { Sheet } from "../../../importers/tables/sheets.js";
 import { findTable } from "../../../importers/tables/table.js";
 import type { TableReading } from "../../../importers/tables/tableReading.js";
 import { catchUnparsable, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
+import { createInputError, InputError } from "../../../input/diagnostics/inputError.js";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import { CURRENCY_SYMBOLS } from "../../../input/format/numbers.js";
 import { parseDuration } from "../../../input/units/duration.js";

@@ -1,4 +1,4 @@
-import type { InvalidInputResult, Problem } from "../input/diagnostics/inputProblem.js";
+import type { InvalidInputResult, Problem } from "./inputProblem.js";
 
 /** Thrown to end a command because of invalid user input. It carries all problems at once, and leads to exit code 2. */
 export class InputError extends Error {

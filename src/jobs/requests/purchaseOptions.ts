@@ -1,19 +1,19 @@
-import type { HostQuote } from "../importers/inventory/inventoryTypes.js";
-import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
-import { parseDataSize, parseMemorySize } from "../input/units/dataSize.js";
-import { parseDuration } from "../input/units/duration.js";
-import { parseFraction } from "../input/units/fraction.js";
-import { parseLicense } from "../input/units/license.js";
-import { type Money, parseMoney, parseMoneyRate } from "../input/units/money.js";
-import type { QuantityParseResult } from "../input/units/quantityParser.js";
-import { YEAR } from "../input/units/timeConstants.js";
-import { parseYearlyGrowth } from "../input/units/yearlyGrowth.js";
-import { omitUndefined, unique } from "../kernel/collections.js";
-import { listCurrencies } from "../planner/sizing/purchase/purchaseDefaults.js";
-import type { HostModel, PurchaseRequest } from "../planner/sizing/purchase/purchaseRequest.js";
-import { STORAGE_PRODUCTS } from "../planner/sizing/purchase/purchaseRequest.js";
-import { MAX_POOL_HOSTS } from "../scenario/stack/poolSchema.js";
-import { createInputError, runStepsCollectingProblems } from "./inputError.js";
+import type { HostQuote } from "../../importers/inventory/inventoryTypes.js";
+import { createInputError, runStepsCollectingProblems } from "../../input/diagnostics/inputError.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { parseDataSize, parseMemorySize } from "../../input/units/dataSize.js";
+import { parseDuration } from "../../input/units/duration.js";
+import { parseFraction } from "../../input/units/fraction.js";
+import { parseLicense } from "../../input/units/license.js";
+import { type Money, parseMoney, parseMoneyRate } from "../../input/units/money.js";
+import type { QuantityParseResult } from "../../input/units/quantityParser.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { parseYearlyGrowth } from "../../input/units/yearlyGrowth.js";
+import { omitUndefined, unique } from "../../kernel/collections.js";
+import { listCurrencies } from "../../planner/sizing/purchase/purchaseDefaults.js";
+import type { HostModel, PurchaseRequest } from "../../planner/sizing/purchase/purchaseRequest.js";
+import { STORAGE_PRODUCTS } from "../../planner/sizing/purchase/purchaseRequest.js";
+import { MAX_POOL_HOSTS } from "../../scenario/stack/poolSchema.js";
 import { parseStartDate } from "./startDate.js";
 
 /** The options of a purchase. Each has the notation and the default of the flag of `hasim capacity` with its name. */

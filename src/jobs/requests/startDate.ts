@@ -1,7 +1,7 @@
-import { calendarDateToTimestamp, formatIsoDate } from "../input/dates/calendar.js";
-import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
-import { DAY } from "../input/units/timeConstants.js";
-import { createInputError } from "./inputError.js";
+import { calendarDateToTimestamp, formatIsoDate } from "../../input/dates/calendar.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { DAY } from "../../input/units/timeConstants.js";
 
 /**
  * Returns a function that gives the ISO date a number of seconds after a start date.

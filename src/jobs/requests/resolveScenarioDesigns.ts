@@ -1,12 +1,12 @@
-import type { DesignValidationError } from "../architectures/architecture.js";
-import { unique } from "../kernel/collections.js";
-import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
-import type { ScenarioParseResult } from "../scenario/parseScenario.js";
-import type { Scenario, ServiceStackSpec } from "../scenario/resolvedScenarioTypes.js";
-import type { ComparedScenario } from "../study/compare/comparedScenario.js";
-import { buildDesignFromScenario, type ScenarioWithDesign } from "../study/evaluateDesign.js";
-import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../study/stack/clusterDesignsAndDomains.js";
-import { InputError } from "./inputError.js";
+import type { DesignValidationError } from "../../architectures/architecture.js";
+import { InputError } from "../../input/diagnostics/inputError.js";
+import { unique } from "../../kernel/collections.js";
+import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
+import type { ScenarioParseResult } from "../../scenario/parseScenario.js";
+import type { Scenario, ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
+import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
+import { buildDesignFromScenario, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 
 /** Hints for scenarios that have no design because they are meant for another command. */
 const OTHER_COMMAND_HINTS = {
