@@ -5,6 +5,7 @@ export {
   type ScenarioInput,
   /** @deprecated Use `ScenarioInput`. */
   type ScenarioInput as Given,
+  type SimulateOptions,
 } from "./api/argumentValidation.js";
 export { type CapacityOptions, capacity, planPurchase, type TraceOptions, trace } from "./api/capacityAndTrace.js";
 export { parseCapacityFile, parseQuotesFile } from "./api/capacityInputs.js";

@@ -6,6 +6,7 @@ import {
   quoteValueForMessage,
 } from "../input/diagnostics/inputProblem.js";
 import { type RelatedTerms, suggestNames, withSuggestions } from "../input/diagnostics/suggestNames.js";
+import type { ParsedValidScenario } from "../jobs/requests/resolveScenarioDesigns.js";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
 import { isObject, listEntries } from "../kernel/collections.js";
 import type { PlanRequest } from "../planner/request/planRequest.js";
@@ -106,30 +107,45 @@ export function parseScenarioInput(input: ScenarioInput, overrides: ScenarioOver
 }
 
 /**
- * Parses a scenario and resolves its design.
+ * Resolves the design of a parsed scenario.
  * @param forStack what to do instead if the scenario is a stack.
- * @throws ScenarioError listing every problem, including settings that do not fit the design.
+ * @throws ScenarioError listing every setting that does not fit the design.
  */
-export function parseScenarioWithDesign(
-  input: ScenarioInput,
-  overrides: ScenarioOverrides,
+export function requireCluster(
+  parsed: ParsedValidScenario,
   forStack = "use the function stack to evaluate a stack, or compareStacks to compare it",
 ): ScenarioWithDesign {
-  const parsed = parseScenarioInput(input, overrides);
   const message = `this function needs a single cluster; ${forStack}`;
   if (parsed.scenario.stack) throw new ScenarioError([parsed.toProblem({ path: ["stack"], message, at: "key" })]);
   return throwAsScenarioError(() => resolveDesignOrThrow(parsed));
 }
 
 /**
- * Parses a scenario and resolves its stack.
- * @throws ScenarioError listing every problem, including settings that do not fit a service's design.
+ * Resolves the stack of a parsed scenario.
+ * @throws ScenarioError listing every setting that does not fit a service's design.
  */
-export function parseStackScenario(input: ScenarioInput, overrides: ScenarioOverrides): ServiceStackWithDesigns {
-  const stack = throwAsScenarioError(() => resolveStackDesignsOrThrow(parseScenarioInput(input, overrides)));
+export function requireStack(parsed: ParsedValidScenario): ServiceStackWithDesigns {
+  const stack = throwAsScenarioError(() => resolveStackDesignsOrThrow(parsed));
   if (stack) return stack;
   throw createArgumentError("scenario", "has no stack section");
 }
+
+/**
+ * Parses a scenario and resolves its design, as `requireCluster` does.
+ * @throws ScenarioError listing every problem.
+ */
+export const parseScenarioWithDesign = (
+  input: ScenarioInput,
+  overrides: ScenarioOverrides,
+  forStack?: string,
+): ScenarioWithDesign => requireCluster(parseScenarioInput(input, overrides), forStack);
+
+/**
+ * Parses a scenario and resolves its stack.
+ * @throws ScenarioError listing every problem.
+ */
+export const parseStackScenario = (input: ScenarioInput, overrides: ScenarioOverrides): ServiceStackWithDesigns =>
+  requireStack(parseScenarioInput(input, overrides));
 
 /** Runs a step that the library shares with the commands, and turns its `InputError` into a `ScenarioError`. */
 export function throwAsScenarioError<Result>(step: () => Result): Result {
@@ -144,6 +160,7 @@ export type Validator = readonly [fits: (value: unknown) => boolean, wanted: str
 
 const isFraction: Validator = [(x) => typeof x === "number" && x > 0 && x < 1, "a number between 0 and 1"];
 export const isText: Validator = [(x) => typeof x === "string", "a string"];
+export const isBoolean: Validator = [(x) => typeof x === "boolean", "true or false"];
 export const isIntegerFrom = (min: number): Validator => [
   (x) => Number.isSafeInteger(x) && Number(x) >= min,
   `a whole number of ${min} or more`,
@@ -214,6 +231,27 @@ export function resolveRunOptions(
     throw new ScenarioError([{ file: "options", path: "replications", value: options.replications, message }]);
   }
   return { ...DEFAULT_RUN_OPTIONS, ...defaults, ...specified };
+}
+
+/** The options of `simulate` and `solve`. */
+export interface SimulateOptions extends Partial<SolverRunOptions> {
+  /**
+   * Also evaluates the cluster with its defaults at the ends of their ranges, as the command does. That fills
+   * `inputUncertainty` and `defaultsThatMatter`, and takes about a dozen more short runs. Default: false.
+   */
+  readonly varyDefaults?: boolean | undefined;
+}
+
+/**
+ * Validates the options of `simulate`, and separates those of the solver.
+ * @throws ScenarioError listing every invalid field.
+ */
+export function resolveSimulateOptions(options: SimulateOptions): { solver: SolverRunOptions; varyDefaults: boolean } {
+  const { varyDefaults = false, ...solver } = validateOptions(options, {
+    ...OPTION_VALIDATORS,
+    varyDefaults: isBoolean,
+  });
+  return { solver: resolveRunOptions(solver), varyDefaults };
 }
 
 /**

@@ -12,6 +12,7 @@ import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import type { SimulationEventTrace } from "../study/drill/traceTrialOrOutage.js";
 import {
   createArgumentError,
+  isBoolean,
   isIntegerFrom,
   isText,
   parseScenarioWithDesign,
@@ -89,7 +90,7 @@ const isScalar = (value: unknown): boolean => typeof value === "string" || typeo
 const OWN_VALIDATORS: Readonly<Record<string, Validator>> = {
   host: [(value) => [value].flat().every(isText[0]), "a string or a list of strings"],
   quotes: [(value) => Array.isArray(value) && value.every(isObject), "the result of parseQuotesFile"],
-  measuredUse: [(value) => typeof value === "boolean", "true or false"],
+  measuredUse: isBoolean,
   from: isText,
 };
 export const PURCHASE_VALIDATORS = Object.fromEntries(

@@ -1,4 +1,5 @@
 import type { Problem } from "../input/diagnostics/inputProblem.js";
+import { runJob } from "../jobs/run.js";
 import { createPlan } from "../planner/createPlan.js";
 import { allowsRecoverySite } from "../planner/recovery/recoverySelection.js";
 import { checkStackPlanRequest, createStackPlan } from "../planner/stack/createStackPlan.js";
@@ -13,22 +14,25 @@ import type { ExpectedMetricCheck } from "../results/verifyResultSchema.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { compareDesigns } from "../study/compare/compareDesigns.js";
 import { simulatePlatformDrill } from "../study/drill/simulatePlatformDrill.js";
-import { evaluateDesign } from "../study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../study/method/solverRunOptions.js";
-import { addSloAssessment, addStackSloAssessment } from "../study/slo/addSloMetricsToResult.js";
-import { evaluateStack } from "../study/stack/evaluateStack.js";
+import type { SimulateOptions } from "./argumentValidation.js";
 import {
   createArgumentError,
   parseScenarioInput,
   parseScenarioWithDesign,
   parseStackScenario,
+  requireCluster,
+  requireStack,
   resolveRunOptions,
+  resolveSimulateOptions,
   ScenarioError,
   type ScenarioInput,
+  throwAsScenarioError,
   toPlanRequest,
   toScenarioText,
   unwrapOrThrowScenarioError,
 } from "./argumentValidation.js";
+import { loadPresetCatalog } from "./presetCatalog.js";
 import { addRecoveryToStackPlan, createRecoveryPlan } from "./recoveryPlan.js";
 import { selectUserFacingCluster } from "./selectStackService.js";
 import { createVerifyRunOptions, verifyScenarioTask } from "./verifyExpectationsTask.js";
@@ -40,7 +44,7 @@ import { createVerifyRunOptions, verifyScenarioTask } from "./verifyExpectations
  * keys of both functions.
  * @param overrides scenario fields by path, as text in the notation of a scenario file. Default: none.
  * @param options by default, the method is chosen automatically, intervals have 95% confidence, and the run stops at a
- * relative precision of 5% or after 3,000,000 events.
+ * relative precision of 5% or after 3,000,000 events. The defaults are varied only with `varyDefaults`.
  * @throws ScenarioError listing every problem.
  * @example
  * const { availability } = simulate({ architecture: "n+1", nodes: 6 }, { "objectives.rto": "60s" });
@@ -48,13 +52,14 @@ import { createVerifyRunOptions, verifyScenarioTask } from "./verifyExpectations
 export function simulate(
   scenario: ScenarioInput,
   overrides: ScenarioOverrides = {},
-  options: Partial<SolverRunOptions> = {},
+  options: SimulateOptions = {},
 ): RunResult {
-  const runOptions = resolveRunOptions(options);
-  const main = selectUserFacingCluster(parseScenarioInput(scenario, overrides).scenario, toScenarioText(scenario));
-  if (main) return addClusterKeys(stack(scenario, overrides, options), simulate(main, overrides, options));
-  const query = parseScenarioWithDesign(scenario, overrides);
-  return addSloAssessment(evaluateDesign(query.scenario, query.design, runOptions), query, runOptions);
+  const { solver, varyDefaults } = resolveSimulateOptions(options);
+  const parsed = parseScenarioInput(scenario, overrides);
+  const main = selectUserFacingCluster(parsed.scenario, toScenarioText(scenario));
+  if (main) return addClusterKeys(stack(scenario, overrides, solver), simulate(main, overrides, options));
+  const request = { subject: requireCluster(parsed), parsed, catalog: loadPresetCatalog() };
+  return throwAsScenarioError(() => runJob(request, solver, { varyDefaults })).result;
 }
 
 /**
@@ -69,7 +74,7 @@ export function simulate(
 export function solve(
   scenario: ScenarioInput,
   overrides: ScenarioOverrides = {},
-  options: Partial<SolverRunOptions> = {},
+  options: SimulateOptions = {},
 ): RunResult {
   return simulate(scenario, overrides, { ...options, method: "exact" });
 }
@@ -91,8 +96,8 @@ export function stack(
   options: Partial<SolverRunOptions> = {},
 ): StackResult {
   const runOptions = resolveRunOptions(options);
-  const query = parseStackScenario(scenario, overrides);
-  return addStackSloAssessment(evaluateStack(query, runOptions), query, runOptions);
+  const parsed = parseScenarioInput(scenario, overrides);
+  return runJob({ subject: requireStack(parsed), parsed, catalog: loadPresetCatalog() }, runOptions).result;
 }
 
 /**

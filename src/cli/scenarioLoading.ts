@@ -1,18 +1,12 @@
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import { createPresetRangeVariants } from "../api/presetRangeVariants.js";
 import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
-import {
-  resolveClusterOrStackOrThrow,
-  resolveDesignOrThrow,
-  resolveStackDesignsOrThrow,
-} from "../jobs/requests/resolveScenarioDesigns.js";
+import type { ParsedValidScenario } from "../jobs/requests/resolveScenarioDesigns.js";
+import { resolveClusterOrStackOrThrow, resolveDesignOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import type { ComparedScenario } from "../study/compare/comparedScenario.js";
 import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
-import type { PresetRangeVariants } from "../study/presetUncertaintyAnalysis.js";
-import type { ServiceStackWithDesigns } from "../study/stack/clusterDesignsAndDomains.js";
 import { readInputText } from "./inputFiles.js";
 import { getReproductionArgs } from "./parallel/reproductionArgs.js";
 import { printInputWarnings } from "./terminal/inputWarnings.js";
@@ -21,7 +15,7 @@ import { printInputWarnings } from "./terminal/inputWarnings.js";
  * Reads a scenario from a file, from flags alone, or from both.
  * @throws InputError listing every problem.
  */
-function readDesignScenario(file: string | undefined, overrides: ScenarioOverrides) {
+export function readDesignScenario(file: string | undefined, overrides: ScenarioOverrides): ParsedValidScenario {
   const { architecture, gpus, "platform.name": platform } = overrides;
   if (file === undefined && (architecture ?? platform ?? gpus) === undefined) {
     throw createInputError(
@@ -125,15 +119,3 @@ export function loadScenarioAndClusterDesign(
  */
 export const loadComparedScenario = (file: string | undefined, overrides: ScenarioOverrides): ComparedScenario =>
   resolveClusterOrStackOrThrow(readDesignScenario(file, overrides));
-
-/**
- * Reads the stack that a scenario describes or, for a single cluster, its query with the preset variations.
- * @throws InputError
- */
-export function loadStackOrClusterScenario(
-  file: string | undefined,
-  overrides: ScenarioOverrides,
-): ServiceStackWithDesigns | PresetRangeVariants {
-  const parsed = readDesignScenario(file, overrides);
-  return resolveStackDesignsOrThrow(parsed) ?? createPresetRangeVariants(resolveDesignOrThrow(parsed), parsed);
-}

@@ -1,7 +1,8 @@
+import type { SimulateOptions } from "../api/argumentValidation.js";
 import {
   createArgumentError,
   requireStringOverrides,
-  resolveRunOptions,
+  resolveSimulateOptions,
   ScenarioError,
   type ScenarioInput,
   toScenarioText,
@@ -65,7 +66,8 @@ async function callInWorker<N extends Name>(
   options: Partial<SolverRunOptions>,
   compute: ParallelExecutionOptions,
 ): AsyncResult<N> {
-  resolveRunOptions(options);
+  // The function itself rejects an option that only another one takes.
+  resolveSimulateOptions(options);
   const { workers, keep, signal } = validateComputeOptions(compute);
   signal?.throwIfAborted();
   const { progress, goOn, left, exact: { progress: _, goOn: __, ...exact } = {}, ...ask } = options;
@@ -120,7 +122,7 @@ const defineAsync =
   async (
     scenario: ScenarioInput,
     overrides: ScenarioOverrides = {},
-    ask: Partial<SolverRunOptions> = {},
+    ask: N extends "stack" ? Partial<SolverRunOptions> : SimulateOptions = {},
     compute: ParallelExecutionOptions = {},
   ): AsyncResult<N> =>
     callInWorker(name, [toScenarioText(scenario), requireStringOverrides(overrides)], ask, compute);

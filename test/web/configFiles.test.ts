@@ -2,8 +2,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { applyFixes } from "../../src/api/fixableScenario.js";
+import { resolveClusterOrStackOrThrow } from "../../src/jobs/requests/resolveScenarioDesigns.js";
 import { findConfigText, importConfigFiles, reviewConfigFiles } from "../../src/web/engine/configFiles.js";
-import { parseScenarioOrThrow, requireRunnableScenario } from "../../src/web/engine/parseScenarioText.js";
+import { parseScenarioOrThrow } from "../../src/web/engine/parseScenarioText.js";
 
 const FOLDER = join(import.meta.dirname, "../../scenarios/files");
 const readExample = (name: string) => readFileSync(join(FOLDER, name), "utf8");
@@ -58,7 +59,7 @@ describe("the page's import of config files", () => {
     const both = applyFixes(fixable, [fix, voters]);
     expect(both.system).toBe(after);
     expect([both.before, both.after].map((text) => /^nodes: (\d)/m.exec(text)[1])).toEqual(["2", "3"]);
-    requireRunnableScenario(parseScenarioOrThrow(both.after));
+    resolveClusterOrStackOrThrow(parseScenarioOrThrow(both.after));
     expect(() => reviewConfigFiles(files, "soon")).toThrow(
       expect.objectContaining({ problems: [expect.objectContaining({ file: "RTO" })] }),
     );
@@ -71,6 +72,6 @@ describe("the page's import of config files", () => {
     const { before, after } = applyFixes(fixable, fixes);
     const dropComments = (text: string) => text.replace(/ *#.*\n?/g, "");
     expect(dropComments(after)).not.toBe(dropComments(before));
-    requireRunnableScenario(parseScenarioOrThrow(after));
+    resolveClusterOrStackOrThrow(parseScenarioOrThrow(after));
   });
 });

@@ -1,6 +1,8 @@
 import type { Argv } from "yargs";
+import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { createInputError, InputError, runStepsCollectingProblemsAsync } from "../../input/diagnostics/inputError.js";
-import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
+import type { RunRequest } from "../../jobs/run.js";
+import { createRunRequest, runJob } from "../../jobs/run.js";
 import { formatRunAnswer } from "../../report/answer/runAnswer.js";
 import { formatStackAnswer } from "../../report/answer/stackAnswer.js";
 import { formatResultsCsv } from "../../report/csv.js";
@@ -8,16 +10,11 @@ import { listReproductionFlags } from "../../report/format/assumptionsAndProvena
 import { formatRunResultDetails } from "../../report/run/detailsText.js";
 import { formatServiceStackDetails } from "../../report/serviceStackOutput.js";
 import { addClusterKeys, stackWithClusterSchema } from "../../results/addClusterKeys.js";
-import { meetsTargets } from "../../results/assessmentSchema.js";
 import { createJsonFormatter } from "../../results/json.js";
 import { type RunResult, runResultSchema } from "../../results/runResult.js";
 import { stackResultSchema } from "../../results/serviceStackResult.js";
 import { TooManyStatesError } from "../../solvers/markov/stateSpace/generateChain.js";
-import { evaluateDesign } from "../../study/evaluateDesign.js";
-import { type SolverRunOptions, withShareOfRemainingTime } from "../../study/method/solverRunOptions.js";
-import { analyzeInputUncertainty, type PresetRangeVariants } from "../../study/presetUncertaintyAnalysis.js";
-import { addSloAssessment, addStackSloAssessment } from "../../study/slo/addSloMetricsToResult.js";
-import { evaluateStack } from "../../study/stack/evaluateStack.js";
+import type { SolverRunOptions } from "../../study/method/solverRunOptions.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
 import { type Flags, listRepeatedFlagValues } from "../flags/flagHelpers.js";
@@ -31,8 +28,8 @@ import { isFolder, isSubstituted, readInputText, substituteScenarioForFile } fro
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
-import { loadStackOrClusterScenario } from "../scenarioLoading.js";
-import { ExitCode } from "../terminal/exitCodes.js";
+import { readDesignScenario } from "../scenarioLoading.js";
+import { toExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine } from "../terminal/progressLine.js";
 
 export const command = "run [scenario]";
@@ -60,20 +57,20 @@ export const withRunCommandFlags = (yargs: Argv): Argv =>
     RUN_CHART_NAMES,
   );
 
-/**
- * The share of a time limit spent on the main result. The rest goes to analyzing input uncertainty or finding single
- * points of failure.
- */
-const MAIN_TIME_SHARE = 0.75;
-
 const SHARD_NEEDS_COUNT = "shards cannot see together when it is precise enough; say how many --replications";
 const SHARD_REJECTS_STACK = "what a stack simulates depends on what it has found so far; use --queue instead";
+
+const readRunRequest = (flags: Flags): RunRequest =>
+  createRunRequest(
+    readDesignScenario(flags.scenario as string | undefined, readScenarioOverrides(flags)),
+    loadPresetCatalog(),
+  );
 
 export function parseCommandInputs(flags: Record<string, unknown>) {
   // `drill` writes its `--history` file, but here it is one of the inputs.
   const named = { ...flags, history: undefined, others: flags.history };
   return runStepsCollectingProblemsAsync(
-    () => loadStackOrClusterScenario(flags.scenario as string | undefined, readScenarioOverrides(flags)),
+    () => readRunRequest(flags),
     () => parseEvaluationMethodFlags(flags),
     () => validateOutputPathFlag(named, "csv", [".csv"]),
     () => parseChartAndReportFlags(named),
@@ -90,18 +87,12 @@ export function parseCommandInputs(flags: Record<string, unknown>) {
 export async function handler(flags: Record<string, unknown>): Promise<number> {
   const [request, options, csv, visuals, withHistory] = await parseCommandInputs(flags);
   const file = flags.scenario as string | undefined;
-  const isCluster = "baseline" in request;
-  if (flags.shard !== undefined && (!isCluster || options.replications === "auto"))
-    throw createInputError("--shard", isCluster ? SHARD_NEEDS_COUNT : SHARD_REJECTS_STACK);
-  const evaluated = isCluster
-    ? evaluateCluster(request, options)
-    : addStackSloAssessment(
-        evaluateStack(request, withShareOfRemainingTime(options, MAIN_TIME_SHARE)),
-        request,
-        options,
-      );
-  const result = withHistory?.(evaluated, isCluster ? request.baseline.scenario : request.scenario) ?? evaluated;
-  const cluster = !isCluster && (flags.json || csv) ? await evaluateMainCluster(flags, options) : undefined;
+  const { scenario } = request.subject;
+  if (flags.shard !== undefined && (scenario.stack || options.replications === "auto"))
+    throw createInputError("--shard", scenario.stack ? SHARD_REJECTS_STACK : SHARD_NEEDS_COUNT);
+  const outcome = runJob(request, options, { varyDefaults: true });
+  const result = withHistory?.(outcome.result, scenario) ?? outcome.result;
+  const cluster = scenario.stack && (flags.json || csv) ? await evaluateMainCluster(flags, options) : undefined;
   clearProgressLine();
   warnOfUnusedMethodFlags(flags, [result]);
   const complete = cluster && "services" in result ? addClusterKeys(result, cluster) : result;
@@ -128,23 +119,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
       ),
     );
   }
-  return getObjectivesExitCode(result);
-}
-
-/** Evaluates one cluster, including the uncertainty due to its presets. */
-function evaluateCluster(variations: PresetRangeVariants, options: SolverRunOptions): RunResult {
-  const request = variations.baseline;
-  const evaluated = evaluateDesign(
-    request.scenario,
-    request.design,
-    withShareOfRemainingTime(options, MAIN_TIME_SHARE),
-  );
-  // A shard gets this far only if there was too little work for a block.
-  currentTaskPool.runShard?.([]);
-  return {
-    ...addSloAssessment(evaluated, request, withShareOfRemainingTime(options, MAIN_TIME_SHARE)),
-    ...analyzeInputUncertainty(variations, evaluated, options),
-  };
+  return toExitCode(outcome);
 }
 
 /** Evaluates the main cluster of named config files that read as a stack. Returns undefined for any other input. */
@@ -155,8 +130,8 @@ async function evaluateMainCluster(flags: Flags, options: SolverRunOptions): Pro
   const stack = readInputText(file);
   try {
     await (await import("../configImport.js")).importAsScenario(files, flags, "cluster");
-    const request = loadStackOrClusterScenario(file, readScenarioOverrides(flags));
-    return "baseline" in request ? evaluateCluster(request, options) : undefined;
+    const { subject, ...source } = readRunRequest({ ...flags, scenario: file });
+    return "design" in subject ? runJob({ ...source, subject }, options, { varyDefaults: true }).result : undefined;
   } catch (error) {
     if (error instanceof InputError || error instanceof TooManyStatesError) return undefined;
     throw error;
@@ -164,7 +139,3 @@ async function evaluateMainCluster(flags: Flags, options: SolverRunOptions): Pro
     substituteScenarioForFile(file, stack);
   }
 }
-
-/** Returns exit code 1 if an objective is missed or inconclusive, otherwise 0. */
-export const getObjectivesExitCode = (result: Pick<RunResult, "assessment">): number =>
-  meetsTargets(result.assessment) ? ExitCode.DONE : ExitCode.MISSED;

@@ -15,6 +15,10 @@ export const ExitCode = {
   INTERRUPTED: 130,
 } as const;
 
+/** Returns the exit code of a finished job. */
+export const toExitCode = ({ areTargetsMet }: { readonly areTargetsMet: boolean }): number =>
+  areTargetsMet ? ExitCode.DONE : ExitCode.MISSED;
+
 /** The errors of a write to a pipe or socket whose reader has gone away. */
 const READER_GONE = ["EPIPE", "ECONNRESET"];
 

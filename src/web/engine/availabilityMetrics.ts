@@ -1,6 +1,8 @@
-import { createPresetRangeVariants } from "../../api/presetRangeVariants.js";
+import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
+import { estimateStackFigures } from "../../jobs/run/estimateStackFigures.js";
+import type { RunRequest } from "../../jobs/run.js";
+import { createRunRequest, runJob } from "../../jobs/run.js";
 import { explainScopes, labelTargets, listScopeRows, type ScopeRow } from "../../report/assessment/assessmentText.js";
 import { formatResultsCsv } from "../../report/csv.js";
 import {
@@ -14,13 +16,10 @@ import { createJsonFormatter } from "../../results/json.js";
 import { type RunResult, runResultSchema } from "../../results/runResult.js";
 import { type StackResult, stackResultSchema } from "../../results/serviceStackResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { evaluateDesign } from "../../study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../study/method/solverRunOptions.js";
-import { analyzeInputUncertainty } from "../../study/presetUncertaintyAnalysis.js";
-import { evaluateStack } from "../../study/stack/evaluateStack.js";
 import { formatPreliminaryDuration } from "../formatPreliminaryDuration.js";
-import { type DowntimeCause, estimateStackFigures, listDowntimeCauses } from "./application/downtimeCauses.js";
-import { displayAnswer, type JobAnswer, type KindedResult } from "./jobs/jobAnswer.js";
+import { type DowntimeCause, listDowntimeCauses } from "./application/downtimeCauses.js";
+import { displayAnswer, type JobAnswer } from "./jobs/jobAnswer.js";
 import { parseScenarioOrThrow } from "./parseScenarioText.js";
 
 /** The long-run metrics that the page shows. Unavailability, downtime and outages are per service. */
@@ -66,13 +65,6 @@ function displayAssessment(result: ForecastableResult): DisplayedAssessment {
   };
 }
 
-const answerRun = (source: Extract<KindedResult, { kind: "result" | "stack" }>, text: string): JobAnswer => ({
-  ...displayAnswer(source, []),
-  csv: formatResultsCsv([source.result]),
-  command: ["run", "scenario.yaml"],
-  files: [{ name: "scenario.yaml", text }],
-});
-
 export const QUICK_ESTIMATE_RUN_OPTIONS: Partial<SolverRunOptions> = {
   method: "crude",
   maxEvents: 20_000,
@@ -85,52 +77,60 @@ export const QUICK_ESTIMATE_RUN_OPTIONS: Partial<SolverRunOptions> = {
  * @throws InputError
  */
 export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunOptions>): DisplayedAvailabilityMetrics {
-  const options = { ...DEFAULT_RUN_OPTIONS, ...limit };
-  const parsed = parseScenarioOrThrow(text);
-  const stack = resolveStackDesignsOrThrow(parsed);
-  if (stack) {
-    const common = { services: 1, falseFailovers: 0 };
-    if (limit) {
-      const figures = estimateStackFigures(stack, limit.method === "crude");
-      const displayed = displayRoughAssessment(figures.assessment, "service failures");
-      return { ...figures, ...common, ...displayed, causes: listDowntimeCauses(figures), warnings: [] };
-    }
-    const result = evaluateStack(stack, options);
-    return {
-      ...result,
-      ...common,
-      causes: listDowntimeCauses(result),
-      warnings: dropWarningsCoveredByForecast(result),
-      ...displayAssessment(result),
-      printed: {
-        answer: answerRun({ kind: "stack", result }, text),
-        json: createJsonFormatter(stackResultSchema)(result),
-      },
-    };
-  }
-  const query = resolveDesignOrThrow(parsed);
-  const evaluated = evaluateDesign(query.scenario, query.design, options);
-  const { perService, cost, assessment } = evaluated;
-  const metrics = {
-    ...perService,
-    cost,
-    warnings: dropWarningsCoveredByForecast(evaluated),
-    falseFailovers: countFalseFailovers(query.scenario),
-  };
-  if (limit) return { ...metrics, ...displayRoughAssessment(assessment, describeModeledFailures(evaluated)) };
-  const result = {
-    ...evaluated,
-    ...analyzeInputUncertainty(createPresetRangeVariants(query, parsed), evaluated, options),
-  };
+  const request = createRunRequest(parseScenarioOrThrow(text), loadPresetCatalog());
+  if (limit) return estimateMetrics(request, limit);
+  const outcome = runJob(request, DEFAULT_RUN_OPTIONS, { varyDefaults: true });
+  const { kind, result } = outcome;
   return {
-    ...metrics,
+    ...(kind === "stack" ? displayStack(result) : displayCluster(result, request.subject.scenario)),
     ...displayAssessment(result),
+    warnings: dropWarningsCoveredByForecast(result),
     printed: {
-      answer: answerRun({ kind: "result", result }, text),
-      json: createJsonFormatter(runResultSchema)(result),
+      answer: {
+        ...displayAnswer(outcome, []),
+        csv: formatResultsCsv([result]),
+        command: ["run", "scenario.yaml"],
+        files: [{ name: "scenario.yaml", text }],
+      },
+      json: createJsonFormatter(kind === "stack" ? stackResultSchema : runResultSchema)(result),
     },
   };
 }
+
+function estimateMetrics(
+  { subject, ...source }: RunRequest,
+  limit: Partial<SolverRunOptions>,
+): DisplayedAvailabilityMetrics {
+  if ("stack" in subject) {
+    const figures = estimateStackFigures(subject, limit.method === "crude");
+    return {
+      ...displayStack(figures),
+      ...displayRoughAssessment(figures.assessment, "service failures"),
+      warnings: [],
+    };
+  }
+  const { result } = runJob({ ...source, subject }, { ...DEFAULT_RUN_OPTIONS, ...limit }, { skipSlo: true });
+  return {
+    ...displayCluster(result, subject.scenario),
+    ...displayRoughAssessment(result.assessment, describeModeledFailures(result)),
+    warnings: dropWarningsCoveredByForecast(result),
+  };
+}
+
+type DisplayedFigures = Omit<DisplayedAvailabilityMetrics, keyof DisplayedAssessment | "warnings">;
+
+const displayStack = (figures: StackResult | ReturnType<typeof estimateStackFigures>): DisplayedFigures => ({
+  ...figures,
+  services: 1,
+  falseFailovers: 0,
+  causes: listDowntimeCauses(figures),
+});
+
+const displayCluster = ({ perService, cost }: RunResult, scenario: Scenario): DisplayedFigures => ({
+  ...perService,
+  cost,
+  falseFailovers: countFalseFailovers(scenario),
+});
 
 function countFalseFailovers({ spec }: Scenario): number {
   const suspicion = spec.network?.suspicion;

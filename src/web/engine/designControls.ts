@@ -4,6 +4,7 @@ import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
 import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
 import { getPreferredKey } from "../../input/document/synonyms.js";
+import { resolveClusterOrStackOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { evenSplitPartSize } from "../../kernel/collections.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
 import { applyScenarioOverrides } from "../../scenario/commandLineOverrides.js";
@@ -14,7 +15,6 @@ import { getFencing } from "./diagramModel.js";
 import {
   parseScenarioOrThrow,
   parseScenarioUnvalidated,
-  requireRunnableScenario,
   serializeEditedScenario,
   type UnvalidatedScenarioObject,
 } from "./parseScenarioText.js";
@@ -268,7 +268,7 @@ export function applyDesignControlToScenario(
   for (;;) {
     const scenario = serializeEditedScenario(root, text);
     try {
-      requireRunnableScenario(parseScenarioOrThrow(scenario));
+      resolveClusterOrStackOrThrow(parseScenarioOrThrow(scenario));
       return { scenario, dropped };
     } catch (error) {
       const problems = extractInputProblems(error);

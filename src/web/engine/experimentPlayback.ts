@@ -2,10 +2,14 @@ import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { ARCHITECTURES } from "../../architectures/registry.js";
 import { TIMELINE_STATE_LABELS } from "../../cluster/trace/timelineStates.js";
 import { formatTraceSubject } from "../../cluster/trace/traceEvent.js";
-import { extractInputProblems } from "../../input/diagnostics/inputError.js";
+import { catchInputProblems, extractInputProblems } from "../../input/diagnostics/inputError.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
-import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
+import {
+  resolveClusterOrStackOrThrow,
+  resolveDesignOrThrow,
+  resolveStackDesignsOrThrow,
+} from "../../jobs/requests/resolveScenarioDesigns.js";
 import { getPlatform } from "../../platforms/registry.js";
 import { formatEventKind } from "../../report/drill/drillLabels.js";
 import { describeCollapse } from "../../report/drill/overloadText.js";
@@ -19,7 +23,7 @@ import type { RawScenario } from "../../scenario/schema.js";
 import { serializeScenario } from "../../scenario/serializeScenario.js";
 import { extractServiceScenario } from "../../scenario/stack/stackSpec.js";
 import { simulateChaosExperiment } from "../../study/drill/simulateExperiment.js";
-import { buildDesignFromScenario, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import type { PlaybackScenarioAndFaults, ScheduledFault } from "../shareLink.js";
 import { type ApplicationDiagram, buildApplicationDiagram } from "./application/applicationDiagram.js";
 import type { DirectOutage } from "./application/directOutages.js";
@@ -29,7 +33,6 @@ import { buildClusterDiagram, type ClusterDiagram } from "./diagramModel.js";
 import {
   parseScenarioOrThrow,
   parseScenarioUnvalidated,
-  requireRunnableScenario,
   serializeEditedScenario,
   type UnvalidatedScenarioObject,
 } from "./parseScenarioText.js";
@@ -92,7 +95,7 @@ export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): 
       notes: [note],
     };
   }
-  requireRunnableScenario(parsed);
+  resolveClusterOrStackOrThrow(parsed);
   const clusters = listClusters(parsed.scenario, root);
   const findCluster = (name: string | undefined) => clusters.find((entry) => entry.service === name);
   const stack = resolveStackDesignsOrThrow(parsed);
@@ -174,7 +177,7 @@ function listClusters(
 /** Checks whether an architecture accepts a quorum section, by trying to resolve it with one. */
 function supportsQuorum(architecture: string): boolean {
   const parsed = parseScenario(JSON.stringify({ architecture, quorum: {} }), "", loadPresetCatalog());
-  return "scenario" in parsed && !("validationErrors" in buildDesignFromScenario(parsed.scenario));
+  return "scenario" in parsed && !("problems" in catchInputProblems(() => resolveDesignOrThrow(parsed)));
 }
 
 /** Builds a single-trial experiment without thresholds for a cluster. Faults that have no target in it are dropped. */

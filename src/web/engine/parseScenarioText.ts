@@ -1,10 +1,6 @@
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
-import {
-  type ParsedValidScenario,
-  resolveDesignOrThrow,
-  resolveStackDesignsOrThrow,
-} from "../../jobs/requests/resolveScenarioDesigns.js";
+import type { ParsedValidScenario } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { serializeScenario } from "../../scenario/serializeScenario.js";
@@ -35,11 +31,3 @@ export function serializeEditedScenario(scenario: UnvalidatedScenarioObject, ori
  */
 export const parseScenarioOrThrow = (text: string, file = "scenario.yaml"): ParsedValidScenario =>
   unwrapOrThrowInputError(parseScenario(text, file, loadPresetCatalog()));
-
-/**
- * Checks that `hasim run` can evaluate a parsed scenario.
- * @throws InputError otherwise.
- */
-export function requireRunnableScenario(parsed: ParsedValidScenario): void {
-  if (!resolveStackDesignsOrThrow(parsed)) resolveDesignOrThrow(parsed);
-}

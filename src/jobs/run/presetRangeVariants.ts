@@ -1,19 +1,21 @@
-import { unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
-import { buildBestAndWorstCasePresets, formatWorstCasePresetValue } from "../input/presets/bestAndWorstCase.js";
-import type { PresetCatalog } from "../input/presets/catalog.js";
-import { summarizePresetValue } from "../input/presets/summarizePresetValue.js";
-import { type ParsedValidScenario, resolveDesignOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
-import { listDefaultsUsedByDesign, type ScenarioWithDesign } from "../study/evaluateDesign.js";
-import type { PresetRangeVariants } from "../study/presetUncertaintyAnalysis.js";
-import { loadPresetCatalog } from "./presetCatalog.js";
+import { unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
+import { buildBestAndWorstCasePresets, formatWorstCasePresetValue } from "../../input/presets/bestAndWorstCase.js";
+import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { summarizePresetValue } from "../../input/presets/summarizePresetValue.js";
+import { listDefaultsUsedByDesign, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import type { PresetRangeVariants } from "../../study/presetUncertaintyAnalysis.js";
+import { type ParsedValidScenario, resolveDesignOrThrow } from "../requests/resolveScenarioDesigns.js";
 
 /**
  * Creates variants of a query with its presets at the ends of their ranges: all at their best, all at their worst, and
  * each alone at its worst.
  */
-export function createPresetRangeVariants(query: ScenarioWithDesign, parsed: ParsedValidScenario): PresetRangeVariants {
+export function createPresetRangeVariants(
+  query: ScenarioWithDesign,
+  parsed: ParsedValidScenario,
+  catalog: PresetCatalog,
+): PresetRangeVariants {
   const uncertain = listUncertainPresets(query);
-  const catalog = loadPresetCatalog();
   const { best, worst } = buildBestAndWorstCasePresets(catalog, uncertain);
   const withPresets = (presets: PresetCatalog) =>
     resolveDesignOrThrow(unwrapOrThrowInputError(parsed.withPresets(presets)));

@@ -1,0 +1,100 @@
+// Simulates a cluster or a stack: `hasim run` and `solve`, the library's `simulate` and `stack`, and the page's Simulate tab.
+
+import type { PresetCatalog } from "../input/presets/catalog.js";
+import { currentTaskPool } from "../kernel/tasks/taskPool.js";
+import { meetsTargets } from "../results/assessmentSchema.js";
+import type { RunResult } from "../results/runResult.js";
+import type { StackResult } from "../results/serviceStackResult.js";
+import type { ComparedScenario } from "../study/compare/comparedScenario.js";
+import { isCluster } from "../study/compare/comparedScenario.js";
+import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
+import { evaluateDesign } from "../study/evaluateDesign.js";
+import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
+import { withShareOfRemainingTime } from "../study/method/solverRunOptions.js";
+import { analyzeInputUncertainty } from "../study/presetUncertaintyAnalysis.js";
+import { addSloAssessment, addStackSloAssessment } from "../study/slo/addSloMetricsToResult.js";
+import type { ServiceStackWithDesigns } from "../study/stack/clusterDesignsAndDomains.js";
+import { evaluateStack } from "../study/stack/evaluateStack.js";
+import type { JobOutcome } from "./jobOutcome.js";
+import type { ParsedValidScenario } from "./requests/resolveScenarioDesigns.js";
+import { resolveClusterOrStackOrThrow } from "./requests/resolveScenarioDesigns.js";
+import { createPresetRangeVariants } from "./run/presetRangeVariants.js";
+/** A valid scenario with its design. */
+export interface RunRequest<Subject extends ComparedScenario = ComparedScenario> {
+  readonly subject: Subject;
+  /** Its source and the presets that it was parsed with, from which it is built again with other defaults. */
+  readonly parsed: ParsedValidScenario;
+  readonly catalog: PresetCatalog;
+}
+
+/** What the front ends do differently. */
+interface RunJobOptions {
+  /** Also evaluates a cluster with its defaults at the ends of their ranges. The library does so only on request. */
+  readonly varyDefaults?: boolean | undefined;
+  /** Leaves out the SLO, which the page's first estimates do not show. */
+  readonly skipSlo?: boolean;
+}
+
+type ClusterOutcome = JobOutcome<"result", RunResult>;
+type StackOutcome = JobOutcome<"stack", StackResult>;
+type RunOutcome = ClusterOutcome | StackOutcome;
+
+/**
+ * Builds the designs of a scenario, without evaluating them.
+ * @throws InputError with every setting that does not fit a design.
+ */
+export const createRunRequest = (parsed: ParsedValidScenario, catalog: PresetCatalog): RunRequest => ({
+  subject: resolveClusterOrStackOrThrow(parsed),
+  parsed,
+  catalog,
+});
+
+/** Evaluates a cluster or a stack, and judges it against its targets and its SLO. */
+export function runJob(
+  request: RunRequest<ScenarioWithDesign>,
+  solver: SolverRunOptions,
+  options?: RunJobOptions,
+): ClusterOutcome;
+export function runJob(
+  request: RunRequest<ServiceStackWithDesigns>,
+  solver: SolverRunOptions,
+  options?: RunJobOptions,
+): StackOutcome;
+export function runJob(request: RunRequest, solver: SolverRunOptions, options?: RunJobOptions): RunOutcome;
+export function runJob(request: RunRequest, solver: SolverRunOptions, options: RunJobOptions = {}): RunOutcome {
+  const { subject } = request;
+  return isCluster(subject) ? runCluster({ ...request, subject }, solver, options) : runStack(subject, solver, options);
+}
+
+/** The share of the time left that a step gets if more work follows it. */
+const STEP_TIME_SHARE = 0.75;
+
+function runCluster(
+  { subject, parsed, catalog }: RunRequest<ScenarioWithDesign>,
+  solver: SolverRunOptions,
+  { varyDefaults = false, skipSlo }: RunJobOptions,
+): ClusterOutcome {
+  const limitStep = (isFollowed: boolean): SolverRunOptions =>
+    isFollowed ? withShareOfRemainingTime(solver, STEP_TIME_SHARE) : solver;
+  const variants = varyDefaults && createPresetRangeVariants(subject, parsed, catalog);
+  const assessesSlo = !skipSlo && subject.scenario.slo !== undefined;
+  const evaluated = evaluateDesign(subject.scenario, subject.design, limitStep(assessesSlo || varyDefaults));
+  // A shard gets this far only if there was too little work for a block.
+  currentTaskPool.runShard?.([]);
+  const result = {
+    ...(assessesSlo ? addSloAssessment(evaluated, subject, limitStep(varyDefaults)) : evaluated),
+    ...(variants && analyzeInputUncertainty(variants, evaluated, solver)),
+  };
+  return { kind: "result", result, areTargetsMet: meetsTargets(result.assessment) };
+}
+
+function runStack(
+  subject: ServiceStackWithDesigns,
+  solver: SolverRunOptions,
+  { skipSlo }: RunJobOptions,
+): StackOutcome {
+  // The search for single points of failure follows the simulation, even without an SLO.
+  const evaluated = evaluateStack(subject, withShareOfRemainingTime(solver, STEP_TIME_SHARE));
+  const result = skipSlo ? evaluated : addStackSloAssessment(evaluated, subject, solver);
+  return { kind: "stack", result, areTargetsMet: meetsTargets(result.assessment) };
+}
