@@ -1,4 +1,5 @@
 import type { Problem } from "../input/diagnostics/inputProblem.js";
+import { compareJob, createRequestForDesigns } from "../jobs/compare.js";
 import { runJob } from "../jobs/run.js";
 import { createPlan } from "../planner/createPlan.js";
 import { allowsRecoverySite } from "../planner/recovery/recoverySelection.js";
@@ -12,7 +13,6 @@ import type { StackResult } from "../results/serviceStackResult.js";
 import type { StackPlanResult } from "../results/stackPlanResultSchema.js";
 import type { ExpectedMetricCheck } from "../results/verifyResultSchema.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
-import { compareDesigns } from "../study/compare/compareDesigns.js";
 import { simulatePlatformDrill } from "../study/drill/simulatePlatformDrill.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../study/method/solverRunOptions.js";
 import type { SimulateOptions } from "./argumentValidation.js";
@@ -117,10 +117,8 @@ export function compare(
   const runOptions = resolveRunOptions(options);
   if (!Array.isArray(scenarios) || scenarios.length < 2)
     throw createArgumentError("scenarios", "must be a list of two or more");
-  return compareDesigns(
-    scenarios.map((scenario) => parseScenarioWithDesign(scenario, overrides)),
-    runOptions,
-  );
+  const clusters = scenarios.map((scenario) => parseScenarioWithDesign(scenario, overrides));
+  return compareJob(createRequestForDesigns(clusters, []), runOptions).result as ComparisonResult;
 }
 
 /**

@@ -1,5 +1,7 @@
 import { unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
+import { MAX_SWEEP_POINTS, resolveSweepPoints, sweepDesigns } from "../jobs/compare/sweep.js";
+import { compareJob, createRequestForDesigns } from "../jobs/compare.js";
 import { resolveClusterOrStackOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
 import { listEntries, unique } from "../kernel/collections.js";
 import { type StackComparisonResult, stackComparisonResultSchema } from "../results/comparisonResultSchema.js";
@@ -7,10 +9,9 @@ import { toPublicResult } from "../results/json.js";
 import { getSweepResultSchema, type SweepAxis, type SweepResult } from "../results/sweepResultSchema.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseScenario } from "../scenario/parseScenario.js";
-import { compareDesigns } from "../study/compare/compareDesigns.js";
-import { type ComparedScenario, withDistinctTitles } from "../study/compare/comparedScenario.js";
-import { runParameterSweep, SWEEP_EVENT_BUDGETS } from "../study/compare/parameterSweep.js";
+import type { ComparedScenario } from "../study/compare/comparedScenario.js";
 import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
+import { SWEEP_EVENT_BUDGETS } from "../study/method/solverRunOptions.js";
 import {
   createArgumentError,
   requireStringOverrides,
@@ -20,7 +21,6 @@ import {
   toScenarioText,
 } from "./argumentValidation.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { MAX_SWEEP_POINTS, resolveSweepPoints } from "./resolveSweepPoints.js";
 
 const load = (text: string, name: string, overrides: ScenarioOverrides): ComparedScenario =>
   resolveClusterOrStackOrThrow(unwrapOrThrowInputError(parseScenario(text, name, loadPresetCatalog(), overrides)));
@@ -49,7 +49,8 @@ export function compareStacks(
   const contenders = throwAsScenarioError(() =>
     scenarios.map((scenario, i) => load(toScenarioText(scenario), names[i]!, requireStringOverrides(overrides))),
   );
-  return toPublicResult(stackComparisonResultSchema, compareDesigns(withDistinctTitles(contenders, names), runOptions));
+  const { result } = compareJob(createRequestForDesigns(contenders, names), runOptions);
+  return toPublicResult(stackComparisonResultSchema, result);
 }
 
 /** The values to try for each path of a scenario: `{ nodes: [3, 4], mttr: ["4h", "24h"] }`. */
@@ -78,7 +79,7 @@ export function sweep(
   const queries = throwAsScenarioError(() =>
     resolveSweepPoints(axes, "vary", (point) => load(text, "scenario", { ...fixed, ...point })),
   );
-  const result = runParameterSweep(axes, queries, runOptions);
+  const { result } = sweepDesigns(axes, queries, runOptions);
   return toPublicResult(getSweepResultSchema(result), result);
 }
 

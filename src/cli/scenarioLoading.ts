@@ -1,7 +1,11 @@
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import type { ParsedValidScenario } from "../jobs/requests/resolveScenarioDesigns.js";
-import { resolveClusterOrStackOrThrow, resolveDesignOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
+import {
+  resolveClusterOrStackOrThrow,
+  resolveDesignOrThrow,
+  withTitleOfDesign,
+} from "../jobs/requests/resolveScenarioDesigns.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../scenario/parseScenario.js";
@@ -25,11 +29,7 @@ export function readDesignScenario(file: string | undefined, overrides: Scenario
     );
   }
   const parsed = readScenarioWithFlags(file, architecture ?? platform ?? `${gpus} GPUs`, overrides);
-  if (file !== undefined) return parsed;
-  // Use the canonical spelling of what was named as the title, however the flag spelled it.
-  const { scenario } = parsed;
-  const title = (architecture === undefined && scenario.platform?.name) || scenario.architecture;
-  return { ...parsed, scenario: { ...scenario, title } };
+  return file === undefined ? withTitleOfDesign(parsed, overrides) : parsed;
 }
 
 /**

@@ -1,24 +1,24 @@
 import type { Argv } from "yargs";
 import {
-  catchInputProblems,
   createInputError,
-  InputError,
   runStepsCollectingProblems,
   runStepsCollectingProblemsAsync,
 } from "../../input/diagnostics/inputError.js";
+import type { CompareRequest } from "../../jobs/compare.js";
+import {
+  compareJob,
+  createRequestForArchitectures,
+  createRequestForDesigns,
+  MAX_COMPARED_SERVICES,
+} from "../../jobs/compare.js";
 import { findProduct } from "../../platforms/products.js";
 import { formatComparisonAnswer } from "../../report/answer/comparisonAnswer.js";
 import { formatComparisonDetails } from "../../report/comparison/detailsText.js";
 import { formatResultsCsv } from "../../report/csv.js";
-import { meetsTargets } from "../../results/assessmentSchema.js";
 import { stackComparisonResultSchema } from "../../results/comparisonResultSchema.js";
 import { createJsonFormatter } from "../../results/json.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
-import { countCopiesForEqualWorkload, type EqualWorkloadSizing } from "../../study/compare/clusterCountForWorkload.js";
-import { compareDesigns } from "../../study/compare/compareDesigns.js";
-import { type ComparedScenario, isCluster, withDistinctTitles } from "../../study/compare/comparedScenario.js";
-import { addCostOrder } from "../../study/compare/costOrder.js";
-import { sizeForEqualWorkload } from "../../study/compare/sizeForEqualWorkload.js";
+import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
 import { type Flags, listRepeatedFlagValues, parseIntegerFlag, stringFlag } from "../flags/flagHelpers.js";
@@ -31,7 +31,7 @@ import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import { loadComparedScenario, loadScenarioAndClusterDesign, peekScenarioDesign } from "../scenarioLoading.js";
-import { ExitCode } from "../terminal/exitCodes.js";
+import { toExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine } from "../terminal/progressLine.js";
 
 export const command = "compare [scenario] [others..]";
@@ -40,8 +40,6 @@ export const listFlags = ["arch", "platform", "nodes"];
 
 const SERVICES_HELP =
   "Number of services that every design must run. Default: 1, or one fewer than --nodes if n+1 or n+m is listed.";
-/** More services than this are a fleet, not a cluster and its alternatives. */
-const MAX_SERVICES = 1000;
 
 export const builder = (yargs: Argv): Argv =>
   withOutputFlags(withEvaluationMethodFlags(withSloFlags(withScenarioFlags(yargs))), [
@@ -55,7 +53,7 @@ export const builder = (yargs: Argv): Argv =>
 
 export const parseCommandInputs = (flags: Flags) =>
   runStepsCollectingProblemsAsync(
-    () => readContenders(flags),
+    () => readCompareRequest(flags),
     () => parseEvaluationMethodFlags(flags),
     () => validateOutputPathFlag(flags, "csv", [".csv"]),
     () => parseChartAndReportFlags(flags),
@@ -63,8 +61,9 @@ export const parseCommandInputs = (flags: Flags) =>
 
 /** Compares the designs and reports which differences are statistically significant. */
 export async function handler(flags: Flags): Promise<number> {
-  const [{ contenders, work: workload }, options, csv, visuals] = await parseCommandInputs(flags);
-  const comparison = compareDesigns(contenders, options, workload);
+  const [request, options, csv, visuals] = await parseCommandInputs(flags);
+  const outcome = compareJob(request, options);
+  const comparison = outcome.result;
   clearProgressLine();
   warnOfUnusedMethodFlags(flags, comparison.results);
   const origin = { scenarios: listScenarioFiles(flags) };
@@ -81,7 +80,7 @@ export async function handler(flags: Flags): Promise<number> {
         flags.details ? formatComparisonDetails : formatComparisonAnswer,
       ),
   );
-  return comparison.results.every(({ assessment }) => meetsTargets(assessment)) ? ExitCode.DONE : ExitCode.MISSED;
+  return toExitCode(outcome);
 }
 
 /** Lists the scenario files on the command line. */
@@ -94,7 +93,7 @@ const listScenarioFiles = (flags: Flags): string[] => [
  * Reads the designs to compare and their common workload.
  * @throws InputError
  */
-function readContenders(flags: Flags): { contenders: readonly ComparedScenario[]; work: EqualWorkloadSizing } {
+function readCompareRequest(flags: Flags): CompareRequest {
   const overrides = readScenarioOverrides(flags);
   const files = listScenarioFiles(flags);
   const names = overrides.architecture?.split(",").map((name) => name.trim());
@@ -104,23 +103,17 @@ function readContenders(flags: Flags): { contenders: readonly ComparedScenario[]
     const contenders = runStepsCollectingProblems(
       ...variants.map((variant) => () => loadScenarioAndClusterDesign(files[0], variant)),
     );
-    return { contenders, work: countCopiesForEqualWorkload(contenders, services) };
+    return createRequestForDesigns(contenders, files, services);
   }
-  if (names === undefined || names.length === 1 || files.length > 1) {
-    const contenders = readUnsized(files, names, overrides);
-    if (services !== undefined && !contenders.every(isCluster))
-      throw createInputError("--services", "does not apply to a stack, which lists its own services; remove it");
-    return { contenders, work: countCopiesForEqualWorkload(contenders, services) };
-  }
+  if (names === undefined || names.length === 1 || files.length > 1)
+    return createRequestForDesigns(readUnsized(files, names, overrides), files, services);
   const [file] = files;
   const { nodes, architecture: _, ...others } = overrides;
   const stated = file === undefined ? {} : peekScenarioDesign(file);
-  const request = { services, nodes: nodes ?? stated.nodes?.toString(), architecture: stated.architecture };
-  const resolve = (sizing: ScenarioOverrides) =>
-    catchInputProblems(() => loadScenarioAndClusterDesign(file, { ...others, ...sizing }));
-  const sized = sizeForEqualWorkload(names, request, resolve);
-  if ("problems" in sized) throw new InputError(sized.problems);
-  return addCostOrder(sized, resolve);
+  const workload = { services, nodes: nodes ?? stated.nodes?.toString(), architecture: stated.architecture };
+  return createRequestForArchitectures(names, workload, (sizing) =>
+    loadScenarioAndClusterDesign(file, { ...others, ...sizing }),
+  );
 }
 
 /**
@@ -151,8 +144,12 @@ function listVariants({
 function parseServiceCount(text: unknown): number | undefined {
   if (text === undefined) return undefined;
   const services = parseIntegerFlag("--services", text, 1);
-  if (services > MAX_SERVICES)
-    throw createInputError("--services", `${services} is more than the limit of ${MAX_SERVICES}`, `${MAX_SERVICES}`);
+  if (services > MAX_COMPARED_SERVICES)
+    throw createInputError(
+      "--services",
+      `${services} is more than the limit of ${MAX_COMPARED_SERVICES}`,
+      `${MAX_COMPARED_SERVICES}`,
+    );
   return services;
 }
 
@@ -168,7 +165,7 @@ function readUnsized(
         ),
       )
     : files.map((file) => loadComparedScenario(file, overrides));
-  if (contenders.length > 1) return withDistinctTitles(contenders, files);
+  if (contenders.length > 1) return contenders;
   if (contenders[0]?.scenario.stack)
     throw createInputError(
       "compare",

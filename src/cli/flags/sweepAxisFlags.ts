@@ -1,10 +1,10 @@
 import type { z } from "zod";
-import { MAX_SWEEP_POINTS } from "../../api/resolveSweepPoints.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { type AcceptedInputShapes, getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { formatAmbiguousValueWarning } from "../../input/units/quantityParser.js";
+import { MAX_SWEEP_POINTS } from "../../jobs/compare/sweep.js";
 import type { SweepAxis } from "../../results/sweepResultSchema.js";
 import { scenarioSchema } from "../../scenario/schema.js";
 import { printInputWarnings } from "../terminal/inputWarnings.js";

@@ -2,6 +2,7 @@ import type { DesignValidationError } from "../../architectures/architecture.js"
 import { InputError } from "../../input/diagnostics/inputError.js";
 import { unique } from "../../kernel/collections.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
+import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import type { ScenarioParseResult } from "../../scenario/parseScenario.js";
 import type { Scenario, ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
 import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
@@ -16,6 +17,16 @@ const OTHER_COMMAND_HINTS = {
 
 /** A successfully parsed scenario. */
 export type ParsedValidScenario = Extract<ScenarioParseResult, { scenario: Scenario }>;
+
+/** Titles a scenario that has no file by the architecture or platform that the overrides name, in its canonical spelling. */
+export function withTitleOfDesign(
+  parsed: ParsedValidScenario,
+  { architecture }: ScenarioOverrides,
+): ParsedValidScenario {
+  const { scenario } = parsed;
+  const title = (architecture === undefined && scenario.platform?.name) || scenario.architecture;
+  return { ...parsed, scenario: { ...scenario, title } };
+}
 
 /** Lists the services of a stack that are clusters with nodes of their own. */
 export const listClusterNames = ({ members }: ServiceStackSpec): string[] =>

@@ -29,12 +29,6 @@ export type SweepPointDesignOrProblems<Query extends ComparedScenario = Scenario
   | Query
   | { readonly problems: readonly Problem[] };
 
-/**
- * The event budgets of each point of a sweep by default. That for the mean time to the first outage is small, because a
- * sweep does not show it.
- */
-export const SWEEP_EVENT_BUDGETS = { maxEvents: 200_000, mttfEvents: 1_000 } as const;
-
 const evaluateCellTask = registerTaskFunction(
   "cell",
   ({ options, ...query }: ComparedScenario & { readonly options: SolverRunOptions }): ClusterOrStackResult => {

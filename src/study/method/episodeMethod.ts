@@ -11,11 +11,10 @@ import { type EpisodeSolution, solveEpisodes } from "../../solvers/episodes/solv
 import { buildMeasurementSpec } from "./buildMeasurementSpec.js";
 import type { SolverMethodChoice, SolverSelectionMetrics } from "./chooseSolverMethod.js";
 import type { SolverRunOptions } from "./solverRunOptions.js";
+import { EPISODE_FALLBACK_WARNING_CODE } from "./solverRunOptions.js";
 import { hasLargeStateVector } from "./stateSpaceSize.js";
 
 const FALLBACK_REASONS = { ...EPISODE_REFUSALS, stack: "they apply to one cluster, not to a stack of services" };
-
-export const EPISODE_FALLBACK_WARNING_CODE = "episodes-not-used";
 
 /** Returns the warning that `--method episodes` fell back to `auto`. */
 export const warnOfEpisodeFallback = (reason: keyof typeof FALLBACK_REASONS): ModelMetrics["warnings"][number] => ({

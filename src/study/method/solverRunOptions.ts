@@ -79,3 +79,12 @@ export const DEFAULT_RUN_OPTIONS: SolverRunOptions = {
   mttfEvents: 300_000,
   level: 0.95,
 };
+
+/**
+ * The event budgets of each point of a sweep by default. That for the mean time to the first outage is small, because a
+ * sweep does not show it.
+ */
+export const SWEEP_EVENT_BUDGETS = { maxEvents: 200_000, mttfEvents: 1_000 } as const;
+
+/** The code of the warning that "episodes" was asked for, and another method was used. */
+export const EPISODE_FALLBACK_WARNING_CODE = "episodes-not-used";

@@ -1,18 +1,13 @@
 import type { Argv } from "yargs";
-import { resolveSweepPoints } from "../../../api/resolveSweepPoints.js";
 import { runStepsCollectingProblemsAsync } from "../../../input/diagnostics/inputError.js";
+import { resolveSweepPoints, sweepDesigns } from "../../../jobs/compare/sweep.js";
 import { formatSweepCsv } from "../../../report/comparison/sweepCsv.js";
 import { formatSweepDetails, formatSweepText } from "../../../report/comparison/sweepText.js";
-import { meetsTargets } from "../../../results/assessmentSchema.js";
 import { createJsonFormatter } from "../../../results/json.js";
-import { toNamedRunResults } from "../../../results/namedRunResults.js";
 import { getSweepResultSchema, type SweepAxis } from "../../../results/sweepResultSchema.js";
 import type { ComparedScenario } from "../../../study/compare/comparedScenario.js";
-import {
-  runParameterSweep,
-  SWEEP_EVENT_BUDGETS,
-  type SweepPointDesignOrProblems,
-} from "../../../study/compare/parameterSweep.js";
+import type { SweepPointDesignOrProblems } from "../../../study/compare/parameterSweep.js";
+import { SWEEP_EVENT_BUDGETS } from "../../../study/method/solverRunOptions.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
 import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../../flags/evaluationMethodFlags.js";
 import { type Flags, stringFlag } from "../../flags/flagHelpers.js";
@@ -26,7 +21,7 @@ import { writeFileAtomically } from "../../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { loadComparedScenario } from "../../scenarioLoading.js";
-import { ExitCode } from "../../terminal/exitCodes.js";
+import { toExitCode } from "../../terminal/exitCodes.js";
 import { clearProgressLine } from "../../terminal/progressLine.js";
 
 export const command = "sweep [scenario]";
@@ -62,7 +57,8 @@ export const parseCommandInputs = (flags: Flags) =>
 /** Evaluates every combination. The exit code is 1 if there are objectives and no combination meets them. */
 export async function handler(flags: Flags): Promise<number> {
   const [{ vary, questions: queries }, options, csv, visuals] = await parseCommandInputs(flags);
-  const sweep = runParameterSweep(vary, queries, { ...options, mttfEvents: SWEEP_EVENT_BUDGETS.mttfEvents });
+  const outcome = sweepDesigns(vary, queries, { ...options, mttfEvents: SWEEP_EVENT_BUDGETS.mttfEvents });
+  const sweep = outcome.result;
   clearProgressLine();
   const origin = { scenarios: [flags.scenario as string | undefined] };
   await writeFilesAndPrint(
@@ -78,7 +74,7 @@ export async function handler(flags: Flags): Promise<number> {
         flags.details ? formatSweepDetails : formatSweepText,
       ),
   );
-  return toNamedRunResults(sweep).some(({ assessment }) => meetsTargets(assessment)) ? ExitCode.DONE : ExitCode.MISSED;
+  return toExitCode(outcome);
 }
 
 /**

@@ -1,26 +1,27 @@
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
-import {
-  catchInputProblems,
-  createInputError,
-  unwrapOrThrowInputError,
-} from "../../../input/diagnostics/inputError.js";
+import { createInputError, unwrapOrThrowInputError } from "../../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../../input/diagnostics/inputProblem.js";
-import { resolveClusterOrStackOrThrow, resolveDesignOrThrow } from "../../../jobs/requests/resolveScenarioDesigns.js";
+import {
+  compareJob,
+  createRequestForArchitectures,
+  createRequestForDesigns,
+  MAX_COMPARED_SERVICES,
+} from "../../../jobs/compare.js";
+import {
+  resolveClusterOrStackOrThrow,
+  resolveDesignOrThrow,
+  withTitleOfDesign,
+} from "../../../jobs/requests/resolveScenarioDesigns.js";
 import { formatPurchaseName, listComparedDesigns } from "../../../report/comparison/comparedDesigns.js";
 import { formatResultsCsv } from "../../../report/csv.js";
 import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../../scenario/parseScenario.js";
 import { serializeScenario } from "../../../scenario/serializeScenario.js";
-import { createCachingEvaluator } from "../../../study/compare/cachingEvaluator.js";
-import { countCopiesForEqualWorkload } from "../../../study/compare/clusterCountForWorkload.js";
-import { compareDesigns } from "../../../study/compare/compareDesigns.js";
-import { type ComparedScenario, isCluster, withDistinctTitles } from "../../../study/compare/comparedScenario.js";
-import { addCostOrder } from "../../../study/compare/costOrder.js";
-import { type SizedDesigns, sizeForEqualWorkload } from "../../../study/compare/sizeForEqualWorkload.js";
-import { EPISODE_FALLBACK_WARNING_CODE } from "../../../study/method/episodeMethod.js";
+import type { ComparedScenario } from "../../../study/compare/comparedScenario.js";
+import type { ScenarioWithDesign } from "../../../study/evaluateDesign.js";
 import type { SolverRunOptions } from "../../../study/method/solverRunOptions.js";
-import { DEFAULT_RUN_OPTIONS } from "../../../study/method/solverRunOptions.js";
+import { DEFAULT_RUN_OPTIONS, EPISODE_FALLBACK_WARNING_CODE } from "../../../study/method/solverRunOptions.js";
 import { type Form, toArguments, toOverrides } from "../../forms/field.js";
 import { ARCHITECTURES_FIELD, COMPARE_FIELDS, WORK_FIELDS } from "../../forms/jobFields.js";
 import { displayAnswer, type JobAnswer } from "./jobAnswer.js";
@@ -36,16 +37,13 @@ export interface ComparisonAnswer extends JobAnswer {
   readonly clusters: readonly ComparedCluster[];
 }
 
-/** The most services, as on the command line. */
-const MAX_SERVICES = 1000;
-
 function parseServices(text = ""): number | undefined {
   if (text.trim() === "") return undefined;
   const services = Number(text);
-  if (Number.isInteger(services) && services >= 1 && services <= MAX_SERVICES) return services;
+  if (Number.isInteger(services) && services >= 1 && services <= MAX_COMPARED_SERVICES) return services;
   throw createInputError(
     "--services",
-    `${quoteValueForMessage(text)} is not a whole number from 1 to ${MAX_SERVICES}`,
+    `${quoteValueForMessage(text)} is not a whole number from 1 to ${MAX_COMPARED_SERVICES}`,
     "5",
   );
 }
@@ -86,13 +84,11 @@ export function answerComparison(
   function readScenarios() {
     if (files.length < 2) throw createInputError("--scenarios", "add a second design in Simulate");
     const parsed = files.map(({ name, text }) => resolveClusterOrStackOrThrow(parse(name, text, stated)));
-    const contenders = withDistinctTitles(
-      parsed,
-      files.map(({ name }) => name),
-    );
     return {
-      contenders,
-      work: countCopiesForEqualWorkload(contenders),
+      request: createRequestForDesigns(
+        parsed,
+        files.map(({ name }) => name),
+      ),
       texts: files.map(({ text }) => write(text, stated)),
     };
   }
@@ -101,23 +97,23 @@ export function answerComparison(
     const names = form.arch?.split(",").filter(Boolean) ?? [];
     if (names.length < 2) throw createInputError("--arch", "tick at least two");
     const sizings = new Map<ComparedScenario, ScenarioOverrides>();
-    const resolve = (sizing: ScenarioOverrides) =>
-      catchInputProblems(() => {
-        const query = resolveDesignOrThrow(parse("the scenario", "{}", { ...stated, ...sizing }));
-        sizings.set(query, sizing);
-        return query;
-      });
-    const sized = unwrapOrThrowInputError<SizedDesigns>(
-      sizeForEqualWorkload(names, { services: parseServices(form.services) }, resolve),
-    );
-    const texts = sized.contenders.map((query) => write("{}", { ...sizings.get(query), ...stated }));
-    return { ...(isComplete ? addCostOrder(sized, resolve) : sized), texts };
+    const build = (sizing: ScenarioOverrides): ScenarioWithDesign => {
+      const query = resolveDesignOrThrow(
+        withTitleOfDesign(parse("the scenario", "{}", { ...stated, ...sizing }), sizing),
+      );
+      sizings.set(query, sizing);
+      return query;
+    };
+    const workload = { services: parseServices(form.services) };
+    const request = createRequestForArchitectures(names, workload, build, { skipCostOrder: !isComplete });
+    return { request, texts: request.contenders.map((query) => write("{}", { ...sizings.get(query), ...stated })) };
   }
 
-  const { contenders, work, texts } = scenarios ? readScenarios() : sizeArchitectures();
-  const options = effort === "estimate" ? ESTIMATE_OPTIONS : DEFAULT_RUN_OPTIONS;
-  const result = compareDesigns(contenders, options, work, createCachingEvaluator(isComplete));
-  const answer = displayAnswer({ kind: "comparison", result }, fields);
+  const { request, texts } = scenarios ? readScenarios() : sizeArchitectures();
+  const solver = effort === "estimate" ? ESTIMATE_OPTIONS : DEFAULT_RUN_OPTIONS;
+  const outcome = compareJob(request, solver, { keepSamples: true, skipBadYears: !isComplete });
+  const { result } = outcome;
+  const answer = displayAnswer(outcome, fields);
   return {
     ...answer,
     // The user has not asked for a method.
@@ -125,9 +121,8 @@ export function answerComparison(
     ...(isComplete && { csv: formatResultsCsv(result.results) }),
     command: ["compare", ...files.map(({ name }) => name), ...toArguments(fields, form)],
     files,
-    clusters: listComparedDesigns(result).flatMap((design) => {
-      const index = design.purchase.design;
-      return isCluster(contenders[index]) ? { name: formatPurchaseName(design), scenario: texts[index] } : [];
-    }),
+    clusters: listComparedDesigns(result).flatMap((design) =>
+      design.services ? [] : { name: formatPurchaseName(design), scenario: texts[design.purchase.design] },
+    ),
   };
 }

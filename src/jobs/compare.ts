@@ -1,0 +1,81 @@
+// Compares designs: `hasim compare`, the library's `compare` and `compareStacks`, and the page's Compare tab.
+
+import { catchInputProblems, createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
+import { meetsTargets } from "../results/assessmentSchema.js";
+import type { StackComparisonResult } from "../results/comparisonResultSchema.js";
+import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
+import { createCachingEvaluator } from "../study/compare/cachingEvaluator.js";
+import type { EqualWorkloadSizing } from "../study/compare/clusterCountForWorkload.js";
+import { countCopiesForEqualWorkload } from "../study/compare/clusterCountForWorkload.js";
+import { compareDesigns } from "../study/compare/compareDesigns.js";
+import type { ComparedScenario } from "../study/compare/comparedScenario.js";
+import { isCluster, withDistinctTitles } from "../study/compare/comparedScenario.js";
+import { addCostOrder } from "../study/compare/costOrder.js";
+import { evaluateClusters } from "../study/compare/evaluateClusters.js";
+import type { DesignFromOverridesFn, SizedDesigns, WorkloadRequest } from "../study/compare/sizeForEqualWorkload.js";
+import { sizeForEqualWorkload } from "../study/compare/sizeForEqualWorkload.js";
+import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
+import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
+import type { JobOutcome } from "./jobOutcome.js";
+/** The designs to compare, and the number of copies of each that their common work takes. */
+export interface CompareRequest {
+  readonly contenders: readonly ComparedScenario[];
+  readonly work: EqualWorkloadSizing;
+}
+
+/** What the page does differently. */
+interface CompareJobOptions {
+  /** Keeps the samples in this thread, so that a later comparison with another availability target simulates nothing. */
+  readonly keepSamples?: boolean;
+  /** With `keepSamples`, leaves out the cost of a bad year, so that another price needs no simulation either. */
+  readonly skipBadYears?: boolean;
+}
+
+/** More services than this are a fleet, not a cluster and its alternatives. */
+export const MAX_COMPARED_SERVICES = 1000;
+
+/**
+ * Takes designs as they are, with enough copies of each to run the same services.
+ * @param names one for each design, such as its file. They tell stacks with the same title apart.
+ * @param services default: as many as the largest design runs.
+ * @throws InputError
+ */
+export function createRequestForDesigns(
+  designs: readonly ComparedScenario[],
+  names: readonly string[],
+  services?: number,
+): CompareRequest {
+  if (services !== undefined && !designs.every(isCluster))
+    throw createInputError("--services", "does not apply to a stack, which lists its own services; remove it");
+  const contenders = withDistinctTitles(designs, names);
+  return { contenders, work: countCopiesForEqualWorkload(contenders, services) };
+}
+
+/**
+ * Sizes each architecture for the same work.
+ * @param build builds the user's scenario with the architecture and size in these overrides. It may throw `InputError`.
+ * @param options `skipCostOrder` leaves out the prices for other workloads, which only the details show.
+ * @throws InputError with the problems of all architectures.
+ */
+export function createRequestForArchitectures(
+  names: readonly string[],
+  workload: WorkloadRequest,
+  build: (sizing: ScenarioOverrides) => ScenarioWithDesign,
+  { skipCostOrder }: { readonly skipCostOrder?: boolean } = {},
+): CompareRequest {
+  const resolve: DesignFromOverridesFn = (sizing) => catchInputProblems(() => build(sizing));
+  const sized = unwrapOrThrowInputError<SizedDesigns>(sizeForEqualWorkload(names, workload, resolve));
+  return skipCostOrder ? sized : addCostOrder(sized, resolve);
+}
+
+/** Evaluates the designs under the same failures. The targets are met only if every design meets its own. */
+export function compareJob(
+  { contenders, work }: CompareRequest,
+  solver: SolverRunOptions,
+  { keepSamples, skipBadYears }: CompareJobOptions = {},
+): JobOutcome<"comparison", StackComparisonResult> {
+  const evaluate = keepSamples ? createCachingEvaluator(!skipBadYears) : evaluateClusters;
+  const result = compareDesigns(contenders, solver, work, evaluate);
+  const areTargetsMet = result.results.every(({ assessment }) => meetsTargets(assessment));
+  return { kind: "comparison", result, areTargetsMet };
+}
