@@ -77,7 +77,7 @@ function sweepRecovery() {
 function planGrowth() {
   const service = "{demand: 4000/s, capacityPerNode: 1500/s, growth: 40%}";
   const text = `title: Three years of growth\nneeds: {services: [${service}], objectives: {availability: 99.95%}, horizon: 3y}`;
-  return planCapacity({ text, fileName: "gallery", catalog: loadPresetCatalog() }, { zones: 3 });
+  return planCapacity({ text, fileName: "gallery", catalog: loadPresetCatalog() }, { zones: 3 }).result;
 }
 
 const file = resolve(process.argv[2] ?? ".cache/gallery.html");

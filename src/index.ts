@@ -35,7 +35,6 @@ export {
   reviewFiles,
   reviewRepository,
 } from "./api/importConfigFiles.js";
-export type { InventoryCapacityOptions } from "./api/inventoryCapacity.js";
 /** The functions that correspond to commands. */
 export {
   check,
@@ -188,7 +187,7 @@ export type { MeasuredRestores } from "./importers/recovery/restoreTable.js";
 export type { TierTable } from "./importers/recovery/tierTable.js";
 export type { ImportedSlo } from "./importers/slo/selectStrictestSlo.js";
 export type { Problem } from "./input/diagnostics/inputProblem.js";
-export type { PurchaseOptions } from "./jobs/requests/purchaseOptions.js";
+export type { InventoryCapacityOptions, PurchaseOptions } from "./jobs/requests/purchaseOptions.js";
 export type {
   Distribution,
   /** @deprecated Use `Distribution`. */

@@ -1,10 +1,11 @@
 import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
-import { PURCHASE_OPTION_NAMES, type PurchaseOptions, parsePurchaseOptions } from "../jobs/requests/purchaseOptions.js";
+import { LOAD_PURCHASE_OPTIONS, type LoadPurchaseOptions } from "../jobs/requests/loadOptions.js";
+import type { InventoryCapacityOptions } from "../jobs/requests/purchaseOptions.js";
+import { PURCHASE_OPTION_NAMES, type PurchaseOptions } from "../jobs/requests/purchaseOptions.js";
 import { parseStartDate } from "../jobs/requests/startDate.js";
+import { sizeJob } from "../jobs/size.js";
 import { isObject } from "../kernel/collections.js";
-import { planCapacity } from "../planner/sizing/capacity/planCapacity.js";
-import { planPoolCapacity } from "../planner/sizing/capacity/planPoolCapacity.js";
-import { isStackPlanRequest } from "../planner/stack/stackPlanRequest.js";
+import { isStackPlanRequest } from "../planner/request/planRequest.js";
 import type { CapacityPlanResult } from "../results/capacityResultSchema.js";
 import type { InventoryCapacityResult } from "../results/inventoryCapacityResultSchema.js";
 import type { PoolCapacityResult } from "../results/poolCapacityResultSchema.js";
@@ -21,12 +22,9 @@ import {
   throwAsScenarioError,
   toPlanRequest,
   toScenarioText,
-  unwrapOrThrowScenarioError,
   type Validator,
   validateOptions,
 } from "./argumentValidation.js";
-import { type InventoryCapacityOptions, planInventoryPurchase } from "./inventoryCapacity.js";
-import { LOAD_PURCHASE_OPTIONS, type LoadPurchaseOptions, parseLoadPurchaseOptions } from "./loadCapacity.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 import { selectStackService } from "./selectStackService.js";
 import { selectTrace } from "./selectTrace.js";
@@ -71,18 +69,18 @@ export function capacity(
 ): CapacityPlanResult | PoolCapacityResult {
   const request = toPlanRequest(scenario, overrides);
   if (isStackPlanRequest(request)) {
-    const purchase = throwAsScenarioError(() => parsePurchaseOptions(validateOptions(options, PURCHASE_VALIDATORS)));
-    return unwrapOrThrowScenarioError(planPoolCapacity(request, purchase));
+    const purchase = validateOptions(options, PURCHASE_VALIDATORS);
+    return throwAsScenarioError(() => sizeJob({ kind: "poolCapacity", scenario: request, purchase })).result;
   }
   const validators = Object.fromEntries(LOAD_PURCHASE_OPTIONS.map((name) => [name, PURCHASE_VALIDATORS[name]]));
-  const { zones, from, ...terms } = validateOptions(options as CapacityOptions, {
+  const { zones, from, ...purchase } = validateOptions(options as CapacityOptions, {
     ...(validators as Record<keyof LoadPurchaseOptions, Validator>),
     zones: isIntegerFrom(2),
     from: isText,
   });
-  const purchase = throwAsScenarioError(() => parseLoadPurchaseOptions(terms));
   const dateAfter = from === undefined ? undefined : throwAsScenarioError(() => parseStartDate(from, "options.from"));
-  return unwrapOrThrowScenarioError(planCapacity(request, { zones, dateAfter, purchase }));
+  return throwAsScenarioError(() => sizeJob({ kind: "capacity", scenario: request, zones, dateAfter, purchase }))
+    .result;
 }
 
 const isScalar = (value: unknown): boolean => typeof value === "string" || typeof value === "number";
@@ -113,10 +111,9 @@ export function planPurchase(
 ): InventoryCapacityResult {
   if (inventory?.kind !== "inventory")
     throw createArgumentError("inventory", "must be an inventory from parseCapacityFile");
-  const valid = validateOptions(options, { ...PURCHASE_VALIDATORS, cluster: isText });
-  return throwAsScenarioError(
-    () => planInventoryPurchase(inventory, valid, requireStringOverrides(overrides), loadPresetCatalog()).result,
-  );
+  const purchase = validateOptions(options, { ...PURCHASE_VALIDATORS, cluster: isText });
+  const scenario = { catalog: loadPresetCatalog(), overrides: requireStringOverrides(overrides) };
+  return throwAsScenarioError(() => sizeJob({ kind: "inventoryCapacity", inventory, scenario, purchase })).result;
 }
 
 /** Selects what `trace` shows. By default, that is the first simulated outage. */

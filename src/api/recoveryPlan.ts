@@ -16,6 +16,7 @@ import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { formatDataSize } from "../input/format/numbers.js";
 import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { parseDataRate } from "../input/units/dataSize.js";
+import type { InventoryCapacityOptions } from "../jobs/requests/purchaseOptions.js";
 import { parsePurchaseOptions, RECOVERY_HOST_OPTIONS, toFlagName } from "../jobs/requests/purchaseOptions.js";
 import { selectCluster } from "../jobs/requests/selectCluster.js";
 import { isObject } from "../kernel/collections.js";
@@ -41,7 +42,6 @@ import {
 import { PURCHASE_VALIDATORS } from "./capacityAndTrace.js";
 import type { CapacityFileOptions } from "./capacityInputs.js";
 import { CapacityFileReader } from "./capacityInputs.js";
-import type { InventoryCapacityOptions } from "./inventoryCapacity.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 
 /** The options of a plan for the loss of a whole site. Those for hosts apply to an inventory, as in `planPurchase`. */

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import type { CapacityFileReader } from "../api/capacityInputs.js";
 import type { RecoveryPlanOptions } from "../api/recoveryPlan.js";
 import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
-import type { ColumnUse } from "../importers/tables/columns.js";
 import type { InputFile } from "../importers/tables/sheets.js";
+import type { TableAccount } from "../jobs/requests/tableAccount.js";
 import { textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
 import { isFolder, listFolder, readInputBytes, readThirdPartyFile } from "./inputFiles.js";
@@ -13,10 +13,16 @@ import { isFolder, listFolder, readInputBytes, readThirdPartyFile } from "./inpu
 /** The files of RVTools' export to CSV that hasim reads. */
 const RVTOOLS_TAB = /^RVTools_tabv(?:Info|Host|CPU|Memory)\.csv$/i;
 
-/** What the command's files held, if it takes inventories. */
-let given: Inventory | LoadHistory | undefined;
-let columns: readonly ColumnUse[] = [];
-let quoted: Awaited<ReturnType<CapacityFileReader["readQuotes"]>> | undefined;
+/** The tables among a command's files. */
+export interface CommandTables extends Pick<RecoveryPlanOptions, "tiers" | "restores" | "quotes"> {
+  readonly inventory?: Inventory | undefined;
+  readonly history?: LoadHistory | undefined;
+  readonly account: TableAccount;
+  /** True if the command takes the file of its scenario as a table, so that it is not imported. */
+  readonly replacesScenario?: boolean;
+}
+
+export const NO_TABLES: CommandTables = { account: {} };
 
 const readColumnsFlag = ({ columns }: Flags): string => listRepeatedFlagValues(columns).join();
 const createReader = async (flags: Flags): Promise<CapacityFileReader> =>
@@ -52,39 +58,38 @@ export async function readMachineFiles(paths: readonly string[], flags: Flags): 
 }
 
 /**
- * Reads a command's files for `getCapacityInput` and `getQuotes`, and returns whether they are an inventory or a history of load. With a
- * stated demand, Kubernetes objects are config files, which describe the service to size.
+ * Reads the inventory or the history of load, if that is what the command was given, and the quotes. With a stated demand,
+ * Kubernetes objects are config files, which describe the service to size.
  * @throws InputError
  */
-export async function loadCapacityInput(flags: Flags): Promise<boolean> {
+export async function readCapacityTables(flags: Flags): Promise<CommandTables> {
   const files = openFiles([...listRepeatedFlagValues(flags.scenario), ...listRepeatedFlagValues(flags.files)]);
-  const reader = (files ?? flags.quotes ?? flags.columns) === undefined ? undefined : await createReader(flags);
-  given =
+  if ((files ?? flags.quotes ?? flags.columns) === undefined) return NO_TABLES;
+  const reader = await createReader(flags);
+  const read =
     files &&
-    (await reader!.read(files, {
+    (await reader.read(files, {
       loadUnit: flags["load-unit"] as string | undefined,
       onlyMachines:
         (flags.demand ?? flags.service) !== undefined ||
         listRepeatedFlagValues(flags.set).some((one) => /demand/.test(one)),
     }));
-  quoted = flags.quotes ? await reader!.readQuotes(readFile(String(flags.quotes))) : undefined;
-  columns = reader?.finish() ?? [];
-  return given !== undefined;
-}
-
-/** The files of a plan for the loss of a whole site. */
-export interface RecoveryFiles extends Pick<RecoveryPlanOptions, "tiers" | "restores" | "quotes"> {
-  /** Undefined for a stack. */
-  readonly inventory: Inventory | undefined;
+  const quoted = flags.quotes ? await reader.readQuotes(readFile(String(flags.quotes))) : undefined;
+  return {
+    ...(read?.kind === "load" ? { history: read } : { inventory: read }),
+    quotes: quoted?.quotes,
+    account: { columns: reader.finish(), skippedQuoteRows: quoted?.reading.skipped },
+    replacesScenario: read !== undefined,
+  };
 }
 
 /**
  * Reads the inventory, if that is what the command was given, and the tables of tiers, restores and quotes.
  * @throws InputError
  */
-export async function readRecoveryFiles(flags: Flags): Promise<RecoveryFiles> {
+export async function readRecoveryTables(flags: Flags): Promise<CommandTables> {
   const files = openFiles([...listRepeatedFlagValues(flags.scenario), ...listRepeatedFlagValues(flags.files)]);
-  if ((files ?? flags.tiers ?? flags.restores ?? flags.quotes) === undefined) return { inventory: undefined };
+  if ((files ?? flags.tiers ?? flags.restores ?? flags.quotes) === undefined) return NO_TABLES;
   const [reader, { readTierTable }, { readRestoreTable }] = await Promise.all([
     createReader(flags),
     import("../importers/recovery/tierTable.js"),
@@ -97,17 +102,6 @@ export async function readRecoveryFiles(flags: Flags): Promise<RecoveryFiles> {
   const restores = restoreFile && (await reader.readTable(restoreFile, readRestoreTable));
   const quotes = quoteFile && (await reader.readQuotes(quoteFile)).quotes;
   const read = files && (await reader.read(files, { onlyMachines: true }));
-  columns = reader.finish();
-  return { inventory: read?.kind === "inventory" ? read : undefined, tiers, restores, quotes };
+  const inventory = read?.kind === "inventory" ? read : undefined;
+  return { inventory, tiers, restores, quotes, account: { columns: reader.finish() } };
 }
-
-/** Returns the inventory or history that the running command was given, if it has `takesInventories`. */
-export const getCapacityInput = (): Inventory | LoadHistory | undefined => given;
-
-/** Returns the quotes that the running command was given, and how their table was read. */
-export const getQuotes = (): typeof quoted => quoted;
-
-/** Adds to a result how the columns of the running command's tables were read. */
-export const addColumnUses = <Result extends object>(
-  result: Result,
-): Result & { readonly columns?: readonly ColumnUse[] } => (columns[0] ? { ...result, columns } : result);

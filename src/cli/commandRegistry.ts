@@ -1,4 +1,5 @@
 import type { Argv } from "yargs";
+import type { CommandTables } from "./capacityFiles.js";
 import type { ImportedScenarioKind } from "./configImport.js";
 import { type Flags, listKnownFlags } from "./flags/flagHelpers.js";
 import { withFormatFlag } from "./flags/formatFlag.js";
@@ -12,13 +13,13 @@ export interface Command {
    * What the command makes of imported config files. Default: one cluster. Null if it reads no scenario.
    */
   readonly scope?: ImportedScenarioKind | null;
-  /** True if it takes an inventory or a history of load as it is, from `getCapacityInput`, and not as a scenario. */
-  readonly takesInventories?: boolean;
+  /** True if the notes on imported files never precede its answer on stdout. */
+  readonly printsNotesToStderr?: boolean;
   /**
-   * Reads files of its own. Returns true if they include its scenario, which is then not imported.
+   * Reads the tables among its files, which `parseCommandInputs` and `handler` then get.
    * @throws InputError
    */
-  readonly readOwnFiles?: (flags: Flags) => Promise<boolean>;
+  readonly readTables?: (flags: Flags) => Promise<CommandTables>;
   /** True if the command can run long and distributes its work. It then gets the flags for parallel computing. */
   readonly isLong?: boolean;
   /** The flags that take a list in this command, separated by commas or by repeating the flag. */
@@ -30,8 +31,8 @@ export interface Command {
    * Parses the command's flags and files without doing any work.
    * @throws InputError
    */
-  readonly parseCommandInputs?: (flags: Flags) => Promise<unknown>;
-  readonly handler: (flags: Flags) => Promise<number>;
+  readonly parseCommandInputs?: (flags: Flags, tables: CommandTables) => Promise<unknown>;
+  readonly handler: (flags: Flags, tables: CommandTables) => Promise<number>;
 }
 
 const COMMAND_LOADERS = {

@@ -2,6 +2,7 @@ import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { extractInputProblems, InputError, runStepsCollectingProblemsAsync } from "../input/diagnostics/inputError.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { findMalformedOverrides } from "../scenario/parseScenario.js";
+import type { CommandTables } from "./capacityFiles.js";
 import type { Command } from "./commandRegistry.js";
 import { isSameFlag } from "./flags/flagAliases.js";
 import type { Flags } from "./flags/flagHelpers.js";
@@ -14,16 +15,16 @@ const POOL_FLAGS = ["--workers", "--keep", "--queue"];
 /**
  * Returns the problems that were found, followed by all others in a command's flags and files. A command stops at its
  * first faulty input, so this runs the checks that it did not reach.
- * @param isScenarioRead false if the command's files may not have been imported yet, so that only flags can be checked.
+ * @param tables undefined if the command's files may not have been imported yet, so that only flags can be checked.
  */
 export async function addRemainingProblems(
   found: readonly Problem[],
   command: Command,
   flags: Flags,
-  isScenarioRead: boolean,
+  tables: CommandTables | undefined,
 ): Promise<Problem[]> {
   const others = await runStepsCollectingProblemsAsync(
-    () => isScenarioRead && command.parseCommandInputs?.(flags),
+    () => tables && command.parseCommandInputs?.(flags, tables),
     () => command.isLong && parseWorkersFlag(flags),
     ...listScenarioFlagNames()
       .filter((name) => command.parseCommandInputs && flags[name] !== undefined && !command.listFlags?.includes(name))

@@ -1,7 +1,8 @@
 import yargs, { type Argv } from "yargs";
 import { extractInputProblems, InputError } from "../input/diagnostics/inputError.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
-import { loadCapacityInput } from "./capacityFiles.js";
+import type { CommandTables } from "./capacityFiles.js";
+import { NO_TABLES } from "./capacityFiles.js";
 import { type Command, type CommandName, loadCommand, withCommandFlags } from "./commandRegistry.js";
 import { formatFlag, resolveFlagAliases, withFlagAliases } from "./flags/flagAliases.js";
 import { type Flags, listKnownFlags } from "./flags/flagHelpers.js";
@@ -144,19 +145,22 @@ async function runHandler(
   faults: readonly Problem[],
 ): Promise<number> {
   const { scope = "cluster", isLong, handler } = command;
-  /** The flags, once the files that they name have been read. */
-  let read: Flags | undefined;
+  /** The flags and tables, once the files have been read. */
+  let read: { flags: Flags; tables: CommandTables } | undefined;
   try {
     if (faults.length > 0 && !command.parseCommandInputs) throw new InputError([]);
     const { flags, notes: sloNotes } = scope ? await convertSloFilesToFlags(given, known) : { flags: given, notes: [] };
     const isShard = known.includes("shard") && (flags.shard ?? flags.out) !== undefined;
-    const isForReaders = !isShard && !flags.json && known.includes("details") && !command.takesInventories;
-    const isRead = await (command.takesInventories ? loadCapacityInput : command.readOwnFiles)?.(flags);
-    const notes = [...(scope && !isRead ? await importThirdPartyConfigs(flags, scope) : []), ...sloNotes];
-    read = flags;
+    const isForReaders = !isShard && !flags.json && known.includes("details") && !command.printsNotesToStderr;
+    const tables = (await command.readTables?.(flags)) ?? NO_TABLES;
+    const notes = [
+      ...(scope && !tables.replacesScenario ? await importThirdPartyConfigs(flags, scope) : []),
+      ...sloNotes,
+    ];
+    read = { flags, tables };
     if (faults.length > 0) throw new InputError([]);
     for (const text of notes) (isForReaders ? process.stdout : process.stderr).write(text);
-    const runAll = () => handler(flags);
+    const runAll = () => handler(flags, tables);
     const work = isShard
       ? async () => (await import("./parallel/runShard.js")).runShardCommand(flags, notes, runAll)
       : runAll;
@@ -164,6 +168,6 @@ async function runHandler(
   } catch (error) {
     const found = [...faults, ...extractInputProblems(error)];
     const { addRemainingProblems } = await import("./remainingProblems.js");
-    throw new InputError(await addRemainingProblems(found, command, read ?? given, read !== undefined));
+    throw new InputError(await addRemainingProblems(found, command, read?.flags ?? given, read?.tables));
   }
 }

@@ -176,3 +176,6 @@ export function withField(data: unknown, [segment, ...rest]: readonly string[], 
     : (Object.keys(block).find((key) => foldCaseAndSeparators(key) === foldCaseAndSeparators(segment)) ?? segment);
   return { ...block, [name]: withField(block[name], rest, value) };
 }
+
+export const filterOverrides = (overrides: ScenarioOverrides, keeps: (path: string) => boolean): ScenarioOverrides =>
+  Object.fromEntries(Object.entries(overrides).filter(([path]) => keeps(path)));

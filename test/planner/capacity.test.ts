@@ -7,13 +7,13 @@ import {
 } from "../../src/planner/designs/kOutOfN.js";
 import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
 import { findMinSpares } from "../../src/planner/sizing/capacity/minSpares.js";
-import { planCapacity } from "../../src/planner/sizing/capacity/planCapacity.js";
 import { capacityPlanResultSchema } from "../../src/results/capacityResultSchema.js";
 import { buildResultJsonSchema } from "../../src/results/json.js";
 import { runHasim } from "../cli/runCli.js";
 import { compileJsonSchema } from "../results/compileJsonSchema.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 import { cachedPlan } from "./planHelpers.js";
+import { sizeLoad } from "./sizeLoad.js";
 
 const YEAR = 8766 * 3600;
 
@@ -85,7 +85,7 @@ describe("capacity formulas", () => {
 
 describe("capacity planning for a growing demand", () => {
   it("adds the next node when the demand has doubled, and not before", () => {
-    const result = planCapacity(buildRequest("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%"), { zones: 3 });
+    const result = sizeLoad(buildRequest("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%"), { zones: 3 });
     if ("problems" in result) throw new Error(result.problems[0]!.message);
     expect(result.steps.map(({ need }) => need)).toEqual([1, 2]);
     expect(result.steps[1]!.after / YEAR).toBeCloseTo(1, 9);
@@ -108,7 +108,7 @@ describe("capacity planning for a growing demand", () => {
         "architecture: active-active\nnodes: 2\nservice: {demand: 160/s, capacityPerNode: 100/s, maxUtilization: 100%}",
       );
     const hours = `pattern: {hours: [${Array(24).fill("10%").with(9, "100%").join(", ")}]}\nrequests: {takes: 10ms}`;
-    const [always, busy] = [text, `${text}\n${hours}`].map((text) => planCapacity({ ...plain, text }));
+    const [always, busy] = [text, `${text}\n${hours}`].map((text) => sizeLoad({ ...plain, text }));
     if ("problems" in always! || "problems" in busy!) throw new Error(JSON.stringify([always, busy]));
     expect(busy!.steps).toEqual(always!.steps);
     expect(busy!.notes.join()).toContain("assumes peak demand at all times");
@@ -116,7 +116,7 @@ describe("capacity planning for a growing demand", () => {
 
   it("estimates the time short of capacity after a zone outage, with the range of the presets", () => {
     const { text, ...rest } = buildRequest("demand: 4000/s, capacityPerNode: 2000/s");
-    const result = planCapacity({ text: text.replace("99.9%", "99%"), ...rest }, { zones: 3 });
+    const result = sizeLoad({ text: text.replace("99.9%", "99%"), ...rest }, { zones: 3 });
     if ("problems" in result) throw new Error(result.problems[0]!.message);
     // Each of three zones fails every 10 years (25 at best, 2 at worst), for 3.8 h (1 h at best, 12 h at worst).
     const { lossesPerYear, shortPerYear, launches } = result.zoneLoss!;
@@ -132,7 +132,7 @@ describe("capacity planning for a growing demand", () => {
     const input = text
       .replace("horizon: 2y", "horizon: 3y, constraints: {architectures: [active-active]}")
       .replace("99.9%", "99%");
-    const needed = planCapacity({ text: input, ...rest });
+    const needed = sizeLoad({ text: input, ...rest });
     if ("problems" in needed) throw new Error(needed.problems[0]!.message);
     const { growing, candidate } = cachedPlan(input.replace("service: {spares: 0}\n", "")).recommendation!;
     // Each node is down 0.27% of the time and patched for 0.14%: three of three miss the target, and two of two meet it.
@@ -166,7 +166,7 @@ coverage: 100%
 standby: {factor: 100%, latent: 0%}
 survivorsFailWhileDown: true
 ${input.text.replace("99.9%", `${availability}%`)}`;
-    const result = planCapacity({ ...input, text });
+    const result = sizeLoad({ ...input, text });
     if ("problems" in result) throw new Error(result.problems[0]!.message);
     expect(result.steps.map((step) => step.nodes)).toEqual(nodes);
     expect(Math.abs(result.unavailability.mean! / result.steps[1]!.closedForm - 1)).toBeLessThan(within);
@@ -182,7 +182,7 @@ ${input.text.replace("99.9%", `${availability}%`)}`;
   });
 
   it("rejects more than a thousand steps, and says when that limit is reached", () => {
-    const result = planCapacity(buildRequest("demand: 4000/s, capacityPerNode: 10/s, growth: 1000%"));
+    const result = sizeLoad(buildRequest("demand: 4000/s, capacityPerNode: 10/s, growth: 1000%"));
     // From 400 nodes to 1400: log(3.5) / log(11) = 0.5224 years.
     expect("problems" in result && result.problems[0]!.message).toMatch(
       /^the demand needs more than 1000 additional nodes after 191d/,

@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { capacity, solve } from "../../src/index.js";
-import { planCapacityWithScenario } from "../../src/planner/sizing/capacity/planCapacity.js";
+import { planCapacity } from "../../src/planner/sizing/capacity/planCapacity.js";
 import { runHasim } from "../cli/runCli.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 
@@ -70,7 +70,7 @@ describe("the orders for a load", () => {
 
   it("add up to the annual cost of the price list, and run confirms the exported size", () => {
     const text = JSON.stringify(request({ demand: "150/s" }, { horizon: "5y" }));
-    const plan = planCapacityWithScenario({ text, fileName: "x.yaml", catalog: shippedCatalog });
+    const plan = planCapacity({ text, fileName: "x.yaml", catalog: shippedCatalog });
     if ("problems" in plan) throw new Error(JSON.stringify(plan.problems));
     const { purchase, assessment } = plan.result;
     // Servers are written off over the same five years.

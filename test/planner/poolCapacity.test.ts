@@ -9,9 +9,9 @@ import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { shippedCatalog as catalog } from "../scenario/fixtures.js";
 
 function size(text: string) {
-  const result = planPoolCapacity({ text, fileName: "x.yaml", catalog, overrides: {} });
-  if ("problems" in result) throw new Error(result.problems.map(({ message }) => message).join("\n"));
-  return result;
+  const plan = planPoolCapacity({ text, fileName: "x.yaml", catalog, overrides: {} }, { models: [] });
+  if ("problems" in plan) throw new Error(plan.problems.map(({ message }) => message).join("\n"));
+  return plan.result;
 }
 
 const stack = (pool: string, service: string, rest = "") =>

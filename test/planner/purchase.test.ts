@@ -3,12 +3,12 @@
 import { resolve } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { planInventoryPurchase } from "../../src/api/inventoryCapacity.js";
 import { packGroups } from "../../src/cluster/stack/pools/vectorPacking.js";
 import type { Inventory, InventoryCluster, Resources } from "../../src/importers/inventory/inventoryTypes.js";
 import { capacity, stack } from "../../src/index.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
 import type { PurchaseOptions } from "../../src/jobs/requests/purchaseOptions.js";
+import { sizeJob } from "../../src/jobs/size.js";
 import { range, sumBy } from "../../src/kernel/collections.js";
 import { HostFleet } from "../../src/planner/sizing/purchase/hostFleet.js";
 import { computeUsableStorage } from "../../src/planner/sizing/purchase/storageRules.js";
@@ -26,7 +26,12 @@ const FULL = { hostOverhead: 0, maxUtilization: "100%" };
 function plan(cluster: Partial<InventoryCluster>, options: PurchaseOptions = {}, overrides = {}) {
   const clusters = [{ name: "a", hosts: [], workloads: [], ...cluster }];
   const inventory: Inventory = { kind: "inventory", file: "x", format: "table", clusters, leftOut: [], warnings: [] };
-  const { result, document } = planInventoryPurchase(inventory, { ...FULL, ...options }, overrides, catalog);
+  const { result, document } = sizeJob({
+    kind: "inventoryCapacity",
+    inventory,
+    scenario: { catalog, overrides },
+    purchase: { ...FULL, ...options },
+  });
   return { ...inventoryCapacityResultSchema.parse(result), purchase: result.purchase!, document: document! };
 }
 

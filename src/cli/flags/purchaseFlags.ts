@@ -1,6 +1,6 @@
 import type { Argv } from "yargs";
 import { PURCHASE_OPTION_NAMES, type PurchaseOptions, toFlagName } from "../../jobs/requests/purchaseOptions.js";
-import { getQuotes } from "../capacityFiles.js";
+import type { CommandTables } from "../capacityFiles.js";
 import { booleanFlag, type Flags, stringFlag } from "./flagHelpers.js";
 
 const [HOSTS, PURCHASE] = ["Hosts:", "Purchase:"];
@@ -49,8 +49,8 @@ export const withPurchaseFlags = <T>(yargs: Argv<T>, names = Object.keys(PURCHAS
   yargs.options(Object.fromEntries(Object.entries(PURCHASE_FLAGS).filter(([name]) => names.includes(name)))) as Argv<T>;
 
 /** Collects the options of a purchase from the flags and the file of quotes. */
-export function readPurchaseFlags(flags: Flags): PurchaseOptions {
+export function readPurchaseFlags(flags: Flags, { quotes }: CommandTables): PurchaseOptions {
   const given = Object.fromEntries(PURCHASE_OPTION_NAMES.map((name) => [name, flags[toFlagName(name)]]));
   const years = flags.years === undefined ? undefined : String(flags.years).replace(/\d$/, "$&y");
-  return { ...given, horizon: given.horizon ?? years, quotes: getQuotes()?.quotes } as PurchaseOptions;
+  return { ...given, horizon: given.horizon ?? years, quotes } as PurchaseOptions;
 }

@@ -41,6 +41,12 @@ export interface PurchaseOptions {
   readonly from?: string | undefined;
 }
 
+/** The options of `capacity` for an inventory. */
+export interface InventoryCapacityOptions extends PurchaseOptions {
+  /** The one cluster to size. Default: all. */
+  readonly cluster?: string | undefined;
+}
+
 type Parser<T> = (text: string, flag: string) => T;
 
 function reject(flag: string, text: string, wanted: string, example: string): never {

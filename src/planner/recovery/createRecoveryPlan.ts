@@ -19,6 +19,7 @@ import { assumptionSchema, reportDefaults } from "../../results/assumptionSchema
 import { CURRENT_RELEASE } from "../../results/formatVersions.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
+import { filterOverrides } from "../../scenario/commandLineOverrides.js";
 import { formatExampleExchangeRate } from "../../scenario/prices/pricesSchema.js";
 import type { SiteLossSpec } from "../../scenario/siteLoss/resolveSiteLoss.js";
 import { listStatedInputs } from "../../scenario/statedInputs.js";
@@ -43,7 +44,7 @@ import type { DecisionOption, Protection } from "./recommendProtection.js";
 import { recommendProtection } from "./recommendProtection.js";
 import { omitSiteWideFlags } from "./recoverySelection.js";
 import type { RecoveryTerms } from "./recoveryTerms.js";
-import { createStrategyResolver, filterOverrides, resolveRecoveryTerms, resolveSetFlags } from "./recoveryTerms.js";
+import { createStrategyResolver, resolveRecoveryTerms, resolveSetFlags } from "./recoveryTerms.js";
 import { assessRestoreOnly } from "./restoreOnly.js";
 import type { LinkTerms } from "./siteLink.js";
 import { buildStackTiers } from "./stackTiers.js";

@@ -1,11 +1,12 @@
 // Which requests to plan a stack get the recovery of its site, alone or beside local changes.
 
+import { filterOverrides } from "../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import type { PlanRequest } from "../request/planRequest.js";
 import type { RawScenarioFields } from "../request/rawScenarioFields.js";
 import { asMappingOrEmpty } from "../request/rawScenarioFields.js";
 import { describesSeveralSites, parseStackPlanRequest } from "../stack/stackPlanRequest.js";
-import { filterOverrides, resolveSetFlags } from "./recoveryTerms.js";
+import { resolveSetFlags } from "./recoveryTerms.js";
 
 const readNeeds = ({ text, fileName, catalog, overrides }: PlanRequest): RawScenarioFields =>
   asMappingOrEmpty(asMappingOrEmpty(parseAndNormalizeScenario(text, fileName, catalog, overrides).data).needs);

@@ -11,6 +11,7 @@ import { memoize } from "../../kernel/memoize.js";
 import type { RtoRpoObjective } from "../../objectives/rtoRpoTargets.js";
 import { listSiteLossTargets } from "../../objectives/siteLoss/siteLossTargets.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { filterOverrides } from "../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -55,9 +56,6 @@ export const resolveSetFlags = (overrides: ScenarioOverrides = {}): ScenarioOver
       text,
     ]),
   );
-
-export const filterOverrides = (overrides: ScenarioOverrides, keeps: (path: string) => boolean): ScenarioOverrides =>
-  Object.fromEntries(Object.entries(overrides).filter(([path]) => keeps(path)));
 
 /**
  * Resolves the terms of a recovery.

@@ -332,3 +332,7 @@ function listRequestNotes({ services = [], horizon }: PlanRequirementsSection): 
       : []),
   ];
 }
+
+/** Whether a plan request describes a stack. It need not be valid. */
+export const isStackPlanRequest = ({ text, fileName, catalog }: PlanRequest): boolean =>
+  "stack" in asMappingOrEmpty(parseAndNormalizeScenario(text, fileName, catalog).data);

@@ -32,10 +32,6 @@ export interface ParsedStackPlanRequest {
   readonly problemAt: (finding: ValidationFinding) => Problem;
 }
 
-/** Whether a plan request describes a stack. It need not be valid. */
-export const isStackPlanRequest = ({ text, fileName, catalog }: PlanRequest): boolean =>
-  "stack" in asMappingOrEmpty(parseAndNormalizeScenario(text, fileName, catalog).data);
-
 /** Whether a limit on sites counts a failure domain. It counts no rack or room. */
 export const isSite = ({ kind }: FailureDomainSpec): boolean => FACILITY_DOMAIN_KINDS.includes(kind);
 

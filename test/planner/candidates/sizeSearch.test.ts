@@ -4,9 +4,9 @@ import { plan } from "../../../src/index.js";
 import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { repairQueueUnavailability } from "../../../src/planner/designs/kOutOfN.js";
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
-import { planCapacity } from "../../../src/planner/sizing/capacity/planCapacity.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 import { expectRunToMatchPlan, findRecommendation } from "../recommendationHelpers.js";
+import { sizeLoad } from "../sizeLoad.js";
 
 const HOURS = 8766;
 const INSTANT = "state: stateless\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n";
@@ -146,7 +146,7 @@ needs:
 
   it("capacity planning tries more than twelve spares", { tags: "deep" }, () => {
     const text = tier("{life: 1y, repair: {exponential: 1y}, crew: false}", 3).replace("99.9%", "99.7%");
-    const result = planCapacity({ text, fileName: "x.yaml", catalog: shippedCatalog });
+    const result = sizeLoad({ text, fileName: "x.yaml", catalog: shippedCatalog });
     if ("problems" in result) throw new Error(JSON.stringify(result.problems));
     expect(findFewestSpares((spares) => moreThan(spares, 3 + spares, 0.5) <= 0.003)).toBe(13);
     expect(result.steps[0]!.nodes).toBe(3 + 13);

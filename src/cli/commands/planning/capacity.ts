@@ -1,5 +1,4 @@
 import type { Argv } from "yargs";
-import { addLoadHistory, parseLoadPurchaseOptions } from "../../../api/loadCapacity.js";
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import {
   createInputError,
@@ -7,19 +6,15 @@ import {
   runStepsCollectingProblemsAsync,
   unwrapOrThrowInputError,
 } from "../../../input/diagnostics/inputError.js";
-import { type PlanRequest, parsePlanRequest } from "../../../planner/request/planRequest.js";
-import { planCapacityWithScenario } from "../../../planner/sizing/capacity/planCapacity.js";
-import { warnOfDoubts } from "../../../planner/sizing/purchase/unusedPurchaseInputs.js";
-import { isStackPlanRequest } from "../../../planner/stack/stackPlanRequest.js";
+import { sizeJob } from "../../../jobs/size.js";
+import { isStackPlanRequest, type PlanRequest, parsePlanRequest } from "../../../planner/request/planRequest.js";
 import { formatCapacityAnswer } from "../../../report/answer/capacityAnswer.js";
 import { formatBillOfMaterialsCsv } from "../../../report/plan/billOfMaterialsCsv.js";
 import { formatCapacityDetails } from "../../../report/plan/capacityText.js";
-import { describeLoadHistory } from "../../../report/plan/inventoryText.js";
-import { meetsTargets } from "../../../results/assessmentSchema.js";
 import { formatJson } from "../../../results/json.js";
-import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
 import { omitSpreadOverrides } from "../../../scenario/spreadOverFailureDomains.js";
-import { addColumnUses, getCapacityInput } from "../../capacityFiles.js";
+import type { CommandTables } from "../../capacityFiles.js";
+import { readCapacityTables } from "../../capacityFiles.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
 import { booleanFlag, type Flags, parseIntegerFlag, stringFlag } from "../../flags/flagHelpers.js";
 import { JSON_FLAG } from "../../flags/formatFlag.js";
@@ -38,13 +33,14 @@ import { writeFileAtomically } from "../../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { printScenarioInputWarnings } from "../../scenarioLoading.js";
-import { ExitCode } from "../../terminal/exitCodes.js";
+import { toExitCode } from "../../terminal/exitCodes.js";
 import { clearProgressLine, createProgressLine } from "../../terminal/progressLine.js";
 import { withColumns } from "./columnDetails.js";
 
 export const command = "capacity [scenario]";
 export const isLong = true;
-export const takesInventories = true;
+export const printsNotesToStderr = true;
+export const readTables = readCapacityTables;
 
 export const builder = (yargs: Argv): Argv =>
   withChartFlags(
@@ -89,11 +85,11 @@ const HOST_FLAGS = ["overcommit", "memory-overcommit", "host-overhead", "storage
 /** The size of a training job follows from its GPUs, and `run` says how many spares it needs. */
 export const delegateTo = ({ gpus }: Flags): "run" | undefined => (gpus === undefined ? undefined : "run");
 
-export const parseCommandInputs = (flags: Flags) =>
+export const parseCommandInputs = (flags: Flags, tables: CommandTables) =>
   runStepsCollectingProblemsAsync(
     () => {
-      const request = readRequest(flags, readOverrides(flags));
-      if (!getCapacityInput() && !isStackPlanRequest(request)) unwrapOrThrowInputError(parsePlanRequest(request));
+      const request = readRequest(flags, tables);
+      if (!tables.replacesScenario && !isStackPlanRequest(request)) unwrapOrThrowInputError(parsePlanRequest(request));
     },
     () => flags.scenario === undefined && requireLoad(flags),
     () => parseChartAndReportFlags(flags),
@@ -114,23 +110,18 @@ function requireLoad(flags: Flags): void {
     );
 }
 
-const readOverrides = (flags: Flags): ScenarioOverrides => ({
-  ...omitSpreadOverrides(readScenarioOverrides(flags)),
-  ...readPlanRequirementFlags(flags, DEMAND_VARIATION_FLAG_NAMES),
-});
-
-function readRequest(flags: Flags, overrides: ScenarioOverrides): PlanRequest {
-  const [file, input, catalog] = [flags.scenario as string | undefined, getCapacityInput(), loadPresetCatalog()];
-  return {
-    text: file === undefined || input ? "needs: {}" : readInputText(file),
-    fileName: file ?? "capacity",
-    catalog,
-    overrides: input?.kind === "load" ? addLoadHistory(input, overrides, catalog) : overrides,
+function readRequest(flags: Flags, { replacesScenario }: CommandTables): PlanRequest {
+  const file = flags.scenario as string | undefined;
+  const overrides = {
+    ...omitSpreadOverrides(readScenarioOverrides(flags)),
+    ...readPlanRequirementFlags(flags, DEMAND_VARIATION_FLAG_NAMES),
   };
+  const text = file === undefined || replacesScenario ? "needs: {}" : readInputText(file);
+  return { text, fileName: file ?? "capacity", catalog: loadPresetCatalog(), overrides };
 }
 
 /** Computes how many nodes are needed, and from when. For an inventory or a stack, computes how many hosts it needs. */
-export async function handler(flags: Flags): Promise<number> {
+export async function handler(flags: Flags, tables: CommandTables): Promise<number> {
   const visuals = await parseChartAndReportFlags(flags);
   const file = flags.scenario as string | undefined;
   if (flags.regions !== undefined && parseIntegerFlag("--regions", flags.regions, 1) > 1)
@@ -138,43 +129,48 @@ export async function handler(flags: Flags): Promise<number> {
       "--regions",
       "hasim capacity sizes the cluster of one region; use --zones, or hasim plan for several regions",
     );
-  const overrides = readOverrides(flags);
-  const input = getCapacityInput();
-  if (input) warnOfUnusedFlags(["--env", "--render", "--service"], "it applies to a repository or to config files");
-  if (input?.kind === "load") warnOfUnusedFlags(["--cluster"], "it applies to an inventory");
-  if (input?.kind === "inventory")
-    return (await import("./hostCapacity.js")).sizeInventory(flags, input, overrides, visuals);
-  const request = readRequest(flags, overrides);
-  if (isStackPlanRequest(request)) return (await import("./hostCapacity.js")).sizePools(flags, request, visuals);
+  const request = readRequest(flags, tables);
+  const { inventory, history, account } = tables;
+  if (inventory ?? history)
+    warnOfUnusedFlags(["--env", "--render", "--service"], "it applies to a repository or to config files");
+  if (history) warnOfUnusedFlags(["--cluster"], "it applies to an inventory");
+  if (inventory)
+    return (await import("./hostCapacity.js")).printInventoryCapacity(
+      flags,
+      { ...tables, inventory },
+      request,
+      visuals,
+    );
+  if (isStackPlanRequest(request))
+    return (await import("./hostCapacity.js")).printPoolCapacity(flags, tables, request, visuals);
   const unused = HOST_FLAGS.find((name) => flags[name] !== undefined);
   if (unused)
     throw createInputError(`--${unused}`, "applies only to an inventory or to the pools of a stack; remove it");
-  if (!input && flags["load-unit"] !== undefined)
+  if (!history && flags["load-unit"] !== undefined)
     throw createInputError("--load-unit", "applies only to a file with a history of load; remove it");
-  if (input && flags["capacity-per-node"] === undefined)
+  if (history && flags["capacity-per-node"] === undefined)
     throw createInputError("--capacity-per-node", "is required, to turn the load of a history into nodes", "500/s");
   if (file === undefined) requireLoad(flags);
   const out = validateOutputPathFlag(flags, "out", [".yaml", ".yml"]);
   const csv = validateOutputPathFlag(flags, "csv", [".csv"]);
-  const plan = planCapacityWithScenario(request, {
+  const outcome = sizeJob({
+    kind: "capacity",
+    scenario: request,
+    history,
+    account,
     zones: flags.zones === undefined ? undefined : parseIntegerFlag("--zones", flags.zones, 2),
     dateAfter: parseStartDateFlag(flags),
     progress: createProgressLine("sizes"),
-    purchase: parseLoadPurchaseOptions(readPurchaseFlags(flags)),
+    purchase: readPurchaseFlags(flags, tables),
   });
   clearProgressLine();
-  if ("problems" in plan) throw new InputError(plan.problems);
-  const result = {
-    ...addColumnUses(plan.result),
-    warnings: [...warnOfDoubts(input?.doubts ?? []), ...(plan.result.warnings ?? [])],
-    notes: [...(input ? describeLoadHistory(input) : []), ...plan.result.notes],
-  };
+  const { kind, result, document } = outcome;
   printScenarioInputWarnings(request.text, request.fileName, request.overrides);
   await writeFilesAndPrint(
     [
-      out && (async () => (await import("./hostCapacity.js")).writeScenario(out, plan.document)),
+      out && (async () => (await import("./hostCapacity.js")).writeScenario(out, document!)),
       csv && (() => writeFileAtomically(csv, formatBillOfMaterialsCsv(result.purchase!))),
-      () => writeChartAndReportFiles(visuals, "capacity", result, { scenarios: input ? [] : [file] }),
+      () => writeChartAndReportFiles(visuals, kind, result, { scenarios: history ? [] : [file] }),
     ],
     () =>
       formatCommandOutput(
@@ -184,5 +180,5 @@ export async function handler(flags: Flags): Promise<number> {
         withColumns(flags, flags.details ? formatCapacityDetails : formatCapacityAnswer),
       ),
   );
-  return meetsTargets(result.assessment) ? ExitCode.DONE : ExitCode.MISSED;
+  return toExitCode(outcome);
 }

@@ -1,42 +1,37 @@
 // The part of `hasim capacity` that sizes hosts: those of an inventory, or the pools of a stack.
 
 import { stringify } from "yaml";
-import { planInventoryPurchase } from "../../../api/inventoryCapacity.js";
-import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import type { Inventory } from "../../../importers/inventory/inventoryTypes.js";
-import { createInputError, unwrapOrThrowInputError } from "../../../input/diagnostics/inputError.js";
-import { parsePurchaseOptions } from "../../../jobs/requests/purchaseOptions.js";
+import { createInputError } from "../../../input/diagnostics/inputError.js";
+import { sizeJob } from "../../../jobs/size.js";
 import { sumBy } from "../../../kernel/collections.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
 import type { RawScenarioFields } from "../../../planner/request/rawScenarioFields.js";
-import { planPools } from "../../../planner/sizing/capacity/planPoolCapacity.js";
-import { STORAGE_LOST_WITH_ZONE } from "../../../planner/sizing/purchase/storageRules.js";
 import { formatInventoryAnswer } from "../../../report/answer/inventoryAnswer.js";
 import { formatPoolAnswer } from "../../../report/answer/poolAnswer.js";
 import { formatBillOfMaterialsCsv, formatPoolBillsCsv } from "../../../report/plan/billOfMaterialsCsv.js";
 import { formatInventoryDetails } from "../../../report/plan/inventoryCapacityText.js";
-import { describeQuotes } from "../../../report/plan/inventoryText.js";
 import { formatPoolDetails } from "../../../report/plan/poolCapacityText.js";
-import { meetsTargets } from "../../../results/assessmentSchema.js";
 import { formatJson } from "../../../results/json.js";
-import { listUncheckedRequirements } from "../../../results/unusedInputWarnings.js";
-import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
+import { filterOverrides } from "../../../scenario/commandLineOverrides.js";
 import { MAX_STACK_SERVICES } from "../../../scenario/stack/stackSchema.js";
-import { addColumnUses, getQuotes } from "../../capacityFiles.js";
+import type { CommandTables } from "../../capacityFiles.js";
 import { type ChartAndReportRequest, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
 import type { Flags } from "../../flags/flagHelpers.js";
 import { readPurchaseFlags } from "../../flags/purchaseFlags.js";
 import { writeFileAtomically } from "../../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
-import { ExitCode } from "../../terminal/exitCodes.js";
+import { toExitCode } from "../../terminal/exitCodes.js";
 import { withColumns } from "./columnDetails.js";
 
 /** The fields whose flags are options of the purchase here. */
 const PURCHASE_FIELDS = ["service.spares", "service.maxUtilization", "needs.services.0.growth", "horizon"];
 
-const omitPurchaseFields = (overrides: ScenarioOverrides = {}): ScenarioOverrides =>
-  Object.fromEntries(Object.entries(overrides).filter(([path]) => !PURCHASE_FIELDS.includes(path)));
+const omitPurchaseFields = (request: PlanRequest): PlanRequest => ({
+  ...request,
+  overrides: filterOverrides(request.overrides ?? {}, (path) => !PURCHASE_FIELDS.includes(path)),
+});
 
 function rejectFlags(flags: Flags, names: readonly string[], subject: string): void {
   const unused = names.find((name) => flags[name] !== undefined);
@@ -49,27 +44,23 @@ export const writeScenario = (file: string, document: RawScenarioFields) =>
   writeFileAtomically(file, stringify(JSON.parse(JSON.stringify(document))));
 
 /** Checks whether each cluster of an inventory is N+1, and plans what to buy. */
-export async function sizeInventory(
+export async function printInventoryCapacity(
   flags: Flags,
-  inventory: Inventory,
-  overrides: ScenarioOverrides,
+  tables: CommandTables & { readonly inventory: Inventory },
+  request: PlanRequest,
   visuals: ChartAndReportRequest,
 ): Promise<number> {
   rejectFlags(flags, [...LOAD_FLAGS, "arch", "nodes"], "an inventory");
   const out = validateOutputPathFlag(flags, "out", [".yaml", ".yml"]);
   const csv = validateOutputPathFlag(flags, "csv", [".csv"]);
-  const options = { ...readPurchaseFlags(flags), cluster: flags.cluster as string | undefined };
-  const { result: planned, document } = planInventoryPurchase(
-    inventory,
-    options,
-    omitPurchaseFields(overrides),
-    loadPresetCatalog(),
-  );
-  const quoted = getQuotes();
-  const result = addColumnUses({
-    ...planned,
-    read: [...planned.read, ...(quoted ? [describeQuotes(quoted.quotes.length, quoted.reading.skipped)] : [])],
+  const outcome = sizeJob({
+    kind: "inventoryCapacity",
+    inventory: tables.inventory,
+    scenario: omitPurchaseFields(request),
+    purchase: { ...readPurchaseFlags(flags, tables), cluster: flags.cluster as string | undefined },
+    account: tables.account,
   });
+  const { kind, result, document } = outcome;
   if (out && !document) throw createInputError("--out", "writes the scenario of one cluster; choose it with --cluster");
   if (csv && !result.purchase)
     throw createInputError(
@@ -86,7 +77,7 @@ export async function sizeInventory(
     [
       out && (() => writeScenario(out, document!)),
       csv && (() => writeFileAtomically(csv, formatBillOfMaterialsCsv(result.purchase!))),
-      () => writeChartAndReportFiles(visuals, "inventoryCapacity", result, { scenarios: [] }),
+      () => writeChartAndReportFiles(visuals, kind, result, { scenarios: [] }),
     ],
     () =>
       formatCommandOutput(
@@ -96,27 +87,32 @@ export async function sizeInventory(
         withColumns(flags, flags.details ? formatInventoryDetails : formatInventoryAnswer),
       ),
   );
-  const isMet = result.assessment ? meetsTargets(result.assessment) : listUncheckedRequirements(result).length === 0;
-  const losesZone = result.warnings?.some(({ code }) => code === STORAGE_LOST_WITH_ZONE);
-  return isMet && !losesZone ? ExitCode.DONE : ExitCode.MISSED;
+  return toExitCode(outcome);
 }
 
 /** Compares N+0, N+1, N+2… for each pool of a stack, and plans what to buy. */
-export async function sizePools(flags: Flags, request: PlanRequest, visuals: ChartAndReportRequest): Promise<number> {
+export async function printPoolCapacity(
+  flags: Flags,
+  tables: CommandTables,
+  request: PlanRequest,
+  visuals: ChartAndReportRequest,
+): Promise<number> {
   rejectFlags(flags, [...LOAD_FLAGS, "regions", "storage", "measured-use"], "the pools of a stack");
   const out = validateOutputPathFlag(flags, "out", [".yaml", ".yml"]);
   const csv = validateOutputPathFlag(flags, "csv", [".csv"]);
-  const purchase = parsePurchaseOptions(readPurchaseFlags(flags));
-  const { result: planned, document } = unwrapOrThrowInputError(
-    planPools({ ...request, overrides: omitPurchaseFields(request.overrides) }, purchase),
-  );
-  const result = addColumnUses(planned);
+  const outcome = sizeJob({
+    kind: "poolCapacity",
+    scenario: omitPurchaseFields(request),
+    purchase: readPurchaseFlags(flags, tables),
+    account: tables.account,
+  });
+  const { kind, result, document } = outcome;
   const origin = { scenarios: [flags.scenario as string | undefined] };
   await writeFilesAndPrint(
     [
-      out && (() => writeScenario(out, document)),
+      out && (() => writeScenario(out, document!)),
       csv && (() => writeFileAtomically(csv, formatPoolBillsCsv(result.pools))),
-      () => writeChartAndReportFiles(visuals, "poolCapacity", result, origin),
+      () => writeChartAndReportFiles(visuals, kind, result, origin),
     ],
     () =>
       formatCommandOutput(
@@ -126,5 +122,5 @@ export async function sizePools(flags: Flags, request: PlanRequest, visuals: Cha
         withColumns(flags, flags.details ? formatPoolDetails : formatPoolAnswer),
       ),
   );
-  return meetsTargets(result.assessment) ? ExitCode.DONE : ExitCode.MISSED;
+  return toExitCode(outcome);
 }

@@ -18,11 +18,10 @@ import {
   omitSiteWideFlags,
   statesPlaceToSurvive,
 } from "../../../planner/recovery/recoverySelection.js";
-import { type PlanRequest, parsePlanRequest } from "../../../planner/request/planRequest.js";
+import { isStackPlanRequest, type PlanRequest, parsePlanRequest } from "../../../planner/request/planRequest.js";
 import { type AnyPlanResult, isStackPlan, parseSavedPlan, serializePlan } from "../../../planner/request/savedPlan.js";
 import { createPlanProblem } from "../../../planner/search/planProblem.js";
 import { createStackPlan } from "../../../planner/stack/createStackPlan.js";
-import { isStackPlanRequest } from "../../../planner/stack/stackPlanRequest.js";
 import { formatPlanAnswer } from "../../../report/answer/planAnswer.js";
 import { formatStackPlanAnswer } from "../../../report/answer/stackPlanAnswer.js";
 import type { TerminalStyle } from "../../../report/format/renderDocument.js";
@@ -41,8 +40,8 @@ import type { PlanResult } from "../../../results/planResultSchema.js";
 import type { StackPlanResult } from "../../../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../../results/unusedInputWarnings.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
-import type { RecoveryFiles } from "../../capacityFiles.js";
-import { readRecoveryFiles } from "../../capacityFiles.js";
+import type { CommandTables } from "../../capacityFiles.js";
+import { NO_TABLES, readRecoveryTables } from "../../capacityFiles.js";
 import {
   type ChartAndReportRequest,
   parseChartAndReportFlags,
@@ -144,33 +143,27 @@ const STACK_PLANNER: Planner<StackPlanResult> = {
   formatScenario: formatRecommendedStack,
 };
 
-/** The files that the running command has read for the recovery of a site. */
-let recoveryFiles: RecoveryFiles = { inventory: undefined };
-
 /** The search for local changes to an inventory of more VMs than this can take minutes. */
 const MANY_VMS = 100;
 
-export async function readOwnFiles(flags: Flags): Promise<boolean> {
+export async function readTables(flags: Flags): Promise<CommandTables> {
   const isRecovery = asksForSiteRecovery(flags);
   const mayRecover = isRecovery || (Number(flags["max-sites"]) > 1 && flags.survive === undefined);
-  recoveryFiles = mayRecover ? await readRecoveryFiles(flags) : { inventory: undefined };
-  const { clusters = [] } = recoveryFiles.inventory ?? {};
+  const tables = mayRecover ? await readRecoveryTables(flags) : NO_TABLES;
+  const { clusters = [] } = tables.inventory ?? {};
   const vms = sumBy(clusters, ({ workloads }) => sumBy(workloads, ({ count }) => count));
   if (!isRecovery && vms > MANY_VMS && flags.cluster === undefined)
     printDiagnostic(
       `--max-sites also searches local changes for ${formatInteger(vms)} VMs, which can take minutes. For the recovery alone, use --survive site instead.`,
     );
-  return isRecovery && clusters.length > 0;
+  return { ...tables, replacesScenario: isRecovery && clusters.length > 0 };
 }
 
-export const parseCommandInputs = (flags: Flags) =>
+export const parseCommandInputs = (flags: Flags, tables: CommandTables) =>
   runStepsCollectingProblemsAsync(
     () => {
-      const request = readPlanRequest(
-        recoveryFiles.inventory ? undefined : (flags.scenario as string | undefined),
-        flags,
-      );
-      if (!recoveryFiles.inventory && !isStackPlanRequest(request)) unwrapOrThrowInputError(parsePlanRequest(request));
+      const request = readPlanRequest(tables.inventory ? undefined : (flags.scenario as string | undefined), flags);
+      if (!tables.inventory && !isStackPlanRequest(request)) unwrapOrThrowInputError(parsePlanRequest(request));
     },
     () => parseChartAndReportFlags(flags),
     () => validateOutputPathFlag(flags, "out", [".yaml", ".yml"]),
@@ -180,10 +173,10 @@ export const parseCommandInputs = (flags: Flags) =>
   );
 
 /** Computes a plan. The exit code says whether any candidate meets the requirements. */
-export async function handler(flags: Flags): Promise<number> {
+export async function handler(flags: Flags, tables: CommandTables): Promise<number> {
   const visuals = await parseChartAndReportFlags(flags);
   const file = flags.scenario as string | undefined;
-  const isInventory = recoveryFiles.inventory !== undefined && asksForSiteRecovery(flags);
+  const isInventory = tables.inventory !== undefined && asksForSiteRecovery(flags);
   const stated = readPlanRequest(isInventory ? undefined : file, flags);
   const isStack = isStackPlanRequest(stated);
   const recovery =
@@ -192,7 +185,7 @@ export async function handler(flags: Flags): Promise<number> {
       : undefined;
   rejectSeveralOutputModes(flags);
   if (recovery && (asksForSiteRecovery(flags) || statesPlaceToSurvive(stated)))
-    return recovery.runRecoveryPlan(flags, recoveryFiles, stated, visuals);
+    return recovery.runRecoveryPlan(flags, tables, stated, visuals);
   const unused = SITE_RECOVERY_FLAGS.find((name) => !recovery && flags[name] !== undefined);
   if (unused)
     throw createInputError(
@@ -217,7 +210,7 @@ export async function handler(flags: Flags): Promise<number> {
   if ("problems" in local) throw new InputError(local.problems);
   const plan =
     recovery && isStackPlan(local)
-      ? addRecoveryToStackPlan(local, () => recovery.planRecoveryFromFlags(flags, recoveryFiles, stated))
+      ? addRecoveryToStackPlan(local, () => recovery.planRecoveryFromFlags(flags, tables, stated))
       : local;
   const listsWarnings = !flags.buy && !before && (isStack || plan.recommendation !== null);
   if (!listsWarnings) printScenarioInputWarnings(request.text, request.fileName, request.overrides);

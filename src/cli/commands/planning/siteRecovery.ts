@@ -3,15 +3,15 @@
 import { createRecoveryPlan } from "../../../api/recoveryPlan.js";
 import { createInputError } from "../../../input/diagnostics/inputError.js";
 import { RECOVERY_HOST_OPTIONS, toFlagName } from "../../../jobs/requests/purchaseOptions.js";
-import { filterOverrides } from "../../../planner/recovery/recoveryTerms.js";
+import { addColumnUses } from "../../../jobs/requests/tableAccount.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
 import { formatRecoveryAnswer } from "../../../report/answer/recoveryAnswer.js";
 import { formatRecoveryPlanDetails, formatRecoveryPurchases } from "../../../report/recoveryPlan/recoveryPlanText.js";
 import { formatRunbookCsv } from "../../../report/recoveryPlan/runbookCsv.js";
 import { formatJson } from "../../../results/json.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../../results/recoveryPlanResultSchema.js";
-import type { RecoveryFiles } from "../../capacityFiles.js";
-import { addColumnUses } from "../../capacityFiles.js";
+import { filterOverrides } from "../../../scenario/commandLineOverrides.js";
+import type { CommandTables } from "../../capacityFiles.js";
 import type { ChartAndReportRequest } from "../../chartAndReportFiles.js";
 import { writeChartAndReportFiles } from "../../chartAndReportFiles.js";
 import type { Flags } from "../../flags/flagHelpers.js";
@@ -32,16 +32,16 @@ const HOST_FIELDS = ["service.spares", "service.maxUtilization", "license"];
  */
 export function planRecoveryFromFlags(
   flags: Flags,
-  { inventory, ...tables }: RecoveryFiles,
+  { inventory, tiers, restores, quotes, account }: CommandTables,
   request: PlanRequest,
 ): RecoveryPlanResult {
   const { overrides = {}, catalog } = request;
   const ofHosts = RECOVERY_HOST_OPTIONS.map((name) => [name, flags[toFlagName(name)]]).filter(
     ([name]) => inventory ?? SITE_RECOVERY_FLAGS.includes(toFlagName(String(name))),
   );
-  const options = { ...Object.fromEntries(ofHosts), ...tables, link: flags.link, cluster: flags.cluster };
+  const options = { ...Object.fromEntries(ofHosts), tiers, restores, quotes, link: flags.link, cluster: flags.cluster };
   const rest = inventory ? filterOverrides(overrides, (path) => !HOST_FIELDS.includes(path)) : overrides;
-  return addColumnUses(createRecoveryPlan(inventory ?? request, options, { catalog, overrides: rest }));
+  return addColumnUses(createRecoveryPlan(inventory ?? request, options, { catalog, overrides: rest }), account);
 }
 
 /** Returns the writer of the runbook, if `--csv` asks for one. */
@@ -53,7 +53,7 @@ export function prepareRunbook(flags: Flags): (plan: SiteRecovery | undefined) =
 /** Prints when each tier is back and how to protect it. The exit code says whether that meets all targets. */
 export async function runRecoveryPlan(
   flags: Flags,
-  files: RecoveryFiles,
+  files: CommandTables,
   request: PlanRequest,
   visuals: ChartAndReportRequest,
 ): Promise<number> {

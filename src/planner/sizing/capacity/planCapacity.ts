@@ -56,15 +56,6 @@ export interface CapacityPlanWithScenario {
  */
 export function planCapacity(
   request: PlanRequest,
-  options?: CapacityPlanOptions,
-): CapacityPlanResult | InvalidInputResult {
-  const plan = planCapacityWithScenario(request, options);
-  return "problems" in plan ? plan : plan.result;
-}
-
-/** Like `planCapacity`, but also exports the size. */
-export function planCapacityWithScenario(
-  request: PlanRequest,
   options: CapacityPlanOptions = {},
 ): CapacityPlanWithScenario | InvalidInputResult {
   const { zones, dateAfter, purchase = { models: [] } } = options;

@@ -35,17 +35,11 @@ import { warnOfDoubts } from "../purchase/unusedPurchaseInputs.js";
 import { sizePoolOffer } from "./sizePoolOffer.js";
 import { listUnusedPoolInputs } from "./unusedSizingInputs.js";
 
-/** Sizes each pool of a stack: compares N+0, N+1, N+2… by cost, downtime and targets, and plans the purchase of one. */
+/**
+ * Sizes each pool of a stack: compares N+0, N+1, N+2… by cost, downtime and targets, and plans the purchase of one.
+ * `document` is the scenario with the recommended hosts.
+ */
 export function planPoolCapacity(
-  request: PlanRequest,
-  purchase: PurchaseRequest = { models: [] },
-): PoolCapacityResult | InvalidInputResult {
-  const plan = planPools(request, purchase);
-  return "problems" in plan ? plan : plan.result;
-}
-
-/** Like `planPoolCapacity`, but also returns the scenario with the recommended hosts. */
-export function planPools(
   request: PlanRequest,
   purchase: PurchaseRequest,
 ): { readonly result: PoolCapacityResult; readonly document: RawScenarioFields } | InvalidInputResult {
@@ -74,10 +68,10 @@ export function planPools(
     const { downtimePerYear, hostDowntimePerYear } = first.sizes.at(-1)!;
     const restarts = Math.min(hostDowntimePerYear, (hostFailuresPerYear * meanRestart) / first.hosts);
     const spread = stack.sites.length > 0 ? undefined : planPoolCapacity(request, { ...purchase, zones: USUAL_ZONES });
-    const isMet = spread && "pools" in spread && !spread.pools.some(isMissed);
+    const isMet = spread && "result" in spread && !spread.result.pools.some(isMissed);
     return {
       ...findMainCause(assessment, downtimePerYear, restarts),
-      hostsInZones: isMet ? spread.purchase!.hosts : null,
+      hostsInZones: isMet ? spread.result.purchase!.hosts : null,
     };
   };
   const result: PoolCapacityResult = {

@@ -1,5 +1,3 @@
-import { planInventoryPurchase } from "../../../api/inventoryCapacity.js";
-import { addLoadHistory, parseLoadPurchaseOptions } from "../../../api/loadCapacity.js";
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import type { HostQuote, Inventory, LoadHistory } from "../../../importers/inventory/inventoryTypes.js";
 import {
@@ -7,21 +5,18 @@ import {
   extractInputProblems,
   InputError,
   runStepsCollectingProblems,
-  unwrapOrThrowInputError,
 } from "../../../input/diagnostics/inputError.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { getPreset } from "../../../input/presets/defaultsTracker.js";
 import type { Money } from "../../../input/units/money.js";
 import { parsePurchaseOptions } from "../../../jobs/requests/purchaseOptions.js";
-import { planCapacity } from "../../../planner/sizing/capacity/planCapacity.js";
-import { warnOfDoubts } from "../../../planner/sizing/purchase/unusedPurchaseInputs.js";
+import { sizeJob } from "../../../jobs/size.js";
 import { formatBillOfMaterialsCsv } from "../../../report/plan/billOfMaterialsCsv.js";
-import { describeLoadHistory } from "../../../report/plan/inventoryText.js";
 import { type Field, type Form, listEntered, toArguments, toFlag, toOverrides } from "../../forms/field.js";
 import { HOST_FIELDS, INVENTORY_FIELDS, LOAD_FIELDS, LOAD_UNIT } from "../../forms/jobFields.js";
 import { displayAnswer, type JobAnswer } from "./jobAnswer.js";
 import type { ReadTables } from "./readTables.js";
-import { listFileArguments, type TableNames, toOptions } from "./tableArguments.js";
+import { listFileArguments, type TableNames, toOptions, toTableAccount } from "./tableArguments.js";
 
 /** What to size, and with which hosts. */
 export interface PurchaseQuestion {
@@ -91,17 +86,19 @@ export function answerInventoryPurchase(question: PurchaseQuestion): JobAnswer {
   const { form, tables, names, cluster, model } = question;
   const host = describeHost(question, HOST_FIELDS);
   const quotes = model === "cheapest" ? tables.quotes : undefined;
-  const { result } = planInventoryPurchase(
-    tables.subject as Inventory,
-    { ...toOptions(INVENTORY_FIELDS, form), host, quotes, cluster: cluster || undefined },
-    toOverrides(INVENTORY_FIELDS, form),
-    loadPresetCatalog(),
-  );
-  const answer = displayAnswer({ kind: "inventoryCapacity", result }, [...INVENTORY_FIELDS, ...OTHER_FIELDS]);
+  const outcome = sizeJob({
+    kind: "inventoryCapacity",
+    inventory: tables.subject as Inventory,
+    scenario: { catalog: loadPresetCatalog(), overrides: toOverrides(INVENTORY_FIELDS, form) },
+    purchase: { ...toOptions(INVENTORY_FIELDS, form), host, quotes, cluster: cluster || undefined },
+    account: toTableAccount(tables, quotes ? ["subject", "quotes"] : ["subject"]),
+  });
+  const { result } = outcome;
+  // The page shows the totals beside each file, but not those of one cluster.
+  const shown = cluster ? result : { ...result, read: [] };
   return {
-    ...answer,
-    // The page shows what was read beside each file.
-    caveats: answer.caveats.filter(({ text }) => !tables.accounts.some(({ summary }) => summary === text)),
+    ...displayAnswer({ ...outcome, result: shown }, [...INVENTORY_FIELDS, ...OTHER_FIELDS]),
+    source: outcome,
     ...(result.purchase && { csv: formatBillOfMaterialsCsv(result.purchase) }),
     command: [
       ...["capacity", ...listFileArguments({ ...names, quotes: quotes && names.quotes }, tables)],
@@ -135,26 +132,18 @@ export function answerLoadPurchase(question: PurchaseQuestion): JobAnswer {
     HOST_FIELDS.filter(({ name }) => name !== "memory"),
   );
   const options = toOptions(LOAD_FIELDS, form);
-  const overrides = toOverrides(LOAD_FIELDS, form);
-  const planned = unwrapOrThrowInputError(
-    planCapacity(
-      {
-        ...{ text: "needs: {}", fileName: names.subject?.[0] ?? "capacity", catalog },
-        overrides: history ? addLoadHistory(history, overrides, catalog) : overrides,
-      },
-      {
-        zones: parsePurchaseOptions({ zones: options.zones }).zones,
-        purchase: parseLoadPurchaseOptions({ ...options, host }),
-      },
-    ),
-  );
-  const result = {
-    ...planned,
-    warnings: [...warnOfDoubts(history?.doubts ?? []), ...(planned.warnings ?? [])],
-    notes: [...(history ? describeLoadHistory(history) : []), ...planned.notes],
-  };
+  const fileName = names.subject?.[0] ?? "capacity";
+  const outcome = sizeJob({
+    kind: "capacity",
+    scenario: { text: "needs: {}", fileName, catalog, overrides: toOverrides(LOAD_FIELDS, form) },
+    history,
+    zones: parsePurchaseOptions({ zones: options.zones }).zones,
+    purchase: { ...options, host },
+    account: toTableAccount(tables, history ? ["subject"] : []),
+  });
+  const { result } = outcome;
   return {
-    ...displayAnswer({ kind: "capacity", result }, [...LOAD_FIELDS, LOAD_UNIT, ...OTHER_FIELDS]),
+    ...displayAnswer(outcome, [...LOAD_FIELDS, LOAD_UNIT, ...OTHER_FIELDS]),
     ...(result.purchase && { csv: formatBillOfMaterialsCsv(result.purchase) }),
     command: [
       ...["capacity", ...(history ? listFileArguments({ subject: names.subject }, tables) : [])],

@@ -14,6 +14,7 @@ import type { InputFile, Sheet } from "../../../importers/tables/sheets.js";
 import { findTable } from "../../../importers/tables/table.js";
 import { createInputError, extractInputProblems } from "../../../input/diagnostics/inputError.js";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
+import type { TableAccount } from "../../../jobs/requests/tableAccount.js";
 import { unique } from "../../../kernel/collections.js";
 import { describeInventory, describeLoadHistory, describeQuotes } from "../../../report/plan/inventoryText.js";
 import type { TierRow } from "../../forms/tierRows.js";
@@ -45,6 +46,9 @@ export interface ReadTables {
   readonly quotes?: readonly HostQuote[];
   readonly tiers?: readonly TierRow[];
   readonly restores?: MeasuredRestores;
+  readonly skippedQuoteRows?: TableAccount["skippedQuoteRows"];
+  /** The columns of the files in use, for the result. */
+  readonly columnUses?: Readonly<Partial<Record<TableKind, readonly ColumnUse[]>>>;
   readonly accounts: readonly FileAccount[];
   /** The roles that the user gave to the columns of the files in use, as in `--columns`. */
   readonly columns: string;
@@ -96,7 +100,7 @@ async function readContents(
   const [file] = files;
   if (file.kind === "quotes") {
     const { quotes, reading } = await reader.readQuotes(file);
-    return [{ quotes }, describeQuotes(quotes.length, reading.skipped)];
+    return [{ quotes, skippedQuoteRows: reading.skipped }, describeQuotes(quotes.length, reading.skipped)];
   }
   if (file.kind === "tiers") return [{ tiers: await reader.readTable(file, readTierRows) }, "Read into the tiers."];
   if (file.kind === "restores")
@@ -180,6 +184,9 @@ export async function readTables(
   const contents = [...readings.values()].flatMap((reading) => ("contents" in reading ? reading.contents : []));
   return {
     ...Object.assign({}, ...contents),
+    columnUses: Object.fromEntries(
+      [...readings].flatMap(([{ kind }, reading]) => ("uses" in reading ? [[kind, reading.uses]] : [])),
+    ),
     accounts: await Promise.all(accounts),
     columns: formatRoles(files.filter((file) => file.kind !== "tiers" && "contents" in readings.get(file)!)),
   };

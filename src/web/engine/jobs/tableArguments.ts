@@ -1,3 +1,4 @@
+import type { TableAccount } from "../../../jobs/requests/tableAccount.js";
 import { type Field, type Form, listEntered } from "../../forms/field.js";
 import type { ReadTables, TableKind } from "./readTables.js";
 
@@ -14,6 +15,15 @@ export const listFileArguments = (
   ...(restores?.[0] ? ["--restores", restores[0]] : []),
   ...(columns ? ["--columns", columns] : []),
 ];
+
+/** Says how the tables of these kinds were read, in this order. */
+export const toTableAccount = (
+  { columnUses, skippedQuoteRows }: ReadTables,
+  kinds: readonly TableKind[],
+): TableAccount => ({
+  columns: kinds.flatMap((kind) => columnUses?.[kind] ?? []),
+  skippedQuoteRows,
+});
 
 /** Converts the fields that set no scenario field to the library's options: `max-utilization` becomes `maxUtilization`. */
 export const toOptions = (fields: readonly Field[], form: Form): Record<string, string> =>

@@ -1,10 +1,9 @@
-import type { LoadHistory } from "../importers/inventory/inventoryTypes.js";
-import { createInputError } from "../input/diagnostics/inputError.js";
-import type { PresetCatalog } from "../input/presets/catalog.js";
-import { getPreset } from "../input/presets/defaultsTracker.js";
-import { type PurchaseOptions, parsePurchaseOptions } from "../jobs/requests/purchaseOptions.js";
-import type { PurchaseRequest } from "../planner/sizing/purchase/purchaseRequest.js";
-import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
+import type { LoadHistory } from "../../importers/inventory/inventoryTypes.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
+import { getPreset } from "../../input/presets/defaultsTracker.js";
+import type { PlanRequest } from "../../planner/request/planRequest.js";
+import type { PurchaseRequest } from "../../planner/sizing/purchase/purchaseRequest.js";
+import { type PurchaseOptions, parsePurchaseOptions } from "./purchaseOptions.js";
 
 /** The options of a purchase that apply to the nodes of a load. */
 export const LOAD_PURCHASE_OPTIONS = ["host", "owned", "license", "powerPrice", "delivery", "orderEvery"] as const;
@@ -28,17 +27,14 @@ export function parseLoadPurchaseOptions(options: LoadPurchaseOptions): Purchase
 }
 
 /** Adds the peak and the growth of a history to the overrides of a load, unless these give their own. */
-export function addLoadHistory(
-  { peak, growthPerYear }: LoadHistory,
-  overrides: ScenarioOverrides,
-  catalog: PresetCatalog,
-): ScenarioOverrides {
-  const growth = overrides[GROWTH] ?? (growthPerYear && `${(100 * growthPerYear).toFixed(1)}%`);
-  return {
+export function addLoadHistory(scenario: PlanRequest, { peak, growthPerYear }: LoadHistory): PlanRequest {
+  const { overrides, catalog } = scenario;
+  const growth = overrides?.[GROWTH] ?? (growthPerYear && `${(100 * growthPerYear).toFixed(1)}%`);
+  const measured = {
     "service.demand": `${peak}/s`,
     ...(growth && { [GROWTH]: growth, horizon: String(getPreset(catalog, "hosts.horizon").value) }),
-    ...overrides,
   };
+  return { ...scenario, overrides: { ...measured, ...overrides } };
 }
 
 const GROWTH = "needs.services.0.growth";

@@ -1,0 +1,140 @@
+// Plans what to buy: `hasim capacity`, the library's `capacity` and `planPurchase`, and the page's Buy tab.
+
+import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
+import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
+import type { PlanRequest } from "../planner/request/planRequest.js";
+import type { RawScenarioFields } from "../planner/request/rawScenarioFields.js";
+import type { CapacityPlanOptions } from "../planner/sizing/capacity/planCapacity.js";
+import { planCapacity } from "../planner/sizing/capacity/planCapacity.js";
+import { planPoolCapacity } from "../planner/sizing/capacity/planPoolCapacity.js";
+import { planInventory } from "../planner/sizing/purchase/planInventory.js";
+import { STORAGE_LOST_WITH_ZONE } from "../planner/sizing/purchase/storageRules.js";
+import { warnOfDoubts } from "../planner/sizing/purchase/unusedPurchaseInputs.js";
+import {
+  describeInventory,
+  describeLoadHistory,
+  describeQuotes,
+  listInventoryWarnings,
+} from "../report/plan/inventoryText.js";
+import { meetsTargets } from "../results/assessmentSchema.js";
+import type { CapacityPlanResult } from "../results/capacityResultSchema.js";
+import type { InventoryCapacityResult } from "../results/inventoryCapacityResultSchema.js";
+import type { PoolCapacityResult } from "../results/poolCapacityResultSchema.js";
+import { listUncheckedRequirements } from "../results/unusedInputWarnings.js";
+import { getCliFlagForField } from "../scenario/cliFlagForField.js";
+import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
+import type { JobOutcome } from "./jobOutcome.js";
+import type { LoadPurchaseOptions } from "./requests/loadOptions.js";
+import { addLoadHistory, parseLoadPurchaseOptions } from "./requests/loadOptions.js";
+import type { InventoryCapacityOptions, PurchaseOptions } from "./requests/purchaseOptions.js";
+import { parsePurchaseOptions } from "./requests/purchaseOptions.js";
+import { selectCluster } from "./requests/selectCluster.js";
+import type { TableAccount } from "./requests/tableAccount.js";
+import { addColumnUses } from "./requests/tableAccount.js";
+
+/** The nodes of one cluster, for a load that is stated or read from a history. */
+interface LoadRequest extends Omit<CapacityPlanOptions, "purchase"> {
+  readonly kind: "capacity";
+  readonly scenario: PlanRequest;
+  readonly history?: LoadHistory | undefined;
+  readonly purchase: LoadPurchaseOptions;
+  readonly account?: TableAccount;
+}
+
+/** The hosts of each pool of a stack. */
+interface PoolRequest {
+  readonly kind: "poolCapacity";
+  readonly scenario: PlanRequest;
+  readonly purchase: PurchaseOptions;
+  readonly account?: TableAccount;
+}
+
+/** The hosts for the VMs or pods of an inventory. */
+interface InventoryRequest {
+  readonly kind: "inventoryCapacity";
+  readonly inventory: Inventory;
+  readonly scenario: Pick<PlanRequest, "catalog" | "overrides">;
+  readonly purchase: InventoryCapacityOptions;
+  readonly account?: TableAccount;
+}
+
+type SizeRequest = LoadRequest | PoolRequest | InventoryRequest;
+
+type SizeOutcome = (
+  | JobOutcome<"capacity", CapacityPlanResult>
+  | JobOutcome<"poolCapacity", PoolCapacityResult>
+  | JobOutcome<"inventoryCapacity", InventoryCapacityResult>
+) & {
+  /** The recommended size as a scenario for `run`. Several clusters of an inventory may have none. */
+  readonly document: RawScenarioFields | undefined;
+};
+
+/**
+ * Chooses how many nodes or hosts to have, and when to order them.
+ * @throws InputError
+ */
+export function sizeJob<Request extends SizeRequest>(request: Request): Extract<SizeOutcome, Pick<Request, "kind">>;
+export function sizeJob(request: SizeRequest): SizeOutcome {
+  switch (request.kind) {
+    case "capacity":
+      return sizeLoad(request);
+    case "poolCapacity":
+      return sizePools(request);
+    case "inventoryCapacity":
+      return sizeInventory(request);
+  }
+}
+
+function sizeLoad({ kind, scenario, history, purchase, account, ...options }: LoadRequest): SizeOutcome {
+  const { result: planned, document } = unwrapOrThrowInputError(
+    planCapacity(history ? addLoadHistory(scenario, history) : scenario, {
+      ...options,
+      purchase: parseLoadPurchaseOptions(purchase),
+    }),
+  );
+  const result = {
+    ...addColumnUses(planned, account),
+    warnings: [...warnOfDoubts(history?.doubts ?? []), ...(planned.warnings ?? [])],
+    notes: [...(history ? describeLoadHistory(history) : []), ...planned.notes],
+  };
+  return { kind, result, document, areTargetsMet: meetsTargets(result.assessment) };
+}
+
+function sizePools({ kind, scenario, purchase, account }: PoolRequest): SizeOutcome {
+  const { result, document } = unwrapOrThrowInputError(planPoolCapacity(scenario, parsePurchaseOptions(purchase)));
+  return { kind, result: addColumnUses(result, account), document, areTargetsMet: meetsTargets(result.assessment) };
+}
+
+function sizeInventory({
+  kind,
+  inventory,
+  scenario: { catalog, overrides = {} },
+  purchase,
+  account,
+}: InventoryRequest): SizeOutcome {
+  rejectUnjudgedFields(overrides);
+  const { cluster, quotes } = purchase;
+  const terms = parsePurchaseOptions(purchase);
+  const clusters = cluster === undefined ? inventory.clusters : [selectCluster(inventory, cluster)];
+  const { result: planned, document } = unwrapOrThrowInputError(
+    planInventory({ ...inventory, clusters }, terms, { catalog, overrides }),
+  );
+  const doubts = [...listInventoryWarnings(inventory), ...terms.models.flatMap(({ warnings = [] }) => warnings)];
+  const read = [
+    ...describeInventory(inventory, clusters),
+    ...(quotes?.length ? [describeQuotes(quotes.length, account?.skippedQuoteRows)] : []),
+  ];
+  const warnings = [...warnOfDoubts(doubts), ...(planned.warnings ?? [])];
+  const result = addColumnUses({ ...planned, read, warnings }, account);
+  const isMet = result.assessment ? meetsTargets(result.assessment) : listUncheckedRequirements(result).length === 0;
+  const losesStorage = warnings.some(({ code }) => code === STORAGE_LOST_WITH_ZONE);
+  return { kind, result, document, areTargetsMet: isMet && !losesStorage };
+}
+
+function rejectUnjudgedFields(overrides: ScenarioOverrides): void {
+  const unjudged = Object.keys(overrides).find((path) =>
+    /^(objectives\.(?!availability$)|service\.|needs\.)/.test(path),
+  );
+  const message = "does not apply to an inventory, which is sized by --availability and --downtime-cost; remove it";
+  if (unjudged) throw createInputError(getCliFlagForField(unjudged) ?? unjudged, message);
+}
