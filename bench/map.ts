@@ -2,7 +2,7 @@ import { toPlanRequest, unwrapOrThrowScenarioError } from "../src/api/argumentVa
 import { evaluatePlan } from "../src/api/evaluatePlan.js";
 import { range } from "../src/kernel/collections.js";
 import { mapDecisions } from "../src/planner/advice/map/decisionMap.js";
-import { chooseRecommendation, explainPlan } from "../src/planner/createPlan.js";
+import { chooseRecommendation, explainPlan } from "../src/planner/clusterPlan.js";
 import type { ScenarioOverrides } from "../src/scenario/commandLineOverrides.js";
 import { measureCpuSeconds, median, timeProcess } from "./measure.js";
 

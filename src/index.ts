@@ -63,7 +63,7 @@ export {
   /** @deprecated Use `PlatformWithDefaults`. */
   type PlatformWithDefaults as Protocol,
 } from "./api/platformsWithDefaults.js";
-export { parseRestoresFile, parseTiersFile, planSiteRecovery, type RecoveryPlanOptions } from "./api/recoveryPlan.js";
+export { parseRestoresFile, parseTiersFile, planSiteRecovery } from "./api/recoveryPlan.js";
 /** Importing an SLO's target and window from Sloth, Pyrra and OpenSLO files. */
 export { importSlo } from "./api/sloImport.js";
 export { compareStacks, type SweepValues, sweep } from "./api/sweepAndCompareStacks.js";
@@ -187,6 +187,8 @@ export type { MeasuredRestores } from "./importers/recovery/restoreTable.js";
 export type { TierTable } from "./importers/recovery/tierTable.js";
 export type { ImportedSlo } from "./importers/slo/selectStrictestSlo.js";
 export type { Problem } from "./input/diagnostics/inputProblem.js";
+export type { JudgedDesign } from "./jobs/plan/planJudge.js";
+export type { RecoveryPlanOptions } from "./jobs/plan/siteRecovery.js";
 export type { InventoryCapacityOptions, PurchaseOptions } from "./jobs/requests/purchaseOptions.js";
 export type {
   Distribution,
@@ -217,7 +219,6 @@ export {
   traceAsync,
   verifyAsync,
 } from "./parallel/asyncApi.js";
-export type { JudgedDesign } from "./planner/createPlanJudge.js";
 /** The names of platforms and of the faults that can be injected into them. */
 export type { FaultKind } from "./platforms/platformFailoverModel.js";
 export type {

@@ -1,10 +1,11 @@
-import { createPlanJudge, type JudgedDesign } from "../planner/createPlanJudge.js";
+import { createDesignCache, createPlanJudge, type JudgedDesign } from "../jobs/plan/planJudge.js";
+import { planJob } from "../jobs/plan.js";
 import type { PlanResult } from "../results/planResultSchema.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import {
   type ScenarioInput,
+  throwAsScenarioError,
   toPlanRequest,
-  unwrapOrThrowScenarioError,
   type Validator,
   validateOptions,
 } from "./argumentValidation.js";
@@ -83,10 +84,15 @@ const toOverrides = (changes: PlanChanges): ScenarioOverrides =>
  * const name = shop.judge({ rto: "15m", downtimeCost: "$5000/h" })?.name;
  */
 export function evaluatePlan(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): EvaluatedPlan {
-  const { judge, plan } = createPlanJudge(toPlanRequest(scenario, overrides));
-  unwrapOrThrowScenarioError(judge({}));
+  const [request, cache] = [toPlanRequest(scenario, overrides), createDesignCache()];
+  const judge = createPlanJudge(request, cache);
+  throwAsScenarioError(() => judge({}));
   return {
-    judge: (changes = {}) => unwrapOrThrowScenarioError(judge(toOverrides(changes))).chosen,
-    plan: (changes = {}) => unwrapOrThrowScenarioError(plan(toOverrides(changes))),
+    judge: (changes = {}) => throwAsScenarioError(() => judge(toOverrides(changes))),
+    plan(changes = {}) {
+      const changed = { ...request, overrides: { ...overrides, ...toOverrides(changes) } };
+      return throwAsScenarioError(() => planJob({ kind: "plan", scenario: changed }, { map: "ifPossible", cache }))
+        .result;
+    },
   };
 }

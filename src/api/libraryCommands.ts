@@ -1,9 +1,8 @@
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { compareJob, createRequestForDesigns } from "../jobs/compare.js";
+import { checkStackPlanRequest } from "../jobs/plan/checkStackPlanRequest.js";
+import { planJob } from "../jobs/plan.js";
 import { runJob } from "../jobs/run.js";
-import { createPlan } from "../planner/createPlan.js";
-import { allowsRecoverySite } from "../planner/recovery/recoverySelection.js";
-import { checkStackPlanRequest, createStackPlan } from "../planner/stack/createStackPlan.js";
 import { addClusterKeys } from "../results/addClusterKeys.js";
 import type { ComparisonResult } from "../results/comparisonResultSchema.js";
 import type { PlatformDrillResult } from "../results/drillResult.js";
@@ -33,7 +32,6 @@ import {
   unwrapOrThrowScenarioError,
 } from "./argumentValidation.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { addRecoveryToStackPlan, createRecoveryPlan } from "./recoveryPlan.js";
 import { selectUserFacingCluster } from "./selectStackService.js";
 import { createVerifyRunOptions, verifyScenarioTask } from "./verifyExpectationsTask.js";
 
@@ -131,7 +129,7 @@ export function compare(
  * const { recommendation } = plan({ rto: "15min", downtimeCost: "$500/h" });
  */
 export function plan(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): PlanResult {
-  return unwrapOrThrowScenarioError(createPlan(toPlanRequest(scenario, overrides)));
+  return throwAsScenarioError(() => planJob({ kind: "plan", scenario: toPlanRequest(scenario, overrides) })).result;
 }
 
 /**
@@ -145,11 +143,8 @@ export function plan(scenario: ScenarioInput, overrides: ScenarioOverrides = {})
  * const { recommendation } = planStack({ stack: { services }, needs: { budget: "$25k/y" } });
  */
 export function planStack(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): StackPlanResult {
-  const request = toPlanRequest(scenario, overrides);
-  const local = unwrapOrThrowScenarioError(createStackPlan(request));
-  return allowsRecoverySite(request)
-    ? addRecoveryToStackPlan(local, () => createRecoveryPlan(request, {}, request))
-    : local;
+  return throwAsScenarioError(() => planJob({ kind: "stackPlan", scenario: toPlanRequest(scenario, overrides) }))
+    .result;
 }
 
 /**

@@ -1,9 +1,8 @@
 import { createInputError, extractInputProblems, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import type { InvalidInputResult } from "../input/diagnostics/inputProblem.js";
+import { planJob } from "../jobs/plan.js";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
 import { registerTaskFunction } from "../kernel/tasks/taskPool.js";
-import { createPlan } from "../planner/createPlan.js";
-import { createStackPlan } from "../planner/stack/createStackPlan.js";
 import type { ExpectedMetricCheck } from "../results/verifyResultSchema.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
@@ -53,9 +52,8 @@ function runChecks({ text, fileName, seeds, options }: VerifyRequest): ExpectedM
     );
   if (drill) return verifyDrillExpectations(input, drill, seeds ?? [seed]);
   if (needs) {
-    const request = { text, fileName, catalog, overrides: {} };
-    const plan = unwrapOrThrowInputError(input.stack ? createStackPlan(request) : createPlan(request));
-    return checkExpectedMetricValues(expect, plan, null);
+    const { result } = planJob({ kind: input.stack ? "stackPlan" : "plan", scenario: { text, fileName, catalog } });
+    return checkExpectedMetricValues(expect, result, null);
   }
   const stack = resolveStackDesignsOrThrow(parsed);
   if (stack) return verifyStackExpectations(stack, seeds ?? [seed], options);

@@ -2,9 +2,9 @@
 
 import { join } from "node:path";
 import type { CapacityFileReader } from "../api/capacityInputs.js";
-import type { RecoveryPlanOptions } from "../api/recoveryPlan.js";
 import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
 import type { InputFile } from "../importers/tables/sheets.js";
+import type { RecoveryPlanOptions } from "../jobs/plan/siteRecovery.js";
 import type { TableAccount } from "../jobs/requests/tableAccount.js";
 import { textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";

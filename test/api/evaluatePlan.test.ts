@@ -5,7 +5,7 @@ import { evaluatePlan, type PlanChanges, plan, ScenarioError } from "../../src/i
 import { lazily } from "../../src/kernel/memoize.js";
 import { type TaskPool, withTaskPool } from "../../src/kernel/tasks/taskPool.js";
 import { serializeTask } from "../../src/parallel/serializedTask.js";
-import { chooseRecommendation } from "../../src/planner/createPlan.js";
+import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
 import { conservativeTotalCost } from "../../src/planner/judgment/assessCandidate.js";
 
 const writeScenario = ({ rto = "2d", rpo, availability, prices, ...needs }: PlanChanges = {}): string =>

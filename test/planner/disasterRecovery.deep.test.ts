@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, test } from "vitest";
 import { DAY, HOUR, MINUTE } from "../../src/input/units/timeConstants.js";
-import { chooseRecommendation } from "../../src/planner/createPlan.js";
+import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
 import { summarizeDisasterRecovery } from "../../src/study/siteLoss/summarizeRecovery.js";
 import { runHasim } from "../cli/runCli.js";
 import { shippedCatalog } from "../scenario/fixtures.js";

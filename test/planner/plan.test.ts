@@ -1,11 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createPlan } from "../../src/planner/createPlan.js";
 import { formatPlanDetails } from "../../src/report/plan/planDetailsText.js";
 import { selectCount } from "../releaseRun.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 import { computeAfresh } from "../taskCache.js";
-import { cachedPlan, chooseCandidate, describeRecommendation, freshPlan } from "./planHelpers.js";
+import { cachedPlan, chooseCandidate, createPlan, describeRecommendation, freshPlan } from "./planHelpers.js";
 import { listExportedCandidates } from "./safeguardHelpers.js";
 
 /** Few enough candidates to be quick. */

@@ -1,9 +1,16 @@
+import { catchInputProblems } from "../../src/input/diagnostics/inputError.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { planJob } from "../../src/jobs/plan.js";
 import { extractCandidateIdentity } from "../../src/planner/advice/explanation/candidateResult.js";
-import { chooseRecommendation, createPlan } from "../../src/planner/createPlan.js";
+import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
+import type { PlanRequest } from "../../src/planner/request/planRequest.js";
 import type { PlanResult } from "../../src/results/planResultSchema.js";
 import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
+
+/** Plans a cluster. Returns the plan, or the problems of the request. */
+export const createPlan = (scenario: PlanRequest) =>
+  catchInputProblems(() => planJob({ kind: "plan", scenario }).result);
 
 const cache = new Map<string, PlanResult>();
 

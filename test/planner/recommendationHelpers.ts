@@ -6,7 +6,7 @@ import {
   buildCandidateResult,
   extractCandidateIdentity,
 } from "../../src/planner/advice/explanation/candidateResult.js";
-import { chooseRecommendation } from "../../src/planner/createPlan.js";
+import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
 import { exportCandidateScenario } from "../../src/planner/designs/exportScenario.js";
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
 import type { CandidateResult } from "../../src/results/planResultSchema.js";

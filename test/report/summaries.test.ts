@@ -8,7 +8,6 @@ import { loadScenarioAndClusterDesign } from "../../src/cli/scenarioLoading.js";
 import { stack } from "../../src/index.js";
 import { summarizePresetValue } from "../../src/input/presets/summarizePresetValue.js";
 import { formatRoughDuration } from "../../src/input/units/duration.js";
-import { createPlan } from "../../src/planner/createPlan.js";
 import { formatPlanAnswer } from "../../src/report/answer/planAnswer.js";
 import { formatRunAnswer } from "../../src/report/answer/runAnswer.js";
 import { formatStackAnswer } from "../../src/report/answer/stackAnswer.js";
@@ -19,6 +18,7 @@ import { formatServiceStackDetails } from "../../src/report/serviceStackOutput.j
 import type { RunResult } from "../../src/results/runResult.js";
 import { evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
+import { createPlan } from "../planner/planHelpers.js";
 import { evaluateScenarioText } from "../scenario/evaluateScenario.js";
 import {
   estimateAround,

@@ -1,5 +1,4 @@
 import { describe, expect, it, test } from "vitest";
-import { createPlan } from "../../src/planner/createPlan.js";
 import { buildNinesTable } from "../../src/report/ninesTable.js";
 import { checkCommandResultSchema, formatProblemsJson } from "../../src/results/checkResultSchema.js";
 import { comparisonResultSchema } from "../../src/results/comparisonResultSchema.js";
@@ -14,6 +13,7 @@ import { runParameterSweep } from "../../src/study/compare/parameterSweep.js";
 import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { verifyScenarioExpectations } from "../../src/study/verify/verifyScenario.js";
+import { createPlan } from "../planner/planHelpers.js";
 import { parseValidScenario, shippedCatalog } from "../scenario/fixtures.js";
 import { compileJsonSchema } from "./compileJsonSchema.js";
 

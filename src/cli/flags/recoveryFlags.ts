@@ -1,5 +1,8 @@
 import type { Argv } from "yargs";
+import type { PlanInputs } from "../../jobs/plan/siteRecovery.js";
 import { RECOVERY_HOST_OPTIONS, toFlagName } from "../../jobs/requests/purchaseOptions.js";
+import type { PlanRequest } from "../../planner/request/planRequest.js";
+import type { CommandTables } from "../capacityFiles.js";
 import type { Flags } from "./flagHelpers.js";
 import { stringFlag } from "./flagHelpers.js";
 import { withPurchaseFlags } from "./purchaseFlags.js";
@@ -31,3 +34,14 @@ export const withRecoveryFlags = <T>(yargs: Argv<T>): Argv<T> =>
 /** Whether the flags ask for the recovery of a whole site, if the input is an inventory or a stack. */
 export const asksForSiteRecovery = ({ survive, tiers, restores, link }: Flags): boolean =>
   (tiers ?? restores ?? link) !== undefined || (survive !== undefined && !/^none$/i.test(String(survive)));
+
+/** Collects what the flags and the tables say about the recovery of a whole site. */
+export function readPlanInputs(
+  flags: Flags,
+  { inventory, tiers, restores, quotes, account }: CommandTables,
+  scenario: PlanRequest,
+): PlanInputs {
+  const ofHosts = RECOVERY_HOST_OPTIONS.filter((name) => inventory ?? HOST_FLAGS.includes(toFlagName(name)));
+  const stated = Object.fromEntries([...ofHosts, "link", "cluster"].map((name) => [name, flags[toFlagName(name)]]));
+  return { scenario, inventory, recovery: { ...stated, tiers, restores, quotes }, account };
+}

@@ -27,9 +27,12 @@ export interface PlanProblem {
 }
 
 /** Parses a request and generates its candidates, without evaluating any. Returns all problems of an invalid input instead. */
-export function createPlanProblem(request: PlanRequest): PlanProblem | InvalidInputResult {
+export function createPlanProblem(
+  request: PlanRequest,
+  evaluator = createCandidateEvaluator(),
+): PlanProblem | InvalidInputResult {
   const context = resolvePlanRequest(request);
-  return "problems" in context ? context : buildPlanProblem(context, createCandidateEvaluator());
+  return "problems" in context ? context : buildPlanProblem(context, evaluator);
 }
 
 /** Parses a request, checks that it can be planned, and adds what a plan assumes: a loss to survive, an environment, a job's downtime cost. */

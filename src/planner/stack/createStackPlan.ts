@@ -1,4 +1,4 @@
-import type { InvalidInputResult, Problem } from "../../input/diagnostics/inputProblem.js";
+import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import { groupBy } from "../../kernel/collections.js";
 import { withoutMetTargets } from "../../results/assessmentSchema.js";
 import { CURRENT_RELEASE } from "../../results/formatVersions.js";
@@ -163,12 +163,6 @@ export function createStackPlan(
       unused,
     ),
   };
-}
-
-/** Finds the errors in a request to plan a stack, without evaluating anything. */
-export function checkStackPlanRequest(input: PlanRequest): readonly Problem[] {
-  const request = parseStackPlanRequest(input);
-  return "problems" in request ? request.problems : checkUserUpgrades(request, new StackVariations(request));
 }
 
 /** Lists the goals whose best sets a plan shows beside its recommendation. */

@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest";
 import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
-import { createPlan } from "../../../src/planner/createPlan.js";
 import { type ExcludedDesign, generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { withImpliedSurvival } from "../../../src/planner/request/survivedPlace.js";
@@ -9,7 +8,7 @@ import { solveEpisodes } from "../../../src/solvers/episodes/solveEpisodes.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { runHasim } from "../../cli/runCli.js";
 import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
-import { cachedPlan } from "../planHelpers.js";
+import { cachedPlan, createPlan } from "../planHelpers.js";
 
 const CONTRACT = "repairContracts: [four-hour]";
 /** The needs of a stateful service whose region may fail. */

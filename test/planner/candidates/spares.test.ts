@@ -1,9 +1,9 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { createPlan } from "../../../src/planner/createPlan.js";
 import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
+import { createPlan } from "../planHelpers.js";
 
 /** Nodes that are independently down a fifth of the time. */
 const FREQUENT_FAILURES = `node: {failures: {hardware: {life: 80h, repair: {exponential: 20h}}}}

@@ -1,8 +1,7 @@
 // @module-tag deep
 import { describe, expect, test } from "vitest";
-import { createPlan } from "../../../src/planner/createPlan.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
-import { cachedPlan } from "../planHelpers.js";
+import { cachedPlan, createPlan } from "../planHelpers.js";
 
 /** Own repair times and one failure mode, so that every candidate is quick to solve. */
 const SMALL =

@@ -2,13 +2,12 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createPlan } from "../../../src/planner/createPlan.js";
 import { formatPlanAnswer } from "../../../src/report/answer/planAnswer.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import type { OfferedOptionReason, PlanResult } from "../../../src/results/planResultSchema.js";
 import { runHasim } from "../../cli/runCli.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
-import { cachedPlan } from "../planHelpers.js";
+import { cachedPlan, createPlan } from "../planHelpers.js";
 import { formatSmallRequest, smallRequest } from "../properties/smallRequests.js";
 
 const PLAIN = { color: false, width: 100 };

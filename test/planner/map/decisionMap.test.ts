@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { toPlanRequest, unwrapOrThrowScenarioError } from "../../../src/api/argumentValidation.js";
 import { mapDecisions } from "../../../src/planner/advice/map/decisionMap.js";
-import { chooseRecommendation } from "../../../src/planner/createPlan.js";
+import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import type { ScenarioOverrides } from "../../../src/scenario/commandLineOverrides.js";
 import { sampleCases } from "../../releaseRun.js";
 

@@ -1,7 +1,7 @@
 import seedrandom from "seedrandom";
 import { flattenAndDropFalsy } from "../../../src/input/format/wordingHelpers.js";
 import { getOrCompute } from "../../../src/kernel/memoize.js";
-import { chooseRecommendation, explainPlan } from "../../../src/planner/createPlan.js";
+import { chooseRecommendation, explainPlan } from "../../../src/planner/clusterPlan.js";
 import { exportCandidateScenario } from "../../../src/planner/designs/exportScenario.js";
 import type { PlanCandidate } from "../../../src/planner/designs/planCandidate.js";
 import { computeCandidateCost } from "../../../src/planner/judgment/assessCandidate.js";

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { withTaskPool } from "../../../src/kernel/tasks/taskPool.js";
-import { chooseRecommendation, explainPlan } from "../../../src/planner/createPlan.js";
+import { chooseRecommendation, explainPlan } from "../../../src/planner/clusterPlan.js";
 import { assessCandidate, conservativeTotalCost } from "../../../src/planner/judgment/assessCandidate.js";
 import { choose } from "../../../src/planner/search/choose.js";
 import { createPlanProblem } from "../../../src/planner/search/planProblem.js";

@@ -7,7 +7,7 @@ import {
   listPresetHalfRanges,
   writePresetValue,
 } from "../../../src/planner/advice/sensitivity/assumptions/presetRange.js";
-import { chooseRecommendation, explainPlan } from "../../../src/planner/createPlan.js";
+import { chooseRecommendation, explainPlan } from "../../../src/planner/clusterPlan.js";
 import type { DecisiveAssumption } from "../../../src/results/planRobustnessSchema.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 

@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../../src/jobs/requests/resolveScenarioDesigns.js";
-import { chooseRecommendation, explainPlan } from "../../../src/planner/createPlan.js";
+import { chooseRecommendation, explainPlan } from "../../../src/planner/clusterPlan.js";
 import type { Estimate, RunResult } from "../../../src/results/runResult.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";

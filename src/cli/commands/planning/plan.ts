@@ -1,27 +1,16 @@
 import type { Argv } from "yargs";
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
-import { addRecoveryToStackPlan } from "../../../api/recoveryPlan.js";
 import { escapeControlCharsDeep } from "../../../input/diagnostics/escapeControlChars.js";
 import {
   createInputError,
-  InputError,
   runStepsCollectingProblemsAsync,
   unwrapOrThrowInputError,
 } from "../../../input/diagnostics/inputError.js";
-import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
 import { formatInteger } from "../../../input/format/numbers.js";
+import { choosePlanKind, planJob } from "../../../jobs/plan.js";
 import { sumBy } from "../../../kernel/collections.js";
-import { explainMapOmission } from "../../../planner/advice/map/decisionMap.js";
-import { createPlan, createPlanWithMap } from "../../../planner/createPlan.js";
-import {
-  allowsRecoverySite,
-  omitSiteWideFlags,
-  statesPlaceToSurvive,
-} from "../../../planner/recovery/recoverySelection.js";
 import { isStackPlanRequest, type PlanRequest, parsePlanRequest } from "../../../planner/request/planRequest.js";
 import { type AnyPlanResult, isStackPlan, parseSavedPlan, serializePlan } from "../../../planner/request/savedPlan.js";
-import { createPlanProblem } from "../../../planner/search/planProblem.js";
-import { createStackPlan } from "../../../planner/stack/createStackPlan.js";
 import { formatPlanAnswer } from "../../../report/answer/planAnswer.js";
 import { formatStackPlanAnswer } from "../../../report/answer/stackPlanAnswer.js";
 import type { TerminalStyle } from "../../../report/format/renderDocument.js";
@@ -38,20 +27,19 @@ import {
 import { formatJson } from "../../../results/json.js";
 import type { PlanResult } from "../../../results/planResultSchema.js";
 import type { StackPlanResult } from "../../../results/stackPlanResultSchema.js";
-import { listUncheckedRequirements } from "../../../results/unusedInputWarnings.js";
-import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
 import type { CommandTables } from "../../capacityFiles.js";
 import { NO_TABLES, readRecoveryTables } from "../../capacityFiles.js";
-import {
-  type ChartAndReportRequest,
-  parseChartAndReportFlags,
-  writeChartAndReportFiles,
-} from "../../chartAndReportFiles.js";
+import { parseChartAndReportFlags, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
 import { booleanFlag, type Flags, stringFlag } from "../../flags/flagHelpers.js";
 import { JSON_FLAG } from "../../flags/formatFlag.js";
 import { withChartFlags, withDetailsFlag } from "../../flags/outputFlags.js";
 import { readPlanRequirementFlags, withPlanRequirementFlags } from "../../flags/planRequirementFlags.js";
-import { asksForSiteRecovery, SITE_RECOVERY_FLAGS, withRecoveryFlags } from "../../flags/recoveryFlags.js";
+import {
+  asksForSiteRecovery,
+  readPlanInputs,
+  SITE_RECOVERY_FLAGS,
+  withRecoveryFlags,
+} from "../../flags/recoveryFlags.js";
 import { readScenarioOverrides, withScenarioFlags } from "../../flags/scenarioFlags.js";
 import { parseStartDateFlag, withStartDateFlag } from "../../flags/startDateFlag.js";
 import { warnOfUnusedFlags } from "../../flags/unusedFlags.js";
@@ -60,7 +48,7 @@ import { writeFileAtomically } from "../../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { printScenarioInputWarnings } from "../../scenarioLoading.js";
-import { ExitCode } from "../../terminal/exitCodes.js";
+import { toExitCode } from "../../terminal/exitCodes.js";
 import { printWarning } from "../../terminal/inputWarnings.js";
 import { printDiagnostic } from "../../terminal/printDiagnostic.js";
 import { clearProgressLine, createProgressLine } from "../../terminal/progressLine.js";
@@ -96,10 +84,8 @@ export const builder = (yargs: Argv): Argv =>
     .option("save", stringFlag("Output:", "Save the plan to this .json file, for a later --diff."))
     .option("diff", stringFlag("Output:", "Print what has changed since the plan that --save wrote to this file."));
 
-/** How a plan is computed and presented, for a single cluster or for a stack. */
-interface Planner<Plan extends AnyPlanResult> {
-  readonly kind: "plan" | "stackPlan";
-  create(request: PlanRequest, progress: ProgressCallback, visuals: ChartAndReportRequest): Plan | InvalidInputResult;
+/** How a plan is presented, for a single cluster or for a stack. */
+interface PlanFormats<Plan extends AnyPlanResult> {
   formatSummary(plan: Plan, style: TerminalStyle): string;
   formatDetails(plan: Plan, style: TerminalStyle): string;
   formatPurchases(plan: Plan, style: TerminalStyle, dateAfter?: (seconds: number) => string): string;
@@ -108,21 +94,7 @@ interface Planner<Plan extends AnyPlanResult> {
   formatScenario(plan: Plan): string | null;
 }
 
-const drawsMap = ({ chart }: ChartAndReportRequest): boolean => chart?.name === "map";
-
-const createMapError = (reason: string): InputError =>
-  createInputError("--draw", `there is no map, because ${reason}`, "--draw front");
-
-const CLUSTER_PLANNER: Planner<PlanResult> = {
-  kind: "plan",
-  create(request, progress, visuals) {
-    if (!drawsMap(visuals) && !visuals.report) return createPlan(request, progress);
-    const problem = createPlanProblem(request);
-    if ("problems" in problem) return problem;
-    const omission = explainMapOmission(problem);
-    if (omission && drawsMap(visuals)) throw createMapError(omission);
-    return createPlanWithMap(problem, progress);
-  },
+const CLUSTER_FORMATS: PlanFormats<PlanResult> = {
   formatSummary: formatPlanAnswer,
   formatDetails: formatPlanDetails,
   formatPurchases: formatBillOfMaterials,
@@ -130,12 +102,7 @@ const CLUSTER_PLANNER: Planner<PlanResult> = {
   formatScenario: formatRecommendedScenario,
 };
 
-const STACK_PLANNER: Planner<StackPlanResult> = {
-  kind: "stackPlan",
-  create(request, progress, visuals) {
-    if (drawsMap(visuals)) throw createMapError("it compares the designs of a single cluster, and this is a stack");
-    return createStackPlan(request, progress);
-  },
+const STACK_FORMATS: PlanFormats<StackPlanResult> = {
   formatSummary: formatStackPlanAnswer,
   formatDetails: formatStackPlanDetails,
   formatPurchases: formatStackPurchases,
@@ -177,24 +144,20 @@ export async function handler(flags: Flags, tables: CommandTables): Promise<numb
   const visuals = await parseChartAndReportFlags(flags);
   const file = flags.scenario as string | undefined;
   const isInventory = tables.inventory !== undefined && asksForSiteRecovery(flags);
-  const stated = readPlanRequest(isInventory ? undefined : file, flags);
-  const isStack = isStackPlanRequest(stated);
-  const recovery =
-    isInventory || (isStack && (asksForSiteRecovery(flags) || allowsRecoverySite(stated)))
-      ? await import("./siteRecovery.js")
-      : undefined;
+  const scenario = readPlanRequest(isInventory ? undefined : file, flags);
+  const request = readPlanInputs(flags, tables, scenario);
+  const { kind, hasRecovery } = choosePlanKind(request, asksForSiteRecovery(flags));
   rejectSeveralOutputModes(flags);
-  if (recovery && (asksForSiteRecovery(flags) || statesPlaceToSurvive(stated)))
-    return recovery.runRecoveryPlan(flags, tables, stated, visuals);
-  const unused = SITE_RECOVERY_FLAGS.find((name) => !recovery && flags[name] !== undefined);
+  if (kind === "recoveryPlan") return (await import("./siteRecovery.js")).printRecoveryPlan(flags, request, visuals);
+  const isStack = kind === "stackPlan";
+  const unused = SITE_RECOVERY_FLAGS.find((name) => !hasRecovery && flags[name] !== undefined);
   if (unused)
     throw createInputError(
       `--${unused}`,
       "applies only to an inventory or a stack that must survive the loss of its site",
       isStack ? "--survive site" : "hasim plan vms.csv --survive site",
     );
-  const request = recovery ? omitSiteWideFlags(stated) : stated;
-  const writeRunbook = recovery?.prepareRunbook(flags);
+  const writeRunbook = hasRecovery ? (await import("./siteRecovery.js")).prepareRunbook(flags) : undefined;
   const out = validateOutputPathFlag(flags, "out", [".yaml", ".yml"]);
   const save = validateOutputPathFlag(flags, "save", [".json"]);
   const before = flags.diff === undefined ? undefined : readSavedPlan(String(flags.diff));
@@ -204,32 +167,25 @@ export async function handler(flags: Flags, tables: CommandTables): Promise<numb
       String(flags.diff),
       `holds a plan for ${isStack ? "a single cluster, but this is a stack" : "a stack, but this is a single cluster"}; save one for this scenario with --save`,
     );
-  const planner: Planner<AnyPlanResult> = isStack ? STACK_PLANNER : CLUSTER_PLANNER;
-  const local = planner.create(request, createProgressLine("candidates"), visuals);
+  const formats: PlanFormats<AnyPlanResult> = isStack ? STACK_FORMATS : CLUSTER_FORMATS;
+  const map = visuals.chart?.name === "map" ? "required" : visuals.report ? "ifPossible" : undefined;
+  const outcome = planJob({ ...request, kind }, { progress: createProgressLine("candidates"), map });
   clearProgressLine();
-  if ("problems" in local) throw new InputError(local.problems);
-  const plan =
-    recovery && isStackPlan(local)
-      ? addRecoveryToStackPlan(local, () => recovery.planRecoveryFromFlags(flags, tables, stated))
-      : local;
+  const plan = outcome.result;
   const listsWarnings = !flags.buy && !before && (isStack || plan.recommendation !== null);
-  if (!listsWarnings) printScenarioInputWarnings(request.text, request.fileName, request.overrides);
+  if (!listsWarnings) printScenarioInputWarnings(scenario.text, scenario.fileName, scenario.overrides);
   if (flags.buy || before) for (const warning of plan.warnings ?? []) if (warning.field) printWarning(warning);
-  const recommended = planner.formatScenario(plan);
+  const recommended = formats.formatScenario(plan);
   await writeFilesAndPrint(
     [
       save && (() => writeFileAtomically(save, serializePlan(plan))),
       out && recommended !== null && (() => writeFileAtomically(out, recommended)),
       isStackPlan(plan) && writeRunbook?.(plan.disasterRecovery),
-      () => writeChartAndReportFiles(visuals, planner.kind, plan, { scenarios: [file] }),
+      () => writeChartAndReportFiles(visuals, kind, plan, { scenarios: [file] }),
     ],
-    () => format(planner, plan),
+    () => format(formats, plan),
   );
-  const { recommendation } = plan;
-  const isInconclusive = isStackPlan(plan)
-    ? plan.assessment?.targets.some(({ verdict }) => verdict === "inconclusive")
-    : plan.recommendation?.closeCall?.verdict === "undecided" || listUncheckedRequirements(plan).length > 0;
-  return recommendation && !isInconclusive ? ExitCode.DONE : ExitCode.MISSED;
+  return toExitCode(outcome);
 }
 
 /** Reads the request from a file and the flags, or from the flags alone. */
@@ -253,15 +209,15 @@ function rejectSeveralOutputModes(flags: Flags): void {
 function createPlanFormatter(
   flags: Flags,
   before: AnyPlanResult | undefined,
-): (planner: Planner<AnyPlanResult>, plan: AnyPlanResult) => string {
+): (formats: PlanFormats<AnyPlanResult>, plan: AnyPlanResult) => string {
   const dateAfter = flags.json || before ? undefined : parseStartDateFlag(flags);
   if (flags.json || before) warnOfUnusedFlags(["--from"], "only --buy prints dates");
   if (dateAfter && !flags.buy) throw createInputError("--from", "says when to buy: nothing else has a date", "--buy");
-  return (planner, result) =>
+  return (formats, result) =>
     formatCommandOutput(flags, result, formatJson, (plan, style) => {
-      if (before) return planner.formatDiff(escapeControlCharsDeep(before), plan, style);
-      if (flags.buy) return planner.formatPurchases(plan, style, dateAfter);
-      return flags.details ? planner.formatDetails(plan, style) : planner.formatSummary(plan, style);
+      if (before) return formats.formatDiff(escapeControlCharsDeep(before), plan, style);
+      if (flags.buy) return formats.formatPurchases(plan, style, dateAfter);
+      return flags.details ? formats.formatDetails(plan, style) : formats.formatSummary(plan, style);
     });
 }
 

@@ -1,18 +1,16 @@
 // Decides for one service. The recommendation is judged at once, and its reasons, which take seconds, follow.
 
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
-import { unwrapOrThrowInputError } from "../../../input/diagnostics/inputError.js";
+import type { JobOutcome } from "../../../jobs/jobOutcome.js";
+import type { PlanJudge } from "../../../jobs/plan/planJudge.js";
+import { createDesignCache, createPlanJudge, type JudgedDesign } from "../../../jobs/plan/planJudge.js";
+import { planJob } from "../../../jobs/plan.js";
 import { BoundedCache, getOrCompute } from "../../../kernel/memoize.js";
 import { fillGrid } from "../../../planner/advice/map/fillGrid.js";
-import { createPlanWithMap, explainPlan } from "../../../planner/createPlan.js";
-import { createPlanJudge, type JudgedDesign } from "../../../planner/createPlanJudge.js";
 import { formatCandidate } from "../../../planner/designs/candidateNames.js";
 import { isPlacement, isRecovery } from "../../../planner/designs/choices/designFeature.js";
 import { getFeatures } from "../../../planner/designs/settingLabels.js";
-import { createCandidateEvaluator } from "../../../planner/evaluation/candidateEvaluator.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
-import { recommend } from "../../../planner/search/choose.js";
-import { buildPlanProblem, type PlanProblem, resolvePlanRequest } from "../../../planner/search/planProblem.js";
 import { formatRecommendedScenario } from "../../../report/plan/recommendedScenario.js";
 import type { PlanResult } from "../../../results/planResultSchema.js";
 import { type Field, type Form, toArguments, toOverrides } from "../../forms/field.js";
@@ -33,8 +31,8 @@ const JUDGED_FIELDS = SERVICE_FIELDS.filter(({ name }) =>
 const BUILT_IN_FIELDS = SERVICE_FIELDS.filter((field) => !JUDGED_FIELDS.includes(field));
 
 /** Every question of this worker shares it, so that no model is solved twice. */
-const evaluator = createCandidateEvaluator();
-const judges = new BoundedCache<ReturnType<typeof createPlanJudge>>(12);
+const cache = createDesignCache();
+const judges = new BoundedCache<PlanJudge>(12);
 const verdicts = new BoundedCache<{ readonly chosen: NamedDesign | null }>(2000);
 const mappedPlans = new BoundedCache<PlanResult>(2);
 
@@ -71,10 +69,10 @@ function nameDesign(design: JudgedDesign): NamedDesign {
  */
 export const judgeService = (question: ServiceQuestion): { readonly chosen: NamedDesign | null } =>
   getOrCompute(verdicts, identify(question), () => {
-    const { judge } = getOrCompute(judges, identify(question, BUILT_IN_FIELDS), () =>
-      createPlanJudge(toRequest(question, BUILT_IN_FIELDS), evaluator),
+    const judge = getOrCompute(judges, identify(question, BUILT_IN_FIELDS), () =>
+      createPlanJudge(toRequest(question, BUILT_IN_FIELDS), cache),
     );
-    const { chosen } = unwrapOrThrowInputError(judge(toOverrides(JUDGED_FIELDS, question.form)));
+    const chosen = judge(toOverrides(JUDGED_FIELDS, question.form));
     return { chosen: chosen && nameDesign(chosen) };
   });
 
@@ -107,10 +105,8 @@ export function extendMap({ form, needs }: ServiceQuestion, rowField: string): M
   );
 }
 
-const buildProblem = (question: ServiceQuestion): PlanProblem =>
-  unwrapOrThrowInputError(
-    buildPlanProblem(unwrapOrThrowInputError(resolvePlanRequest(toRequest(question, SERVICE_FIELDS))), evaluator),
-  );
+const planService = (question: ServiceQuestion, map?: "ifPossible"): JobOutcome<"plan", PlanResult> =>
+  planJob({ kind: "plan", scenario: toRequest(question, SERVICE_FIELDS) }, { map, cache });
 
 export interface ServiceAnswer extends JobAnswer {
   /** The scenario of the recommended design; null if there is none. */
@@ -122,14 +118,13 @@ export interface ServiceAnswer extends JobAnswer {
  * @throws InputError
  */
 export function answerService(question: ServiceQuestion): ServiceAnswer {
-  const problem = buildProblem(question);
-  const result = explainPlan({ ...problem, ...recommend(problem.space, problem.requirements) });
+  const outcome = planService(question);
   const files = question.needs === undefined ? [] : [{ name: NEEDS_FILE, text: question.needs }];
   return {
-    ...displayAnswer({ kind: "plan", result }, SERVICE_FIELDS),
+    ...displayAnswer(outcome, SERVICE_FIELDS),
     command: ["plan", ...files.map(({ name }) => name), ...toArguments(SERVICE_FIELDS, question.form)],
     files,
-    scenario: formatRecommendedScenario(result),
+    scenario: formatRecommendedScenario(outcome.result),
   };
 }
 
@@ -138,4 +133,4 @@ export function answerService(question: ServiceQuestion): ServiceAnswer {
  * @throws InputError
  */
 export const planServiceWithMap = (question: ServiceQuestion): PlanResult =>
-  getOrCompute(mappedPlans, identify(question), () => createPlanWithMap(buildProblem(question)));
+  getOrCompute(mappedPlans, identify(question), () => planService(question, "ifPossible").result);

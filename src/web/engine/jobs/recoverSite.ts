@@ -1,13 +1,13 @@
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
-import { createRecoveryPlan } from "../../../api/recoveryPlan.js";
 import type { Inventory } from "../../../importers/inventory/inventoryTypes.js";
+import { planJob } from "../../../jobs/plan.js";
 import { formatRunbookCsv } from "../../../report/recoveryPlan/runbookCsv.js";
 import { type Form, toArguments, toOverrides } from "../../forms/field.js";
 import { SITE_FIELDS } from "../../forms/jobFields.js";
 import type { TierRow } from "../../forms/tierRows.js";
 import { displayAnswer, type JobAnswer } from "./jobAnswer.js";
 import type { ReadTables } from "./readTables.js";
-import { listFileArguments, type TableNames, toOptions } from "./tableArguments.js";
+import { listFileArguments, type TableNames, toOptions, toTableAccount } from "./tableArguments.js";
 import { parseTierRows } from "./tierTable.js";
 
 /**
@@ -22,15 +22,18 @@ export async function answerSiteRecovery(
 ): Promise<JobAnswer> {
   const { subject, quotes, restores } = tables;
   const fields = SITE_FIELDS.filter(({ name }) => !restores || name !== "restore-rate");
-  const { tiers, csv } = await parseTierRows(rows);
-  const result = createRecoveryPlan(
-    subject as Inventory,
-    { ...toOptions(fields, form), tiers, restores, quotes },
-    { catalog: loadPresetCatalog(), overrides: toOverrides(fields, form) },
-  );
+  const { tiers, csv, columns } = await parseTierRows(rows);
+  const edited = { ...tables, columnUses: { ...tables.columnUses, tiers: columns } };
+  const outcome = planJob({
+    kind: "recoveryPlan",
+    scenario: { text: "{}", fileName: "plan", catalog: loadPresetCatalog(), overrides: toOverrides(fields, form) },
+    inventory: subject as Inventory,
+    recovery: { ...toOptions(fields, form), tiers, restores, quotes },
+    account: toTableAccount(edited, ["tiers", "restores", "quotes", "subject"]),
+  });
   return {
-    ...displayAnswer({ kind: "recoveryPlan", result }, fields),
-    csv: formatRunbookCsv(result.disasterRecovery),
+    ...displayAnswer(outcome, fields),
+    csv: formatRunbookCsv(outcome.result.disasterRecovery),
     command: [
       ...["plan", ...listFileArguments(names, tables), "--survive", "site", "--tiers", tiers.file],
       ...toArguments(fields, form),

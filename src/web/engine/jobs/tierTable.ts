@@ -2,6 +2,7 @@
 
 import { CapacityFileReader } from "../../../api/capacityInputs.js";
 import { foldTierName, readTierTable, TIER_COLUMNS, type TierTable } from "../../../importers/recovery/tierTable.js";
+import type { ColumnUse } from "../../../importers/tables/columns.js";
 import type { Sheet } from "../../../importers/tables/sheets.js";
 import { findTable } from "../../../importers/tables/table.js";
 import type { TableReading } from "../../../importers/tables/tableReading.js";
@@ -69,7 +70,9 @@ const listCellProblems = (rows: readonly TierRow[]): Problem[] =>
  * Parses the rows of the editor, by way of the CSV file that the command takes.
  * @throws InputError
  */
-export async function parseTierRows(rows: readonly TierRow[]): Promise<{ tiers: TierTable; csv: string }> {
+export async function parseTierRows(
+  rows: readonly TierRow[],
+): Promise<{ tiers: TierTable; csv: string; columns: readonly ColumnUse[] }> {
   const problems = listCellProblems(rows);
   if (problems.length > 0) throw new InputError(problems);
   const cells = rows.map((row) => TIER_COLUMN_NAMES.map((column) => row[column].trim()));
@@ -79,7 +82,8 @@ export async function parseTierRows(rows: readonly TierRow[]): Promise<{ tiers: 
     ...sheet,
     rows: sheet.rows.map((row) => ({ ...row, line: row.line - 1 })),
   });
-  const tiers = await new CapacityFileReader(undefined).readTable(
+  const reader = new CapacityFileReader(undefined);
+  const tiers = await reader.readTable(
     { name: "tiers.csv", bytes: new TextEncoder().encode(csv) },
     (file, sheets, reading) => {
       const read = catchUnparsable(() => readTierTable(file, sheets.map(renumber), reading));
@@ -89,5 +93,5 @@ export async function parseTierRows(rows: readonly TierRow[]): Promise<{ tiers: 
       throw createInputError(toFlag({ name: nameTierCell(line - 1, TIER_COLUMN_NAMES[columnIndex]) }), message);
     },
   );
-  return { tiers, csv };
+  return { tiers, csv, columns: reader.finish() };
 }

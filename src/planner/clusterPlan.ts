@@ -35,7 +35,6 @@ import {
 import { findUnfencedAlternative } from "./advice/explanation/unfencedAlternative.js";
 import { warnOfUnpricedLicense } from "./advice/explanation/unpricedLicense.js";
 import { listUnusedPlanInputs } from "./advice/explanation/unusedPlanInputs.js";
-import { mapDecisions } from "./advice/map/decisionMap.js";
 import { compareOptions } from "./advice/options/compareOptions.js";
 import { buildOfferedOptionDetails, selectOfferedOptions } from "./advice/options/selectOfferedOptions.js";
 import { selectShortlist } from "./advice/options/selectShortlist.js";
@@ -61,6 +60,7 @@ import { exportCandidateScenario, parseExportedScenario } from "./designs/export
 import { findClosestExcludedDesign } from "./designs/generateCandidates.js";
 import { findJobCheckpointSchedule } from "./designs/jobCheckpointSchedule.js";
 import type { PlanCandidate } from "./designs/planCandidate.js";
+import type { CandidateEvaluator } from "./evaluation/candidateEvaluator.js";
 import { meanOrUpperBound } from "./evaluation/candidateEvaluator.js";
 import { assessCandidate, type CandidateAssessment } from "./judgment/assessCandidate.js";
 import { describeCloseCall } from "./judgment/closeCall.js";
@@ -74,28 +74,29 @@ import { countOwnedServers } from "./search/currentDeployment.js";
 import type { PlanProblem } from "./search/planProblem.js";
 import { createPlanProblem } from "./search/planProblem.js";
 
+/** The outcome of the search, before it is explained. */
+type SearchOutcome = PlanProblem & Choice;
+
 /**
- * Recommends what to buy for a scenario's `needs:`: the candidate with the lowest total cost (infrastructure, plus
- * downtime and data loss where they are priced) that meets every objective and the budget. The result explains why it
- * won, why the others lost, and what would change the recommendation. If nothing is feasible, it names the obstacle and
- * the requirements to relax. Returns all problems instead if the input is invalid.
+ * Chooses what to buy for a scenario's `needs:`: the candidate with the lowest total cost (infrastructure, plus downtime
+ * and data loss where they are priced) that meets every objective and the budget. Returns all problems instead if the
+ * input is invalid.
  * @param progress receives the number of candidates assessed so far.
+ * @param evaluator may have the figures of earlier plans.
  */
-export function createPlan(
+export function chooseRecommendation(
   request: PlanRequest,
-  progress: ProgressCallback = () => {},
-): PlanResult | InvalidInputResult {
-  const outcome = chooseRecommendation(request, progress);
-  return "problems" in outcome ? outcome : explainPlan(outcome, progress);
+  progress?: ProgressCallback,
+  evaluator?: CandidateEvaluator,
+): SearchOutcome | InvalidInputResult {
+  const problem = createPlanProblem(request, evaluator);
+  return "problems" in problem ? problem : { ...problem, ...recommend(problem.space, problem.requirements, progress) };
 }
 
-/** Creates the plan of a problem with its decision map, or with the reason why it has none. */
-export const createPlanWithMap = (problem: PlanProblem, progress?: ProgressCallback): PlanResult => ({
-  ...explainPlan({ ...problem, ...recommend(problem.space, problem.requirements, progress) }, progress),
-  ...mapDecisions(problem, progress),
-});
-
-/** Builds the plan from the outcome of its search. */
+/**
+ * Builds the plan from the outcome of its search: why the choice won, why the others lost, and what would change it. If
+ * nothing is feasible, it names the obstacle and the requirements to relax.
+ */
 export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback = () => {}): PlanResult {
   const { context, requirements, current, considered, rejected, space, chosen } = outcome;
   const { evaluator } = space;
@@ -223,18 +224,6 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
     assumed: describeDefaultCounts(defaults.defaultCounts),
     ...defaults,
   };
-}
-
-/** The outcome of the search, before it is explained. */
-type SearchOutcome = PlanProblem & Choice;
-
-/** Chooses the candidate to recommend, without explaining it. */
-export function chooseRecommendation(
-  request: PlanRequest,
-  progress?: ProgressCallback,
-): SearchOutcome | InvalidInputResult {
-  const problem = createPlanProblem(request);
-  return "problems" in problem ? problem : { ...problem, ...recommend(problem.space, problem.requirements, progress) };
 }
 
 /**

@@ -1,0 +1,106 @@
+// Decides what to build: `hasim plan`, the library's `plan`, `planStack` and `planSiteRecovery`, and the page's Decide tab.
+
+import { createInputError, type InputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
+import { explainMapOmission, mapDecisions } from "../planner/advice/map/decisionMap.js";
+import { chooseRecommendation, explainPlan } from "../planner/clusterPlan.js";
+import { allowsRecoverySite, omitSiteWideFlags, statesPlaceToSurvive } from "../planner/recovery/recoverySelection.js";
+import { isStackPlanRequest } from "../planner/request/planRequest.js";
+import { createPlanProblem } from "../planner/search/planProblem.js";
+import { createStackPlan } from "../planner/stack/createStackPlan.js";
+import type { PlanResult } from "../results/planResultSchema.js";
+import type { RecoveryPlanResult } from "../results/recoveryPlanResultSchema.js";
+import type { StackPlanResult } from "../results/stackPlanResultSchema.js";
+import { listUncheckedRequirements } from "../results/unusedInputWarnings.js";
+import type { ProgressCallback } from "../study/method/solverRunOptions.js";
+import type { JobOutcome } from "./jobOutcome.js";
+import type { DesignCache } from "./plan/planJudge.js";
+import type { PlanInputs } from "./plan/siteRecovery.js";
+import { addRecoveryToStackPlan, createRecoveryPlan } from "./plan/siteRecovery.js";
+import { addColumnUses } from "./requests/tableAccount.js";
+
+/** The design of one cluster, the changes to a stack, or the recovery of a whole site. */
+type PlanOutcome =
+  | JobOutcome<"plan", PlanResult>
+  | JobOutcome<"stackPlan", StackPlanResult>
+  | JobOutcome<"recoveryPlan", RecoveryPlanResult>;
+
+type PlanKind = PlanOutcome["kind"];
+
+/** A question, and the kind of plan that answers it. A cluster's plan needs only the scenario. */
+interface PlanJobRequest<Kind extends PlanKind = PlanKind> extends PlanInputs {
+  readonly kind: Kind;
+}
+
+/** What the front ends do differently. */
+interface PlanJobOptions {
+  readonly progress?: ProgressCallback;
+  /** Adds a cluster's decision map, which takes many more searches. If it is required, a plan that has none is an error. */
+  readonly map?: "required" | "ifPossible" | undefined;
+  /** Keeps the figures of a cluster's designs for later plans. */
+  readonly cache?: DesignCache;
+}
+
+/**
+ * Chooses the kind of plan for a front end that takes any input. The others name the one kind that they return.
+ * `hasRecovery` is true if that plan includes the recovery of a whole site.
+ * @param asksForRecovery whether the user has asked for that outside the scenario, for example by giving tiers.
+ */
+export function choosePlanKind(
+  { scenario, inventory }: PlanInputs,
+  asksForRecovery: boolean,
+): { kind: PlanKind; hasRecovery: boolean } {
+  if (inventory && asksForRecovery) return { kind: "recoveryPlan", hasRecovery: true };
+  if (!isStackPlanRequest(scenario)) return { kind: "plan", hasRecovery: false };
+  if (asksForRecovery || statesPlaceToSurvive(scenario)) return { kind: "recoveryPlan", hasRecovery: true };
+  return { kind: "stackPlan", hasRecovery: allowsRecoverySite(scenario) };
+}
+
+/**
+ * Recommends the cheapest way to meet the requirements, and explains it.
+ * @throws InputError
+ */
+export function planJob<Kind extends PlanKind>(
+  request: PlanJobRequest<Kind>,
+  options?: PlanJobOptions,
+): Extract<PlanOutcome, { kind: Kind }>;
+export function planJob(request: PlanJobRequest, options: PlanJobOptions = {}): PlanOutcome {
+  switch (request.kind) {
+    case "plan":
+      return planCluster(request, options);
+    case "stackPlan":
+      return planStack(request, options);
+    case "recoveryPlan":
+      return planRecovery(request);
+  }
+}
+
+function planCluster({ scenario }: PlanJobRequest, { progress, map, cache }: PlanJobOptions): PlanOutcome {
+  const omission = map === "required" && explainMapOmission(unwrapOrThrowInputError(createPlanProblem(scenario)));
+  if (omission) throw createMapError(omission);
+  const choice = unwrapOrThrowInputError(chooseRecommendation(scenario, progress, cache));
+  const result: PlanResult = { ...explainPlan(choice, progress), ...(map && mapDecisions(choice, progress)) };
+  const { recommendation } = result;
+  const isInconclusive =
+    recommendation?.closeCall?.verdict === "undecided" || listUncheckedRequirements(result).length > 0;
+  return { kind: "plan", result, areTargetsMet: recommendation !== null && !isInconclusive };
+}
+
+function planStack(request: PlanJobRequest, { progress, map }: PlanJobOptions): PlanOutcome {
+  if (map === "required") throw createMapError("it compares the designs of a single cluster, and this is a stack");
+  const { scenario } = request;
+  const hasRecovery = allowsRecoverySite(scenario);
+  const local = unwrapOrThrowInputError(
+    createStackPlan(hasRecovery ? omitSiteWideFlags(scenario) : scenario, progress),
+  );
+  const result = hasRecovery ? addRecoveryToStackPlan(local, request) : local;
+  const isInconclusive = result.assessment?.targets.some(({ verdict }) => verdict === "inconclusive");
+  return { kind: "stackPlan", result, areTargetsMet: result.recommendation !== null && !isInconclusive };
+}
+
+function planRecovery(request: PlanJobRequest): PlanOutcome {
+  const result = addColumnUses(createRecoveryPlan(request), request.account);
+  return { kind: "recoveryPlan", result, areTargetsMet: result.disasterRecovery.verdict === "met" };
+}
+
+const createMapError = (reason: string): InputError =>
+  createInputError("--draw", `there is no map, because ${reason}`, "--draw front");

@@ -1,0 +1,10 @@
+import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import type { PlanRequest } from "../../planner/request/planRequest.js";
+import { parseStackPlanRequest } from "../../planner/stack/stackPlanRequest.js";
+import { StackVariations } from "../../planner/stack/stackVariations.js";
+import { checkUserUpgrades } from "../../planner/stack/userUpgrades.js";
+/** Finds the errors in a request to plan a stack, without evaluating anything. */
+export function checkStackPlanRequest(input: PlanRequest): readonly Problem[] {
+  const request = parseStackPlanRequest(input);
+  return "problems" in request ? request.problems : checkUserUpgrades(request, new StackVariations(request));
+}
