@@ -93,6 +93,25 @@ const plannerLayers = [
   "advice",
 ];
 const plannerTop = "^src/planner/[^/]+\\.ts$";
+/** What a front end may import from the layers that compute. It reaches everything else in them through src/jobs. */
+const besideTheJobs = [
+  // The commands that are no job: drill, trace, check, import, fit, verify and export.
+  ...["drill", "measuredDrill", "configReview", "history", "verify"].map((name) => `^src/study/${name}/`),
+  "^src/study/siteLoss/drillSiteLoss\\.ts$",
+  "^src/solvers/markov/stateSpace/generateChain\\.ts$",
+  // Requests, options and the warnings about them.
+  "^src/planner/request/",
+  ...["method/solverRunOptions", "ambiguousInputWarnings", "resultWarnings", "stack/notesAndWarnings"].map(
+    (name) => `^src/study/${name}\\.ts$`,
+  ),
+  // The page's names of designs, the order in which it fills its map, and its drills of a stack.
+  ...["designs/candidateNames", "designs/settingLabels", "designs/choices/designFeature", "advice/map/fillGrid"].map(
+    (name) => `^src/planner/${name}\\.ts$`,
+  ),
+  "^src/study/stack/faultTree/",
+  "^src/study/stack/pools/",
+  "^src/study/stack/stackStructure\\.ts$",
+];
 /** Packages that are bundled into the command or the web page, and are therefore not installed for users. */
 const bundled =
   "node_modules/(@modelcontextprotocol/server|@preact/signals|preact|csv-stringify|vega-interpreter|yargs)/";
@@ -177,6 +196,19 @@ module.exports = {
       severity: "error",
       from: {},
       to: { path: "^src/planner/[^/]+/", pathNot: folders("src/planner", plannerLayers) },
+    },
+    {
+      name: "front-ends-use-the-jobs",
+      comment:
+        "Why: the command, the library and the page must give the same result. Do: call the job's function in src/jobs, and " +
+        "make what should differ a named option of it.",
+      severity: "error",
+      from: { path: folders("src", ["api", "web", "parallel", "cli"]) },
+      to: {
+        path: folders("src", ["solvers", "metrics", "study", "planner"]),
+        pathNot: besideTheJobs,
+        dependencyTypesNot: ["type-only"],
+      },
     },
     {
       name: "cli-does-not-import-index",

@@ -86,6 +86,7 @@ const violatingFiles: [rule: string, file: string, text: string][] = [
   ["api-imports-down-only", "api/up.ts", `export { a } from "../cli/a.js";`],
   ["web-imports-down-only", "web/engine/up.ts", `export { a } from "../../cli/a.js";`],
   ["parallel-imports-down-only", "parallel/up.ts", `export { a } from "../cli/a.js";`],
+  ["front-ends-use-the-jobs", "api/own.ts", `export { a } from "../planner/a.js";`],
   ["web-is-not-imported", "cli/page.ts", `export { a } from "../web/view.js";`],
   ["engine-in-the-worker", "web/view.ts", `export { a } from "../study/a.js";`],
   ["index-does-not-import-cli", "index.ts", INDEX],
