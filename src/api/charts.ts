@@ -1,4 +1,5 @@
 import type { TopLevelSpec } from "vega-lite";
+import { upgradeStoredResult } from "../jobs/upgradeStoredResult.js";
 import { getChartAndReportBuilders } from "../report/chartAndReportBuilders.js";
 import { type ChartsByName, createOutageHistoryCharts } from "../report/charts/chartsByCommand.js";
 import { renderChartSvg } from "../report/charts/style/svg.js";
@@ -6,7 +7,6 @@ import { applyChartTheme, type ChartTheme } from "../report/charts/style/theme.j
 import type { Chart } from "../report/charts/vegaLitePrimitives.js";
 import type { StackComparisonResult } from "../results/comparisonResultSchema.js";
 import type { OutageHistoryFitResult } from "../results/outageHistoryFitResult.js";
-import { upgradeStoredResult } from "../results/upgradeStoredResult.js";
 import { createArgumentError } from "./argumentValidation.js";
 import { identifyResult, type ReportableResult } from "./identifyResult.js";
 import { withNotebookDisplay } from "./notebookDisplay.js";

@@ -1,9 +1,9 @@
 import { escapeControlCharsDeep } from "../input/diagnostics/escapeControlChars.js";
+import { upgradeStoredResult } from "../jobs/upgradeStoredResult.js";
 import { getChartAndReportBuilders } from "../report/chartAndReportBuilders.js";
 import { preformatted } from "../report/format/document.js";
 import { appendix } from "../report/html/reportDocument.js";
 import { renderReportHtml } from "../report/html/reportHtml.js";
-import { upgradeStoredResult } from "../results/upgradeStoredResult.js";
 import { createArgumentError, type ScenarioInput, toScenarioText } from "./argumentValidation.js";
 import { identifyResult, type ReportableResult } from "./identifyResult.js";
 

@@ -68,7 +68,7 @@ export function createRequestForArchitectures(
   return skipCostOrder ? sized : addCostOrder(sized, resolve);
 }
 
-/** Evaluates the designs under the same failures. The targets are met only if every design meets its own. */
+/** Evaluates the designs under the same failures, and recommends one. The targets are met only if every design meets its own. */
 export function compareJob(
   { contenders, work }: CompareRequest,
   solver: SolverRunOptions,

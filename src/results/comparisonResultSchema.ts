@@ -43,6 +43,12 @@ const limitsSchema = z.object({
 export const comparisonResultSchema = z.object({
   formatVersion: z.literal("1.0"),
   results: z.array(runResultSchema).describe("One result per design, in the order given."),
+  recommended: stringSchema
+    .nullable()
+    .exactOptional()
+    .describe(
+      "The design to take, by its name in purchases: the cheapest that meets its targets. Without targets, the one with the lowest total cost or, if downtime has no price, the cheapest that fails over. Of equally cheap designs, the first by name. Null if none qualifies, or their costs do not compare. Absent before 0.6.0.",
+    ),
   defaultCounts: defaultCountsField,
   differences: z
     .array(
@@ -71,6 +77,9 @@ export const comparisonResultSchema = z.object({
     .array(
       z.object({
         design: numberSchema.describe("Index of the design in results, where the metrics are for one cluster."),
+        name: stringSchema
+          .exactOptional()
+          .describe("The design's name, which no other design has. Absent before 0.6.0."),
         copies: numberSchema,
         alternative: z
           .boolean()

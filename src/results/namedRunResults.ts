@@ -2,6 +2,7 @@
 // sweep a row per point. A row has the figures that clusters and stacks have in common. Texts, tables, charts and exit
 // codes all use these rows.
 
+import { formatInteger } from "../input/format/numbers.js";
 import { minBy, unique } from "../kernel/collections.js";
 import type { ObjectiveVerdict } from "../objectives/objectiveResultSchemas.js";
 import {
@@ -37,6 +38,10 @@ export function toNamedRunResults(
   const name = schemes.find((scheme) => collectDistinctTexts(rows, scheme).length === rows.length) ?? schemes.at(-1)!;
   return rows.map((row) => ({ ...row, name: name(row) }));
 }
+
+/** Names a design: "2-node active-passive", "single server". */
+export const formatDesignName = ({ architecture, nodes }: { architecture: string; nodes: number }): string =>
+  nodes === 1 ? `${architecture} server` : `${formatInteger(nodes)}-node ${architecture}`;
 
 const getTitle = ({ scenario }: ComparableResult): string => scenario;
 

@@ -5,6 +5,7 @@ import { describeComparisonConclusion } from "../../src/report/comparison/conclu
 import { describeSweepConclusion } from "../../src/report/comparison/sweepText.js";
 import type { Estimate, RunResult } from "../../src/results/runResult.js";
 import { evaluateIdenticalClusters } from "../../src/study/compare/clusterCountForWorkload.js";
+import { withRecommendation } from "../../src/study/compare/recommendDesign.js";
 import { estimateAround, missedObjectivesResult, simulatedResult } from "./sampleResults.js";
 
 interface Extras {
@@ -29,20 +30,22 @@ function design(name: string, downtime: number | Estimate, infrastructure: numbe
 
 function conclude(results: RunResult[], { services = 1, paired }: { services?: number; paired?: Estimate } = {}) {
   const [first, ...others] = results as [RunResult, ...RunResult[]];
-  return describeComparisonConclusion({
-    results,
-    unit: { services, because: "" },
-    purchases: results.map((_, design) =>
-      evaluateIdenticalClusters({ design, copies: 1, servicesPerCopy: services, alternative: false }, results),
-    ),
-    differences: others.map(({ architecture, perService }) => ({
-      architecture,
-      against: first.architecture,
-      downtimePerYear:
-        paired ?? subtractIndependentEstimates(perService.downtimePerYear, first.perService.downtimePerYear),
-      outagesPerYear: estimateAround(0),
-    })),
-  }).join(" ");
+  return describeComparisonConclusion(
+    withRecommendation({
+      results,
+      unit: { services, because: "" },
+      purchases: results.map((_, design) =>
+        evaluateIdenticalClusters({ design, copies: 1, servicesPerCopy: services, alternative: false }, results),
+      ),
+      differences: others.map(({ architecture, perService }) => ({
+        architecture,
+        against: first.architecture,
+        downtimePerYear:
+          paired ?? subtractIndependentEstimates(perService.downtimePerYear, first.perService.downtimePerYear),
+        outagesPerYear: estimateAround(0),
+      })),
+    }),
+  ).join(" ");
 }
 
 const rough = (mean: number): Estimate => estimateAround(mean, 0.3);

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { formatComparisonDetails } from "../../src/report/comparison/detailsText.js";
 import type { ComparisonResult } from "../../src/results/comparisonResultSchema.js";
 import { evaluateIdenticalClusters } from "../../src/study/compare/clusterCountForWorkload.js";
+import { withRecommendation } from "../../src/study/compare/recommendDesign.js";
 import { estimateAround, missedObjectivesResult, noOutageResult, simulatedResult } from "./sampleResults.js";
 
 const results = [simulatedResult, missedObjectivesResult, noOutageResult].map((result) => ({
@@ -133,10 +134,10 @@ describe("targets in a comparison", () => {
   const style = { color: false, width: 100 };
   const [availability, rto] = [missedObjectivesResult.objectives[0]!, missedObjectivesResult.objectives[1]!];
   const objectives = [[availability], [availability, rto], [{ ...availability, verdict: "undecided" as const }]];
-  const withObjectives = {
+  const withObjectives = withRecommendation({
     ...comparison,
     results: results.map((result, i) => ({ ...result, objectives: objectives[i]! })),
-  };
+  });
 
   it("decide the first sentence and the marked row, and are listed by verdict", () => {
     const [conclusion, table, verdicts] = formatComparisonDetails(withObjectives, style).split("\n\n");

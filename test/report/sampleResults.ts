@@ -1,3 +1,4 @@
+import { upgradeStoredResult } from "../../src/jobs/upgradeStoredResult.js";
 import {
   complementEstimate,
   exactEstimate,
@@ -8,7 +9,6 @@ import {
 import { readMetricsFromSolver, withDerivedMetrics } from "../../src/metrics/metricRegistry.js";
 import { EMPTY_SOLVER_RESULT_READER } from "../../src/metrics/solverResultReader.js";
 import type { DurationQuantiles, Estimate, RunResult } from "../../src/results/runResult.js";
-import { upgradeStoredResult } from "../../src/results/upgradeStoredResult.js";
 
 const YEAR = 8766 * 3600;
 

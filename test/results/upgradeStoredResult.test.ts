@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { charts, draw, report } from "../../src/index.js";
+import { upgradeStoredResult } from "../../src/jobs/upgradeStoredResult.js";
 import { assessmentSchema } from "../../src/results/assessmentSchema.js";
 import type { RunResult } from "../../src/results/runResult.js";
-import { upgradeStoredResult } from "../../src/results/upgradeStoredResult.js";
 
 const RELEASED = join(import.meta.dirname, "../released");
 

@@ -103,7 +103,9 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
     description:
       'Compare the downtime and cost of several clusters or stacks under the same failures. Pass several files, or a list in arch, such as "active-passive,n+1".',
     input: clusterInput,
-    output: stackComparisonResultSchema.pick({ differences: true }).extend({ results: z.array(comparedOutput) }),
+    output: stackComparisonResultSchema
+      .pick({ recommended: true, differences: true })
+      .extend({ results: z.array(comparedOutput) }),
   },
   sweep: {
     description:

@@ -3,6 +3,13 @@ import { listSome } from "../../input/format/wordingHelpers.js";
 import { groupBy, maxBy, minBy, unique } from "../../kernel/collections.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
+import type { ComparedDesign } from "../../results/comparisonRows.js";
+import {
+  areDowntimesPriced,
+  findRecommended,
+  listComparedDesigns,
+  listNamedResults,
+} from "../../results/comparisonRows.js";
 import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
 import {
   collectDistinctTexts,
@@ -13,14 +20,7 @@ import {
 import { formatScopeDowntime } from "../assessment/assessmentText.js";
 import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { describePortfolioDowntime } from "../comparison/applicationsTable.js";
-import type { ComparedDesign } from "../comparison/comparedDesigns.js";
-import {
-  formatEstimatedAnnualCost,
-  listComparedDesigns,
-  listNamedResults,
-  preparesForSiteLoss,
-} from "../comparison/comparedDesigns.js";
-import { areDowntimesPriced } from "../comparison/conclusion.js";
+import { formatEstimatedAnnualCost, preparesForSiteLoss } from "../comparison/comparedDesigns.js";
 import { MAX_LISTED_SERVICES } from "../comparison/serviceDifferences.js";
 import { describeWorseDataLosses, listRecoveryColumnsOfDesigns } from "../comparison/suitability.js";
 import {
@@ -38,7 +38,7 @@ import { buildColumnTable } from "../format/tableColumns.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { buildSloSections } from "../sloSections.js";
 import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
-import { chooseDesign, describeChoice } from "./designChoice.js";
+import { describeChoice } from "./designChoice.js";
 import { describeDowntimeBasis, describeWiderScope, listWiderScopes, nameAddedOutages } from "./downtimeByScope.js";
 import { TYPICAL_VALUES } from "./runAnswer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
@@ -46,7 +46,7 @@ import { listWarningCaveats } from "./warningCaveats.js";
 /** Builds the answer of `compare`. */
 export function buildComparisonAnswer(comparison: StackComparisonResult): Answer {
   const designs = listComparedDesigns(comparison);
-  const choice = chooseDesign(comparison);
+  const choice = findRecommended(comparison, designs);
   const warnings = groupRunResultsByWarning(
     listNamedResults(comparison).map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) })),
   ).map(({ code, text, of }) => ({ code, text, subject: collectDistinctTexts(of, ({ name }) => name).join(", ") }));

@@ -1,46 +1,31 @@
 import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { minBy } from "../../kernel/collections.js";
-import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
-import { findLowestDowntimeResult, getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
-import { nameOwnFailures } from "../assessment/countedCauses.js";
-import type { ComparedDesign } from "../comparison/comparedDesigns.js";
-import { listComparedDesigns } from "../comparison/comparedDesigns.js";
+import type { ComparedDesign } from "../../results/comparisonRows.js";
 import {
   areDowntimesPriced,
   createCostGetter,
+  hasFailover,
+  hasTargets,
+  listComparedDesigns,
+  sortByName,
+} from "../../results/comparisonRows.js";
+import { findLowestDowntimeResult, getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
+import { nameOwnFailures } from "../assessment/countedCauses.js";
+import {
   describeCostRatio,
   describeDowntimeAndCost,
   describeTargets,
-  findCheapestDesignMeetingTargets,
-  hasFailover,
   relateDowntime,
-  sortByName,
 } from "../comparison/conclusion.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { qualifyPass } from "./downtimeByScope.js";
 
-/**
- * Chooses the design to take: the cheapest that meets the targets or, without any, the one with the lowest total cost.
- * Downtime without a price is worth a design that fails over. Undefined if none qualifies, or the costs do not compare.
- */
-export function chooseDesign(comparison: StackComparisonResult): ComparedDesign | undefined {
-  const designs = sortByName(listComparedDesigns(comparison));
-  if (hasTargets(designs)) return designs[findCheapestDesignMeetingTargets(designs) ?? -1];
-  const getCost = createCostGetter(designs);
-  const eligible = areDowntimesPriced(designs) ? designs : designs.filter(hasFailover);
-  const isComparable = getCost && eligible.length > 0 && (areDowntimesPriced(designs) || !includesStack(designs));
-  return isComparable ? minBy(eligible, getCost) : undefined;
-}
-
-const hasTargets = (designs: readonly ComparedDesign[]): boolean =>
-  designs.some(({ objectives }) => objectives.length > 0);
-
 /** Says which design to take and why, and then what its closest rival offers. */
 export function describeChoice(comparison: StackComparisonResult, choice: ComparedDesign | undefined): string[] {
   const designs = sortByName(listComparedDesigns(comparison));
-  if (!choice) return flattenAndDropFalsy(describeTargets(designs), describeDowntimeAndCost(comparison, designs));
+  if (!choice)
+    return flattenAndDropFalsy(describeTargets(designs, undefined), describeDowntimeAndCost(comparison, designs));
   const getCost = createCostGetter(designs);
   const others = designs.filter(({ purchase }) => purchase !== choice.purchase);
   const open = others.filter(

@@ -3,14 +3,11 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { unique } from "../../kernel/collections.js";
 import { log } from "../../kernel/math/deterministicMath.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
+import type { ComparedDesign } from "../../results/comparisonRows.js";
+import { listComparedDesigns } from "../../results/comparisonRows.js";
 import { getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
 import { describeResultCauses } from "../assessment/countedCauses.js";
-import {
-  type ComparedDesign,
-  formatEstimatedAnnualCost,
-  listComparedDesigns,
-  preparesForSiteLoss,
-} from "../comparison/comparedDesigns.js";
+import { formatEstimatedAnnualCost, preparesForSiteLoss } from "../comparison/comparedDesigns.js";
 import { describeComparisonConclusion } from "../comparison/conclusion.js";
 import { formatFailoverTime, formatWorstDataLoss } from "../comparison/recoveryLabels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
@@ -109,10 +106,12 @@ export function createComparisonOverviewChart(comparison: StackComparisonResult)
   });
   const panels = PANELS.filter((panel) => designs.some((design) => panel.getFigure(design, false)));
   const width = Math.floor((MAX_CHART_WIDTH - measureWidestLabel(rows) - 10) / panels.length) - PANEL_SPACING;
+  const chosen = rows.find((_, i) => designs[i]!.name === comparison.recommended);
   const { services } = comparison.unit;
   return {
     title: createChartTitle(
       describeComparisonConclusion(comparison)[0]?.replace(/\.$/, "") ?? "Cost and availability of each design",
+      chosen !== undefined && `Recommended: ${chosen}`,
       `Estimated costs${services > 1 ? ` for ${formatInteger(services)} services` : ""}${designs.some(({ cost }) => cost.total) ? ", with downtime" : ""}`,
       describeResultCauses(comparison.results),
       "Times are on log scales",

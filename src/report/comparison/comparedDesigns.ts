@@ -4,34 +4,11 @@ import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
 import type { ComparableResult } from "../../results/comparableResult.js";
 import type { DesignWithClusterCount, StackComparisonResult } from "../../results/comparisonResultSchema.js";
-import {
-  collectDistinctTexts,
-  groupRunResultsByWarning,
-  type NamedRunResult,
-  toNamedRunResults,
-} from "../../results/namedRunResults.js";
+import type { ComparedDesign } from "../../results/comparisonRows.js";
+import { listNamedResults } from "../../results/comparisonRows.js";
+import { collectDistinctTexts, groupRunResultsByWarning, type NamedRunResult } from "../../results/namedRunResults.js";
 import type { RunResult } from "../../results/runResult.js";
 import { muted, paragraph, type Section, warning } from "../format/document.js";
-import { formatDesignName } from "../format/labels.js";
-
-/** The result for one cluster of a design, with the clusters that the compared workload needs. */
-export type ComparedDesign = NamedRunResult & { readonly purchase: DesignWithClusterCount };
-
-/** Lists the results under their display names, such as "6-node n+1" where the architecture alone is ambiguous. */
-export const listNamedResults = (comparison: StackComparisonResult): NamedRunResult[] =>
-  toNamedRunResults(comparison).map((row) =>
-    row.name === `${row.architecture} of ${row.nodes}` ? { ...row, name: formatDesignName(row) } : row,
-  );
-
-/** Lists every purchase with its result: the designs that run the workload, then those that the same nodes would buy. */
-export function listPurchases(comparison: StackComparisonResult): ComparedDesign[] {
-  const results = listNamedResults(comparison);
-  return comparison.purchases.map((purchase) => ({ ...results[purchase.design]!, purchase }));
-}
-
-/** Lists the designs that run the whole workload. */
-export const listComparedDesigns = (comparison: StackComparisonResult): ComparedDesign[] =>
-  listPurchases(comparison).filter(({ purchase }) => !purchase.alternative);
 
 /** Names a design with its number of clusters: "5 × active-passive". */
 export const formatPurchaseName = ({ name, purchase: { copies } }: ComparedDesign): string =>

@@ -1,11 +1,19 @@
 // Draws the conclusion of a comparison from its downtime differences, costs and verdicts.
 
-import { findArchitecture } from "../../architectures/registry.js";
 import { formatInteger, formatNumber } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { minBy } from "../../kernel/collections.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
+import type { ComparedDesign } from "../../results/comparisonRows.js";
+import {
+  areDowntimesPriced,
+  createCostGetter,
+  findRecommended,
+  hasTargets,
+  listComparedDesigns,
+  sortByName,
+} from "../../results/comparisonRows.js";
 import { findLowestDowntimeResult, getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
 import { subtractResults } from "../../results/resultDifferences.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
@@ -13,7 +21,6 @@ import { findWiderScopeAtRisk } from "../assessment/assessmentText.js";
 import { describeDowntimeGapAmongDesigns } from "../forecast/designComparison.js";
 import { formatWholePercent } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
-import { type ComparedDesign, listComparedDesigns } from "./comparedDesigns.js";
 import { describeServiceDifferences } from "./serviceDifferences.js";
 
 /** Two downtimes or costs that differ by less than this share count as the same. */
@@ -31,15 +38,11 @@ type DowntimeRelation = "less" | "more" | "matches" | "unclear";
 export function describeComparisonConclusion(comparison: StackComparisonResult): string[] {
   const designs = listComparedDesigns(comparison);
   return flattenAndDropFalsy(
-    describeTargets(designs),
+    describeTargets(designs, findRecommended(comparison, designs)),
     describeDowntimeAndCost(comparison, sortByName(designs)),
     designs.every(({ assessment }) => assessment.scope === "cluster") && describeDowntimeGapAmongDesigns(designs),
   );
 }
-
-/** Sorts designs so that the order in which they were listed breaks no tie. */
-export const sortByName = (designs: readonly ComparedDesign[]): ComparedDesign[] =>
-  designs.toSorted((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
 
 /** Opens a sentence with the scope of all designs, if that adds the environment. */
 function introduceScope(designs: readonly ComparedDesign[]): string {
@@ -48,30 +51,10 @@ function introduceScope(designs: readonly ComparedDesign[]): string {
   return isIn("production") ? "In production, " : isIn("infrastructure") ? "With the infrastructure, " : "";
 }
 
-/** Returns the index of the cheapest design that meets its targets, if there is one. */
-export function findCheapestDesignMeetingTargets(designs: readonly ComparedDesign[]): number | undefined {
-  const met = designs.filter((design) => getOverallVerdict(design) === "met");
-  const getCost = createCostGetter(designs);
-  if (met.length === 0 || (met.length > 1 && !getCost)) return undefined;
-  return designs.indexOf(getCost ? minBy(met, getCost) : met[0]!);
-}
-
-/**
- * Returns the annual cost by which designs are ranked: with downtime if all have a price for it, otherwise without.
- * Undefined if their currencies differ.
- */
-export function createCostGetter(designs: readonly ComparedDesign[]): ((design: ComparedDesign) => number) | undefined {
-  if (designs.some(({ cost }) => cost.currency !== designs[0]!.cost.currency)) return undefined;
-  const withDowntime = areDowntimesPriced(designs);
-  return ({ purchase: { cost } }) => (withDowntime ? cost.total?.mean : null) ?? cost.infrastructure;
-}
-
-export const areDowntimesPriced = (designs: readonly ComparedDesign[]): boolean =>
-  designs.every(({ purchase }) => purchase.cost.total);
-
 const listNames = (designs: readonly ComparedDesign[]): string => joinWithAnd(designs.map(({ name }) => name));
 
-export function describeTargets(designs: readonly ComparedDesign[]): string[] {
+/** Says which designs meet their targets, and names the recommended one first. */
+export function describeTargets(designs: readonly ComparedDesign[], choice: ComparedDesign | undefined): string[] {
   if (designs.every(({ objectives }) => objectives.length === 0)) return [];
   const met = designs.filter((design) => getOverallVerdict(design) === "met");
   const atRisk = met.find(({ assessment }) => findWiderScopeAtRisk(assessment));
@@ -87,14 +70,13 @@ export function describeTargets(designs: readonly ComparedDesign[]): string[] {
   if (met.length === 1 && designs.every((design) => design === met[0] || getOverallVerdict(design) === "missed"))
     return [`Only ${met[0]!.name} meets ${targets}.`];
   const getCost = createCostGetter(designs);
-  if (!getCost) return [`${listNames(met)} ${met.length > 1 ? "meet" : "meets"} ${targets}.`];
-  const cheapest = minBy(met, getCost);
-  const tied = met.filter((design) => getCost(design) === getCost(cheapest));
-  const cheaper = open.filter((design) => getCost(design) < getCost(cheapest));
+  if (!getCost || !choice) return [`${listNames(met)} ${met.length > 1 ? "meet" : "meets"} ${targets}.`];
+  const tied = met.filter((design) => design !== choice && getCost(design) === getCost(choice));
+  const cheaper = open.filter((design) => getCost(design) < getCost(choice));
   return flattenAndDropFalsy(
-    tied.length > 1
-      ? `The cheapest designs that meet ${targets} are ${listNames(tied)}.`
-      : `${cheapest.name} is the cheapest design that meets ${targets}.`,
+    tied.length > 0
+      ? `The cheapest designs that meet ${targets} are ${listNames([choice, ...tied])}.`
+      : `${choice.name} is the cheapest design that meets ${targets}.`,
     cheaper.length > 0 &&
       `${listNames(cheaper)} ${cheaper.length > 1 ? "cost less, but their results are" : "costs less, but its result is"} inconclusive.`,
   );
@@ -126,13 +108,10 @@ export function describeDowntimeAndCost(
   const scope = `${services > 1 ? ` for ${formatInteger(services)} services` : ""}${isPriced ? ", including downtime cost" : ""}`;
   const contrast = (one: ComparedDesign, how: DowntimeRelation, other: ComparedDesign): string =>
     `${describeRelation(how, one, other)}${getCost ? ` and costs ${describeCostRatio(getCost(one), getCost(other))}${scope}` : ""}.`;
-  // Downtime without a price is worth a failover cluster, unless a target decides that.
-  const eligible = isPriced
-    ? designs
-    : designs.some(({ objectives }) => objectives.length > 0)
-      ? []
-      : designs.filter(hasFailover);
-  const cheapest = getCost && eligible.length > 0 ? minBy(eligible, getCost) : subject;
+  // With targets, another sentence names the recommended design, and this one says which would cost least without them.
+  const cheapest =
+    (hasTargets(designs) ? isPriced && getCost && minBy(designs, getCost) : findRecommended(comparison, designs)) ||
+    subject;
   const isCheaperThan = (named: ComparedDesign) => getCost !== undefined && getCost(cheapest) < getCost(named);
   // Of two designs, the sentence that contrasts them already says which is cheaper.
   const comesFirst = designs.length > 2 && isCheaperThan(subject);
@@ -147,9 +126,6 @@ export function describeDowntimeAndCost(
   );
   return [introduceScope(designs) + first, ...rest];
 }
-
-export const hasFailover = ({ architecture }: ComparedDesign): boolean =>
-  findArchitecture(architecture)?.strategy.startsWith("ha") ?? false;
 
 function describeRelation(relation: DowntimeRelation, subject: ComparedDesign, rival: ComparedDesign): string {
   if (relation === "matches") return `matches ${rival.name} on downtime`;

@@ -10,6 +10,7 @@ import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
+import { listNamedResults, listPurchases } from "../../results/comparisonRows.js";
 import { collectDistinctTexts, getServiceDowntime, type NamedRunResult } from "../../results/namedRunResults.js";
 import { captionScope } from "../assessment/assessmentText.js";
 import {
@@ -38,9 +39,7 @@ import {
   describeCostScope,
   describeWorkload,
   formatPurchaseName,
-  listNamedResults,
   listObjectives,
-  listPurchases,
 } from "./comparedDesigns.js";
 import { buildCostOrderSection, buildSuitabilitySection } from "./suitability.js";
 import {

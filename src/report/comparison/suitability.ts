@@ -7,10 +7,11 @@ import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelp
 import { formatPercent } from "../../input/units/fraction.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { CostOrder, DesignRecovery, StackComparisonResult } from "../../results/comparisonResultSchema.js";
+import type { ComparedDesign } from "../../results/comparisonRows.js";
+import { listComparedDesigns } from "../../results/comparisonRows.js";
 import { paragraph, type Section, table, titledSection } from "../format/document.js";
 import { formatRecovery, SERVER_FAILURE_TITLE, titleSiteLoss } from "../format/recoveryPhrases.js";
 import { buildColumnTable, createNameColumn, type TableColumn } from "../format/tableColumns.js";
-import { type ComparedDesign, listComparedDesigns } from "./comparedDesigns.js";
 import { formatFailoverTime, formatWorstDataLoss } from "./recoveryLabels.js";
 
 const SECOND_SITE_NEEDS = {

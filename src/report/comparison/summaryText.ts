@@ -8,6 +8,8 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { unique } from "../../kernel/collections.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
+import type { ComparedDesign } from "../../results/comparisonRows.js";
+import { listComparedDesigns } from "../../results/comparisonRows.js";
 import {
   collectDistinctTexts,
   getOverallVerdict,
@@ -27,15 +29,8 @@ import {
 } from "../format/tableColumns.js";
 import { markVerdict, VERDICT_LABELS } from "../format/verdictBlocks.js";
 import { buildApplicationsSection, describePortfolioDowntime } from "./applicationsTable.js";
-import {
-  type ComparedDesign,
-  describeCostScope,
-  describeWorkload,
-  formatAnnualCost,
-  formatPurchaseName,
-  listComparedDesigns,
-} from "./comparedDesigns.js";
-import { describeComparisonConclusion, findCheapestDesignMeetingTargets } from "./conclusion.js";
+import { describeCostScope, describeWorkload, formatAnnualCost, formatPurchaseName } from "./comparedDesigns.js";
+import { describeComparisonConclusion } from "./conclusion.js";
 import { buildServiceDifferencesSection } from "./serviceDifferences.js";
 import { explainRecovery } from "./suitability.js";
 
@@ -43,11 +38,11 @@ import { explainRecovery } from "./suitability.js";
 export const buildComparisonConclusionSection = (comparison: StackComparisonResult): Section =>
   describeComparisonConclusion(comparison).map((text, i) => (i === 0 ? headline(text) : paragraph(text)));
 
-/** Builds the table with one row per design. An arrow marks the cheapest that meets the targets. */
+/** Builds the table with one row per design. An arrow marks the recommended one. */
 export function buildDesignTable(comparison: StackComparisonResult): Block {
   const designs = listComparedDesigns(comparison);
   const others = listOtherScopeColumns(designs);
-  const highlight = findCheapestDesignMeetingTargets(designs);
+  const highlight = designs.findIndex(({ name }) => name === comparison.recommended);
   return buildColumnTable<ComparedDesign>(
     designs,
     [
@@ -61,7 +56,7 @@ export function buildDesignTable(comparison: StackComparisonResult): Block {
       ["Downtime/yr", (design) => POINT_FORMATTERS.seconds(getServiceDowntime(design))],
       ...others,
     ],
-    highlight === undefined ? {} : { highlight },
+    { highlight },
   );
 }
 
@@ -147,6 +142,7 @@ export function buildComparisonScopeSection(comparison: StackComparisonResult): 
   return [
     list(
       flattenAndDropFalsy(
+        comparison.recommended && `The marked design, ${comparison.recommended}, is recommended.`,
         !includesStack(designs) && `${describeWorkload(comparison)}.${copies}`,
         state ? describeLoadSharing(comparison) : describeUnequalCapacity(designs),
         describeMetricScope(designs, services > 1),

@@ -1,13 +1,8 @@
 // Display names for the identifiers in results. JSON and CSV keep the identifiers.
 
-import { formatInteger } from "../../input/format/numbers.js";
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
-/** Names a design: "2-node active-passive", "single server". */
-export const formatDesignName = ({ architecture, nodes }: { architecture: string; nodes: number }): string =>
-  nodes === 1 ? `${architecture} server` : `${formatInteger(nodes)}-node ${architecture}`;
 
 /** Users name their own failure modes, so a key may be any text. */
 const createLabeler = (labels: Readonly<Record<string, string>>) => {

@@ -2,17 +2,12 @@ import { formatInteger } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
+import type { ComparedDesign } from "../../results/comparisonRows.js";
+import { listComparedDesigns, listNamedResults } from "../../results/comparisonRows.js";
 import { collectDistinctTexts, type NamedRunResult } from "../../results/namedRunResults.js";
 import { summarizeAssessment } from "../assessment/assessmentText.js";
-import {
-  type ComparedDesign,
-  describeCostScope,
-  formatEstimatedAnnualCost,
-  listComparedDesigns,
-  listNamedResults,
-  mergeWarnings,
-} from "../comparison/comparedDesigns.js";
-import { describeComparisonConclusion, findCheapestDesignMeetingTargets } from "../comparison/conclusion.js";
+import { describeCostScope, formatEstimatedAnnualCost, mergeWarnings } from "../comparison/comparedDesigns.js";
+import { describeComparisonConclusion } from "../comparison/conclusion.js";
 import { buildComparisonDetailSections, buildIntervalLegend } from "../comparison/detailsText.js";
 import { buildSuitabilitySection } from "../comparison/suitability.js";
 import { buildComparisonScopeSection, buildDesignVerdictsSection } from "../comparison/summaryText.js";
@@ -81,7 +76,7 @@ export function buildComparisonReport(comparison: StackComparisonResult): Report
 
 function buildDesignTable(comparison: StackComparisonResult): Block {
   const designs = listComparedDesigns(comparison);
-  const highlight = findCheapestDesignMeetingTargets(designs);
+  const highlight = designs.findIndex(({ name }) => name === comparison.recommended);
   return buildColumnTable<ComparedDesign>(
     designs,
     [
@@ -90,7 +85,7 @@ function buildDesignTable(comparison: StackComparisonResult): Block {
       ["Annual cost", ({ purchase }) => formatEstimatedAnnualCost(purchase.cost)],
       ...listDowntimeColumns(designs),
     ],
-    highlight === undefined ? {} : { highlight },
+    { highlight },
   );
 }
 

@@ -3,6 +3,7 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
 import { formatAdjustedSetting } from "../../platforms/shared/settings/validation.js";
 import type { ChaosExperimentResult, PlatformDrillResult } from "../../results/drillResult.js";
+import { formatDesignName } from "../../results/namedRunResults.js";
 import { buildExperimentDetailSections, buildSetupSection, buildSummaryRows } from "../drill/chaosExperimentText.js";
 import { describeDrillConclusion } from "../drill/drillConclusion.js";
 import { describePlatformFault } from "../drill/drillLabels.js";
@@ -18,7 +19,6 @@ import {
 import { buildThresholdTable, summarizeThresholds } from "../drill/thresholdsText.js";
 import { buildHeadedTable } from "../drill/timeTables.js";
 import { list, paragraph, type Section, table, titledSection } from "../format/document.js";
-import { formatDesignName } from "../format/labels.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { appendix, chart, columns, type ReportDocument } from "./reportDocument.js";
 import {

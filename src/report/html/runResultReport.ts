@@ -1,6 +1,7 @@
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
+import { formatDesignName } from "../../results/namedRunResults.js";
 import type { RunResult } from "../../results/runResult.js";
 import { formatScopeAvailability, formatScopeDowntime } from "../assessment/assessmentText.js";
 import { describeResultCauses, nameCountedCauses, nameOwnFailures } from "../assessment/countedCauses.js";
@@ -11,7 +12,6 @@ import {
   formatPerServiceSuffix,
 } from "../forecast/phrases.js";
 import { muted, paragraph, type Section, type Tone, table, titledSection } from "../format/document.js";
-import { formatDesignName } from "../format/labels.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { getHeadlineVerdict, listRunConclusions } from "../run/conclusion.js";
 import { describeAnnualCost } from "../run/costText.js";

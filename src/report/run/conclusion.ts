@@ -3,6 +3,7 @@
 import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
+import { formatDesignName } from "../../results/namedRunResults.js";
 import type { RunResult } from "../../results/runResult.js";
 import { SCOPES } from "../../scenario/environment/scope.js";
 import {
@@ -18,7 +19,7 @@ import {
   hasOnlyNodeFailures,
 } from "../forecast/phrases.js";
 import { headline, paragraph, type Section, type Span } from "../format/document.js";
-import { capitalize, formatDesignName } from "../format/labels.js";
+import { capitalize } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { formatSloTarget } from "../sloNumberFormat.js";
 import { summarizeSloVerdict } from "../sloSections.js";

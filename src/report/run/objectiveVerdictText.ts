@@ -4,12 +4,13 @@ import { formatDuration, formatRoughDuration } from "../../input/units/duration.
 import { INCIDENT_LABELS } from "../../objectives/formatRtoRpoCompliance.js";
 import type { ObjectiveRow, RtoResult, RtoResultPerDisruption } from "../../objectives/objectiveResultSchemas.js";
 import { describeWhereRtoClockStops } from "../../objectives/rto.js";
+import { formatDesignName } from "../../results/namedRunResults.js";
 import type { RunResult, SolverMethod } from "../../results/runResult.js";
 import type { ForecastableResult } from "../forecast/phrases.js";
 import { formatClusterOnlyRtoHint } from "../forecast/phrases.js";
 import { withScope } from "../forecast/terminalText.js";
 import { muted, paragraph, type Section, table, titledSection } from "../format/document.js";
-import { capitalize, formatDesignName } from "../format/labels.js";
+import { capitalize } from "../format/labels.js";
 import { buildTargetTable } from "../format/verdictBlocks.js";
 
 /** Describes the design that was modeled: "6-node n+1 (5 active + 1 spare)". */

@@ -5,6 +5,7 @@ import { createComparisonCharts } from "../../../src/report/charts/chartsByComma
 import { renderChartSvg } from "../../../src/report/charts/style/svg.js";
 import { describeComparisonConclusion } from "../../../src/report/comparison/conclusion.js";
 import type { ComparisonResult } from "../../../src/results/comparisonResultSchema.js";
+import { withRecommendation } from "../../../src/study/compare/recommendDesign.js";
 import { runHasim } from "../../cli/runCli.js";
 
 const ARCHITECTURES = ["single", "active-passive", "active-active", "n+1", "n+m", "quorum"];
@@ -21,12 +22,12 @@ function select(comparison: ComparisonResult, names: readonly string[]): Compari
   const purchases = names.map(
     (name) => comparison.purchases.find(({ design }) => comparison.results[design]!.architecture === name)!,
   );
-  return {
+  return withRecommendation({
     unit: comparison.unit,
     results: purchases.map(({ design }) => comparison.results[design]!),
     purchases: purchases.map((purchase, design) => ({ ...purchase, design })),
     differences: [],
-  };
+  });
 }
 
 describe("compare puts every architecture to the same work", () => {

@@ -12,8 +12,9 @@ import {
   resolveDesignOrThrow,
   withTitleOfDesign,
 } from "../../../jobs/requests/resolveScenarioDesigns.js";
-import { formatPurchaseName, listComparedDesigns } from "../../../report/comparison/comparedDesigns.js";
+import { formatPurchaseName } from "../../../report/comparison/comparedDesigns.js";
 import { formatResultsCsv } from "../../../report/csv.js";
+import { listComparedDesigns } from "../../../results/comparisonRows.js";
 import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../../scenario/parseScenario.js";

@@ -1,24 +1,29 @@
 import { YEAR } from "../input/units/timeConstants.js";
 import { isObject, sumBy } from "../kernel/collections.js";
+import type { Assessment } from "../results/assessmentSchema.js";
+import { sumAnnualCost, toTargetVerdict } from "../results/assessmentSchema.js";
+import type { StackComparisonResult } from "../results/comparisonResultSchema.js";
+import type { PlanResult } from "../results/planResultSchema.js";
+import type { RunResult } from "../results/runResult.js";
+import type { StackResult } from "../results/serviceStackResult.js";
+import type { StackPlanResult } from "../results/stackPlanResultSchema.js";
 import type { DowntimeScope } from "../scenario/environment/scope.js";
 import { getScopeOfCause, isWithinScope, mapScopes } from "../scenario/environment/scope.js";
-import type { Assessment } from "./assessmentSchema.js";
-import { sumAnnualCost, toTargetVerdict } from "./assessmentSchema.js";
-import type { PlanResult } from "./planResultSchema.js";
-import type { RunResult } from "./runResult.js";
-import type { StackResult } from "./serviceStackResult.js";
-import type { StackPlanResult } from "./stackPlanResultSchema.js";
+import { withRecommendation } from "../study/compare/recommendDesign.js";
 
 type Stored<Result> = Omit<Result, "assessment"> & { readonly assessment?: Assessment };
 
 /**
- * Gives a result that a release before 0.4.0 stored the keys that charts and reports now read. A comparison and a sweep
+ * Gives a result that an earlier release stored the keys that charts and reports now read. A comparison and a sweep
  * are upgraded result by result. Anything else is returned as it is.
  */
 export function upgradeStoredResult<Result>(result: Result): Result {
   if (!isObject(result) || "assessment" in result) return result;
-  if ("results" in result && Array.isArray(result.results))
-    return { ...result, results: result.results.map(upgradeStoredResult) };
+  if ("results" in result && Array.isArray(result.results)) {
+    const upgraded = { ...result, results: result.results.map(upgradeStoredResult) };
+    const lacksChoice = "purchases" in result && !("recommended" in result);
+    return lacksChoice ? (withRecommendation(upgraded as unknown as StackComparisonResult) as Result) : upgraded;
+  }
   if ("points" in result && Array.isArray(result.points))
     return {
       ...result,
