@@ -17,7 +17,8 @@ type Stored<Result> = Omit<Result, "assessment"> & { readonly assessment?: Asses
  * Gives a result that an earlier release stored the keys that charts and reports now read. A comparison and a sweep
  * are upgraded result by result. Anything else is returned as it is.
  */
-export function upgradeStoredResult<Result>(result: Result): Result {
+export function upgradeStoredResult<Result>(stored: Result): Result {
+  const result = restoreApproximation(stored);
   if (!isObject(result) || "assessment" in result) return result;
   if ("results" in result && Array.isArray(result.results)) {
     const upgraded = { ...result, results: result.results.map(upgradeStoredResult) };
@@ -40,6 +41,16 @@ export function upgradeStoredResult<Result>(result: Result): Result {
   return "objectives" in result && "cost" in result
     ? { ...result, assessment: restoreAssessment(result as unknown as Stored<RunResult | StackResult>) }
     : result;
+}
+
+/** Before 0.6.0, only the notes of a cluster's result said which distributions were approximated, in these words. */
+function restoreApproximation<Result>(result: Result): Result {
+  if (!isObject(result) || !("perService" in result) || "approximation" in result) return result;
+  const { notes = [] } = result as Partial<RunResult>;
+  const replaced = notes.filter((note) => note.startsWith("Approximation: "));
+  if (replaced.length === 0) return result;
+  const areExponential = replaced.every((note) => note.includes(" by exponential "));
+  return { ...result, approximation: { distributions: replaced.length, areExponential } };
 }
 
 /** Restores an assessment from a production forecast. Verdicts in scopes that the result did not judge are inconclusive. */

@@ -57,6 +57,15 @@ export const solverProvenanceSchema = z.object({
     .enum(["monte-carlo", "rare-event", "markov", "episodes"])
     .exactOptional()
     .describe("The solver. The method of both that do not sample, markov and episodes, is exact."),
+  approximation: z
+    .object({
+      distributions: numberSchema.describe("The number of distributions that were replaced. The notes name them."),
+      areExponential: z.boolean().describe("True if each was replaced by an exponential one with the same mean."),
+    })
+    .exactOptional()
+    .describe(
+      "Present if a Markov chain has other distributions than the scenario, so that its figures are approximate. Absent before 0.6.0.",
+    ),
   replications: numberSchema.describe(
     "Number of simulation runs. For the exact solver, the runs that measured outage durations, if any.",
   ),

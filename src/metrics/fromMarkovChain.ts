@@ -26,11 +26,7 @@ import { QUICK_MISSION_WORK, solveMissionReliability } from "../solvers/markov/t
 import { addOutagesInSeries, type IndependentOutageCause } from "./addOutagesInSeries.js";
 import { analyzeDowntimeSensitivity } from "./markovSensitivityAnalysis.js";
 import { readMetricsFromSolver } from "./metricRegistry.js";
-import {
-  countApproximatedDistributions,
-  formatApproximationErrorNote,
-  formatApproximationNote,
-} from "./phaseTypeApproximationNotes.js";
+import { formatApproximationErrorNote, formatApproximationNote } from "./phaseTypeApproximationNotes.js";
 import { getRtoRelevantIncidentRate } from "./rtoCompliance.js";
 import { type ModelMetrics, NULL_PER_OUTAGE_METRICS, parseDowntimeCause } from "./solverMetricsResult.js";
 import { getTotalAndRequiredServices, type SolverResultReader } from "./solverResultReader.js";
@@ -87,6 +83,12 @@ export function computeExactMetrics(model: Model, horizon: number, options: Exac
     },
     method: "exact",
     solver: "markov",
+    ...(chain.approximated.length > 0 && {
+      approximation: {
+        distributions: chain.approximated.length,
+        areExponential: chain.approximated.every(({ isExponential }) => isExponential),
+      },
+    }),
     replications: 0,
     simulatedYears: 0,
     cut: false,
@@ -199,10 +201,6 @@ function createChainSource(
     outageQuantile: () => null,
   };
 }
-
-/** Returns whether the notes of an exact result list any approximated distribution. */
-export const hasApproximatedDistributions = (notes: readonly string[]): boolean =>
-  countApproximatedDistributions(notes) > 0;
 
 /** Number of mean lifetimes after which an all-new start matters little (about 5%). */
 const LIFETIMES_TO_FORGET = 10;

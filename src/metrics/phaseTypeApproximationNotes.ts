@@ -1,9 +1,5 @@
 import { formatNumber } from "../input/format/numbers.js";
-import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import type { PhaseTypeApproximationRecord } from "../solvers/markov/stateSpace/markovChain.js";
-
-/** The prefix of a note that reports an approximated distribution. */
-export const APPROXIMATION_NOTE_PREFIX = "Approximation: ";
 
 const DELAY_NAMES: Readonly<Record<string, string>> = {
   fail: "the time to failure",
@@ -19,7 +15,7 @@ export function formatApproximationNote(
   isImprovable: boolean,
 ): string {
   const advice = isImprovable ? ` For a closer fit, use --phases ${activity}=match.` : "";
-  return `${APPROXIMATION_NOTE_PREFIX}the ${kind} distribution of ${DELAY_NAMES[activity] ?? `"${activity}"`} was replaced by ${by}.${advice}`;
+  return `Approximation: the ${kind} distribution of ${DELAY_NAMES[activity] ?? `"${activity}"`} was replaced by ${by}.${advice}`;
 }
 
 /** Smaller relative errors are not reported as a number. */
@@ -31,18 +27,3 @@ export function formatApproximationErrorNote(relativeError: number): string {
     return "The approximated distributions change the downtime by less than 0.1%.";
   return `The approximated distributions may change the downtime by ${formatNumber(100 * relativeError, 2)}%.`;
 }
-
-/** Counts the approximated distributions in the notes of an exact result. */
-export const countApproximatedDistributions = (notes: readonly string[]): number =>
-  filterApproximationNotes(notes).length;
-
-/** Summarizes the approximations of an exact result in a phrase, such as "6 distributions approximated"; undefined if there are none. */
-export function summarizeApproximations(notes: readonly string[]): string | undefined {
-  const replaced = filterApproximationNotes(notes);
-  if (replaced.length === 0) return undefined;
-  const isExponential = replaced.every((note) => note.includes(" by exponential "));
-  return `${formatCountWithNoun(replaced.length, "distribution")} approximated${isExponential ? " as exponential" : ""}`;
-}
-
-const filterApproximationNotes = (notes: readonly string[]): string[] =>
-  notes.filter((note) => note.startsWith(APPROXIMATION_NOTE_PREFIX));

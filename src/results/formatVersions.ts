@@ -50,6 +50,9 @@ const RESULT_1_4 = {
   version: "1.4",
   adds: `${WITH_WARNING_FIELD.adds}, the solver of a cluster, the gpuJob of a cluster, disasterRecovery, cost.siteLoss, objectives.lostPlace`,
 };
+const WITH_APPROXIMATION = { since: "0.6.0", adds: "approximation" };
+const WITH_RECOMMENDED = { ...WITH_APPROXIMATION, adds: `${WITH_APPROXIMATION.adds}, recommended, purchases.name` };
+const RESULT_1_5 = { ...WITH_APPROXIMATION, version: "1.5" };
 const SINCE_0_3_0 = [
   { ...INITIAL_VERSION, since: "0.3.0" },
   { ...WITH_ASSESSMENT, version: "1.1" },
@@ -88,13 +91,14 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       adds: "gpus, experiment.faults.destroys, maxFails, failTimeout, connectRetries and unmodeled in requests and experiment.requests, quorum.device.in, platform.coordinatorsIn, platform.settings.zoneAware, license, backup.restore.size, backup.restore.rate, the word backup for storage.restore, needs.survive, needs.data.dailyChange, recovery.strategy, recovery.place, recovery.leadTime, the alias site (region) in an RTO or RPO, and the prices siteSpace, cloudNetwork, cloudInstance, cloudStorage, replicaReceiver, vmReplication and standbyUpkeep",
     },
   ],
-  result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3, RESULT_1_4],
+  result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3, RESULT_1_4, RESULT_1_5],
   stack: [
     INITIAL_VERSION,
     { version: "1.1", since: "0.2.0", adds: "longestInTenYears, history" },
     STACK_1_2,
     { ...RESULT_1_3, adds: `${RESULT_1_3.adds}, cluster` },
     RESULT_1_4,
+    RESULT_1_5,
   ],
   compare: [
     INITIAL_VERSION,
@@ -102,6 +106,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     RESULT_1_2,
     { ...RESULT_1_3, adds: `${RESULT_1_3.adds}, ${COMPARE_KEYS_0_4_0}` },
     { ...RESULT_1_4, adds: `${RESULT_1_4.adds}, and in purchases.recovery serverDataLoss and disasterRecovery` },
+    { ...WITH_RECOMMENDED, version: "1.5" },
   ],
   drill: [
     INITIAL_VERSION,
@@ -150,14 +155,16 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { ...INITIAL_VERSION, since: "0.3.0" },
     { ...WITH_ASSESSMENT, version: "1.1", adds: `${WITH_ASSESSMENT.adds}, ${COMPARE_KEYS_0_4_0}` },
     { ...WITH_WARNING_FIELD, version: "1.2" },
+    { ...WITH_RECOMMENDED, version: "1.3" },
   ],
-  "stack-sweep": SINCE_0_3_0,
+  "stack-sweep": [...SINCE_0_3_0, { ...WITH_APPROXIMATION, version: "1.3" }],
   sweep: [
     INITIAL_VERSION,
     RESULT_1_1,
     RESULT_1_2,
     { ...RESULT_1_3, adds: `${RESULT_1_3.adds}, points.domainLoss` },
     RESULT_1_4,
+    RESULT_1_5,
   ],
   capacity: [
     INITIAL_VERSION,

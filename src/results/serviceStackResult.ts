@@ -183,6 +183,7 @@ export const stackResultSchema = z
       .describe("Annual costs."),
     warnings: runFields.warnings,
     notModelled: runFields.notModelled,
+    approximation: runFields.approximation,
     notes: runFields.notes,
     assumptions: z.array(runFields.assumptions.element.extend({ services: stringListSchema })),
     defaultCounts: defaultCountsField,

@@ -5,7 +5,6 @@ import type { AssumedDefault } from "../input/presets/assumedDefault.js";
 import { getOrCompute, lazily } from "../kernel/memoize.js";
 import { complementEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import { withDerivedMetrics } from "../metrics/metricRegistry.js";
-import { countApproximatedDistributions } from "../metrics/phaseTypeApproximationNotes.js";
 import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
 import { estimateYearlyDowntimeDistribution } from "../metrics/yearlyDowntimeDistribution.js";
 import { resolveServiceHours } from "../objectives/availability.js";
@@ -168,6 +167,7 @@ export function buildRunResult(
     method: metrics.method,
     choice,
     ...(metrics.solver && { solver: metrics.solver }),
+    ...(metrics.approximation && { approximation: metrics.approximation }),
     replications: metrics.replications,
     simulatedYears: metrics.simulatedYears,
     cut: metrics.cut,
@@ -220,7 +220,7 @@ function judgeRecovery(
     scenario,
     {
       ...metrics,
-      isApproximate: countApproximatedDistributions(metrics.notes) > 0,
+      isApproximate: metrics.approximation !== undefined,
       collectEvidence: (time) => collectMeasuredRecoveryTimes(design.model, time),
       computeRerouting: (time) => computeClientReroutingCompliance(design.model, time, scenario.objectives),
     },

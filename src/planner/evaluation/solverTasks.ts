@@ -2,7 +2,6 @@ import { DATA_LOSS_COUNTER_CAUSES } from "../../cluster/disruption/dataLossCause
 import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
 import type { Model } from "../../kernel/stochasticModel.js";
 import { currentTaskPool, registerTaskFunction } from "../../kernel/tasks/taskPool.js";
-import { hasApproximatedDistributions } from "../../metrics/fromMarkovChain.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import { refineRecoveries, sketchRecoveries, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
@@ -57,7 +56,7 @@ const chainTask = registerTaskFunction(
   "chain",
   ({ model, trackers }: { model: Model; trackers: readonly WorkloadTracker[] }): PlainMetrics | null => {
     const metrics = solveSmallChain(model);
-    if (!metrics || hasApproximatedDistributions(metrics.notes)) return null;
+    if (!metrics || metrics.approximation) return null;
     return toPlainData({ ...metrics, work: solveWorkloadMetrics(trackers, metrics) });
   },
 );

@@ -1,9 +1,9 @@
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { OPTIONAL_METRIC_DEFINITIONS } from "../../metrics/designSpecificMetrics.js";
 import type { AllMetricValues } from "../../metrics/metricRegistry.js";
-import { summarizeApproximations } from "../../metrics/phaseTypeApproximationNotes.js";
 import type { RunResult } from "../../results/runResult.js";
 import { withScope } from "../forecast/terminalText.js";
 import { muted, paragraph, type Section, table, titledSection } from "../format/document.js";
@@ -81,13 +81,12 @@ function buildPerServiceAndTotalRows(keys: readonly (keyof AllMetricValues)[], r
 /** Drops rows that have neither a label nor a value. */
 const dropEmptyRows = (rows: string[][]): string[][] => rows.filter((row) => row.some((cell) => cell !== ""));
 
-function describeConfidence({ unavailability: { level }, solver, notes }: RunResult): string {
+function describeConfidence({ unavailability: { level }, solver, approximation }: RunResult): string {
   if (solver === "episodes") return "Ranges in parentheses estimate the error of the solver.";
   if (level < 1) return `Ranges in parentheses are ${formatPercent(level)} confidence intervals.`;
-  const approximations = summarizeApproximations(notes);
-  return approximations === undefined
-    ? "These values are exact."
-    : `These values are exact, with ${approximations} (see Notes).`;
+  if (!approximation) return "These values are exact.";
+  const { distributions, areExponential } = approximation;
+  return `These values are exact, with ${formatCountWithNoun(distributions, "distribution")} approximated${areExponential ? " as exponential" : ""} (see Notes).`;
 }
 
 /**

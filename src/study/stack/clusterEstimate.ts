@@ -7,7 +7,6 @@ import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { exactEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimateArithmetic.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import { getSystemOutageStats } from "../../metrics/monteCarloSample.js";
-import { countApproximatedDistributions } from "../../metrics/phaseTypeApproximationNotes.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
 import { DEFAULT_RARE_EVENT_TUNING } from "../../solvers/rareEvent/rareEventSimulator.js";
@@ -39,7 +38,7 @@ interface RoughMetrics {
 const evaluateRoughly: (cluster: ScenarioWithDesign) => RoughMetrics = memoize((cluster): RoughMetrics => {
   const { model } = cluster.design;
   const solved = mayHaveSmallChain(cluster) ? solveSmallChain(model, MAX_STATES) : null;
-  if (solved && countApproximatedDistributions(solved.notes) === 0) return { metrics: solved, doubt: 0 };
+  if (solved && !solved.approximation) return { metrics: solved, doubt: 0 };
   const sample = simulateClusterBriefly(cluster);
   const metrics = solved ?? computeMonteCarloMetrics(model, sample, null, LEVEL);
   const { sum, sumOfSquares } = getSystemOutageStats(sample);

@@ -127,6 +127,7 @@ export function evaluateStack(query: ServiceStackWithDesigns, given: SolverRunOp
       ...warnIfRtoRpoMetOnlyPerYear(scenario, rto),
     ],
     notModelled: listUnmodeledStackEffects(query, isolated),
+    ...sumApproximations(metrics.approximation ? [metrics] : isolated.map((alone) => alone?.result)),
     notes: [...listStackModelingCaveats(query, isolated, single.unchecked), ...metrics.notes],
     ...reportDefaults(assumptions),
     assessment: stack.unmodeled ? withoutMetTargets(assessment) : assessment,
@@ -150,4 +151,14 @@ function estimateMeanOutage(down: Estimate, outages: Estimate): Estimate | null 
     high: mean * (1 + relativeError(down.high, outages.low)),
     level: Math.min(down.level, outages.level),
   };
+}
+
+/** Adds up what the Markov chains behind a stack's figures have approximated. */
+function sumApproximations(
+  parts: readonly (Pick<StackResult, "approximation"> | null | undefined)[],
+): Pick<StackResult, "approximation"> {
+  const found = parts.flatMap((part) => part?.approximation ?? []);
+  if (found.length === 0) return {};
+  const distributions = sumBy(found, (one) => one.distributions);
+  return { approximation: { distributions, areExponential: found.every((one) => one.areExponential) } };
 }

@@ -2,10 +2,6 @@ import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../inp
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { sumBy, unique } from "../../kernel/collections.js";
-import {
-  APPROXIMATION_NOTE_PREFIX,
-  countApproximatedDistributions,
-} from "../../metrics/phaseTypeApproximationNotes.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
 import type { Estimate, ReportedAssumption, RunResult } from "../../results/runResult.js";
@@ -240,7 +236,7 @@ export function listStackWarnings(
 }
 
 const formatApproximationNote = (services: readonly string[]): string =>
-  `${APPROXIMATION_NOTE_PREFIX}the distributions of ${services.join(", ")} were replaced by exponential or phase-type ones, as the exact solver requires.`;
+  `Approximation: the distributions of ${services.join(", ")} were replaced by exponential or phase-type ones, as the exact solver requires.`;
 
 export function listStackModelingCaveats(
   query: ServiceStackWithDesigns,
@@ -248,7 +244,7 @@ export function listStackModelingCaveats(
   unchecked: readonly string[],
 ): string[] {
   const { stack } = query;
-  const replaced = stack.members.filter((_, s) => countApproximatedDistributions(isolated[s]?.result?.notes ?? []) > 0);
+  const replaced = stack.members.filter((_, s) => isolated[s]?.result?.approximation);
   const isShared = listCrossServiceFailureDomains(query).length > 0;
   return flattenAndDropFalsy(
     stack.pools

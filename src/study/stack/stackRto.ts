@@ -1,7 +1,6 @@
 import { DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js";
 import { unique } from "../../kernel/collections.js";
 import { findMeasuredDurationSamples } from "../../kernel/statistics/empiricalSampleUncertainty.js";
-import { countApproximatedDistributions } from "../../metrics/phaseTypeApproximationNotes.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { collectMeasuredRecoveryTimes } from "../../objectives/empiricalRecoveryTimes.js";
 import type { RtoResult } from "../../objectives/objectiveResultSchemas.js";
@@ -29,7 +28,7 @@ export function judgeStackRto(
   const metrics = rtoAndRpoExcludeEnvironment(query.scenario)
     ? computeEndToEndMetrics(withoutEnvironment(query), analysis, { ...options, progress: undefined })
     : measured;
-  const isApproximate = analysis.alone.some((alone) => countApproximatedDistributions(alone?.result?.notes ?? []) > 0);
+  const isApproximate = analysis.alone.some((alone) => alone?.result?.approximation);
   return computeRtoResult(
     query.scenario,
     { ...metrics, isApproximate, collectEvidence: (time) => collectStackEvidence(query, time) },

@@ -1,5 +1,4 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
-import { hasApproximatedDistributions } from "../../metrics/fromMarkovChain.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import type { ExpectedMetricCheck } from "../../results/verifyResultSchema.js";
@@ -74,12 +73,7 @@ function checkResults(
 ): ExpectedMetricCheck[] {
   const exact = nullIfTooManyStates(solve);
   return [
-    ...checkExpectedMetricValues(
-      expect,
-      exact,
-      first ?? null,
-      exact !== null && hasApproximatedDistributions(exact.notes),
-    ),
+    ...checkExpectedMetricValues(expect, exact, first ?? null, exact?.approximation !== undefined),
     ...others.flatMap((simulated) => checkExpectedMetricValues(expect, null, simulated)),
   ];
 }

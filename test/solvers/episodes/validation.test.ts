@@ -3,7 +3,6 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { hasApproximatedDistributions } from "../../../src/metrics/fromMarkovChain.js";
 import { solveEpisodes } from "../../../src/solvers/episodes/solveEpisodes.js";
 import { evaluateDesign, type ScenarioWithDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
@@ -90,7 +89,7 @@ describe("episodes of generated clusters", () => {
     const count = selectCount(15, 200);
     const misses = compareGenerated(EXPONENTIAL_ONLY, count, ({ design }) => {
       const exact = solveSmallChain(design.model);
-      return exact && !hasApproximatedDistributions(exact.notes) ? { rto: 60, figures: readFigures(exact) } : null;
+      return exact && !exact.approximation ? { rto: 60, figures: readFigures(exact) } : null;
     });
     expect(misses.length, misses.join("\n")).toBeLessThanOrEqual(MAX_MISSED_SHARE * count);
   });

@@ -92,7 +92,8 @@ export class ActivityPhaseInterner {
 
   /** Lists the approximated distributions, once per activity and kind. */
   approximations(): PhaseTypeApproximationRecord[] {
-    const list = this.entries.flatMap(({ activity, law: distribution, substitute: { by, ageless = false } }) => {
+    const list = this.entries.flatMap(({ activity, law: distribution, substitute }) => {
+      const { by, isExponential, ageless = false } = substitute;
       const { name, clock = false } = this.activities[activity]!;
       return by
         ? [
@@ -100,6 +101,7 @@ export class ActivityPhaseInterner {
               activity: name,
               kind: (distribution.restOf ?? distribution).kind,
               by,
+              ...(isExponential && { isExponential }),
               ageless: clock && ageless ? distribution.mean : 0,
             },
           ]

@@ -55,6 +55,8 @@ export interface PhaseTypeApproximationRecord {
   readonly kind: string;
   /** Describes the approximation: "exponential with the same mean", "Erlang with 10 phases"… */
   readonly by: string;
+  /** True for the default approximation, which keeps only the mean. */
+  readonly isExponential?: true;
   /**
    * The mean in seconds of a lifetime whose approximation ignores aging, otherwise 0. Such an approximation is wrong
    * early on, when everything is new.

@@ -19,6 +19,8 @@ export interface PhaseTypeSubstitute {
   readonly phases: PhaseType;
   /** Describes the approximation; undefined if the phases are exact. */
   readonly by?: string;
+  /** True for the default approximation, which keeps only the mean. */
+  readonly isExponential?: true;
   /** True if the approximation is memoryless although the distribution depends on age. */
   readonly ageless?: boolean;
 }
@@ -48,7 +50,12 @@ export function choosePhaseTypeSubstitute(
   if (distribution.kind === "exponential") return { phases: exponentialPhaseType(distribution.mean) };
   if (requested === undefined && fitted?.has(distribution)) return fitted.get(distribution)!;
   if (requested === undefined)
-    return { phases: exponentialPhaseType(distribution.mean), by: "exponential with the same mean", ageless: true };
+    return {
+      phases: exponentialPhaseType(distribution.mean),
+      by: "exponential with the same mean",
+      isExponential: true,
+      ageless: true,
+    };
   if (requested === "match") {
     const exact = toExactPhaseType(distribution);
     if (exact) return { phases: exact };
