@@ -75,7 +75,7 @@ export function compareJob(
   { keepSamples, skipBadYears }: CompareJobOptions = {},
 ): JobOutcome<"comparison", StackComparisonResult> {
   const evaluate = keepSamples ? createCachingEvaluator(!skipBadYears) : evaluateClusters;
-  const result = compareDesigns(contenders, solver, work, evaluate);
+  const result = { formatVersion: "1.0", ...compareDesigns(contenders, solver, work, evaluate) };
   const areTargetsMet = result.results.every(({ assessment }) => meetsTargets(assessment));
   return { kind: "comparison", result, areTargetsMet };
 }

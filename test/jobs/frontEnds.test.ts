@@ -1,0 +1,44 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { runHasim } from "../cli/runCli.js";
+import { selectCount } from "../releaseRun.js";
+import { type Answers, QUESTIONS } from "./frontEnds.js";
+
+/** Converts a result to JSON. The commands for runs and comparisons do not print the id and the range of each default. */
+const toJson = (result: object) =>
+  JSON.parse(JSON.stringify(result), (key, value) =>
+    key === "assumptions" ? value.map(({ preset: _, low: __, high: ___, ...printed }) => printed) : value,
+  );
+
+/** Runs the command, and holds the whole result of each other front end against its JSON. */
+async function expectAgreement({ page, library, command = page.command, files }: Answers) {
+  const written = Object.fromEntries(page?.files.map(({ name, text }) => [name, text]) ?? []);
+  const { code, stdout, stderr } = await runHasim([...command, "--json"], { ...files, ...written });
+  expect(code, stderr).toBeLessThan(2);
+  const printed = toJson(JSON.parse(stdout));
+  if (page) {
+    expect(toJson(page.source.result)).toEqual(printed);
+    expect(page.source.areTargetsMet).toBe(code === 0);
+  }
+  // The library is given parsed tables, so it cannot say which columns were read.
+  if (library) expect(toJson(library)).toEqual({ ...printed, columns: undefined });
+  return printed;
+}
+
+const QUICK_QUESTIONS = ["plan a site", "size an inventory"];
+
+describe("the command, the library and the page give the same result", () => {
+  for (const [name, { inputs, ask }] of Object.entries(QUESTIONS))
+    it(`when they ${name}`, { tags: QUICK_QUESTIONS.includes(name) ? [] : ["deep"], timeout: 600_000 }, async () => {
+      const agree = fc.asyncProperty(inputs, async (input) => {
+        await expectAgreement(await ask(input));
+      });
+      await fc.assert(agree, { seed: 6, numRuns: selectCount(3, 15), unbiased: true, endOnFailure: true });
+    });
+
+  it("for a stated SLO", async () => {
+    const answers = await QUESTIONS["run a cluster"].ask("{title: shop, architecture: single, slo: {target: 99%}}");
+    expect((await expectAgreement(answers)).slo.errorBudget).toBeCloseTo(0.01 * 30 * 86_400);
+    expect(answers.page.tables).toContain("99%");
+  });
+});

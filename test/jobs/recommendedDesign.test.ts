@@ -1,0 +1,72 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { charts, compare } from "../../src/index.js";
+import { upgradeStoredResult } from "../../src/jobs/upgradeStoredResult.js";
+import { buildComparisonAnswer } from "../../src/report/answer/comparisonAnswer.js";
+import { buildDesignTable } from "../../src/report/comparison/summaryText.js";
+import { buildComparisonReport } from "../../src/report/html/comparisonReport.js";
+import { withRecommendation } from "../../src/study/compare/recommendDesign.js";
+
+const solveAll = (scenarios: object[]) =>
+  compare(scenarios, { "objectives.availability": "99.999%" }, { method: "episodes" });
+const tie = solveAll([
+  { architecture: "n+1", nodes: 2 },
+  { architecture: "active-passive" },
+  { architecture: "single" },
+]);
+
+/** Lists the row that is marked in the answer, the details and the report. */
+const listMarkedRows = (comparison) => [
+  buildComparisonAnswer(comparison).tables[0][0].highlight,
+  buildDesignTable(comparison).highlight,
+  buildComparisonReport(comparison).firstPage.find(({ kind }) => kind === "table").highlight,
+];
+
+describe("the recommended design", () => {
+  it("is the first by name in a tie", () => {
+    expect(tie.purchases[0].cost).toEqual(tie.purchases[1].cost);
+    expect(tie.recommended).toBe("active-passive");
+  });
+
+  it.each(["n+1", "active-passive"])("is read, not chosen, by every output: %s", (recommended) => {
+    const comparison = { ...tie, recommended };
+    const row = tie.purchases.findIndex(({ name }) => name === recommended);
+    expect(listMarkedRows(comparison)).toEqual([row, row, row]);
+    expect(buildComparisonAnswer(comparison).conclusion[0]).toContain(`Take ${recommended}:`);
+    expect(charts(comparison).overview.title.subtitle.join(" ")).toContain(`Recommended: ${recommended}`);
+  });
+
+  it("is a cheapest one that meets its targets, or null", () => {
+    const design = fc.record({
+      price: fc.constantFrom(1000, 2000, 3000),
+      verdict: fc.constantFrom("met", "missed", "undecided"),
+    });
+    const holds = fc.property(fc.tuple(design, design, design), (designs) => {
+      const comparison = withRecommendation({
+        ...tie,
+        results: tie.results.map((one, i) => ({
+          ...one,
+          objectives: [{ ...one.objectives[0], verdict: designs[i].verdict }],
+        })),
+        purchases: tie.purchases.map((one, i) => ({ ...one, cost: { ...one.cost, infrastructure: designs[i].price } })),
+      });
+      const prices = designs.filter(({ verdict }) => verdict === "met").map(({ price }) => price);
+      const row = comparison.purchases.findIndex(({ name }) => name === comparison.recommended);
+      if (prices.length === 0) expect(comparison.recommended).toBeNull();
+      else expect(designs[row]).toEqual({ price: Math.min(...prices), verdict: "met" });
+      expect(listMarkedRows(comparison)).toEqual([row, row, row]);
+    });
+    fc.assert(holds, { seed: 1, numRuns: 15 });
+  });
+
+  it("is told apart from one with the same title, architecture and size", () => {
+    const twins = solveAll(["5h", "5s"].map((failover) => ({ architecture: "active-passive", mtbf: "1y", failover })));
+    expect(twins.purchases.map(({ name }) => name === twins.recommended)).toEqual([false, true]);
+    expect(listMarkedRows(twins)).toEqual([1, 1, 1]);
+  });
+
+  it("is added to a comparison that was stored without one", () => {
+    const { recommended: _, ...stored } = { ...tie, purchases: tie.purchases.map(({ name: _, ...rest }) => rest) };
+    expect(upgradeStoredResult(stored)).toEqual(tie);
+  });
+});
