@@ -4,23 +4,9 @@ import { availableParallelism } from "node:os";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { defineConfig } from "vitest/config";
-import { BaseSequencer, type Reporter, type TestSpecification } from "vitest/node";
-
-/** Lists every skipped test with its reason at the end of a run, so that no skip goes unnoticed. */
-const skips: Reporter = {
-  onTestRunEnd(modules) {
-    for (const module of modules) {
-      const { tagsFilter } = module.project.globalConfig;
-      for (const test of module.children.allTests("skipped")) {
-        // Tests that the tag filter excludes belong to the other group, and are not skips.
-        if (tagsFilter && tagsFilter.includes("deep") !== test.tags.includes("deep")) continue;
-        const result = test.result();
-        const why = result.state === "skipped" && result.note ? ` (${result.note})` : "";
-        console.log(`skipped: ${module.relativeModuleId} > ${test.fullName}${why}`);
-      }
-    }
-  },
-};
+import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { defineTag, detectPrerequisites } from "./test/prerequisites.js";
+import { createSkipReporter, slowFileReporter } from "./test/reporters.js";
 
 // Test files already run on all cores. Tests of worker threads pass `--workers` themselves.
 process.env.HASIM_WORKERS ??= "1";
@@ -30,7 +16,13 @@ delete process.env.FORCE_COLOR;
 
 const report = process.env.TEST_REPORT;
 
-const tags = [{ name: "deep", description: "slow: runs in `npm run test:deep` and in CI, not in `npm test`" }];
+const prerequisites = detectPrerequisites();
+const tags = [
+  { name: "deep", description: "slow: runs in `npm run test:deep` and in CI, not in `npm test`" },
+  ...prerequisites.map(defineTag),
+];
+
+const reporters = ["default", createSkipReporter(prerequisites), ...(process.env.CI ? [slowFileReporter] : [])];
 
 /** Builds the project, and redirects imports of `src/` to `dist/`, so that tests run the code that users get. */
 const built = {
@@ -109,6 +101,6 @@ export default defineConfig(({ mode }) => ({
       { name: "deep", include: taggedFiles, exclude: [isolatedFiles], ...inSharedProcess, testTimeout: 300_000 },
       { name: "isolated", include: [isolatedFiles], testTimeout: 300_000 },
     ].map((project) => ({ mode, plugins: [built], test: { server, tags, execArgv, ...project } })),
-    reporters: report ? ["default", skips, ["json", { outputFile: report }]] : ["default", skips],
+    reporters: report ? [...reporters, ["json", { outputFile: report }]] : reporters,
   },
 }));

@@ -49,9 +49,7 @@ test.each([
   expect(process.env.SHELL).toBe(login);
 });
 
-const hasModernBash = spawnSync("bash", ["-c", "type mapfile"]).status === 0;
-
-test.skipIf(!hasModernBash)("the script completes commands, flags and values in bash", { tags: "deep" }, () => {
+test("the script completes commands, flags and values in bash", { tags: ["deep", "bash"] }, () => {
   const folder = createTempFolder();
   const entry = fileURLToPath(new URL("../../dist/bin/hasim.js", import.meta.url));
   writeFileSync(join(folder, "hasim"), `#!/bin/sh\nexec "${process.execPath}" "${entry}" "$@"\n`, { mode: 0o755 });

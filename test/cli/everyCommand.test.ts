@@ -4,9 +4,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
-import { expect, it, onTestFinished, type TestContext, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { COMMAND_NAMES, type CommandName } from "../../src/cli/commandRegistry.js";
-import { createRedisServer, findExecutable, LONG_WAIT } from "../parallel/queueServers.js";
+import { createRedisServer, LONG_WAIT } from "../parallel/queueServers.js";
 import { createTempFolder, spawnHasim } from "./runCli.js";
 
 const root = join(import.meta.dirname, "../..");
@@ -26,7 +26,7 @@ const SERVER = "--arch single --mtbf 996h --mttr 4h";
 const DRILL = "drill etcd --fault kill --trials 60";
 
 /** One ordinary use of each command, from the start of the process to its output. Other files test the details. */
-const USES: Record<CommandName, (context: TestContext) => Promise<void>> = {
+const USES: Record<CommandName, () => Promise<void>> = {
   async run() {
     const { unavailability } = await printJson(`run ${SERVER} --method monte-carlo --replications 100`);
     expect(unavailability.low).toBeLessThan(0.004);
@@ -74,8 +74,7 @@ const USES: Record<CommandName, (context: TestContext) => Promise<void>> = {
     for (const shard of [1, 2]) await print(`${DRILL} --shard ${shard}/2`, {}, { folder });
     expect(await print("merge .", {}, { folder })).toBe(await print(DRILL));
   },
-  async work({ skip }) {
-    skip(!findExecutable("redis-server"), "redis-server is not installed");
+  async work() {
     const server = await createRedisServer();
     onTestFinished(server.remove);
     await server.start();
@@ -132,4 +131,5 @@ const USES: Record<CommandName, (context: TestContext) => Promise<void>> = {
 it("every registered command has an end-to-end test here", () =>
   expect(Object.keys(USES).sort()).toEqual(COMMAND_NAMES.toSorted()));
 
-it.for(Object.entries(USES))("hasim %s works end to end", ([, use], context) => use(context));
+for (const [name, use] of Object.entries(USES))
+  it(`hasim ${name} works end to end`, { tags: name === "work" ? "redis" : [] }, use);

@@ -7,7 +7,7 @@ import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, it, onTestFinished } from "vitest";
 import { stringify } from "yaml";
-import { createDeployment, isInstalled, writeTemporaryFolder } from "../importers/kustomizeHelpers.js";
+import { createDeployment, writeTemporaryFolder } from "../importers/kustomizeHelpers.js";
 
 const ROOT = join(import.meta.dirname, "../..");
 const SCRIPT = "deploy/pull-request.mjs";
@@ -180,7 +180,7 @@ it("reports a lost replica with the real hasim, and nothing for the same commit"
   expect(read("request")).toBe("");
 });
 
-it.skipIf(!isInstalled("actionlint"))("has an example workflow and an action that actionlint accepts", () => {
+it("has an example workflow and an action that actionlint accepts", { tags: "actionlint" }, () => {
   const workflow = readOwnFile("deploy/github-pull-request.yml").replace("uses: OWNER/hasim@COMMIT", "uses: ./");
   const cwd = writeTemporaryFolder({
     ".git/HEAD": "",

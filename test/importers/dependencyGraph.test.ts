@@ -195,8 +195,7 @@ describe("edges between Kubernetes workloads", () => {
       expect(importGraph(...texts)).toMatchObject({ entries: ["b"], edges: ["b -> a"] });
   });
 
-  it("finds the eight services that the real-world bank needs", async ({ skip }) => {
-    skip(!process.env.HASIM_SAMPLES, "HASIM_SAMPLES names no folder");
+  it("finds the eight services that the real-world bank needs", { tags: "samples" }, async () => {
     const graph = describeGraph(
       await readRepository([join(process.env.HASIM_SAMPLES!, "kubernetes/bank-nine-services")], {}),
     );

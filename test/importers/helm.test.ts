@@ -6,13 +6,7 @@ import { renderWithHelm } from "../../src/cli/repository/helmRenderer.js";
 import { createHelmFormat } from "../../src/importers/formats/helm/format.js";
 import { findDeployables } from "../../src/importers/repository/findDeployables.js";
 import { catchUnparsable } from "../../src/input/configFiles/configFileText.js";
-import {
-  createRepositoryFiles,
-  isInstalled,
-  renderProject,
-  type TestFiles,
-  writeTemporaryFolder,
-} from "./kustomizeHelpers.js";
+import { createRepositoryFiles, renderProject, type TestFiles, writeTemporaryFolder } from "./kustomizeHelpers.js";
 
 const TEMPLATE = `{{- /* The workload. */}}
 apiVersion: apps/v1
@@ -75,7 +69,7 @@ it("says so if helm is not installed", () => {
   expect(() => render(SHOP)).toThrow("helm is not installed");
 });
 
-describe.skipIf(!isInstalled("helm"))("with the real helm", () => {
+describe("with the real helm", { tags: "helm" }, () => {
   it("renders a chart with its subcharts, and locates values where the user would change them", () => {
     const packed = writeTemporaryFolder(chart("queue", "queue"));
     execFileSync("tar", ["-czf", "queue.tgz", "queue"], { cwd: packed });

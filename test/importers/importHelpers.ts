@@ -81,10 +81,8 @@ export const readExampleFile = (name: string): string =>
  * HASIM_SAMPLES must name their folder.
  */
 export function testWithRealSample(name: string, test: (source: ImportedTextFile) => unknown): void {
-  it(`imports the real-world file ${name}`, async ({ skip }) => {
-    const folder = process.env.HASIM_SAMPLES;
-    skip(!folder, "HASIM_SAMPLES names no folder");
-    await test(readThirdPartyFile(join(folder!, name)));
+  it(`imports the real-world file ${name}`, { tags: "samples" }, async () => {
+    await test(readThirdPartyFile(join(process.env.HASIM_SAMPLES!, name)));
   });
 }
 

@@ -9,7 +9,6 @@ import { parseYamlConfigDocuments, type YamlConfigNode } from "../../src/input/c
 import {
   createDeployment,
   createRepositoryFiles,
-  isInstalled,
   renderProject,
   type TestFiles,
   toPlainValue,
@@ -169,7 +168,7 @@ it("ignores the case of a kustomization's fields, but not of its labels", () => 
   ]);
 });
 
-describe.skipIf(!isInstalled("kustomize"))("compared with the real kustomize", () => {
+describe("compared with the real kustomize", { tags: "kustomize" }, () => {
   function expectSameAsKustomize(files: TestFiles): void {
     const text = execFileSync("kustomize", ["build", join(writeTemporaryFolder(files), "top")], {
       encoding: "utf8",

@@ -1,4 +1,3 @@
-import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -36,8 +35,6 @@ export function writeTemporaryFolder(files: TestFiles): string {
   }
   return folder;
 }
-
-export const isInstalled = (program: string): boolean => spawnSync(program, ["--help"]).error === undefined;
 
 export function renderProject(project: Project, files: RepositoryFiles) {
   const notes = new ImportDiagnostics();

@@ -170,8 +170,7 @@ it("lists what no overlay deploys, and does not read it", () => {
   });
 });
 
-it("imports the real-world folder kustomize/study-platform, one overlay at a time", async ({ skip }) => {
-  skip(!process.env.HASIM_SAMPLES, "HASIM_SAMPLES names no folder");
+it("imports the real-world folder kustomize/study-platform, one overlay at a time", { tags: "samples" }, async () => {
   for (const [env, pods] of [
     ["dev", "1 pod"],
     ["prod", "2 pods"],

@@ -12,7 +12,6 @@ import { createTempFolder, spawnHasim } from "../cli/runCli.js";
 import {
   createPostgresServer,
   createRedisServer,
-  findExecutable,
   LONG_WAIT,
   listenOnFreePort,
   startDelayProxy,
@@ -105,18 +104,16 @@ function openDashboard(url: string): Queue {
 /** A worker thread that computes synchronously, and never finishes its job. */
 const BLOCKED_THREAD = { "dist/bin/thread.js": "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);" };
 
-describe.each([
-  ["Redis", "redis-server", createRedisServer],
-  ["PostgreSQL", "initdb", createPostgresServer],
-])("a queue on %s", (name, program, make) => {
+describe("a queue on Redis", { tags: "redis" }, () => defineQueueTests(createRedisServer));
+describe("a queue on PostgreSQL", { tags: "postgresql" }, () => defineQueueTests(createPostgresServer));
+
+function defineQueueTests(make: () => Promise<TestQueueServer>): void {
   let server: TestQueueServer;
   beforeAll(async () => {
-    if (!findExecutable(program)) return;
     server = await make();
     await server.start();
   }, 2 * LONG_WAIT.timeout);
-  beforeEach(({ skip }) => {
-    skip(!findExecutable(program), `${name} is not installed`);
+  beforeEach(() => {
     server.empty();
   });
   afterAll(() => server?.remove(), LONG_WAIT.timeout);
@@ -260,7 +257,7 @@ describe.each([
     expect([await report.code, await part.code], report.stderr + part.stderr).toEqual([0, 0]);
     expect(report.file("r.html") + part.file("part-1.json")).not.toMatch(/s3cret|redis:\/\//);
   });
-});
+}
 
 it("gives up on a server that never responds", async () => {
   const at = `me:s3cret@127.0.0.1:${await listenOnFreePort((socket) => socket.resume())}`;

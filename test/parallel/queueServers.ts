@@ -1,24 +1,17 @@
 import { type ChildProcess, execFileSync, type SpawnOptions, spawn } from "node:child_process";
 import { once } from "node:events";
-import { chownSync, existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { chownSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
 import { onTestFinished, vi } from "vitest";
 import { createTempFolder } from "../cli/runCli.js";
+import { findExecutable } from "../prerequisites.js";
 
 const HOST = "127.0.0.1";
 export const TEST_QUEUE_PASSWORD = "s3cret/@ #%word";
 
 /** A generous timeout that only guards against hanging. */
 export const LONG_WAIT = { timeout: 90_000, interval: 50 };
-
-const DEBIAN = "/usr/lib/postgresql";
-const FOLDERS = [
-  ...(existsSync(DEBIAN) ? readdirSync(DEBIAN).map((version) => join(DEBIAN, version, "bin")) : []),
-  ...(process.env.PATH ?? "").split(delimiter),
-];
-export const findExecutable = (name: string): string | undefined =>
-  FOLDERS.map((one) => join(one, name)).find(existsSync);
 
 /** Listens on a free port until the test ends, and returns the port. */
 export async function listenOnFreePort(serve: (socket: Socket) => void): Promise<number> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createHelmFormat } from "../../src/importers/formats/helm/format.js";
 import { writeApp, writeEnv, writeIngress } from "../importers/graphHelpers.js";
-import { createRepositoryFiles, isInstalled } from "../importers/kustomizeHelpers.js";
+import { createRepositoryFiles } from "../importers/kustomizeHelpers.js";
 import { reviewWithoutFigures, writeRepository } from "./repositoryHelpers.js";
 import { importTexts } from "./systemHelpers.js";
 
@@ -24,7 +24,7 @@ const review = (files: Record<string, string>, env?: string) =>
 
 const listEdges = ({ endToEnd }) => endToEnd.dependencies.map(({ from, to }) => `${from} -> ${to}`);
 
-describe.skipIf(!isInstalled("helm"))("with the real helm", () => {
+describe("with the real helm", { tags: "helm" }, () => {
   const appOfApps = {
     ...SHOP,
     "charts/apps/Chart.yaml": writeChart("apps"),

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { isInstalled } from "../importers/kustomizeHelpers.js";
 import { runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const writeChart = (replicas: string, values: Record<string, string>) => ({
@@ -17,7 +16,7 @@ spec:
   values: ${values}`;
 const COUNT = "  replicas: {{ .Values.count }}";
 
-describe.skipIf(!isInstalled("helm"))("the values of a chart", () => {
+describe("the values of a chart", { tags: "helm" }, () => {
   it.each(["values.yaml.example", "values.sample.yaml", "values.yaml.tmpl"])(
     "come from %s if there is no values.yaml",
     async (name) => {
@@ -111,7 +110,7 @@ describe.skipIf(!isInstalled("helm"))("the values of a chart", () => {
   });
 });
 
-describe.skipIf(!isInstalled("helm"))("a Helmfile", () => {
+describe("a Helmfile", { tags: "helm" }, () => {
   const files = {
     ...writeChart(COUNT, { "shop/values.yaml": "count: 3" }),
     "old/Chart.yaml": "apiVersion: v2\nname: old\nversion: 1.0.0",
@@ -140,7 +139,7 @@ count: 2
   });
 });
 
-describe.skipIf(!isInstalled("helm"))("a chart", () => {
+describe("a chart", { tags: "helm" }, () => {
   const chart = writeChart(COUNT, { "shop/values.yaml": "count: 1" });
   const store = workload("postgres", 1, {}, "postgres");
 

@@ -1,6 +1,5 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { isInstalled } from "../importers/kustomizeHelpers.js";
 import { reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 async function describeServices(files: Record<string, string>, variables?: string, flags = {}): Promise<string> {
@@ -67,7 +66,7 @@ Resources:
     ).toMatchObject([{ from: "web", to: "new", evidence: "DB_HOST" }]);
   });
 
-  it.skipIf(!isInstalled("helm"))("set a chart's values by their paths", async () => {
+  it("set a chart's values by their paths", { tags: "helm" }, async () => {
     const files = {
       "Chart.yaml": "apiVersion: v2\nname: shop\nversion: 1.0.0",
       "values.yaml": "web: {replicas: 1}",

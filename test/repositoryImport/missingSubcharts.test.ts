@@ -1,9 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { writeApp, writeEnv } from "../importers/graphHelpers.js";
-import { isInstalled } from "../importers/kustomizeHelpers.js";
 import { reviewWithoutFigures, workload, writeRepository } from "./repositoryHelpers.js";
 
-it.skipIf(!isInstalled("helm"))("renders a chart that takes a host name from a missing dependency", async () => {
+it("renders a chart that takes a host name from a missing dependency", { tags: "helm" }, async () => {
   const folder = writeRepository({
     "Chart.yaml":
       "apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: postgresql, version: 1.0.0, repository: oci://example.org}]",
@@ -16,7 +15,7 @@ it.skipIf(!isInstalled("helm"))("renders a chart that takes a host name from a m
   expect(dependencies).toMatchObject([{ from: "web", to: "shop-postgresql" }]);
 });
 
-describe.skipIf(!isInstalled("helm"))("a chart whose dependencies are not committed", () => {
+describe("a chart whose dependencies are not committed", { tags: "helm" }, () => {
   const check = async (values: string, template: string) => {
     const folder = writeRepository({
       "Chart.yaml": `apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies:
@@ -75,7 +74,7 @@ spec:
   });
 });
 
-describe.skipIf(!isInstalled("helm"))("a chart", () => {
+describe("a chart", { tags: "helm" }, () => {
   const CHART = { "Chart.yaml": "apiVersion: v2\nname: shop\nversion: 1.0.0" };
   const writeWorkload = (name: string, replicas: string): string =>
     workload(name, 1)
@@ -115,7 +114,7 @@ describe.skipIf(!isInstalled("helm"))("a chart", () => {
   });
 });
 
-it.skipIf(!isInstalled("helm"))("names the key of a dependency in the fix for its values", async () => {
+it("names the key of a dependency in the fix for its values", { tags: "helm" }, async () => {
   const folder = writeRepository({
     "Chart.yaml":
       "apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: rabbitmq, version: 1.0.0, repository: https://charts.bitnami.com/bitnami}]",

@@ -6,7 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { EXAMPLES } from "../../src/web/examples.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
-import { findAccessibilityViolations, launchBrowser, skipBrowserTests } from "../report/charts/browserHelpers.js";
+import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
 import {
   DEFAULT_PAGE_URL,
   downloadFromButton,
@@ -17,7 +17,7 @@ import {
   readInnerText,
 } from "./pageDriver.js";
 
-describe.skipIf(skipBrowserTests)("an application on the page", () => {
+describe("an application on the page", { tags: "chromium" }, () => {
   let chromium: Browser;
   beforeAll(async () => {
     chromium = await launchBrowser();

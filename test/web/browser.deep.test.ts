@@ -8,7 +8,7 @@ import { EXAMPLES } from "../../src/web/examples.js";
 import { encodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 import { sampleCases } from "../releaseRun.js";
-import { findAccessibilityViolations, launchBrowser, skipBrowserTests } from "../report/charts/browserHelpers.js";
+import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
 import {
   DEFAULT_PAGE_URL,
   downloadFromButton,
@@ -26,7 +26,7 @@ import {
 
 const scenario = (name: string) => readFileSync(join(import.meta.dirname, "../../scenarios", name), "utf8");
 
-describe.skipIf(skipBrowserTests)("the page in Chromium", () => {
+describe("the page in Chromium", { tags: "chromium" }, () => {
   let chromium: Browser;
   beforeAll(async () => {
     chromium = await launchBrowser();

@@ -6,7 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
-import { findAccessibilityViolations, launchBrowser, skipBrowserTests } from "../report/charts/browserHelpers.js";
+import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
 import { runIn, workload, writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import {
   DEFAULT_PAGE_URL,
@@ -39,7 +39,7 @@ async function waitForStatus(page: Page, text: string | RegExp): Promise<void> {
   await waitForPlayback(page);
 }
 
-describe.skipIf(skipBrowserTests)("config files on the page", () => {
+describe("config files on the page", { tags: "chromium" }, () => {
   let chromium: Browser;
   beforeAll(async () => {
     chromium = await launchBrowser();

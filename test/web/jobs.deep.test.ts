@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { decodeShareLink, encodeShareLink, type ShareLinkState } from "../../src/web/shareLink.js";
 import { runHasim } from "../cli/runCli.js";
 import { createWorkbook, RVTOOLS_SHEETS } from "../importers/inventory/workbook.js";
-import { findAccessibilityViolations, launchBrowser, skipBrowserTests } from "../report/charts/browserHelpers.js";
+import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
 import {
   DEFAULT_PAGE_URL,
   downloadFromButton,
@@ -112,7 +112,7 @@ async function expectLinkToRestore(page: Page, label: string, other: string): Pr
   expect(await readInnerText(page, ".lead .conclusion")).toBe(answer);
 }
 
-describe.skipIf(skipBrowserTests)("the four jobs in Chromium", { timeout: 600_000 }, () => {
+describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, () => {
   let chromium: Browser;
   beforeAll(async () => {
     chromium = await launchBrowser();

@@ -5,7 +5,7 @@ import { parse } from "csv-parse/sync";
 import { beforeAll, describe, expect, it } from "vitest";
 import { range, sumBy } from "../../../src/kernel/collections.js";
 import type { PurchasePlan } from "../../../src/results/purchaseSchema.js";
-import { launchBrowser, openInBrowser, skipBrowserTests } from "../../report/charts/browserHelpers.js";
+import { launchBrowser, openInBrowser } from "../../report/charts/browserHelpers.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 
 const VMS = resolve(import.meta.dirname, "../../../scenarios/inventory/vms.csv");
@@ -61,7 +61,7 @@ describe.each(Object.entries(QUESTIONS))("the purchase for the %s", (name, quest
     expect(marks).toHaveLength(purchase.orders.length);
   });
 
-  it.skipIf(skipBrowserTests)("has a report that prints on one page, with names as text", async () => {
+  it("has a report that prints on one page, with names as text", { tags: "chromium" }, async () => {
     const file = join(createTempFolder(), "report.html");
     writeFileSync(file, outputs.report);
     const browser = await launchBrowser();

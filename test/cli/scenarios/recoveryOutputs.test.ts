@@ -1,10 +1,12 @@
 // @module-tag deep
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parse } from "csv-parse/sync";
 import { expect, it } from "vitest";
 import { range } from "../../../src/kernel/collections.js";
-import { launchBrowser, openInBrowser, skipBrowserTests } from "../../report/charts/browserHelpers.js";
+import { skipBrowserTests } from "../../prerequisites.js";
+import { launchBrowser, openInBrowser } from "../../report/charts/browserHelpers.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 
 const inScenarios = (path: string) => resolve(import.meta.dirname, "../../../scenarios", path);

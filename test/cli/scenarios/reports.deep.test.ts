@@ -16,12 +16,7 @@ import { formatCandidate } from "../../../src/planner/designs/candidateNames.js"
 import { capitalize } from "../../../src/report/format/labels.js";
 import type { CandidateResult } from "../../../src/results/planResultSchema.js";
 import type { RunResult } from "../../../src/results/runResult.js";
-import {
-  findAccessibilityViolations,
-  launchBrowser,
-  openInBrowser,
-  skipBrowserTests,
-} from "../../report/charts/browserHelpers.js";
+import { findAccessibilityViolations, launchBrowser, openInBrowser } from "../../report/charts/browserHelpers.js";
 import { INSIDER_WORDS } from "../../report/html/reportHelpers.js";
 import { runHasim } from "../runCli.js";
 
@@ -97,7 +92,7 @@ const LETTER_HEIGHT = 950;
 /** Collapses whitespace, so that line breaks do not matter. */
 const normalizeSpaces = (text: string) => text.replaceAll(/\s+/g, " ");
 
-describe.skipIf(skipBrowserTests)("--report, opened in a browser", () => {
+describe("--report, opened in a browser", { tags: "chromium" }, () => {
   const folder = mkdtempSync(join(tmpdir(), "hasim-reports-"));
   let browser: Browser;
   beforeAll(async () => {

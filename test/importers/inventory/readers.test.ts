@@ -307,7 +307,7 @@ describe("a history of load", () => {
   });
 });
 
-describe.skipIf(!process.env.HASIM_SAMPLES)("a real file", () => {
+describe("a real file", { tags: "samples" }, () => {
   const readSample = (name: string, unit?: string) =>
     read(readFileSync(join(process.env.HASIM_SAMPLES!, "inventory", name)), name, unit);
 

@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
 import { createTempFolder } from "../../cli/runCli.js";
-import { findExecutable, findFreePort, LONG_WAIT } from "../../parallel/queueServers.js";
+import { findFreePort, LONG_WAIT } from "../../parallel/queueServers.js";
+import { findExecutable } from "../../prerequisites.js";
 
 const HOST = "127.0.0.1";
 const MINUTE = 60;
@@ -72,8 +73,7 @@ async function startPrometheus(targetPort: number) {
   };
 }
 
-it("parses the responses of a real Prometheus server", { tags: "deep" }, async ({ skip }) => {
-  skip(!findExecutable("prometheus") || !findExecutable("promtool"), "Prometheus is not installed");
+it("parses the responses of a real Prometheus server", { tags: ["deep", "prometheus"] }, async () => {
   const target = await startTarget();
   const call = await startPrometheus(target.port);
   const range = { start: START, end: START + 119 * MINUTE, step: MINUTE };

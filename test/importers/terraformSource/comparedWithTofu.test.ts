@@ -9,7 +9,7 @@ import { EvaluationBudget } from "../../../src/importers/formats/terraform/sourc
 import type { Scope } from "../../../src/importers/formats/terraform/source/scope.js";
 import { containsMarker, createValue, type Value } from "../../../src/importers/formats/terraform/source/values.js";
 import { convertValue, parseType } from "../../../src/importers/formats/terraform/source/valueTypes.js";
-import { isInstalled, writeTemporaryFolder } from "../kustomizeHelpers.js";
+import { writeTemporaryFolder } from "../kustomizeHelpers.js";
 import { parser } from "./sourceHelpers.js";
 
 const VARIABLES: Readonly<Record<string, readonly [type: string, value: string]>> = {
@@ -141,8 +141,7 @@ function evaluateWithHasim(expressions: readonly string[]): Value[] {
   return parse(expressions).map(evaluate);
 }
 
-it("gives a generated expression the value that OpenTofu does, or declares it unknown", ({ skip }) => {
-  skip(!isInstalled("tofu"), "OpenTofu is not installed");
+it("gives a generated expression the value that OpenTofu does, or declares it unknown", { tags: "tofu" }, () => {
   const random = fc.sample(fc.noBias(fc.nat()), { seed: 5, numRuns: 60_000 }).values();
   const expressions = [
     ...new Set(Array.from({ length: 4000 }, (_, i) => generate("NSBPLMA"[i % 7]!, 1 + (i % 3), random))),

@@ -1,15 +1,12 @@
 import { existsSync } from "node:fs";
 import axe from "axe-core";
 import { type Browser, chromium, type Page } from "playwright-core";
+import { CHROMIUM_PATH } from "../../prerequisites.js";
 
-const CHROMIUM_PATH = process.env.CHROMIUM ?? "/usr/bin/chromium";
 /** The same engine without the browser's windows and extensions, which take about half of the time in a test. */
 const HEADLESS_SHELL = "/usr/bin/chromium-headless-shell";
 /** Without a graphics card, emulating one is slower than drawing directly. */
 const NO_GPU = ["--disable-gpu", "--disable-software-rasterizer"];
-
-/** True if Chromium is not installed, so that local test runs skip browser tests. CI never skips them. */
-export const skipBrowserTests = !existsSync(CHROMIUM_PATH) && !process.env.CI;
 
 /** Launches the browser that users have. The test of overlapping chart labels does not pass in the headless shell. */
 export const launchFullBrowser = (): Promise<Browser> =>

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { INSIDER_WORDS } from "../html/reportHelpers.js";
-import { findAccessibilityViolations, launchFullBrowser, openInBrowser, skipBrowserTests } from "./browserHelpers.js";
+import { findAccessibilityViolations, launchFullBrowser, openInBrowser } from "./browserHelpers.js";
 
 /** The width of A4 minus its margins, in CSS pixels. Anything wider is scaled down in print. */
 const PRINT_WIDTH = 700;
@@ -109,7 +109,7 @@ function measureCharts(page: Page): Promise<RenderedChartInfo[]> {
   });
 }
 
-describe.skipIf(skipBrowserTests)("the gallery, in a browser", () => {
+describe("the gallery, in a browser", { tags: "chromium" }, () => {
   const folder = mkdtempSync(join(tmpdir(), "hasim-gallery-"));
   const file = join(folder, "gallery.html");
   let browser: Browser;

@@ -4,7 +4,7 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { report } from "../../../src/api/htmlReport.js";
 import type { PlanResult } from "../../../src/results/planResultSchema.js";
-import { launchBrowser, skipBrowserTests } from "../charts/browserHelpers.js";
+import { launchBrowser } from "../charts/browserHelpers.js";
 import { buildExampleMap } from "../charts/exampleMap.js";
 import { readStoredPlan } from "../storedPlans.js";
 
@@ -51,7 +51,7 @@ const WIDE_FONT_CSS = ["", "-Bold"]
   })
   .join("\n");
 
-describe.skipIf(skipBrowserTests)("a plan's report, printed", () => {
+describe("a plan's report, printed", { tags: "chromium" }, () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await launchBrowser();
