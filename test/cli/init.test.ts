@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { type Prompter, runScenarioWizard } from "../../src/cli/init/scenarioWizard.js";
 import { check, plan, simulate } from "../../src/index.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { explainEmptyRepository } from "../../src/api/importFileTrees.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { interpolate, parseEnvFile } from "../../src/importers/formats/compose/variables.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { describeGraph, writeApp, writeEnv, writeIngress } from "./graphHelpers.js";
 import type { TestFiles } from "./kustomizeHelpers.js";

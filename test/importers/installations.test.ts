@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { loadHclParser } from "../../src/api/hclParser.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { stackScenario } from "../../bench/sizes.js";
 import { kubernetesManifests } from "../../bench/stackInputs.js";

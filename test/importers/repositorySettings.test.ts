@@ -1,3 +1,4 @@
+// @module-tag deep
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";

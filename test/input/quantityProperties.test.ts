@@ -1,3 +1,4 @@
+// @module-tag deep
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseDataRate, parseDataSize } from "../../src/input/units/dataSize.js";

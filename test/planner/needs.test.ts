@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, test } from "vitest";
 import type { BreakEvenPoint, PlanResult } from "../../src/results/planResultSchema.js";
 import { cachedPlan, chooseCandidate, describeRecommendation, type PlanChoice } from "./planHelpers.js";

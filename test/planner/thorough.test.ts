@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { plan } from "../../src/index.js";
 import { runHasim } from "../cli/runCli.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";

@@ -142,7 +142,7 @@ describe("times computed by hand", () => {
     expect(ttr.at(-1)! - ttd.at(-1)!).toBeLessThan(200 - 37 + 5);
   });
 
-  it("a stopped Consul server or Serf agent hands over only if it is configured to leave", () => {
+  it("a stopped Consul server or Serf agent hands over only if it is configured to leave", { tags: "deep" }, () => {
     for (const platform of ["consul", "serf"] as const) {
       expect(times(platform, "stop")).toEqual(times(platform, "kill"));
       expect(times(platform, "stop", { leaves: true }).ttr.at(-1)).toBeLessThan(1.001);

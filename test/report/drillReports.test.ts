@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { createDrillTimelineChart } from "../../src/report/charts/drill/timelineChart.js";
 import { renderChartSvg } from "../../src/report/charts/style/svg.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { compare, rows, simulate, stack } from "../../src/index.js";
 import { formatRoughDuration } from "../../src/input/units/duration.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 // A rule whose path matches no file is silently switched off, which is easy to miss after moving a folder.
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { reviewWithoutFigures, writeRepository } from "./repositoryHelpers.js";
 import { importTexts, writeEcsService, writeEcsTask } from "./systemHelpers.js";

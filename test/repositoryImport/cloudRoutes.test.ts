@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { MINUTE } from "../../src/input/units/timeConstants.js";
 import { checkAsJson, reviewWithoutFigures, writeRepository } from "./repositoryHelpers.js";

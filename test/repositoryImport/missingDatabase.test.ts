@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { runIn, workload, writeRepository } from "./repositoryHelpers.js";
 

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it, test } from "vitest";
 import { buildNinesTable } from "../../src/report/ninesTable.js";
 import { checkCommandResultSchema, formatProblemsJson } from "../../src/results/checkResultSchema.js";

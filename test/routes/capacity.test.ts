@@ -1,3 +1,4 @@
+// @module-tag deep
 import { checkCapacity, loads, testSystems } from "./routes.js";
 
 testSystems("capacity and run", loads, checkCapacity, 24);

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { checkCurrentSetup, checkPlan, clusters, questions, testSystems } from "./routes.js";
 
 testSystems("plan --today and run", clusters, checkCurrentSetup, 24);

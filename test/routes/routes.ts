@@ -78,7 +78,7 @@ const toFields = ({ availability, rto, downtimeCost, scope }) => ({
   scope,
 });
 
-/** Tests seeded samples of some systems: the first in `npm test`, a third in CI, and all of them before a release. */
+/** Tests seeded samples of some systems: a third in CI, and all before a release. Only the first can be a quick test. */
 export function testSystems(routes, systems, check, count) {
   const [first, ...others] = fc
     .sample(systems, { seed: 1, numRuns: selectCount(Math.ceil(count / 3), count) })

@@ -542,7 +542,9 @@ experiment:
   });
 });
 
-test("a randomly mutated scenario is parsed or rejected with source locations, and never throws", () => {
+test("a randomly mutated scenario is parsed or rejected with source locations, and never throws", {
+  tags: "deep",
+}, () => {
   const text = `architecture: n+1
 nodes: 6
 service: {demand: 4000/s, capacityPerNode: 1500/s, minimum: 80%}

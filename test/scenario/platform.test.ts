@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, test } from "vitest";
 import type { AssumedDefault } from "../../src/input/presets/assumedDefault.js";
 import { buildBestAndWorstCasePresets } from "../../src/input/presets/bestAndWorstCase.js";

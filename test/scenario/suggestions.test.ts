@@ -1,3 +1,4 @@
+// @module-tag deep
 import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { RpoResult } from "../../src/objectives/objectiveResultSchemas.js";

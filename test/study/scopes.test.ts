@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { simulate, solve, stack } from "../../src/index.js";
 import { HOUR, MINUTE } from "../../src/input/units/timeConstants.js";

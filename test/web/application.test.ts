@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { computeDisplayedMetrics } from "../../src/web/engine/availabilityMetrics.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";

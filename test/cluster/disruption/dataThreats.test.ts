@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { formatRunResultDetails } from "../../../src/report/run/detailsText.js";
 import { estimateYearlyDataLossCost } from "../../../src/study/dataThreats/dataLossCost.js";

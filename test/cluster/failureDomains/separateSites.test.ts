@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { listInfrastructureCosts } from "../../../src/study/annualCost.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";

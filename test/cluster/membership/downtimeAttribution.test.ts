@@ -1,3 +1,4 @@
+// @module-tag deep
 import fc from "fast-check";
 import { it } from "vitest";
 import { findArchitecture } from "../../../src/architectures/registry.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
 import { runHasim } from "../../cli/runCli.js";

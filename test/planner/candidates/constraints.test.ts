@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, test } from "vitest";
 import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
 import { type ExcludedDesign, generateCandidates } from "../../../src/planner/designs/generateCandidates.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, test } from "vitest";
 import { formatAchievedCompliance } from "../../../src/objectives/formatRtoRpoCompliance.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { charts, plan, planSiteRecovery, planStack, simulate } from "../../../src/index.js";
 import { range } from "../../../src/kernel/collections.js";

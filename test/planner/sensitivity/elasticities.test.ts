@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, test } from "vitest";
 import { createPlanCharts } from "../../../src/report/charts/chartsByCommand.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";

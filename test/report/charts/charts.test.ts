@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it, test } from "vitest";
 import {
   createCostComparisonChart,

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import type { Distribution } from "../../../src/kernel/distributions/distribution.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { check, solve, stack } from "../../../src/index.js";
 

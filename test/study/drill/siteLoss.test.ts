@@ -25,7 +25,9 @@ const timeRecoveries = (cluster: object, ...faults: object[]) =>
   drill(cluster, faults).faults.map(({ recoveredAfter }) => recoveredAfter);
 
 describe("the loss of a site", () => {
-  it("is survived, in a drill and in a long run, exactly if a majority of the votes is elsewhere", () => {
+  it("is survived, in a drill and in a long run, exactly if a majority of the votes is elsewhere", {
+    tags: "deep",
+  }, () => {
     const placement = fc.record({
       architecture: fc.constantFrom("active-passive", "quorum"),
       sizes: fc.tuple(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 2 }), fc.integer({ min: 0, max: 2 })),

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { fit as fitted } from "../../../src/index.js";
 import { INCIDENT_CAUSE_PATTERNS } from "../../../src/study/history/incidentCausePatterns.js";

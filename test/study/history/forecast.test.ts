@@ -1,3 +1,4 @@
+// @module-tag deep
 import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";

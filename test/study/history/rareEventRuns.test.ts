@@ -1,3 +1,4 @@
+// @module-tag deep
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, test } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { compareDesigns } from "../../../src/study/compare/compareDesigns.js";

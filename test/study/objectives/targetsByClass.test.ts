@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { DISRUPTION_CLASSES } from "../../../src/cluster/disruption/disruptionClass.js";
 import type { RunResult } from "../../../src/results/runResult.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { createDependencyChart } from "../../../src/report/charts/dependencyChart.js";

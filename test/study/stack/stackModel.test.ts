@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import type { Estimate, RunResult } from "../../../src/results/runResult.js";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../../../src/api/platformsWithDefaults.js";
 import type { FaultKind } from "../../../../src/platforms/platformFailoverModel.js";
