@@ -82,7 +82,7 @@ const IMPROVEMENTS: Readonly<Record<string, Improvement>> = {
   "an additional spare": withFurtherSpare,
 };
 
-/** The share of the sampled clusters that `npm test` checks. */
+/** The share of the sampled clusters in the first, short pass. */
 const QUICK_SHARE = 0.05;
 
 /** Defines the property tests, each run on the given share of the sampled clusters. */

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { runHasim } from "./runCli.js";
 

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it, test } from "vitest";
 import { formatRunAnswer } from "../../src/report/answer/runAnswer.js";
 import { formatRunResultDetails } from "../../src/report/run/detailsText.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { writeApp, writeEnv } from "../importers/graphHelpers.js";
 import { checkAsJson, runIn, writeRepository } from "./repositoryHelpers.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../src/results/runResult.js";
 import { evaluateLongRun } from "../scenario/evaluateScenario.js";

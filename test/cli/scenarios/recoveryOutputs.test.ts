@@ -1,5 +1,4 @@
 // @module-tag deep
-
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parse } from "csv-parse/sync";

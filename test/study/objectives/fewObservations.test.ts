@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { plan } from "../../../src/index.js";
 import { resolveDesignOrThrow } from "../../../src/jobs/requests/resolveScenarioDesigns.js";

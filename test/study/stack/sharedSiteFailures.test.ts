@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import { SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/stochasticModel.js";
