@@ -31,6 +31,7 @@ const SLOW_RATIO = 7;
 const ESSENTIAL_FILES = [
   "test/advice/advice.test.ts",
   "test/cli/everyCommand.test.ts",
+  "test/jobs/frontEnds.test.ts",
   "test/planner/plan.test.ts",
   "test/scenario/shippedScenarios.test.ts",
 ];

@@ -59,7 +59,7 @@ describe("the recommended design", () => {
     fc.assert(holds, { seed: 1, numRuns: 15 });
   });
 
-  it("is told apart from one with the same title, architecture and size", () => {
+  it("is told apart from one with the same title, architecture and size", { tags: "deep" }, () => {
     const twins = solveAll(["5h", "5s"].map((failover) => ({ architecture: "active-passive", mtbf: "1y", failover })));
     expect(twins.purchases.map(({ name }) => name === twins.recommended)).toEqual([false, true]);
     expect(listMarkedRows(twins)).toEqual([1, 1, 1]);

@@ -42,9 +42,9 @@ describe("the docs", () => {
   });
 
   // The package has no sources, so these cannot be links.
-  it("name ten files to read first, which exist", () => {
+  it("name twelve files to read first, which exist", () => {
     const rows = readFileSync(join(root, "ARCHITECTURE.md"), "utf8").matchAll(/^\| \d+ \| `(.+?)`/gm);
-    expect([...rows].filter(([, file]) => existsSync(join(root, "src", file!)))).toHaveLength(10);
+    expect([...rows].filter(([, file]) => existsSync(join(root, "src", file!)))).toHaveLength(12);
   });
 
   it.each(pages)("%s has no broken relative links", (page) => {

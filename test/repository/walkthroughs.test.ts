@@ -1,7 +1,7 @@
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { chooseRecommendation } from "../../src/planner/createPlan.js";
+import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
 import { summarizeDisasterRecovery } from "../../src/study/siteLoss/summarizeRecovery.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 import { commitAll } from "../repositoryImport/repositoryHelpers.js";
