@@ -36,6 +36,7 @@ import { readThirdPartyFile, substituteScenarioForFile } from "./inputFiles.js";
 import { listFolders, readRepository } from "./repository/readRepository.js";
 import { detectTerminalStyle } from "./terminal/terminalStyle.js";
 import { readNamedFiles } from "./terraformSourceFiles.js";
+
 /**
  * What a command makes of imported files: a stack of dependent services, one cluster, one cluster on a platform, or the
  * requirements for a plan.

@@ -17,6 +17,7 @@ import { sizeForEqualWorkload } from "../study/compare/sizeForEqualWorkload.js";
 import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
 import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
 import type { JobOutcome } from "./jobOutcome.js";
+
 /** The designs to compare, and the number of copies of each that their common work takes. */
 export interface CompareRequest {
   readonly contenders: readonly ComparedScenario[];

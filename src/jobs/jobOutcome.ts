@@ -1,4 +1,5 @@
 import type { ResultKind } from "../report/chartAndReportBuilders.js";
+
 /** What every job returns. It is plain data, so it can be sent between threads. */
 export interface JobOutcome<Kind extends ResultKind, Result> {
   /** Selects the answer, the charts and the report. */

@@ -19,6 +19,7 @@ import type { JobOutcome } from "./jobOutcome.js";
 import type { ParsedValidScenario } from "./requests/resolveScenarioDesigns.js";
 import { resolveClusterOrStackOrThrow } from "./requests/resolveScenarioDesigns.js";
 import { createPresetRangeVariants } from "./run/presetRangeVariants.js";
+
 /** A valid scenario with its design. */
 export interface RunRequest<Subject extends ComparedScenario = ComparedScenario> {
   readonly subject: Subject;

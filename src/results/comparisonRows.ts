@@ -4,6 +4,7 @@ import { findArchitecture } from "../architectures/registry.js";
 import type { DesignWithClusterCount, StackComparisonResult } from "./comparisonResultSchema.js";
 import type { NamedRunResult } from "./namedRunResults.js";
 import { formatDesignName, toNamedRunResults } from "./namedRunResults.js";
+
 /** The result for one cluster of a design, with the clusters that the compared workload needs. */
 export type ComparedDesign = NamedRunResult & { readonly purchase: DesignWithClusterCount };
 

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { charts, compare } from "../../src/index.js";
@@ -63,6 +64,16 @@ describe("the recommended design", () => {
     const twins = solveAll(["5h", "5s"].map((failover) => ({ architecture: "active-passive", mtbf: "1y", failover })));
     expect(twins.purchases.map(({ name }) => name === twins.recommended)).toEqual([false, true]);
     expect(listMarkedRows(twins)).toEqual([1, 1, 1]);
+  });
+
+  it("is drawn for a comparison that 0.5.0 stored", () => {
+    const lines = readFileSync(new URL("../released/0.5.0/results.jsonl", import.meta.url), "utf8")
+      .trim()
+      .split("\n");
+    const stored = lines.map((line) => JSON.parse(line)[1]).find(({ unit }) => unit?.services === 5);
+    expect(stored).not.toHaveProperty("recommended");
+    expect(upgradeStoredResult(stored)).toMatchObject({ ...stored, recommended: "n+1" });
+    expect(charts(stored).overview.title.subtitle[0]).toContain("Recommended: n+1");
   });
 
   it("is added to a comparison that was stored without one", () => {

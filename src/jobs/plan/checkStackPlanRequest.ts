@@ -3,6 +3,7 @@ import type { PlanRequest } from "../../planner/request/planRequest.js";
 import { parseStackPlanRequest } from "../../planner/stack/stackPlanRequest.js";
 import { StackVariations } from "../../planner/stack/stackVariations.js";
 import { checkUserUpgrades } from "../../planner/stack/userUpgrades.js";
+
 /** Finds the errors in a request to plan a stack, without evaluating anything. */
 export function checkStackPlanRequest(input: PlanRequest): readonly Problem[] {
   const request = parseStackPlanRequest(input);

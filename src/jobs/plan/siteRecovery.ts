@@ -24,6 +24,7 @@ import type { InventoryCapacityOptions } from "../requests/purchaseOptions.js";
 import { parsePurchaseOptions, RECOVERY_HOST_OPTIONS, toFlagName } from "../requests/purchaseOptions.js";
 import { selectCluster } from "../requests/selectCluster.js";
 import type { TableAccount } from "../requests/tableAccount.js";
+
 /** The options of a plan for the loss of a whole site. Those for hosts apply to an inventory, as in `planPurchase`. */
 export interface RecoveryPlanOptions
   extends Pick<InventoryCapacityOptions, (typeof RECOVERY_HOST_OPTIONS)[number] | "cluster"> {
@@ -35,7 +36,7 @@ export interface RecoveryPlanOptions
   readonly link?: string | undefined;
 }
 
-/** The flag of such a field also gives an option of the hosts, which replaces the field for an inventory. */
+/** A flag such as --spares sets both a scenario field and an option. For an inventory, the option wins. */
 const HOST_OPTIONS_BY_FIELD: Readonly<Record<string, (typeof RECOVERY_HOST_OPTIONS)[number]>> = {
   "service.spares": "spares",
   "service.maxUtilization": "maxUtilization",
@@ -49,10 +50,10 @@ function parseLinkSpeed(text: string): number {
   return 8 * parsed.value;
 }
 
-/** The inputs of a plan. A lost site takes the inventory with it or, without one, the stack in the scenario. */
+/** The scenario of a plan, and what else the recovery of a whole site takes. */
 export interface PlanInputs {
-  /** For an inventory, only its overrides count. */
   readonly scenario: PlanRequest;
+  /** The machines to recover, under the scenario's overrides. Default: the scenario's stack. */
   readonly inventory?: Inventory | undefined;
   readonly recovery?: RecoveryPlanOptions;
   readonly account?: TableAccount;
@@ -102,9 +103,7 @@ export function createRecoveryPlan({ scenario, inventory, recovery = {} }: PlanI
   return { ...plan, read: [...read, ...measured], warnings: [...plan.warnings, ...warnOfDoubts(doubts)] };
 }
 
-/**
- * Adds the recovery from a lost site to a plan of local changes. If the recovery cannot be planned, a note says why.
- */
+/** Adds the recovery from a lost site to a plan of local changes. If it cannot be planned, a note says why. */
 export function addRecoveryToStackPlan(plan: StackPlanResult, request: PlanInputs): StackPlanResult {
   try {
     const { disasterRecovery, warnings, notes, assumptions } = createRecoveryPlan(request);

@@ -2,6 +2,7 @@ import type { Inventory, InventoryCluster } from "../../importers/inventory/inve
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+
 /**
  * Finds the cluster that `--cluster` names.
  * @throws InputError

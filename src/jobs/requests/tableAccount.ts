@@ -1,5 +1,6 @@
 import type { Inventory } from "../../importers/inventory/inventoryTypes.js";
 import type { ColumnUse } from "../../importers/tables/columns.js";
+
 /** How the tables of a question were read. The library is given tables that are parsed already, and so has no account. */
 export interface TableAccount {
   readonly columns?: readonly ColumnUse[] | undefined;

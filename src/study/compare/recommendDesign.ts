@@ -12,6 +12,7 @@ import {
   sortByName,
 } from "../../results/comparisonRows.js";
 import { getOverallVerdict } from "../../results/namedRunResults.js";
+
 /** Adds to a comparison the name of each design, and that of the one to take. */
 export function withRecommendation(comparison: StackComparisonResult): StackComparisonResult {
   return {

@@ -1,0 +1,22 @@
+import { describe, expect, it } from "vitest";
+import { solve, solveAsync } from "../../src/index.js";
+
+const SERVER = { architecture: "single" };
+
+describe("the library varies the defaults", () => {
+  it("only on request, and changes no other figure", () => {
+    const varied = solve(SERVER, {}, { varyDefaults: true });
+    expect(varied.inputUncertainty).not.toBeNull();
+    expect(varied.defaultsThatMatter).not.toEqual([]);
+    expect(solve(SERVER)).toEqual({ ...varied, inputUncertainty: null, defaultsThatMatter: [] });
+  });
+
+  it("on worker threads too", { tags: "deep" }, async () => {
+    const options = { varyDefaults: true };
+    expect(await solveAsync(SERVER, {}, options, { workers: 1 })).toEqual(solve(SERVER, {}, options));
+  });
+
+  it("or rejects a value that is not a boolean", () => {
+    expect(() => solve(SERVER, {}, { varyDefaults: "no" })).toThrow("must be true or false");
+  });
+});
