@@ -240,6 +240,19 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     expect(JSON.stringify(link)).not.toMatch(/erp|acme/);
   });
 
+  it("downloads the answer to files that are still being read", async () => {
+    const page = await openTab({ tab: "buy" });
+    await waitForFinalMetrics(page);
+    const download = page.waitForEvent("download", { timeout: 120_000 });
+    await findButton(page, "Download the table").evaluate((button: HTMLElement) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File(["Name,Cores,Memory (GB),Price\nacme,64,1024,$30000\n"], "quotes.csv"));
+      dispatchEvent(new DragEvent("drop", { dataTransfer }));
+      button.click();
+    });
+    expect(readFileSync(await (await download).path(), "utf8")).toContain("acme");
+  });
+
   it("buys hosts for an inventory and for a load, from a server that learns nothing", async () => {
     const { address, requested } = await servePage();
     const page = await openTab({ tab: "buy" }, address);

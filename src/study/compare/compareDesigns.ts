@@ -37,7 +37,6 @@ import {
 import { findDesignLimits, measureDesignRecovery } from "./designRecovery.js";
 import type { ComparedEvaluation } from "./evaluateClusters.js";
 import { evaluateClusters } from "./evaluateClusters.js";
-import { withRecommendation } from "./recommendDesign.js";
 
 /**
  * Compares each design with the first: clusters per service, and stacks end to end. Clusters simulated by plain Monte
@@ -82,7 +81,7 @@ export function compareDesigns(
     };
   });
   const results = keepCommonUnusedInputs(evaluations.map(({ result }) => result));
-  return withRecommendation({
+  return {
     results: warnOfUnmodeledSiteLoss(contenders, results).map((result, i) => {
       const query = contenders[i]!;
       if ("services" in result || !isCluster(query)) return result;
@@ -106,7 +105,7 @@ export function compareDesigns(
       };
     }),
     ...(costOrder && { costOrder }),
-  });
+  };
 }
 
 /** Drops the warning about an input without effect if any design uses it, or if the comparison itself does. */

@@ -56,7 +56,7 @@ const createPurchase = (subject: typeof buySubject.value, call: "answerInventory
       const asked = askPurchase(subject);
       return asked && { key: asked.key, run: (worker) => worker.call(call, asked.question) };
     },
-    { restarts: true, findBuilt: findBuiltAnswer },
+    { restarts: true, files: buyTables, findBuilt: findBuiltAnswer },
   );
 
 export const purchases = {

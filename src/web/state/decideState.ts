@@ -120,7 +120,7 @@ export const siteRecovery = new LiveResult(
       run: (worker) => worker.call("answerSiteRecovery", form, rows, opened.tables, opened.names),
     };
   },
-  { restarts: true },
+  { restarts: true, files: siteTables },
 );
 
 /** The tiers to start from: those that the VMs name, and one for the rest. */

@@ -1,4 +1,4 @@
-import { batch, effect, signal, untracked } from "@preact/signals";
+import { batch, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { type EngineError, EngineWorker } from "../engineWorker.js";
 
@@ -14,6 +14,8 @@ interface LiveOptions<Result> {
   /** Whether to end an outdated computation. It is not worth it if the worker keeps figures that later ones reuse. */
   readonly restarts?: boolean;
   readonly worker?: EngineWorker;
+  /** The files that it needs. While they are read, nothing can be asked, but the result is outdated. */
+  readonly files?: { readonly isBusy: ReadonlySignal<boolean> };
   /** Returns the result for a key, if the build has computed it. */
   readonly findBuilt?: (key: string) => Result | undefined;
 }
@@ -36,6 +38,7 @@ export class LiveResult<Result> {
   readonly worker: EngineWorker;
   private readonly outcomes = new Map<string, Outcome<Result>>();
   private wanted: Question<Result> | undefined;
+  private awaitsFiles = false;
   private running: Question<Result> | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -47,16 +50,17 @@ export class LiveResult<Result> {
     this.worker = options.worker ?? new EngineWorker();
     effect(() => {
       this.wanted = ask();
+      this.awaitsFiles = options.files?.isBusy.value ?? false;
       untracked(() => this.update());
     });
   }
 
-  /** Waits until the result is that of the present inputs. It is undefined if they are invalid. */
+  /** Waits until the result is that of the present inputs. It is undefined if they are invalid, or ask for none. */
   whenCurrent(): Promise<Result | undefined> {
     return new Promise((resolve) => {
       const stop = effect(() => {
         if (this.isBusy.value) return;
-        resolve(this.problems.peek().length > 0 ? undefined : this.result.peek());
+        resolve(!this.wanted || this.problems.peek().length > 0 ? undefined : this.result.peek());
         queueMicrotask(() => stop());
       });
     });
@@ -72,7 +76,7 @@ export class LiveResult<Result> {
     const { wanted, running, options } = this;
     const known = wanted && this.findOutcome(wanted);
     batch(() => {
-      this.isBusy.value = wanted !== undefined && !known;
+      this.isBusy.value = wanted ? !known : this.awaitsFiles;
       if (known && "result" in known) this.result.value = known.result;
       this.problems.value = known && "problems" in known ? known.problems : [];
     });
