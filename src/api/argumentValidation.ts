@@ -78,6 +78,8 @@ export function requireStringOverrides(overrides: ScenarioOverrides): ScenarioOv
     );
   const invalid = Object.entries(overrides).filter(([, text]) => typeof text !== "string");
   const problems = invalid.map(([path, value]): Problem => {
+    if (Object.hasOwn(SIMULATE_VALIDATORS, path))
+      return { file: "overrides", path, value, message: "is an option; pass it in the argument after the overrides" };
     const message = `must be a string in scenario notation, not ${quoteValueForMessage(value ?? null)}`;
     return { file: "overrides", path, value, message, suggestion: `"${String(value)}"` };
   });
@@ -190,6 +192,8 @@ const OPTION_VALIDATORS: Readonly<Record<keyof SolverRunOptions, Validator>> = {
   left: isFunction,
 };
 
+const SIMULATE_VALIDATORS = { ...OPTION_VALIDATORS, varyDefaults: isBoolean };
+
 /**
  * Returns the options that are not undefined, after checking each with its validator.
  * @throws ScenarioError listing every invalid field.
@@ -247,10 +251,7 @@ export interface SimulateOptions extends Partial<SolverRunOptions> {
  * @throws ScenarioError listing every invalid field.
  */
 export function resolveSimulateOptions(options: SimulateOptions): { solver: SolverRunOptions; varyDefaults: boolean } {
-  const { varyDefaults = false, ...solver } = validateOptions(options, {
-    ...OPTION_VALIDATORS,
-    varyDefaults: isBoolean,
-  });
+  const { varyDefaults = false, ...solver } = validateOptions(options, SIMULATE_VALIDATORS);
   return { solver: resolveRunOptions(solver), varyDefaults };
 }
 

@@ -16,7 +16,8 @@ describe("the library varies the defaults", () => {
     expect(await solveAsync(SERVER, {}, options, { workers: 1 })).toEqual(solve(SERVER, {}, options));
   });
 
-  it("or rejects a value that is not a boolean", () => {
+  it("or rejects a value that is not a boolean, or is among the overrides", () => {
+    expect(() => solve(SERVER, { varyDefaults: true })).toThrow("is an option");
     expect(() => solve(SERVER, {}, { varyDefaults: "no" })).toThrow("must be true or false");
   });
 });
