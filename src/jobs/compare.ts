@@ -12,6 +12,7 @@ import type { ComparedScenario } from "../study/compare/comparedScenario.js";
 import { isCluster, withDistinctTitles } from "../study/compare/comparedScenario.js";
 import { addCostOrder } from "../study/compare/costOrder.js";
 import { evaluateClusters } from "../study/compare/evaluateClusters.js";
+import { withRecommendation } from "../study/compare/recommendDesign.js";
 import type { DesignFromOverridesFn, SizedDesigns, WorkloadRequest } from "../study/compare/sizeForEqualWorkload.js";
 import { sizeForEqualWorkload } from "../study/compare/sizeForEqualWorkload.js";
 import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
@@ -69,14 +70,19 @@ export function createRequestForArchitectures(
   return skipCostOrder ? sized : addCostOrder(sized, resolve);
 }
 
-/** Evaluates the designs under the same failures, and recommends one. The targets are met only if every design meets its own. */
+/**
+ * Evaluates clusters or stacks under the same failures, and recommends one. The targets are met only if every design meets
+ * its own.
+ */
 export function compareJob(
   { contenders, work }: CompareRequest,
   solver: SolverRunOptions,
   { keepSamples, skipBadYears }: CompareJobOptions = {},
 ): JobOutcome<"comparison", StackComparisonResult> {
-  const evaluate = keepSamples ? createCachingEvaluator(!skipBadYears) : evaluateClusters;
-  const result = { formatVersion: "1.0", ...compareDesigns(contenders, solver, work, evaluate) };
+  const needsBadYears = !skipBadYears;
+  const evaluate = keepSamples ? createCachingEvaluator(needsBadYears) : evaluateClusters;
+  const compared = compareDesigns(contenders, solver, work, evaluate);
+  const result = { formatVersion: "1.0", ...withRecommendation(compared) };
   const areTargetsMet = result.results.every(({ assessment }) => meetsTargets(assessment));
   return { kind: "comparison", result, areTargetsMet };
 }

@@ -50,7 +50,7 @@ export const createRunRequest = (parsed: ParsedValidScenario, catalog: PresetCat
   catalog,
 });
 
-/** Evaluates a cluster or a stack, and judges it against its targets and its SLO. */
+/** Evaluates a cluster or a stack, and judges it against its targets. An SLO is assessed, but is not a target. */
 export function runJob(
   request: RunRequest<ScenarioWithDesign>,
   solver: SolverRunOptions,
@@ -75,15 +75,15 @@ function runCluster(
   solver: SolverRunOptions,
   { varyDefaults = false, skipSlo }: RunJobOptions,
 ): ClusterOutcome {
-  const limitStep = (isFollowed: boolean): SolverRunOptions =>
-    isFollowed ? withShareOfRemainingTime(solver, STEP_TIME_SHARE) : solver;
+  const leaveTimeIf = (moreFollows: boolean): SolverRunOptions =>
+    moreFollows ? withShareOfRemainingTime(solver, STEP_TIME_SHARE) : solver;
   const variants = varyDefaults && createPresetRangeVariants(subject, parsed, catalog);
   const assessesSlo = !skipSlo && subject.scenario.slo !== undefined;
-  const evaluated = evaluateDesign(subject.scenario, subject.design, limitStep(assessesSlo || varyDefaults));
-  // A shard gets this far only if there was too little work for a block.
+  const evaluated = evaluateDesign(subject.scenario, subject.design, leaveTimeIf(assessesSlo || varyDefaults));
+  // With --shard, the evaluation ends the command once it has divided its runs. If it had too few to divide, this does.
   currentTaskPool.runShard?.([]);
   const result = {
-    ...(assessesSlo ? addSloAssessment(evaluated, subject, limitStep(varyDefaults)) : evaluated),
+    ...(assessesSlo ? addSloAssessment(evaluated, subject, leaveTimeIf(varyDefaults)) : evaluated),
     ...(variants && analyzeInputUncertainty(variants, evaluated, solver)),
   };
   return { kind: "result", result, areTargetsMet: meetsTargets(result.assessment) };

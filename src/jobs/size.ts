@@ -131,6 +131,7 @@ function sizeInventory({
   return { kind, result, document, areTargetsMet: isMet && !losesStorage };
 }
 
+/** Rejects any target but availability, and the fields of a load. */
 function rejectUnjudgedFields(overrides: ScenarioOverrides): void {
   const unjudged = Object.keys(overrides).find((path) =>
     /^(objectives\.(?!availability$)|service\.|needs\.)/.test(path),

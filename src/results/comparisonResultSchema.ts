@@ -47,7 +47,7 @@ export const comparisonResultSchema = z.object({
     .nullable()
     .exactOptional()
     .describe(
-      "The design to take, by its name in purchases: the cheapest that meets its targets. Without targets, the one with the lowest total cost or, if downtime has no price, the cheapest that fails over. Of equally cheap designs, the first by name. Null if none qualifies, or their costs do not compare. Absent before 0.6.0.",
+      "The design to take, by its name in purchases: the cheapest that meets its targets. Without targets, the one with the lowest total cost or, if downtime has no price, the cheapest that fails over. Of equally cheap designs, the one with less downtime. Null if none qualifies, or their costs do not compare. Absent before 0.6.0.",
     ),
   defaultCounts: defaultCountsField,
   differences: z

@@ -24,7 +24,7 @@ const listMarkedRows = (comparison) => [
 ];
 
 describe("the recommended design", () => {
-  it("is the first by name in a tie", () => {
+  it("is the first in the alphabet, at the same cost and downtime", () => {
     expect(tie.purchases[0].cost).toEqual(tie.purchases[1].cost);
     expect(tie.recommended).toBe("active-passive");
   });
@@ -64,6 +64,22 @@ describe("the recommended design", () => {
     const twins = solveAll(["5h", "5s"].map((failover) => ({ architecture: "active-passive", mtbf: "1y", failover })));
     expect(twins.purchases.map(({ name }) => name === twins.recommended)).toEqual([false, true]);
     expect(listMarkedRows(twins)).toEqual([1, 1, 1]);
+  });
+
+  it.each([
+    ["active-passive", "active-passive"],
+    ["active-passive", "n+1"],
+    ["n+1", "active-passive"],
+  ])("is not a failure-prone %s, but a reliable %s at the same cost", { tags: "deep" }, (worse, better) => {
+    const scenarios = [
+      { title: "before", architecture: worse, nodes: 2, mtbf: "0.2y" },
+      { title: "fixed", architecture: better, nodes: 2, mtbf: "5y" },
+    ];
+    for (const listed of [scenarios, scenarios.toReversed()]) {
+      const { results, purchases, recommended } = compare(listed, {}, { method: "episodes" });
+      expect(purchases[0].cost).toEqual(purchases[1].cost);
+      expect(results[purchases.find(({ name }) => name === recommended).design].scenario).toBe("fixed");
+    }
   });
 
   it("is drawn for a comparison that 0.5.0 stored", () => {

@@ -11,13 +11,9 @@ import {
   sortByName,
 } from "../../results/comparisonRows.js";
 import { findLowestDowntimeResult, getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
+import { relateDowntime } from "../../results/relateDowntime.js";
 import { nameOwnFailures } from "../assessment/countedCauses.js";
-import {
-  describeCostRatio,
-  describeDowntimeAndCost,
-  describeTargets,
-  relateDowntime,
-} from "../comparison/conclusion.js";
+import { describeCostRatio, describeDowntimeAndCost, describeTargets } from "../comparison/conclusion.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { qualifyPass } from "./downtimeByScope.js";
 

@@ -3,7 +3,6 @@
 import { formatInteger, formatNumber } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { minBy } from "../../kernel/collections.js";
-import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
 import {
@@ -15,21 +14,14 @@ import {
   sortByName,
 } from "../../results/comparisonRows.js";
 import { findLowestDowntimeResult, getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
-import { subtractResults } from "../../results/resultDifferences.js";
+import type { DowntimeRelation } from "../../results/relateDowntime.js";
+import { NEGLIGIBLE_SHARE, relateDowntime } from "../../results/relateDowntime.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { findWiderScopeAtRisk } from "../assessment/assessmentText.js";
 import { describeDowntimeGapAmongDesigns } from "../forecast/designComparison.js";
 import { formatWholePercent } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { describeServiceDifferences } from "./serviceDifferences.js";
-
-/** Two downtimes or costs that differ by less than this share count as the same. */
-const NEGLIGIBLE_SHARE = 0.01;
-/** Downtimes match if the whole confidence interval of their difference is within this share (an equivalence test). */
-const EQUIVALENCE_MARGIN = 0.1;
-
-/** How one design's downtime relates to another's. "unclear": neither a difference nor a match is established. */
-type DowntimeRelation = "less" | "more" | "matches" | "unclear";
 
 /**
  * States the conclusion of a comparison in full sentences, the most important first: which design is the cheapest that
@@ -142,33 +134,4 @@ export function describeCostRatio(cost: number, other: number): string {
   if (Math.abs(ratio - 1) < NEGLIGIBLE_SHARE) return "about the same";
   if (ratio >= 2) return `${formatNumber(ratio, 2)} times as much`;
   return `${formatWholePercent(Math.abs(ratio - 1))} ${ratio < 1 ? "less" : "more"}`;
-}
-
-export function relateDowntime(
-  comparison: StackComparisonResult,
-  design: ComparedDesign,
-  other: ComparedDesign,
-): DowntimeRelation {
-  const { mean, low, high } = subtractDowntime(comparison, design, other);
-  const scale = Math.min(getServiceDowntime(design).mean ?? 0, getServiceDowntime(other).mean ?? 0);
-  const isNegligible = mean !== null && Math.abs(mean) < NEGLIGIBLE_SHARE * scale;
-  if (!isNegligible && high < 0) return "less";
-  if (!isNegligible && low > 0) return "more";
-  return Math.max(-low, high) <= EQUIVALENCE_MARGIN * scale ? "matches" : "unclear";
-}
-
-/**
- * Returns one design's downtime minus another's. The result has paired differences only from the first design. Other
- * pairs of clusters are treated as independent, which is conservative, and so is a design without an observed outage.
- */
-function subtractDowntime(
-  { differences }: StackComparisonResult,
-  design: ComparedDesign,
-  other: ComparedDesign,
-): Estimate {
-  const [a, b] = [getServiceDowntime(design), getServiceDowntime(other)];
-  const [i, j] = [design.purchase.design, other.purchase.design];
-  const paired = i * j === 0 && a.mean !== null && b.mean !== null && differences[i + j - 1]?.downtimePerYear;
-  if (!paired) return subtractResults(design, other, "downtimePerYear");
-  return j === 0 ? paired : { ...paired, mean: paired.mean && -paired.mean, low: -paired.high, high: -paired.low };
 }
