@@ -85,12 +85,12 @@ describe("metrics", () => {
     expect(section(format(exactResult), "Metrics")).not.toMatch(/–\d/);
   });
   it("say if distributions were approximated", () => {
-    const note = (activity: string, by: string) =>
-      `Approximation: the lognormal distribution of "${activity}" was replaced by ${by} with the same mean.`;
-    const metrics = (...notes: string[]) => words(format({ ...exactResult, notes }), "Metrics");
+    const metrics = (approximation?: object) => words(format({ ...exactResult, approximation }), "Metrics");
     expect(metrics()).toContain("These values are exact.");
-    expect(metrics(note("repair", "exponential"))).toContain("exact, with 1 distribution approximated as exponential");
-    expect(metrics(note("repair", "exponential"), note("detect", "Erlang with 9 phases"))).toContain(
+    expect(metrics({ distributions: 1, areExponential: true })).toContain(
+      "exact, with 1 distribution approximated as exponential",
+    );
+    expect(metrics({ distributions: 2, areExponential: false })).toContain(
       "exact, with 2 distributions approximated (see Notes)",
     );
   });

@@ -24,6 +24,8 @@ export type Results = [
   Fits<Awaited<ReturnType<typeof hasim.importSlo>>, then.ImportedSlo>,
   Fits<Awaited<ReturnType<typeof hasim.planPurchase>>, then.InventoryCapacityResult>,
   Fits<Awaited<ReturnType<typeof hasim.planSiteRecovery>>, then.RecoveryPlanResult>,
+  Fits<Awaited<ReturnType<typeof hasim.parseTiersFile>>, then.parseTiersFileResult>,
+  Fits<Awaited<ReturnType<typeof hasim.parseRestoresFile>>, then.parseRestoresFileResult>,
   Fits<ReturnType<hasim.EvaluatedPlan["plan"]>, then.PlanResult>,
   Fits<hasim.SweepResult, then.SweepResult>,
   Fits<hasim.CapacityPlanResult, then.CapacityPlanResult>,
