@@ -4,6 +4,7 @@ import { planJob } from "../jobs/plan.js";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
 import { registerTaskFunction } from "../kernel/tasks/taskPool.js";
 import type { ExpectedMetricCheck } from "../results/verifyResultSchema.js";
+import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
 import { checkExpectedMetricValues } from "../study/verify/checkExpectations.js";
@@ -19,6 +20,7 @@ import { loadPresetCatalog } from "./presetCatalog.js";
 interface VerifyRequest {
   readonly text: string;
   readonly fileName: string;
+  readonly overrides?: ScenarioOverrides;
   /** Undefined means the scenario's own seed. */
   readonly seeds: readonly string[] | undefined;
   readonly options: SolverRunOptions;
@@ -39,9 +41,9 @@ export const verifyScenarioTask = registerTaskFunction(
   },
 );
 
-function runChecks({ text, fileName, seeds, options }: VerifyRequest): ExpectedMetricCheck[] {
+function runChecks({ text, fileName, overrides = {}, seeds, options }: VerifyRequest): ExpectedMetricCheck[] {
   const catalog = loadPresetCatalog();
-  const parsed = unwrapOrThrowInputError(parseScenario(text, fileName, catalog));
+  const parsed = unwrapOrThrowInputError(parseScenario(text, fileName, catalog, overrides));
   const input = parsed.scenario;
   const { drill, needs, expect, seed } = input;
   if (expect.length === 0 && !needs)
@@ -52,7 +54,10 @@ function runChecks({ text, fileName, seeds, options }: VerifyRequest): ExpectedM
     );
   if (drill) return verifyDrillExpectations(input, drill, seeds ?? [seed]);
   if (needs) {
-    const { result } = planJob({ kind: input.stack ? "stackPlan" : "plan", scenario: { text, fileName, catalog } });
+    const { result } = planJob({
+      kind: input.stack ? "stackPlan" : "plan",
+      scenario: { text, fileName, catalog, overrides },
+    });
     return checkExpectedMetricValues(expect, result, null);
   }
   const stack = resolveStackDesignsOrThrow(parsed);

@@ -19,12 +19,13 @@ import {
 import { renderDocument } from "../../report/format/renderDocument.js";
 import { checkCommandResultSchema, formatProblemsJson } from "../../results/checkResultSchema.js";
 import { formatJson } from "../../results/json.js";
+import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { listAmbiguousInputWarnings } from "../../study/ambiguousInputWarnings.js";
 import { listPreEvaluationWarnings } from "../../study/resultWarnings.js";
 import { formatStackSizeSummary } from "../../study/stack/notesAndWarnings.js";
 import { isGateFailed, parseFailOnFlag, warnOfMissingTarget } from "../checkGate.js";
 import { BACKEND_LOAD_FLAGS } from "../flags/backendLoadFlags.js";
-import { booleanFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
+import { booleanFlag, type Flags, parseSetFlagOverrides, setFlag, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
 import { SCOPE_FLAGS } from "../flags/scopeFlag.js";
@@ -55,7 +56,7 @@ export const builder = (yargs: Argv): Argv =>
     .options(SCOPE_FLAGS)
     .option("rto", stringFlag("Findings:", "Report a failover that takes longer than this, such as 30s."))
     .option("nodes", stringFlag("Input:", "The number of nodes, if the config files do not say."))
-    .option("set", stringFlag("Input:", "Override a platform setting, such as sentinels=3. Can be repeated."))
+    .option("set", setFlag("Input:"))
     .options(BACKEND_LOAD_FLAGS)
     .option("base", stringFlag("Findings:", "Print what has changed since this git revision, such as main."))
     .option(
@@ -140,6 +141,7 @@ interface CheckedFiles extends Partial<SystemReview> {
 async function checkFiles(flags: Flags, files = flags.scenarios as readonly string[]): Promise<CheckedFiles> {
   const [valid, configs, problems]: [ValidFile[], string[], Problem[]] = [[], [], []];
   const sloFiles: string[] = [];
+  const scenarios: string[] = [];
   for (const file of files) {
     try {
       const slo = await formatCheckOutputForSloFile(file);
@@ -147,11 +149,22 @@ async function checkFiles(flags: Flags, files = flags.scenarios as readonly stri
         valid.push({ file, description: slo, warnings: [] });
         sloFiles.push(file);
       } else if (await isThirdPartyConfigFile(file)) configs.push(file);
-      else valid.push(describeScenario(file, flags.json === true));
+      else scenarios.push(file);
     } catch (error) {
       problems.push(...extractInputProblems(error));
     }
   }
+  for (const file of scenarios) {
+    try {
+      // Beside config files, `--set` corrects those.
+      const overrides = configs.length > 0 ? {} : parseSetFlagOverrides(flags.set);
+      valid.push(describeScenario(file, overrides, flags.json === true));
+    } catch (error) {
+      problems.push(...extractInputProblems(error));
+    }
+  }
+  valid.sort((a, b) => files.indexOf(a.file) - files.indexOf(b.file));
+  problems.sort((a, b) => files.indexOf(a.file) - files.indexOf(b.file));
   if (configs.length === 0)
     return { valid, problems: problems.length > 0 ? problems : findUnusedFlags(flags), scenarioCount: files.length };
   try {
@@ -164,7 +177,7 @@ async function checkFiles(flags: Flags, files = flags.scenarios as readonly stri
 }
 
 const findUnusedFlags = (flags: Flags): Problem[] =>
-  ["service", "scope", "environment", "rto", "save", "diff", "nodes", "set", "env", "render", "base"]
+  ["service", "scope", "environment", "rto", "save", "diff", "nodes", "env", "render", "base"]
     .concat(Object.keys(BACKEND_LOAD_FLAGS))
     .filter((flag) => flags[flag] !== undefined)
     .map((flag) => ({
@@ -189,11 +202,11 @@ function readSavedReview(file: string): Baseline {
 const PLAN_DESCRIPTION = "requirements for hasim plan";
 
 /** Describes a valid scenario, with the warnings that need no simulation. */
-function describeScenario(file: string, isJson: boolean): ValidFile {
-  const parsed = readScenarioWithFlags(file, file);
+function describeScenario(file: string, overrides: ScenarioOverrides, isJson: boolean): ValidFile {
+  const parsed = readScenarioWithFlags(file, file, overrides);
   if (isJson) printInputWarnings(parsed.scenario.inputWarnings);
   const stack = resolveStackDesignsOrThrow(parsed);
-  const request = { text: readInputText(file), fileName: file, catalog: loadPresetCatalog() };
+  const request = { text: readInputText(file), fileName: file, catalog: loadPresetCatalog(), overrides };
   const problems = stack && parsed.scenario.needs ? checkStackPlanRequest(request) : [];
   if (problems.length > 0) throw new InputError(problems);
   const describeAs = (text: string, warnings = listAmbiguousInputWarnings(parsed.scenario)): ValidFile => ({
@@ -206,7 +219,7 @@ function describeScenario(file: string, isJson: boolean): ValidFile {
   const drillText = drill && `a failover drill of ${formatPlatformName(drill.platform)} (fault: ${drill.fault})`;
   if (drillText && drill.alone) return describeAs(drillText);
   if (parsed.isForPlan) return describeAs(PLAN_DESCRIPTION);
-  const { scenario, design } = loadScenarioAndClusterDesign(file, {});
+  const { scenario, design } = loadScenarioAndClusterDesign(file, overrides);
   const subject = needs ? PLAN_DESCRIPTION : `${scenario.architecture}, ${design.understood}`;
   const warnings = needs ? undefined : listPreEvaluationWarnings(scenario, design);
   return describeAs(drillText ? `${subject}, and ${drillText}` : subject, warnings);

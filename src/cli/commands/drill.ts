@@ -31,6 +31,7 @@ import {
   type Flags,
   listRepeatedFlagValues,
   parseSetFlagOverrides,
+  setFlag,
   stringFlag,
 } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
@@ -104,7 +105,7 @@ export const builder = (yargs: Argv): Argv =>
         "Duration of a temporary fault (partition, freeze, linkDown, dcsCut or a disk fault), such as 12s.",
       ),
     )
-    .option("set", stringFlag("Drill:", "Change a platform setting, such as heartbeat=200ms. Can be repeated."))
+    .option("set", setFlag("Drill:"))
     .option("trials", stringFlag("Drill:", "Number of times to simulate the fault, such as 1000."))
     .option(
       "threshold",

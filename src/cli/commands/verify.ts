@@ -6,7 +6,7 @@ import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { yieldTaskResultsInOrder } from "../../kernel/tasks/taskPool.js";
 import { formatVerification, hasFailedVerification, type VerifiedFile } from "../../report/verifyText.js";
 import { DEFAULT_RUN_OPTIONS } from "../../study/method/solverRunOptions.js";
-import { type Flags, parseIntegerFlag } from "../flags/flagHelpers.js";
+import { type Flags, parseIntegerFlag, parseSetFlagOverrides, setFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { readInputText } from "../inputFiles.js";
 import { printScenarioInputWarnings } from "../scenarioLoading.js";
@@ -26,6 +26,7 @@ export const builder = (yargs: Argv): Argv =>
       describe: "Scenario files with an expect section.",
       demandOption: true,
     })
+    .option("set", setFlag("Input:"))
     .option("seeds", {
       type: "string",
       group: "Simulation:",
@@ -46,6 +47,7 @@ export async function handler(flags: Flags): Promise<number> {
   const maxEvents = parseIntegerFlag("--max-events", flags["max-events"], 1000);
   const options = createVerifyRunOptions(DEFAULT_RUN_OPTIONS, maxEvents);
   const seeds = parseSeeds(flags.seeds);
+  const overrides = parseSetFlagOverrides(flags.set);
   const done: VerifiedFile[] = [];
   const problems: Problem[] = [];
   const files: { readonly fileName: string; readonly text: string }[] = [];
@@ -64,13 +66,16 @@ export async function handler(flags: Flags): Promise<number> {
   const progress = createProgressLine("files");
   let seen = 0;
   for (const outcome of yieldTaskResultsInOrder(
-    files.map((file) => ({ ...verifyScenarioTask({ ...file, seeds, options }), staysHere: files.length === 1 })),
+    files.map((file) => ({
+      ...verifyScenarioTask({ ...file, overrides, seeds, options }),
+      staysHere: files.length === 1,
+    })),
   )) {
     const { fileName: file, text } = files[seen++]!;
     clearProgressLine();
     if ("problems" in outcome) problems.push(...outcome.problems);
     else {
-      printScenarioInputWarnings(text, file);
+      printScenarioInputWarnings(text, file, overrides);
       done.push({ file, checks: outcome });
     }
     if (seen < files.length) progress(seen, files.length);

@@ -35,8 +35,15 @@ export const stringFlag = (group: string, describe: string) =>
 /** Defines a boolean flag, with its group and description in the help. */
 export const booleanFlag = (group: string, describe: string) => ({ type: "boolean", group, describe }) as const;
 
+/** Defines `--set`, in a group of the help. */
+export const setFlag = (group: string) =>
+  stringFlag(
+    group,
+    "Set any key of a scenario or any default, such as recovery.declare=3m, a platform setting, such as heartbeat=200ms, or a key of a stack, such as database.nodes=3. Can be repeated.",
+  );
+
 /** Converts any number of `--set name=value` flags to overrides of the settings under `blockPath`. */
-export function parseSetFlagOverrides(raw: unknown, blockPath: string): ScenarioOverrides {
+export function parseSetFlagOverrides(raw: unknown, blockPath = "platform.settings"): ScenarioOverrides {
   return Object.fromEntries(
     listRepeatedFlagValues(raw).map((setting) => {
       const [, name, value] = NAME_AND_VALUE.exec(setting) ?? [];

@@ -75,7 +75,7 @@ const readBareLoad: Interpretation = (flags) => {
   return Object.fromEntries(bare.map((flag) => [flag, `${flags[flag]}/s`]));
 };
 
-const MONEY_FLAGS = ["downtime-cost", "data-loss-cost", "data-value", "budget", "license"];
+const MONEY_FLAGS = ["downtime-cost", "data-loss-cost", "data-value", "budget", "license", "server-price"];
 
 const readBareAmount =
   (flag: string): Interpretation =>

@@ -14,7 +14,8 @@ import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmen
 import { scenarioSchema } from "../../scenario/schema.js";
 import { MAX_HORIZON_SECONDS } from "../../scenario/semanticChecks.js";
 import { listFlagNames } from "./flagAliases.js";
-import { booleanFlag, type Flags, parseSetFlagOverrides, stringFlag } from "./flagHelpers.js";
+import { booleanFlag, type Flags, parseSetFlagOverrides, setFlag, stringFlag } from "./flagHelpers.js";
+import { chooseServerPriceField, exchangeRateToYaml } from "./priceFlags.js";
 import { readSloFlags } from "./sloFlags.js";
 
 /** The flags that objectives define for themselves: the field `rtoFrom` becomes `--rto-from`. */
@@ -36,11 +37,13 @@ interface ScenarioFlag {
    * @throws InputError
    */
   toYaml?(text: string): string;
+  /** Returns the field, if the value decides which it is. */
+  chooseField?(text: string): string;
 }
 
-/** The flags that each set one scenario field, by their group in the help. Values keep their units, so all are strings. */
 const DISASTER_RECOVERY_GROUP = "Disaster recovery:";
 
+/** The flags that each set one scenario field, by their group in the help. Values keep their units, so all are strings. */
 const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, ScenarioFlag>>>> = {
   "Design:": {
     arch: { field: "architecture", describe: `Architecture: ${listArchitectureNames(() => true).join(", ")}.` },
@@ -151,6 +154,14 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
       toYaml: heartbeatToYaml,
     },
     takeover: { field: "takeover", describe: "Time from detecting a failure until another node serves, such as 30s." },
+    "restart-time": {
+      field: "restartTime",
+      describe: "Time to restart a crashed application on its node, such as 1m.",
+    },
+    "start-time": {
+      field: "startTime",
+      describe: "Time that the application takes to start after a failover, such as 2m.",
+    },
     coverage: { field: "coverage", describe: "Share of failovers that succeed without an operator, such as 97.5%." },
     "data-size": { field: "needs.data.size", describe: "Amount of data to restore from a backup, such as 2TB." },
     "restore-rate": { field: "needs.data.restoreRate", describe: "Speed of a restore, such as 100MB/s or 500Mbit/s." },
@@ -182,6 +193,17 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
   "Costs:": {
     "downtime-cost": { field: "downtimeCost", describe: "Cost of downtime, such as '$5000/min'." },
     prices: { field: "prices", describe: "Price list: own-hardware, or cloud (the list prices of AWS)." },
+    "server-price": {
+      field: "prices.server",
+      describe:
+        "Price of one server, such as '$22k'. With --prices cloud, the rent of one instance, such as '$2.10/h'.",
+      chooseField: chooseServerPriceField,
+    },
+    "exchange-rate": {
+      field: "prices.exchange",
+      describe: "Value of one dollar in the currency of your amounts, such as 0.9EUR. It converts the default prices.",
+      toYaml: exchangeRateToYaml,
+    },
   },
   "Simulation:": {
     horizon: { field: "horizon", describe: "Period to simulate or plan for, such as 10y." },
@@ -254,13 +276,7 @@ export const withScenarioFlags = <T>(
           ),
       ),
     )
-    .option(
-      "set",
-      stringFlag(
-        "Design:",
-        "Change a platform setting, such as heartbeat=200ms, or a key of a stack, such as database.nodes=3. Can be repeated.",
-      ),
-    ) as Argv<T>;
+    .option("set", setFlag("Design:")) as Argv<T>;
 
 /** Converts `node=30s,region=2h` to the YAML block `{node: 30s, region: 2h}`. */
 const toYamlBlock = (text: string): string => (/^\s*[\w-]+\s*=/.test(text) ? `{${text.replaceAll("=", ": ")}}` : text);
@@ -276,11 +292,11 @@ export const flagValueToYaml = (field: string, text: string): string =>
 export function readScenarioOverrides(flags: Flags): ScenarioOverrides {
   const present = Object.entries(SCENARIO_FLAGS).filter(([flag]) => flags[flag] !== undefined);
   const overrides = runStepsCollectingProblems(
-    ...present.map(([flag, { field, toYaml }]) => () => {
+    ...present.map(([flag, { field, toYaml, chooseField }]) => () => {
       const [same] = present.find((other) => other[1].field === field)!;
       if (same !== flag) throw createInputError(`--${flag}`, `sets the same value as --${same}; keep one of them`);
       const text = String(flags[flag]);
-      return [field, toYaml ? toYaml(text) : flagValueToYaml(field, text)] as const;
+      return [chooseField?.(text) ?? field, toYaml ? toYaml(text) : flagValueToYaml(field, text)] as const;
     }),
   );
   return {

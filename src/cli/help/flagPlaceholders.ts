@@ -1,7 +1,7 @@
 /** The flags that take each kind of value. Help shows the kind after the flag: `--rto <duration>`. */
 const FLAGS_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
   duration: `mtbf repair detection takeover heartbeat horizon warmup rto rpo length max-time longer-than window for
-    forecast backup-every backup-takes write-within latency-p99 delivery client-timeout`,
+    forecast backup-every backup-takes write-within latency-p99 delivery client-timeout restart-time start-time`,
   n: `nodes gpus need spares zones sites regions crews years replications replication trials outage max-events max-states max-nodes
     max-sites workers services concurrency client-retries`,
   percent: "availability minimum max-utilization coverage compliance precision growth host-overhead daily-change",
@@ -12,8 +12,8 @@ const FLAGS_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
   "name=value": "set columns severities phases",
   "name=values": "vary",
   "true|false": "third-site cloud settings new-practices safeguards automatic-site-failover downgrades",
-  cost: "downtime-cost data-loss-cost data-value budget power-price",
-  rate: "demand capacity-per-node restore-rate write-rate link",
+  cost: "downtime-cost data-loss-cost data-value budget power-price server-price",
+  rate: "demand capacity-per-node restore-rate write-rate link exchange-rate",
   date: "since until from",
   factor: "season peak write-peak overcommit memory-overcommit",
   kind: "state standby witness storage order-every load-unit recovery-strategy",

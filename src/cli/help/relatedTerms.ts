@@ -58,6 +58,8 @@ export const RELATED_FLAGS: RelatedTerms = {
   "software, product, engine, database, db": ["platform"],
   "env, provider, cloud, aws, gcp, azure, on-prem": ["environment", "prices"],
   "cost, price, revenue, outage-cost": ["downtime-cost", "budget", "prices"],
+  "currency, fx, eur, euro": ["exchange-rate"],
+  "boot-time, reboot-time": ["restart-time", "start-time"],
   "load, traffic, rps, qps, tps, throughput": ["demand", "capacity-per-node"],
   "threads, jobs, j, parallel, concurrency, cores, cpus": ["workers"],
   "cache, resume, checkpoint": ["keep"],

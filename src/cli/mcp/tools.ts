@@ -37,7 +37,9 @@ const baseInput = z.strictObject({
   service: scalarArg("Use only this service of a stack, or of config files that describe several."),
 });
 
-const settingsArg = listArg("Platform settings, such as ttl=20s, or keys of a stack, such as database.nodes=3.");
+const settingsArg = listArg(
+  "Any key of a scenario or any default, such as recovery.declare=3m, platform settings, such as ttl=20s, or keys of a stack, such as database.nodes=3.",
+);
 const requirementArgs = flagArgs(
   "rto",
   "rpo",

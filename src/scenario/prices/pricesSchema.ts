@@ -22,6 +22,10 @@ const ROUGH_RATE_PER_DOLLAR: Readonly<Record<string, number>> = {
 export const formatExampleExchangeRate = (currency: string): string =>
   `${ROUGH_RATE_PER_DOLLAR[currency] ?? 1} ${currency}`;
 
+/** Returns the flag that converts the prices to a currency at a rough rate. It needs no quotes in a shell. */
+export const formatExchangeRateFlag = (currency: string): string =>
+  `--exchange-rate ${formatExampleExchangeRate(currency).replace(" ", "")}`;
+
 /** Parses a price or the name of a list: `$9000`, `$500/y`, `$0.08/GB-month`, `5y`, `cloud`. */
 function parsePrice(text: string): QuantityParseResult<RawPriceListValue> {
   if (/^[a-z][a-z-]*$/.test(text)) return { value: text };

@@ -1,0 +1,32 @@
+import { createInputError } from "../../input/diagnostics/inputError.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { type Money, parseMoney, parseMoneyRate } from "../../input/units/money.js";
+import { parseAllowingLegacyAmbiguity } from "../../input/units/quantityParser.js";
+import { formatExchangeRateFlag } from "../../scenario/prices/pricesSchema.js";
+
+/** Returns the field that `--server-price` sets. A price per unit of time is a rent. */
+export const chooseServerPriceField = (text: string): string =>
+  "value" in parseAllowingLegacyAmbiguity(parseMoneyRate, text) ? "prices.instance" : "prices.server";
+
+function readPositiveAmount(text: string): Money | undefined {
+  const parsed = parseAllowingLegacyAmbiguity(parseMoney, text.trim());
+  return "value" in parsed && parsed.value.amount > 0 ? parsed.value : undefined;
+}
+
+/**
+ * Converts `--exchange-rate` to the value of one dollar: `0.8EUR` and `1EUR=1.25USD` are the same.
+ * @throws InputError
+ */
+export function exchangeRateToYaml(text: string): string {
+  const sides = (text.includes("=") ? text.split("=") : ["$1", text]).map(readPositiveAmount);
+  const dollars = sides.find((side) => side?.currency === "USD");
+  const other = sides.find((side) => side && side.currency !== "USD");
+  // Three decimals could be read as thousands.
+  if (dollars && other && sides.length === 2)
+    return `${Number((other.amount / dollars.amount).toPrecision(12))} ${other.currency}`.replace(/(\.\d{3}) /, "$10 ");
+  throw createInputError(
+    "--exchange-rate",
+    `${quoteValueForMessage(text)} is not the value of one dollar in another currency (such as 0.9EUR, or 1EUR=1.1USD)`,
+    formatExchangeRateFlag(other?.currency ?? "EUR"),
+  );
+}
