@@ -1,6 +1,5 @@
 import { isObject } from "../kernel/collections.js";
-import { withField } from "../scenario/commandLineOverrides.js";
-import { getValueAtPath } from "../scenario/parseNormalizedDocument.js";
+import { getValueAtPath, withField } from "../scenario/commandLineOverrides.js";
 
 const within = (block: string, keys: readonly string[]) => keys.map((key) => [key, `${block}.${key}`] as const);
 

@@ -6,6 +6,7 @@ import { chooseRecommendation, explainPlan } from "../planner/clusterPlan.js";
 import { judgeLocalChanges } from "../planner/recovery/planBothHalves.js";
 import { findPlaceToRecover, statesPlaceToSurvive } from "../planner/recovery/recoverySelection.js";
 import { isStackPlanRequest } from "../planner/request/planRequest.js";
+import { resolveRequestKeys } from "../planner/request/resolveRequestKeys.js";
 import { createPlanProblem } from "../planner/search/planProblem.js";
 import { createStackPlan } from "../planner/stack/createStackPlan.js";
 import type { PlanResult } from "../results/planResultSchema.js";
@@ -64,7 +65,8 @@ export function planJob<Kind extends PlanKind>(
   request: PlanJobRequest<Kind>,
   options?: PlanJobOptions,
 ): Extract<PlanOutcome, { kind: Kind }>;
-export function planJob(request: PlanJobRequest, options: PlanJobOptions = {}): PlanOutcome {
+export function planJob(given: PlanJobRequest, options: PlanJobOptions = {}): PlanOutcome {
+  const request = { ...given, scenario: unwrapOrThrowInputError(resolveRequestKeys(given.scenario)) };
   switch (request.kind) {
     case "plan":
       return planCluster(request, options);

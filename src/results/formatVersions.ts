@@ -93,7 +93,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.5",
       since: "0.6.0",
-      adds: "host, needs.data.writePeak, runsTwice in a service, and objectives.rto.node in a stack",
+      adds: "defaults, restartTime, startTime, host, needs.data.writePeak, runsTwice in a service, and objectives.rto.node in a stack",
     },
   ],
   result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3, RESULT_1_4, RESULT_1_5],

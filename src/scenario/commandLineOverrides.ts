@@ -1,16 +1,23 @@
-import { type FieldPathSegment, type Problem, quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
+import {
+  type FieldPathSegment,
+  formatFieldPath,
+  type Problem,
+  quoteValueForMessage,
+  type ValidationFinding,
+} from "../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { resolveSynonymsInPath } from "../input/document/keyAliases.js";
 import { parseYaml } from "../input/yaml/parseYaml.js";
 import { isObject, listEntries } from "../kernel/collections.js";
 import { getCliFlagForField } from "./cliFlagForField.js";
 import { NODE_MTBF_PATH, replaceFailureModes } from "./nodeShorthand.js";
+import { getFlagOfOverride, SET_FLAG } from "./overrides/flaggedFields.js";
 import { scenarioSchema } from "./schema.js";
 
 /**
  * Fields set on the command line, in the file's notation: `{ "objectives.rto": "60s", nodes: "6" }`. List items are
  * indexed from 0: `needs.services.0.growth`. In a stack, a path may begin with the name of a service, pool or site:
- * `database.nodes`.
+ * `database.nodes`. The id of a default is accepted too: `failures.os.mtbf`.
  */
 export type ScenarioOverrides = Readonly<Record<string, string>>;
 
@@ -18,7 +25,8 @@ export type ScenarioOverrides = Readonly<Record<string, string>>;
 export const joinOverridePath = (keys: readonly string[]): string =>
   keys.map((key) => key.replaceAll(".", "\\.")).join(".");
 
-const splitOverridePath = (path: string): string[] => path.split(/(?<!\\)\./).map((key) => key.replaceAll("\\.", "."));
+export const splitOverridePath = (path: string): string[] =>
+  path.split(/(?<!\\)\./).map((key) => key.replaceAll("\\.", "."));
 
 /** The paths of the fields that can appear in a suggestion and also have a flag. */
 const SUGGESTED_FIELD_PATHS: Readonly<Record<string, string>> = {
@@ -35,28 +43,40 @@ export function rewriteYamlHintAsCliFlag(suggestion: string): string {
     : suggestion;
 }
 
-/**
- * Applies the overrides to a document. Also returns the problems in the flags' own text, each attributed to its flag.
- */
-export function applyScenarioOverrides(
-  document: unknown,
-  overrides: ScenarioOverrides,
-): { readonly data: unknown; readonly problems: readonly Problem[] } {
+/** A document with overrides. */
+interface OverriddenDocument {
+  readonly data: unknown;
+  /** The problems in the flags' own text, each attributed to its flag. */
+  readonly problems: readonly Problem[];
+  /** A warning for each value that had to give way to a block. */
+  readonly replaced: readonly ValidationFinding[];
+}
+
+/** Applies the overrides to a document, those of a block before those of the keys inside it. */
+export function applyScenarioOverrides(document: unknown, overrides: ScenarioOverrides): OverriddenDocument {
   let data = document;
-  const orphans = findOrphanSettings(document, overrides);
-  const problems = orphans.map((path): Problem => {
-    const message = `${quoteValueForMessage(path.replace(/^\w+\.settings\./, ""))} is a platform setting, but no platform is selected`;
-    return { file: getCliFlagForField(path), path: "", message, suggestion: "--platform etcd" };
-  });
-  problems.push(...findDuplicateOverrides(overrides));
-  for (const [path, text] of Object.entries(overrides)) {
-    if (orphans.includes(path)) continue;
-    if (path.startsWith("slo.")) data = expandSloShorthand(data);
-    const parsed = parseYaml(text, getCliFlagForField(path));
-    problems.push(...parsed.problems.map(({ file, message, suggestion }) => ({ file, path: "", message, suggestion })));
+  const problems = findDuplicateOverrides(overrides);
+  const replaced: ValidationFinding[] = [];
+  const countOuter = (path: string): number =>
+    Object.keys(overrides).filter((other) => path.startsWith(`${other}.`)).length;
+  for (const [path, text] of Object.entries(overrides).sort(([a], [b]) => countOuter(a) - countOuter(b))) {
+    const { field } = resolveOverridePath(path);
+    data = expandShorthand(data, field);
+    const outer = getValueAtPath(data, field.slice(0, -1));
+    if (field.length > 1 && typeof outer === "string" && /\d/.test(outer))
+      replaced.push({ path: field, message: `replaces ${formatFieldPath(field.slice(0, -1))}: ${outer}` });
+    const parsed = parseYaml(text, getFlagOfOverride(path));
+    problems.push(
+      ...parsed.problems.map(({ file, message, suggestion }) => ({
+        file,
+        path: file === SET_FLAG ? path : "",
+        message,
+        suggestion,
+      })),
+    );
     if (parsed.problems.length === 0) data = withOverride(data, path, text.trim() === "" ? "" : parsed.data);
   }
-  return { data, problems };
+  return { data, problems, replaced };
 }
 
 /** Reports overrides that set the same field under two names, such as `mttr` and `repair`. */
@@ -66,7 +86,7 @@ function findDuplicateOverrides(overrides: ScenarioOverrides): Problem[] {
   return paths.flatMap((path, i) => {
     const first = paths[fields.indexOf(fields[i]!)]!;
     const message = `is another name for ${quoteValueForMessage(first)}, which is also set; keep one of them`;
-    return first === path ? [] : [{ file: getCliFlagForField(path), path, message }];
+    return first === path ? [] : [{ file: getFlagOfOverride(path), path, message }];
   });
 }
 
@@ -90,25 +110,11 @@ export function resolveOverridePath(path: string): {
   return { field: key === "node.mttr" ? [...cluster, "repair"] : field };
 }
 
-/**
- * Rewrites `slo: 99.9%` as `slo: {target: 99.9%}`, so that a flag for another of its keys leaves the target in place.
- */
-function expandSloShorthand(document: unknown): unknown {
-  const slo = getField(document, "slo");
-  return typeof slo === "string" || typeof slo === "number" ? withField(document, ["slo", "target"], slo) : document;
-}
-
-/** Returns the paths of platform settings that flags set although no platform is named. */
-function findOrphanSettings(document: unknown, overrides: ScenarioOverrides): string[] {
-  return (
-    [
-      ["platform", "name"],
-      ["drill", "platform"],
-    ] as const
-  ).flatMap(([block, name]) => {
-    const isNamed = `${block}.${name}` in overrides || getField(getField(document, block), name) !== undefined;
-    return isNamed ? [] : Object.keys(overrides).filter((path) => path.startsWith(`${block}.settings.`));
-  });
+/** Rewrites `slo: 99.9%` and `prices: cloud` as blocks, so that a flag for another of their keys leaves that value in place. */
+function expandShorthand(document: unknown, [block = "", inner]: readonly string[]): unknown {
+  const [value, key] = [getField(document, block), block === "slo" ? "target" : block === "prices" && "like"];
+  const isShort = typeof value === "string" || typeof value === "number";
+  return key && inner !== undefined && isShort ? withField(document, [block, key], value) : document;
 }
 
 function getField(block: unknown, name: string): unknown {
@@ -122,7 +128,9 @@ export function findOverrideForPath(
 ): string | undefined {
   const text = foldCaseAndSeparators(path.join("."));
   const keys = Object.keys(overrides);
-  const ancestor = keys.find((key) => text === foldField(key) || text.startsWith(`${foldField(key)}.`));
+  const ancestor = keys
+    .toSorted((a, b) => foldField(b).length - foldField(a).length)
+    .find((key) => text === foldField(key) || text.startsWith(`${foldField(key)}.`));
   return ancestor ?? keys.find((key) => foldField(key).startsWith(`${text}.`));
 }
 
@@ -179,3 +187,11 @@ export function withField(data: unknown, [segment, ...rest]: readonly string[], 
 
 export const filterOverrides = (overrides: ScenarioOverrides, keeps: (path: string) => boolean): ScenarioOverrides =>
   Object.fromEntries(Object.entries(overrides).filter(([path]) => keeps(path)));
+
+/** Returns the value at a path of a document, or undefined if there is none. */
+export function getValueAtPath(data: unknown, path: readonly FieldPathSegment[]): unknown {
+  return path.reduce((block: unknown, key) => {
+    const hasKey = typeof block === "object" && block !== null && Object.hasOwn(block, key);
+    return hasKey ? (block as Record<FieldPathSegment, unknown>)[key] : undefined;
+  }, data);
+}

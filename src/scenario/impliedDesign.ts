@@ -45,6 +45,12 @@ function inferUsualDesign({ platform, nodes, nodeClasses, sites, network }: Desi
   };
 }
 
+export const GPU_SERVER_MODES: readonly string[] = ["gpu", "os", "application"];
+
+/** Writes the value of `node.failures` that has these failure modes with their defaults. */
+export const formatFailureModes = (modes: readonly string[]): string =>
+  `{${modes.map((mode) => `${mode}: {}`).join(", ")}}`;
+
 /** A job runs on GPU servers, with the spares that its nodes leave, or else with those that pay. */
 function inferGpuJob(
   { gpus, architecture, nodes, service, node, nodeClasses }: DesignFields,
@@ -52,7 +58,7 @@ function inferGpuJob(
 ): ScenarioOverrides {
   const job = {
     ...(architecture === undefined && { architecture: trainingArchitecture.name }),
-    ...((node?.failures ?? nodeClasses) === undefined && { "node.failures": "{gpu: {}, os: {}, application: {}}" }),
+    ...((node?.failures ?? nodeClasses) === undefined && { "node.failures": formatFailureModes(GPU_SERVER_MODES) }),
   };
   const isValid = Number.isInteger(gpus) && Number(gpus) > 0 && Number(gpus) <= MAX_GPUS;
   if (!isValid || (architecture ?? trainingArchitecture.name) !== trainingArchitecture.name) return job;

@@ -11,11 +11,11 @@ import { type CanonicalSpellingsByField, normalizeInputSpelling } from "../input
 import { mapSpellingsToEnumValues } from "../input/document/synonyms.js";
 import { listPresetNames, type PresetCatalog } from "../input/presets/catalog.js";
 import { getOrCompute } from "../kernel/memoize.js";
-import { getCliFlagForField } from "./cliFlagForField.js";
 import {
   applyScenarioOverrides,
   expandDottedKeys,
   findOverrideForPath,
+  getValueAtPath,
   resolveOverridePath,
   rewriteYamlHintAsCliFlag,
   type ScenarioOverrides,
@@ -27,6 +27,9 @@ import {
   warnOfMisspelledFailureModes,
 } from "./failureModeNameChecks.js";
 import { expandNodeShorthand, listReplacedFailureModes } from "./nodeShorthand.js";
+import { completePriceList } from "./overrides/completePriceList.js";
+import { getFlagOfOverride, SET_FLAG } from "./overrides/flaggedFields.js";
+import { resolveOverrideKeys } from "./overrides/resolveKeys.js";
 import { parseScenarioYaml } from "./parseYamlWithinLimits.js";
 import { withCustomRepairContracts } from "./prices/customRepairContracts.js";
 import { BASE_PRICE_LIST_KEY, PRICES_EXCHANGE_RATE_KEY } from "./prices/priceLists.js";
@@ -37,12 +40,15 @@ import {
   omitSpreadOverrides,
   spreadOverFailureDomains,
 } from "./spreadOverFailureDomains.js";
-import { resolveStackOverrides, STACK_OVERRIDE_FLAG } from "./stack/stackOverrides.js";
+import { resolveStackOverrides } from "./stack/stackOverrides.js";
 
 /** A scenario's text as plain data, normalized to the schema's spelling, with command-line overrides applied. */
 export interface NormalizedScenarioData {
   /** Undefined if the text cannot be parsed; `problems` then has at least one entry. */
   readonly data: unknown;
+  /** The overrides by their full paths, and for those of `--set`, the names that the user gave. */
+  readonly overrides: ScenarioOverrides;
+  readonly spellings: ReadonlyMap<string, string>;
   readonly problems: readonly Problem[];
   /** Values and names that are accepted but may not mean what their author meant. */
   readonly warnings: readonly Problem[];
@@ -66,7 +72,9 @@ export function parseAndNormalizeScenario(
     isQuantity && JSON_START.test(text) ? "1.0" : (yaml.textAt(sourcePath(path)) ?? String(value));
   const file = normalizeInputSpelling(scenarioSchema, expandDottedKeys(withoutTemplates(yaml.data)), names, textInFile);
   const expanded = expandNodeShorthand(file.data);
-  const { overrides, spellings, ...inStack } = resolveStackOverrides(expanded.data, given);
+  const keys = resolveOverrideKeys(expanded.data, given, catalog);
+  const { overrides, ...inStack } = resolveStackOverrides(expanded.data, keys.overrides, catalog);
+  const spellings = new Map([...keys.spellings, ...inStack.spellings]);
   const flags = applyScenarioOverrides(inStack.data, omitSpreadOverrides(overrides));
   const hasFlags = Object.keys(overrides).length > 0;
   const textInFlag = (path: readonly FieldPathSegment[], value: unknown) =>
@@ -75,7 +83,11 @@ export function parseAndNormalizeScenario(
   // An override can be a whole block that has shorthand keys of its own.
   const expandedAgain = merged && expandNodeShorthand(merged.data);
   const withSpares = expandSparesShorthand(expandedAgain ? expandedAgain.data : flags.data);
-  const { data, findings } = spreadOverFailureDomains(withSpares.data, overrides, catalog);
+  const { data, findings } = spreadOverFailureDomains(
+    completePriceList(withSpares.data, overrides, catalog),
+    overrides,
+    catalog,
+  );
   const toProblem = (reported: ValidationFinding): Problem => {
     const found = attributeToSpreadOverride(reported, overrides);
     const finding = withExample(found, findOverrideForPath(found.path, overrides) !== undefined);
@@ -88,7 +100,7 @@ export function parseAndNormalizeScenario(
     const suggestion = finding.suggestion === undefined ? undefined : rewriteYamlHintAsCliFlag(finding.suggestion);
     const path = formatFieldPath(toOverrideSpelling(finding.path, flag, spellings.get(flag)));
     return {
-      file: spellings.has(flag) ? STACK_OVERRIDE_FLAG : getCliFlagForField(flag),
+      file: spellings.has(flag) ? SET_FLAG : getFlagOfOverride(flag),
       path,
       value,
       message,
@@ -96,6 +108,7 @@ export function parseAndNormalizeScenario(
     };
   };
   const problems = [
+    ...keys.problems,
     ...inStack.problems,
     ...flags.problems,
     ...yaml.problems,
@@ -109,11 +122,12 @@ export function parseAndNormalizeScenario(
   const warnings = [
     ...file.warnings.filter((finding) => !isFlag(finding)),
     ...(merged?.warnings.filter(isFlag) ?? []),
+    ...flags.replaced,
     ...warnOfReplacedFailureModes(expanded.data, overrides),
     ...warnOfMisspelledFailureModes(data, listReservedFailureModes(catalog)),
   ];
   const reported = warnings.slice(0, MAX_REPORTED_INPUT_ERRORS).map(toProblem);
-  return { data, problems, warnings: [...inStack.warnings, ...reported], toProblem };
+  return { data, overrides, spellings, problems, warnings: [...inStack.warnings, ...reported], toProblem };
 }
 
 /** Warns that an `mtbf` override discards the failure modes that the file defines. */
@@ -175,14 +189,6 @@ function withoutTemplates(data: unknown): unknown {
 }
 
 const TEMPLATE_KEY = /^(x-|\.)/;
-
-/** Returns the value at a path of a document, or undefined if there is none. */
-export function getValueAtPath(data: unknown, path: readonly FieldPathSegment[]): unknown {
-  return path.reduce((block: unknown, key) => {
-    const hasKey = typeof block === "object" && block !== null && Object.hasOwn(block, key);
-    return hasKey ? (block as Record<FieldPathSegment, unknown>)[key] : undefined;
-  }, data);
-}
 
 const namesCache = new WeakMap<PresetCatalog, CanonicalSpellingsByField>();
 

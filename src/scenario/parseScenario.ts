@@ -16,6 +16,8 @@ import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../inpu
 import { listLostPlaces } from "../objectives/siteLoss/siteLossTargets.js";
 import { buildClusterSpec, resolveDefaultDetectionTime } from "./buildClusterSpec.js";
 import type { ScenarioOverrides } from "./commandLineOverrides.js";
+import { getValueAtPath } from "./commandLineOverrides.js";
+import { checkStatedDefaults, withOwnPresets } from "./defaultsSection.js";
 import { resolveDrillSpec } from "./drill/drillSection.js";
 import { resolveChaosExperimentSpec } from "./drill/experimentSpec.js";
 import { expandEnvironmentToSections } from "./environment/expandIntoSections.js";
@@ -23,9 +25,8 @@ import { withGpuServerPrices, withServerPriceOf } from "./gpuJob/gpuServers.js";
 import { inferDesign, leavesDesignOpen } from "./impliedDesign.js";
 import { findCloudHosting, withCloudDefaults } from "./managed/cloudHosting.js";
 import { withDefaultZones } from "./managed/defaultZones.js";
-import { getValueAtPath, type NormalizedScenarioData, parseAndNormalizeScenario } from "./parseNormalizedDocument.js";
+import { type NormalizedScenarioData, parseAndNormalizeScenario } from "./parseNormalizedDocument.js";
 import { resolvePlatformSection } from "./platformSection.js";
-import { withCustomRepairContracts } from "./prices/customRepairContracts.js";
 import { resolveDataCosts } from "./prices/dataCosts.js";
 import { resolveMetricExpectation } from "./prices/expectedMetricSchema.js";
 import { withLicense } from "./prices/licensePrice.js";
@@ -68,6 +69,10 @@ export type ScenarioParseResult =
       readonly toProblem: (finding: ValidationFinding) => Problem;
       /** True if the scenario has `needs` and no design, so that only the planner can answer it. */
       readonly isForPlan: boolean;
+      /** The normalized document, with the overrides applied. */
+      readonly document: unknown;
+      /** Rebuilds the scenario from another normalized document. */
+      withDocument(document: unknown): ScenarioParseResult;
       /** Rebuilds the scenario with other presets without parsing the text again. */
       withPresets(catalog: PresetCatalog): ScenarioParseResult;
       /** Rebuilds the scenario with another stack, which must be valid. Only services that are new are built. */
@@ -90,7 +95,7 @@ export function parseScenario(
   validateSections?: SectionValidator,
 ): ScenarioParseResult {
   const document = parseAndCompleteScenario(text, fileName, catalog, overrides);
-  return buildFromDocument(document, { text, fileName, catalog, overrides }, validateSections);
+  return buildFromDocument(document, { text, fileName, catalog }, validateSections);
 }
 
 /** Normalizes a scenario, and adds the design that its platform or its number of GPUs implies. */
@@ -104,7 +109,7 @@ export function parseAndCompleteScenario(
   const stated = normalize(overrides);
   if (!leavesDesignOpen(stated.data)) return stated;
   const implied = inferDesign(normalize(omitSpreadOverrides(overrides)).data, (trial) => {
-    const parsed = buildFromDocument(normalize({ ...trial, ...overrides }), { text, fileName, catalog, overrides });
+    const parsed = buildFromDocument(normalize({ ...trial, ...overrides }), { text, fileName, catalog });
     return "problems" in parsed ? undefined : parsed.scenario.spec;
   });
   return normalize({ ...implied, ...overrides });
@@ -126,24 +131,26 @@ interface ScenarioSource {
   readonly text: string;
   readonly fileName: string;
   readonly catalog: PresetCatalog;
-  readonly overrides: ScenarioOverrides;
 }
 
 /** Does the rest of `parseScenario` for a normalized document. */
 export function buildFromDocument(
-  { data, problems: unreadable, warnings: ambiguities, toProblem }: NormalizedScenarioData,
-  { text, fileName, catalog, overrides }: ScenarioSource,
+  { data, overrides, spellings, problems: unreadable, warnings: ambiguities, toProblem }: NormalizedScenarioData,
+  { text, fileName, catalog }: ScenarioSource,
   validateSections?: SectionValidator,
 ): ScenarioParseResult {
   if (data === undefined) return { problems: redactSecretsInProblems(unreadable, text, fileName, catalog) };
-  const withOwn = (presets: PresetCatalog) => withCustomRepairContracts(presets, data);
+  const withOwn = (presets: PresetCatalog) => withOwnPresets(presets, data);
   const { raw, found } = validateDocument(data, withOwn(catalog), validateSections);
-  const problems = dedupeByLocation([...unreadable, ...dropMisnamedAsMissing(found, data).map(toProblem)]);
+  const problems = dedupeByLocation([
+    ...unreadable,
+    ...[...dropMisnamedAsMissing(found, data), ...checkStatedDefaults(data, catalog)].map(toProblem),
+  ]);
   if (problems.length > 0 || raw === undefined)
     return { problems: redactSecretsInProblems(problems, text, fileName, catalog) };
   const { architecture, needs, drill, stack } = raw;
   const isForPlan = needs !== undefined && [architecture, drill, stack].every((other) => other === undefined);
-  const statedInputs = listStatedInputs(data, overrides);
+  const statedInputs = listStatedInputs(data, overrides, spellings);
   const warnings = [...ambiguities, ...warnOfUnusedHostKeys(raw).map(toProblem)];
   const buildWith = (presets: PresetCatalog): ScenarioParseResult => {
     const hosting = findCloudHosting(raw);
@@ -157,6 +164,12 @@ export function buildFromDocument(
       scenario: { ...scenario, statedInputs, ...(warnings.length > 0 && { inputWarnings: warnings }) },
       toProblem,
       isForPlan,
+      document: data,
+      withDocument: (other) =>
+        buildFromDocument(
+          { data: other, overrides, spellings, problems: [], warnings: [], toProblem },
+          { text, fileName, catalog },
+        ),
       withPresets(presets) {
         const others = withOwn(presets);
         const errors = checkScenarioSemantics(raw, others);

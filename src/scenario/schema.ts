@@ -3,6 +3,7 @@ import { addPreferredKeysToJsonSchema } from "../input/document/keyAliases.js";
 import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { objectivesSchema } from "../objectives/objectivesSchema.js";
 import { clusterSchemaFields } from "./clusterSchema.js";
+import { defaultsSectionSchema } from "./defaultsSection.js";
 import { drillSectionSchema } from "./drill/drillSection.js";
 import { chaosExperimentSchema } from "./drill/experimentSchema.js";
 import { hostingEnvironmentSchemaFields } from "./environment/environmentSchema.js";
@@ -54,6 +55,7 @@ export const scenarioSchema = strictObjectSchema({
     .describe(
       "The price list, own-hardware or cloud. To change some prices, write {like: own-hardware, server: $9000, dataStorage: $0.1/GB-month}. To use another currency, add the value of one dollar, such as exchange: €0.92. To price your own instance sizes, add them by name, such as m5.xlarge: $0.12/h, or set perCore and perGB. Default: the list that the repair contract or environment implies, or else {operations.prices}.",
     ),
+  defaults: defaultsSectionSchema.optional(),
   needs: planRequirementsSchema.optional(),
   platform: platformSectionSchema.optional(),
   drill: drillSectionSchema.optional(),

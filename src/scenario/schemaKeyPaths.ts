@@ -1,5 +1,6 @@
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { getPreferredKey, mapSpellingsToCanonicalKeys } from "../input/document/synonyms.js";
+import { lazily } from "../kernel/memoize.js";
 import { buildNormalizedScenarioJsonSchema } from "./schema.js";
 
 interface JsonSchemaNode {
@@ -18,17 +19,20 @@ interface KeyIndex {
   readonly spellings: ReadonlyMap<string, string>;
 }
 
-let keyIndex: KeyIndex | undefined;
+const getKeyIndex = lazily((): KeyIndex => {
+  const paths = indexKeyPaths();
+  return { paths, spellings: mapSpellingsToCanonicalKeys([...paths.keys()]) };
+});
+
+/** Lists the paths of all keys of a scenario. `[]` stands for the index of a list, and `<name>` for a name. */
+export const listSchemaPaths = (): string[] => [...getKeyIndex().paths.values()].flat();
 
 /**
  * Returns the paths at which a key is allowed in a scenario: "need" → ["service.need"]. Accepts any spelling or
  * synonym: pre-vote for `preVote`, MTTF for `mtbf`.
  */
 export function findSchemaPathsForKey(key: string): readonly string[] {
-  if (keyIndex === undefined) {
-    const paths = indexKeyPaths();
-    keyIndex = { paths, spellings: mapSpellingsToCanonicalKeys([...paths.keys()]) };
-  }
+  const keyIndex = getKeyIndex();
   return keyIndex.paths.get(keyIndex.spellings.get(foldCaseAndSeparators(getPreferredKey(key))) ?? "") ?? [];
 }
 

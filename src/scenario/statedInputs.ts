@@ -1,5 +1,6 @@
+import { getPreferredKey } from "../input/document/synonyms.js";
 import { isObject, listEntries } from "../kernel/collections.js";
-import { getCliFlagForField } from "./cliFlagForField.js";
+import { getFlagOfOverride, SET_FLAG } from "./overrides/flaggedFields.js";
 
 /** A field that the user has set, as opposed to a default. */
 export interface StatedInput {
@@ -31,12 +32,26 @@ function listFields(block: unknown, prefix: string): [string, StatedInput][] {
   });
 }
 
+/**
+ * Names the flag behind an override.
+ * @param spelling the name that `--set` was given, if that is known.
+ */
+export function nameOverride(path: string, spelling?: string): string {
+  const flag = spelling === undefined ? (PREFERRED_FLAGS[path] ?? getFlagOfOverride(path)) : SET_FLAG;
+  const keys = path.replace(/^(defaults|platform\.settings)\.|\\/g, "").split(".");
+  return flag === SET_FLAG ? `${flag} ${spelling ?? keys.map(getPreferredKey).join(".")}` : flag;
+}
+
 /** Lists the fields of a normalized scenario document and those that flags set. */
-export function listStatedInputs(document: unknown, overrides: Readonly<Record<string, string>> = {}): StatedInputs {
+export function listStatedInputs(
+  document: unknown,
+  overrides: Readonly<Record<string, string>> = {},
+  spellings?: ReadonlyMap<string, string>,
+): StatedInputs {
   const flags = Object.entries(overrides).map(([path, value]): [string, StatedInput] => [
     // This flag sets the node's failure modes.
     path === "mtbf" ? "node" : path,
-    { name: PREFERRED_FLAGS[path] ?? getCliFlagForField(path), value },
+    { name: nameOverride(path, spellings?.get(path)), value },
   ]);
   return Object.fromEntries([...listFields(document, ""), ...flags]);
 }

@@ -2,7 +2,8 @@
 import { expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { check } from "../../src/index.js";
-import { getValueAtPath, parseAndNormalizeScenario } from "../../src/scenario/parseNormalizedDocument.js";
+import { getValueAtPath } from "../../src/scenario/commandLineOverrides.js";
+import { parseAndNormalizeScenario } from "../../src/scenario/parseNormalizedDocument.js";
 
 const STACK = `
 backup: {every: 24h}

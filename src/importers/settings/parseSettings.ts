@@ -21,7 +21,7 @@ import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { parseYaml } from "../../input/yaml/parseYaml.js";
 import { isObject, listEntries, range, unique } from "../../kernel/collections.js";
 import { CLUSTER_ONLY_OBJECTIVES } from "../../objectives/registry.js";
-import { getValueAtPath } from "../../scenario/parseNormalizedDocument.js";
+import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
 import type { ConfiguredNodes } from "../model/importerInterface.js";
 import { type RawRepositorySettings, repositorySettingsSchema, TOP_LEVEL_OBJECTIVES } from "./settingsSchema.js";
 

@@ -10,17 +10,35 @@ import { getPreferredKey, isKeySynonym } from "./synonyms.js";
  */
 export function resolveSynonymsInPath(schema: z.core.$ZodType, path: readonly string[]): readonly string[] {
   if (!path.some(isKeySynonym)) return path;
-  let schemas = [schema];
+  let schemas: readonly z.core.$ZodType[] = [schema];
   return path.map((segment) => {
-    const forms = schemas.map(getAcceptedInputShapes);
-    const blocks = forms.flatMap((form) => form.blocks);
-    const key = blocks.map(({ keys }) => keys.get(foldCaseAndSeparators(segment))).find((one) => one !== undefined);
-    const inner =
-      key === undefined ? forms.map(({ record, list }) => record ?? list) : blocks.map(({ shape }) => shape[key]);
-    schemas = inner.filter((one) => one !== undefined);
-    return key !== undefined && isKeySynonym(segment) ? key : segment;
+    const step = stepIntoSchemas(schemas, segment);
+    schemas = step.schemas;
+    return isKeySynonym(segment) ? step.key : segment;
   });
 }
+
+/**
+ * Follows one segment of a path: a key in any spelling, a name that users choose, or the index of a list. Returns the schema's
+ * own spelling, and the schemas of the value there, which are none if no such segment is accepted.
+ */
+export function stepIntoSchemas(
+  outer: readonly z.core.$ZodType[],
+  segment: string,
+): { readonly key: string; readonly schemas: readonly z.core.$ZodType[] } {
+  const forms = outer.map(getAcceptedInputShapes);
+  const blocks = forms.flatMap((form) => form.blocks);
+  const key = blocks.map(({ keys }) => keys.get(foldCaseAndSeparators(segment))).find((one) => one !== undefined);
+  const inner =
+    key === undefined
+      ? forms.map(({ record, list }) => record ?? (/^\d+$/.test(segment) ? list : undefined))
+      : blocks.map(({ shape }) => shape[key]);
+  return { key: key ?? segment, schemas: inner.filter((one) => one !== undefined) };
+}
+
+/** Returns the schemas of the value at a path, which are none if the schema has no such path. */
+export const findSchemasAtPath = (schema: z.core.$ZodType, path: readonly string[]): readonly z.core.$ZodType[] =>
+  path.reduce((schemas: readonly z.core.$ZodType[], segment) => stepIntoSchemas(schemas, segment).schemas, [schema]);
 
 /** The `$comment` of a property that has a preferred name begins with this text, and ends with that name. */
 const OLDER_NAME_COMMENT = "older name of ";

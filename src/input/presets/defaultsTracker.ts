@@ -59,7 +59,10 @@ const nonNegativeInt = z.int().min(0);
 export function createPresetDefaultsTracker(catalog: PresetCatalog): PresetDefaultsTracker {
   const used = new Map<string, AssumedDefault>();
   const use = <T>(field: string, id: string | undefined, schema: z.ZodType<T>, format: (value: T) => string): T => {
-    const { value, assumption } = parsePresetCached(getPreset(catalog, id ?? field), schema, format);
+    // Users know a default by its field, so a value that is stated under that name wins over a more specific preset.
+    const stated = catalog.presets.get(field);
+    const preset = stated?.grade === "given" ? stated : getPreset(catalog, id ?? field);
+    const { value, assumption } = parsePresetCached(preset, schema, format);
     if (assumption) used.set(`${field} ${id ?? field}`, { what: field, ...assumption });
     return value;
   };

@@ -3,7 +3,7 @@ import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { meetsTargets } from "../../results/assessmentSchema.js";
 import { toNamedRunResults } from "../../results/namedRunResults.js";
 import type { SweepAxis, SweepCoordinates, SweepResult } from "../../results/sweepResultSchema.js";
-import { STACK_OVERRIDE_FLAG } from "../../scenario/stack/stackOverrides.js";
+import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
 import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
 import {
   listSweepPoints,
@@ -30,8 +30,7 @@ export function resolveSweepPoints(
   const queries = listSweepPoints(vary).map((point) => catchInputProblems(() => load(point)));
   const [first] = queries;
   if (!first || !("problems" in first) || !queries.every((query) => "problems" in query)) return queries;
-  const isVaried = ({ file, path }: Problem) =>
-    file === STACK_OVERRIDE_FLAG && vary.some(({ name }) => path.startsWith(name));
+  const isVaried = ({ file, path }: Problem) => file === SET_FLAG && vary.some(({ name }) => path.startsWith(name));
   throw new InputError(first.problems.map((problem) => (isVaried(problem) ? { ...problem, file: source } : problem)));
 }
 

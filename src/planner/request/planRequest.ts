@@ -15,6 +15,7 @@ import { type AssumedInput, assumeHorizon } from "./assumedInputs.js";
 import type { PlanExternalOutageSources } from "./environment/externalOutageProfile.js";
 import { inferOmittedScenarioFields } from "./inferScenarioFields.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "./rawScenarioFields.js";
+import { resolveRequestKeys } from "./resolveRequestKeys.js";
 import { convertSpreadToSites } from "./spreadToSites.js";
 
 /** The input of a plan: the text of a scenario with `needs:`, and overrides from flags. */
@@ -77,11 +78,13 @@ const STACK_ERROR: ValidationFinding = {
 };
 
 /** Parses a plan request, or returns all problems in its text. */
-export function parsePlanRequest(request: PlanRequest): ParsedPlanRequest | InvalidInputResult {
+export function parsePlanRequest(given: PlanRequest): ParsedPlanRequest | InvalidInputResult {
+  const request = resolveRequestKeys(given);
+  if ("problems" in request) return request;
   const { text, fileName } = request;
   const flags = mapFlagsToNeeds(request);
   const { data } = parseAndNormalizeScenario(text, fileName, request.catalog);
-  const catalog = withCustomRepairContracts(request.catalog, data);
+  const catalog = withCustomRepairContracts(request.catalog, applyScenarioOverrides(data, flags).data);
   const stated = {
     ...inferOmittedScenarioFields((applyScenarioOverrides(data, flags).data ?? {}) as RawScenarioFields),
     ...flags,

@@ -1,6 +1,7 @@
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
-import { getValueAtPath, parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
+import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
+import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { omitSpreadOverrides } from "../../scenario/spreadOverFailureDomains.js";
 
 type ScenarioSource = Parameters<typeof parseAndNormalizeScenario>;

@@ -65,7 +65,7 @@ export function parseStackPlanRequest(
   const normalized = parseAndCompleteScenario(text, fileName, catalog, overrides);
   const written = asMappingOrEmpty(normalized.data);
   const data = written.stack === undefined ? normalized.data : select(written);
-  const stated = buildFromDocument({ ...normalized, data }, { text, fileName, catalog, overrides });
+  const stated = buildFromDocument({ ...normalized, data }, { text, fileName, catalog });
   if ("problems" in stated) return stated;
   const { toProblem: problemAt } = stated;
   if (!stated.scenario.stack) {

@@ -1,7 +1,7 @@
 import type { FieldPathSegment, Problem, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { unique } from "../../kernel/collections.js";
-import { getValueAtPath } from "../../scenario/parseNormalizedDocument.js";
+import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
 import { asMappingOrEmpty } from "../request/rawScenarioFields.js";
 import type { StackChange, StackPatch } from "./stackChange.js";
 import type { ParsedStackPlanRequest } from "./stackPlanRequest.js";

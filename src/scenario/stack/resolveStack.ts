@@ -48,7 +48,7 @@ export function createStackResolver(
   const built = new Map<string, Scenario>();
   const definitions = new Map<string, string>();
   const build = (part: RawScenario): Pick<ClusterService, "scenario" | "definition"> => {
-    const unnamed = { ...part, title: undefined };
+    const unnamed = { ...part, title: undefined, defaults: raw.defaults };
     // Sorting the keys is much slower than writing them, so each text is sorted once.
     const definition = getOrCompute(definitions, JSON.stringify(unnamed), () => JSON.stringify(unnamed, sortKeys));
     return { definition, scenario: getOrCompute(built, definition, () => buildScenario(part)) };

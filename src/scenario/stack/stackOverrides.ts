@@ -6,9 +6,11 @@ import { suggestNames } from "../../input/diagnostics/suggestNames.js";
 import { checkNameIsDefined } from "../../input/diagnostics/undefinedNameCheck.js";
 import { getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
 import { foldCaseAndSeparators as fold } from "../../input/document/foldCaseAndSeparators.js";
+import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { findPresetId } from "../../input/presets/statedPresets.js";
 import { isObject, listEntries, sumBy } from "../../kernel/collections.js";
-import { getCliFlagForField } from "../cliFlagForField.js";
 import { joinOverridePath, type ScenarioOverrides, withField } from "../commandLineOverrides.js";
+import { getFlagOfOverride, SET_FLAG } from "../overrides/flaggedFields.js";
 import { scenarioSchema } from "../schema.js";
 import { STACK_SCENARIO_TOP_LEVEL_KEYS } from "./stackChecks.js";
 import { type RawStackService, stackServiceSchema } from "./stackSchema.js";
@@ -27,9 +29,6 @@ export interface ResolvedStackOverrides {
   readonly warnings: readonly Problem[];
 }
 
-/** The flag to which problems with these overrides are attributed. */
-export const STACK_OVERRIDE_FLAG = "--set";
-
 /** `--set` puts this before every name. A stack has no platform of its own, so there the name is a path. */
 const SET_FLAG_PREFIX = /^platform\.settings\./;
 
@@ -38,7 +37,11 @@ const SET_FLAG_PREFIX = /^platform\.settings\./;
  * are returned unchanged.
  * @param document a scenario in the schema's spelling, not yet validated.
  */
-export function resolveStackOverrides(document: unknown, given: ScenarioOverrides): ResolvedStackOverrides {
+export function resolveStackOverrides(
+  document: unknown,
+  given: ScenarioOverrides,
+  catalog: PresetCatalog,
+): ResolvedStackOverrides {
   const spellings = new Map<string, string>();
   const [problems, warnings]: Problem[][] = [[], []];
   const stack = toBlock(document).stack;
@@ -50,12 +53,20 @@ export function resolveStackOverrides(document: unknown, given: ScenarioOverride
   let data = document;
   for (const [i, [key, text]] of Object.entries(given).entries()) {
     const path = paths[i]!;
-    const report = (list: Problem[], message: string, suggestion?: string, file = STACK_OVERRIDE_FLAG) =>
+    const report = (list: Problem[], message: string, suggestion?: string, file = SET_FLAG) =>
       list.push({ file, path, message, suggestion });
     const match = isStackWide(path) ? undefined : findPart(parts, path);
+    // A cluster's key that a stack does not have stands for its default in all services.
+    const id = !match && !STACK_SCENARIO_TOP_LEVEL_KEYS.includes(path.split(".")[0]!) && findPresetId(catalog, path);
+    if (id) {
+      const full = joinOverridePath(["defaults", id]);
+      spellings.set(full, path);
+      overrides[full] = text;
+      continue;
+    }
     if (!match) {
       const mistake = explainUnmatchedPath(parts, path, paths);
-      const flag = mistake?.isClusterKey ? getCliFlagForField(key) : undefined;
+      const flag = mistake?.isClusterKey ? getFlagOfOverride(key) : undefined;
       if (mistake) report(mistake.isAccepted ? warnings : problems, mistake.message, mistake.suggestion, flag);
       if (!mistake || mistake.isAccepted) overrides[path] = text;
       continue;
@@ -73,6 +84,13 @@ export function resolveStackOverrides(document: unknown, given: ScenarioOverride
     if (part.noun === "service") data = prepareService(data, part, field, text);
   }
   return { data, overrides, spellings, problems, warnings };
+}
+
+/** Checks whether a path leads into a document's stack, by the name of one of its parts or in full. */
+export function namesPartOfStack(document: unknown, path: string): boolean {
+  const { stack } = toBlock(document);
+  if (!isObject(stack) || isStackWide(path)) return false;
+  return /^stack\b/.test(path) || FULL_PATH.test(path) || findPart(listNamedParts(stack as Block), path) !== undefined;
 }
 
 /** A service, pool or site. */
@@ -113,7 +131,7 @@ function isStackWide(path: string): boolean {
   const [first = "", second] = path.split(".");
   const found = findKey(scenarioSchema, first);
   if (!found || found.key === "stack" || !STACK_SCENARIO_TOP_LEVEL_KEYS.includes(found.key)) return false;
-  return second === undefined || findKey(found.schema, second) !== undefined;
+  return second === undefined || found.key === "defaults" || findKey(found.schema, second) !== undefined;
 }
 
 const FULL_PATH = /^(?:stack\.)?(service|pool|site)s\.(.+)$/;

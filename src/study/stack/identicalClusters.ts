@@ -26,6 +26,6 @@ export function withSeedFromDefinition(
   const { scenario, design } = clusters[member]!;
   const { own } = stack.members[member]!;
   const definition: object = own?.kind === "cluster" ? JSON.parse(own.definition) : {};
-  const seed = `${scenario.seed}/${JSON.stringify({ ...definition, prices: undefined, seed: undefined })}`;
+  const seed = `${scenario.seed}/${JSON.stringify({ ...definition, prices: undefined, defaults: undefined, seed: undefined })}`;
   return { scenario: { ...scenario, seed }, design };
 }

@@ -7,9 +7,8 @@ import { getPreferredKey } from "../../input/document/synonyms.js";
 import { resolveClusterOrStackOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { evenSplitPartSize } from "../../kernel/collections.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
-import { applyScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { applyScenarioOverrides, getValueAtPath } from "../../scenario/commandLineOverrides.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
-import { getValueAtPath } from "../../scenario/parseNormalizedDocument.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { getFencing } from "./diagramModel.js";
 import {
