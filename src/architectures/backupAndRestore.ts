@@ -1,3 +1,4 @@
+import { addStartTime } from "../cluster/failover/statedTimes.js";
 import { restoreDistributionWithRetry } from "../cluster/repair/restoreRetry.js";
 import type { Architecture } from "./architecture.js";
 import {
@@ -29,7 +30,10 @@ export const backupRestoreArchitecture: Architecture = {
       1,
       spec.recoveryPlace
         ? undefined
-        : { ...spec.backup, restore: restoreDistributionWithRetry(spec.backup.restore, spec.backup) },
+        : {
+            ...spec.backup,
+            restore: addStartTime(restoreDistributionWithRetry(spec.backup.restore, spec.backup), spec.takeover),
+          },
     ),
     understood: spec.recoveryPlace
       ? describeServerWithStandby(spec.recoveryPlace.strategy)

@@ -2,6 +2,7 @@ import type { Distribution } from "../kernel/distributions/distribution.js";
 import type { DisruptionClass } from "./disruption/disruptionClass.js";
 import type { MassEvictionGuardSpec } from "./failover/massEvictionGuard.js";
 import type { RecoveryLimits } from "./failover/recoveryLimitSpec.js";
+import type { StatedTimes } from "./failover/statedTimes.js";
 import type { PlatformPartitionBehavior } from "./membership/platformPartitions/partitionBehavior.js";
 import type { RepairSpec, RestartAttemptSpec } from "./node/repairSpec.js";
 import type { QuorumSpec, RequiredNodesSpec } from "./quorum/quorumSpec.js";
@@ -92,6 +93,8 @@ export interface FailureModeSpec extends RepairSpec {
   readonly recovery: "failover" | "in-place";
   /** True if the repair is a restart in place by the platform, which counts toward its limit on restarts. */
   readonly isPlatformRestart?: boolean | undefined;
+  /** True if the repair is the scenario's own time to restart the application. That includes the application's start. */
+  readonly isRestartStated?: boolean | undefined;
   /** Restarts that are tried on the node, in order, before `recovery` and `repair`. Defaults to none. */
   readonly restarts?: readonly RestartAttemptSpec[] | undefined;
   /**
@@ -171,8 +174,8 @@ export interface UtilizationLimit {
   readonly isStated: boolean;
 }
 
-export interface TakeoverSpec {
-  /** The time from the failover decision until another node serves the slot. */
+export interface TakeoverSpec extends StatedTimes {
+  /** The time from the failover decision until another node serves the slot, including the application's start. */
   readonly law: Distribution;
   /** The probability that a takeover succeeds automatically, in [0, 1]. */
   readonly coverage: number;

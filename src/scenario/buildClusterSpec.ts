@@ -6,9 +6,11 @@ import type {
   DemandAndCapacitySpec,
   FailureModeSpec,
   NodeClassSpec,
+  TakeoverSpec,
   UtilizationLimit,
 } from "../cluster/clusterSpec.js";
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
+import { addStartTime } from "../cluster/failover/statedTimes.js";
 import {
   buildDetectionDistribution,
   getHeartbeatConfig,
@@ -55,7 +57,7 @@ export function buildClusterSpec(raw: RawScenario, nodes: number, context: Clust
     ...(hasTimeout && { requestsWithTimeout: requests }),
     crews: resolveCrews(raw, context),
     takeover: {
-      law: buildDistribution(raw.takeover ?? defaults.law("takeover", "operations.takeover")),
+      ...buildFailoverTimes(raw, defaults),
       coverage: raw.coverage ?? defaults.fraction("coverage", "operations.coverage"),
       manual: buildDistribution(resolveManualRecovery(raw, defaults)),
       ...(takeoverFailed() === "waits for a person" && { waitsForPerson: true }),
@@ -64,6 +66,21 @@ export function buildClusterSpec(raw: RawScenario, nodes: number, context: Clust
       raw.survivorsFailWhileDown ?? defaults.flag("survivorsFailWhileDown", "operations.survivorsFailWhileDown"),
     ...buildSectionSpecs(raw, buildSectionContext(raw, nodes, context)),
   };
+}
+
+/** A job starts on all its nodes at once, so its restart and start times belong to its `checkpoints`. */
+const isJob = (raw: RawScenario): boolean => runsSingleJob(createArchitectureTraitsLookup(raw.architecture).design);
+
+function buildFailoverTimes(
+  raw: RawScenario,
+  defaults: PresetDefaultsTracker,
+): Pick<TakeoverSpec, "law" | "stated" | "start"> {
+  const failover = buildDistribution(raw.takeover ?? defaults.law("takeover", "operations.takeover"));
+  const times = {
+    ...(raw.takeover !== undefined && { stated: failover }),
+    ...(raw.startTime !== undefined && !isJob(raw) && { start: buildDistribution(raw.startTime) }),
+  };
+  return { law: addStartTime(failover, times), ...times };
 }
 
 function buildSectionContext(
@@ -140,6 +157,7 @@ function buildFailureMode(
   const recovery = () =>
     defaults.has(preset("recovery")) ? defaults.word(preset("recovery"), preset("recovery")) : "failover";
   const restarts = typeof mode.recovery === "object" ? mode.recovery : undefined;
+  const restartTime = name === "application" ? (mode.repair ?? (isJob(raw) ? undefined : raw.restartTime)) : undefined;
   return {
     name,
     disruption: mode.class ?? toDisruptionClass(defaults.rawValue(preset("class"))),
@@ -147,7 +165,8 @@ function buildFailureMode(
     beta: (mode.beta ?? resolveDefaultBetaFactor(raw, defaults)) || undefined,
     repeats: buildFlapping(mode.repeats, preset("repeats"), defaults),
     detection: buildDetectionDistribution(own("detection") ?? resolveDefaultDetectionTime(raw, defaults), raw.network),
-    ...buildRepair(own("repair"), raw, context),
+    ...buildRepair(restartTime ?? own("repair"), raw, context),
+    ...(restartTime !== undefined && { isRestartStated: true }),
     needsCrew: mode.crew ?? (mode.crews !== undefined || crew()),
     crews: mode.crews,
     recovery: (mode.recovery ?? recovery()) === "in-place" ? "in-place" : "failover",

@@ -245,7 +245,17 @@ export const clusterSchemaFields = {
   takeover: distributionSchema
     .optional()
     .describe(
-      "Failover time, from detecting a failure until the service runs on another node, such as 30s. Default: {operations.takeover}.",
+      "Failover time, from detecting a failure until the service runs on another node, such as 30s. It replaces all of a platform's time after detection. Default: the platform's time, or else {operations.takeover}.",
+    ),
+  restartTime: distributionSchema
+    .optional()
+    .describe(
+      "Time from detecting a crash of the application until it serves again on the same node, such as 1min. It includes startTime, and replaces a platform's restart. For a training job it sets checkpoints.restart. Default: the platform's time, or else {failures.application.repair}.",
+    ),
+  startTime: distributionSchema
+    .optional()
+    .describe(
+      "Time that the application takes to start, such as 2min. It is added to every failover, the platform's too, and to every start after a reboot, a repair or a restart whose time is not stated. Default: none.",
     ),
   coverage: fractionSchema
     .optional()

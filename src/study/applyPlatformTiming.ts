@@ -5,6 +5,7 @@ import type {
   PlatformFaultResponseTiming,
   PlatformTimingByNodeLossKind,
 } from "../cluster/clusterSpec.js";
+import { addStartTime } from "../cluster/failover/statedTimes.js";
 import { INFINITE_TIME_DISTRIBUTION } from "../cluster/faultInjection/injectedFault.js";
 import { isReplicaCrash } from "../cluster/stack/pools/poolFailures.js";
 import { formatInteger } from "../input/format/numbers.js";
@@ -20,17 +21,15 @@ import { formatPlatformName } from "../platforms/productNames.js";
 import { getPlatform } from "../platforms/registry.js";
 import { isDiskFault } from "../platforms/shared/incident/diskFaults.js";
 import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../scenario/resolvedScenarioTypes.js";
-import type {
-  FailoverTimeDistributions,
-  FaultNeverDetected,
-} from "../solvers/simulation/drill/failoverTimeDistributions.js";
+import type { FailoverTimeDistributions } from "../solvers/simulation/drill/failoverTimeDistributions.js";
 import { applyRecoveryLimits } from "./applyRecoveryLimits.js";
 import { applyEvictionStall } from "./evictionStall.js";
 import { applyPlatformClientRouting } from "./platformClientRouting.js";
-import { type DerivedPlatform, distillFault } from "./platformFaultTiming.js";
+import { type DerivedPlatform, distillFault, launchesNodes, meanIncidentTime } from "./platformFaultTiming.js";
 import { derivePlatformPartitionBehavior } from "./platformPartitionBehavior.js";
 import { assumeNeedInZones } from "./platformPlacement.js";
 import { applyPlatformQuorum, assumeNeedOfDataStore, describeNodeRequirement } from "./platformQuorum.js";
+import { addClientDelayToStatedTimes, distillWithRerouting, listFailoverIncidents } from "./platformStatedTimes.js";
 import { listNetworkFaults } from "./sampleNetworkFaultHandling.js";
 import { addStallFailureModes } from "./stallFailureModes.js";
 
@@ -69,9 +68,11 @@ export function applyWorkloadPlatformTiming(own: Scenario, pool: Scenario): Scen
  * Replaces each failure mode's detection and failover times with distributions distilled from the platform's protocol.
  * Whatever the platform does not model is kept and listed in the notes.
  */
-function applyPlatformDistributions(scenario: Scenario): Scenario {
-  const { platform, spec } = scenario;
-  if (platform === undefined || platform.notes !== undefined) return scenario;
+function applyPlatformDistributions(given: Scenario): Scenario {
+  const { platform } = given;
+  if (platform === undefined || platform.notes !== undefined) return given;
+  const scenario = given.spec.nodes < 2 ? given : addClientDelayToStatedTimes(given, platform);
+  const { spec } = scenario;
   if (spec.nodes < 2)
     return {
       ...scenario,
@@ -93,7 +94,7 @@ function applyPlatformDistributions(scenario: Scenario): Scenario {
   const general = flattenAndDropFalsy(
     describeNodeRequirement(scenario, platform),
     partitionHandling?.note,
-    describeUnchanged(protocol),
+    describeUnchanged(protocol, spec),
   );
   const notes = [
     ...groupNotes(platform.name, replacements),
@@ -133,7 +134,7 @@ export function applyPlatformToFailureMode(
   mode: FailureModeSpec,
   injected: FaultKind,
 ): FailureModeSpec {
-  const { platform, spec, objectives } = scenario;
+  const { platform, spec } = scenario;
   if (platform === undefined || spec.nodes < 2) return mode;
   const protocol = getPlatform(platform.name);
   // A killed process is what the failure mode "application" describes.
@@ -141,7 +142,7 @@ export function applyPlatformToFailureMode(
   if (injected === "kill" && application === undefined) return { ...mode, recovery: "in-place" };
   const fault = injected === "kill" && application === "databaseKill" ? application : injected;
   if (!protocol.faults.includes(fault)) return mode;
-  const distributions = distillFault(platform, fault, objectives.rtoAt);
+  const distributions = distillWithRerouting(scenario, platform, fault);
   if (typeof distributions === "string")
     return isUnwatchedCrash(platform, mode, fault) ? mode : { ...mode, detection: INFINITE_TIME_DISTRIBUTION };
   // No restart cures a fault that lasts until the experiment clears it.
@@ -159,7 +160,7 @@ const withPlatformRestart = (
 ): FailureModeSpec => ({
   ...mode,
   detection,
-  repair: mixRecoveryTimes(classes),
+  repair: mode.isRestartStated ? mode.repair : mixRecoveryTimes(classes),
   needsCrew: false,
   recovery: "in-place",
   isPlatformRestart: true,
@@ -180,27 +181,24 @@ const withPlatformFailover = (
  * Returns the detection and failover of a fault. If the platform never recovers by itself an operator does, as after a
  * failed failover.
  */
-function toFaultResponse(
-  { detection, classes }: FailoverTimeDistributions,
-  { takeover }: ClusterSpec,
-): PlatformFaultResponseTiming {
+function toFaultResponse(times: FailoverTimeDistributions, { takeover }: ClusterSpec): PlatformFaultResponseTiming {
+  const { detection, classes } = times;
   const byPerson = [{ share: 1, detection, recovery: takeover.manual }];
-  return { detection, incidents: classes.length > 0 ? classes : byPerson };
+  return { detection, incidents: classes.length > 0 ? listFailoverIncidents(times, takeover) : byPerson };
 }
 
 /**
  * Builds the platform's response to any other loss of a node: a lost host or a graceful shutdown. A shutdown is known
  * at once, so the whole incident counts as failover.
  */
-function buildPlatformResponses(
-  { spec, objectives }: Scenario,
-  platform: ResolvedPlatform,
-): PlatformTimingByNodeLossKind {
+function buildPlatformResponses(scenario: Scenario, platform: ResolvedPlatform): PlatformTimingByNodeLossKind {
+  const { spec, objectives } = scenario;
   const protocol = getPlatform(platform.name);
-  const lost = distillFault(platform, "hostLoss", objectives.rtoAt);
+  const lost = distillWithRerouting(scenario, platform, "hostLoss");
   const planned = { ...platform, settings: { ...platform.settings, ...protocol.plannedWork } };
-  const stopped = movesOnStop(protocol) ? listIncidentClasses(planned, "stop", objectives.rtoAt) : [];
-  const recovery = stopped.length > 0 ? mixIncidentTimes(stopped) : spec.takeover.law;
+  const stopped =
+    movesOnStop(protocol) && !spec.takeover.stated ? listIncidentClasses(planned, "stop", objectives.rtoAt) : [];
+  const recovery = stopped.length > 0 ? addStartTime(mixIncidentTimes(stopped), spec.takeover) : spec.takeover.law;
   const detection = immediate();
   return {
     hostLoss:
@@ -224,8 +222,8 @@ const movesOnStop = ({ faults, inPlace = [] }: PlatformFailoverModel<object>): b
 /** Returns the time that work waiting for a node takes to start on one. */
 function getStartupTime({ spec, objectives }: Scenario, platform: ResolvedPlatform): Distribution {
   const { startsAsAfter: fault } = getPlatform(platform.name);
-  const started = fault ? listIncidentClasses(platform, fault, objectives.rtoAt) : [];
-  return started.length > 0 ? mixRecoveryTimes(started) : spec.takeover.law;
+  const started = fault && !spec.takeover.stated ? listIncidentClasses(platform, fault, objectives.rtoAt) : [];
+  return started.length > 0 ? addStartTime(mixRecoveryTimes(started), spec.takeover) : spec.takeover.law;
 }
 
 /** Lists the classes of incident from which a platform recovers by itself. */
@@ -255,7 +253,7 @@ function replaceMode(scenario: Scenario, platform: ResolvedPlatform, mode: Failu
     );
   if (!protocol.faults.includes(fault)) return unchanged(`the ${name} model has no ${fault} fault`);
   const { rtoAt } = scenario.objectives;
-  const distributions = distillFault(platform, fault, rtoAt);
+  const distributions = distillWithRerouting(scenario, platform, fault);
   if (typeof distributions === "string" && isDiskFault(fault)) {
     return {
       mode: withPlatformFailover(mode, { detection: mode.detection, classes: [], sampled: 0 }, scenario.spec),
@@ -276,7 +274,12 @@ function replaceMode(scenario: Scenario, platform: ResolvedPlatform, mode: Failu
   const source =
     sampled === 0 ? `an exact model of the ${fault} fault` : `${formatInteger(sampled)} simulated ${fault} faults`;
   const describe = (what: string) => `${what} times come from ${source}`;
-  const until = describeOutageEnd(platform, fault, rtoAt);
+  const { stated, start } = scenario.spec.takeover;
+  const describeRecovery = (kind: "restart" | "failover", isStated: boolean): string => {
+    const then = start && !(isStated && kind === "restart") ? ", and then the application starts" : "";
+    if (isStated) return `${describe("detection")}. The scenario's ${kind} time follows${then}`;
+    return `${describe(`detection and ${kind}`)}${then || `. ${describeOutageEnd(platform, fault, rtoAt)}`}`;
+  };
   const isInPlace = protocol.inPlace?.includes(fault) === true && classes.length > 0;
   if (isInPlace && scenario.spec.autoscaling && launchesNodes(protocol) && !mode.restarts) {
     return {
@@ -289,7 +292,7 @@ function replaceMode(scenario: Scenario, platform: ResolvedPlatform, mode: Failu
     return {
       mode: withPlatformRestart(mode, distributions),
       fields: ["detection", "repair", "crew", "recovery"],
-      note: `${describe("detection and restart")}. ${until}`,
+      note: describeRecovery("restart", mode.isRestartStated === true),
     };
   }
   if (isInPlace || (mode.recovery === "in-place" && !isDefaulted(scenario, mode, "recovery"))) {
@@ -305,7 +308,7 @@ function replaceMode(scenario: Scenario, platform: ResolvedPlatform, mode: Failu
     fields: ["detection", "recovery"],
     note:
       classes.length > 0
-        ? `${describe("detection and failover")}. ${until}`
+        ? describeRecovery("failover", stated !== undefined)
         : `${name} does not recover from a ${fault} fault automatically, so an operator does (manualRecovery)`,
   };
 }
@@ -313,11 +316,6 @@ function replaceMode(scenario: Scenario, platform: ResolvedPlatform, mode: Failu
 /** Checks whether a fault that the platform misses is the crash of a process that has a supervisor of its own. */
 const isUnwatchedCrash = ({ name, settings }: ResolvedPlatform, mode: FailureModeSpec, fault: FaultKind): boolean =>
   isReplicaCrash(mode) && (fault === "databaseKill" || (fault === "kill" && !getPlatform(name).runsGuests?.(settings)));
-
-/**
- * Checks whether a platform launches a new machine after any fault, as it does if it recovers a lost host "in place".
- */
-const launchesNodes = ({ inPlace = [] }: PlatformFailoverModel<object>): boolean => inPlace.includes("hostLoss");
 
 /**
  * Returns the recovery time over all incident classes: a restart in place does not depend on how soon the fault was
@@ -354,19 +352,12 @@ function describeOutageEnd(platform: DerivedPlatform, fault: FaultKind, at: RtoM
     : `${means}. Downtime counts until service is restored, as set by rtoAt`;
 }
 
-/** Returns the mean time from the fault to the end of an incident, in seconds. */
-function meanIncidentTime(distributions: FailoverTimeDistributions | FaultNeverDetected): number | undefined {
-  if (typeof distributions === "string" || distributions.classes.length === 0) return undefined;
-  const meanTime = ({ detection, held, recovery }: FailoverTimingVariant) =>
-    detection.mean + (held?.mean ?? 0) + recovery.mean;
-  return distributions.classes.reduce((sum, incident) => sum + incident.share * meanTime(incident), 0);
-}
-
 /** Describes how the platform handles events other than failure modes, and which settings it leaves unchanged. */
-function describeUnchanged(protocol: PlatformFailoverModel<object>): string[] {
+function describeUnchanged(protocol: PlatformFailoverModel<object>, { takeover }: ClusterSpec): string[] {
   const own = ["the failover success rate"];
-  if (!protocol.startsAsAfter) own.push("the startup time on a repaired node");
-  if (!movesOnStop(protocol) && !protocol.movesRunning) own.push("the switchover time for maintenance");
+  if (takeover.stated || !protocol.startsAsAfter) own.push("the startup time on a repaired node");
+  if ((takeover.stated || !movesOnStop(protocol)) && !protocol.movesRunning)
+    own.push("the switchover time for maintenance");
   const stop = protocol.movesRunning
     ? ". Maintenance migrates workloads without downtime, unless maintenance.moves sets a duration"
     : movesOnStop(protocol)
@@ -374,7 +365,7 @@ function describeUnchanged(protocol: PlatformFailoverModel<object>): string[] {
       : "";
   return [
     `site failures and correlated failures are treated as a host failure (hostLoss)${stop}`,
-    `the scenario still sets ${joinWithAnd(own)}. Application startup and warm-up are not modeled`,
+    `the scenario still sets ${joinWithAnd(own)}${takeover.start ? "" : ". To add the application's startup and warm-up, set startTime"}`,
   ];
 }
 

@@ -1,9 +1,10 @@
 // The distributions of detection and failover times that a platform's protocol gives for one kind of fault.
+import type { FailoverTimingVariant } from "../cluster/clusterSpec.js";
 import { sumBy } from "../kernel/collections.js";
 import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import { BoundedCache, getOrCompute } from "../kernel/memoize.js";
-import type { FaultKind } from "../platforms/platformFailoverModel.js";
+import type { FaultKind, PlatformFailoverModel } from "../platforms/platformFailoverModel.js";
 import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../scenario/resolvedScenarioTypes.js";
 import {
   deriveFailoverTimeDistributions,
@@ -26,6 +27,19 @@ const ROUGH_SAMPLE_SIZE = 512;
 export function withRoughPlatformTiming(scenario: Scenario): Scenario {
   const platform: DerivedPlatform | undefined = scenario.platform && { ...scenario.platform, isRough: true };
   return { ...scenario, platform };
+}
+
+/**
+ * Checks whether a platform launches a new machine after any fault, as it does if it recovers a lost host "in place".
+ */
+export const launchesNodes = ({ inPlace = [] }: PlatformFailoverModel<object>): boolean => inPlace.includes("hostLoss");
+
+/** Returns the mean time from the fault to the end of an incident, in seconds. */
+export function meanIncidentTime(distributions: FailoverTimeDistributions | FaultNeverDetected): number | undefined {
+  if (typeof distributions === "string" || distributions.classes.length === 0) return undefined;
+  const meanTime = ({ detection, held, recovery }: FailoverTimingVariant) =>
+    detection.mean + (held?.mean ?? 0) + recovery.mean;
+  return distributions.classes.reduce((sum, incident) => sum + incident.share * meanTime(incident), 0);
 }
 
 const distilledCache = new BoundedCache<FailoverTimeDistributions | FaultNeverDetected>();

@@ -1,4 +1,5 @@
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
+import { resolveFailoverTime } from "../cluster/failover/statedTimes.js";
 import { createVolumeMoveDelayAdder } from "../cluster/failover/volumeMoveDelay.js";
 import { createSingleRackNetwork } from "../cluster/membership/membershipConfig.js";
 import {
@@ -67,9 +68,10 @@ export function sampleNetworkFaultTiming(
   const sample = (kind: NodeDisconnectionKind) =>
     getOrCompute(timingCache, JSON.stringify([cacheKey, kind]), () => derivePartitionResponseTiming(models(kind)));
   const withVolume = createVolumeMoveDelayAdder(spec);
+  const resolve = (recovery: Distribution) => withVolume(resolveFailoverTime(recovery, spec.takeover));
   const timelines: PartitionFailoverTiming[][] = [];
   const addTimelines = (set: readonly PartitionFailoverTiming[]): number =>
-    timelines.push(set.map((timeline) => ({ ...timeline, recovery: withVolume(timeline.recovery) }))) - 1;
+    timelines.push(set.map((timeline) => ({ ...timeline, recovery: resolve(timeline.recovery) }))) - 1;
 
   // A kind of cut that does not occur is not sampled.
   const { kind: main } = faults[0]!;
@@ -95,7 +97,7 @@ export function sampleNetworkFaultTiming(
 
   const timing = sample(main);
   const [only, another] = timelines[NODE_DISCONNECTION_KINDS.indexOf(main)]!;
-  const recovery = another ? withVolume(timing.recovery) : only!.recovery;
+  const recovery = another ? resolve(timing.recovery) : only!.recovery;
   return {
     timelines,
     network,

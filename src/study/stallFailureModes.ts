@@ -1,4 +1,5 @@
 import type { FailureModeSpec } from "../cluster/clusterSpec.js";
+import { addStartTime, resolveFailoverTime } from "../cluster/failover/statedTimes.js";
 import type { TransientNodeStallSpec } from "../cluster/node/stallsSection.js";
 import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { exponential } from "../kernel/distributions/exponential.js";
@@ -12,6 +13,7 @@ import {
   simulateTransientFaultOutcomes,
   type TransientFaultOutcomes,
 } from "../solvers/simulation/drill/transientFaultOutcomes.js";
+import { findStatedRestart } from "./platformStatedTimes.js";
 import { buildIncidentModels } from "./sampleNetworkFaultHandling.js";
 
 /**
@@ -30,7 +32,7 @@ export function addStallFailureModes(scenario: Scenario): Scenario {
 }
 
 function buildStallModes(scenario: Scenario, stalls: TransientNodeStallSpec): FailureModeSpec[] {
-  const { platform } = scenario;
+  const { platform, spec } = scenario;
   const { riddenOut, actedOn } = getDistilledStalls(scenario, stalls);
   const mode = (name: string, share: number) =>
     ({
@@ -50,8 +52,8 @@ function buildStallModes(scenario: Scenario, stalls: TransientNodeStallSpec): Fa
   const { share, detection, recovery, left } = actedOn;
   const acted = { ...mode("stallPastTimeout", share), detection };
   if (platform && getPlatform(platform.name).inPlace?.includes(stalls.kind))
-    return [...undetected, { ...acted, repair: recovery }];
-  const incidents = platform && [{ share: 1, detection, recovery }];
+    return [...undetected, { ...acted, repair: findStatedRestart(spec) ?? addStartTime(recovery, spec.takeover) }];
+  const incidents = platform && [{ share: 1, detection, recovery: resolveFailoverTime(recovery, spec.takeover) }];
   return [
     ...undetected,
     { ...acted, recovery: "failover", incidents, repair: sumDistributions([left, stalls.rejoin]) },

@@ -8,6 +8,7 @@ import type {
   TakeoverSpec,
 } from "../clusterSpec.js";
 import type { DisruptionClass } from "../disruption/disruptionClass.js";
+import { resolveRepairBeforeStart, resolveRepairInPlace } from "../failover/statedTimes.js";
 import type { NodeFaultId } from "../ids.js";
 import type { RestartAttemptSpec } from "./repairSpec.js";
 
@@ -102,11 +103,12 @@ export interface FaultVariantIndexRange {
  */
 export function defineFaultForFailureMode(
   mode: FailureModeSpec,
-  { rebuild, replay, autoscaling }: ClusterConfig,
+  { rebuild, replay, autoscaling, takeover }: ClusterConfig,
 ): NodeFaultDefinition {
-  const { name, disruption = "node", detection, repair, needsCrew, aroundTheClock, crews } = mode;
+  const { name, disruption = "node", detection, needsCrew, aroundTheClock, crews } = mode;
   const { recovery, incidents, restarts, passes = false } = mode;
   const inPlace = recovery === "in-place" || (rebuild !== undefined && !needsCrew);
+  const repair = inPlace && !passes ? resolveRepairInPlace(mode, takeover) : resolveRepairBeforeStart(mode, takeover);
   return {
     name,
     disruption,

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { FieldPathSegment, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import type { DistributionNotation } from "../../input/distributions/notationSchema.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
 import {
   dataRateSchema,
@@ -14,6 +15,7 @@ import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.
 import { deterministic } from "../../kernel/distributions/deterministic.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { exp } from "../../kernel/math/deterministicMath.js";
+import { addStartTime } from "../failover/statedTimes.js";
 import { countNodesInDomain, type RawFailureDomain } from "../failureDomains/sitesSection.js";
 import { type DataFields, readStatedTransfer, resolveRestoreTime } from "../restoreTime.js";
 import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../scenarioSection.js";
@@ -24,6 +26,7 @@ import {
   type SiteRecoveryStepSpec,
 } from "./recoverySpec.js";
 import {
+  buildStartStep,
   keepsReplica,
   listUsualSteps,
   RECOVERY_PLACES,
@@ -156,6 +159,8 @@ type RawStep = z.output<typeof step>;
 type Document = DataFields & {
   readonly recovery?: RawRecovery | undefined;
   readonly architecture?: string | undefined;
+  readonly takeover?: DistributionNotation | undefined;
+  readonly startTime?: DistributionNotation | undefined;
   readonly standby?: unknown;
   readonly sites?: readonly RawFailureDomain[] | undefined;
 };
@@ -300,12 +305,25 @@ function resolveSteps(
   const { recovery = {}, sites, architecture = "" } = document;
   const usualSteps = listUsualSteps(STRATEGY_BY_SECOND_SITE[design.secondSite!], recovery.declare === "automatic");
   const mayRush = sites ? isSharedWithOthers(sites) : isRented === true;
-  return resolveRecoverySteps(
-    recovery,
+  const steps = resolveRecoverySteps(
+    { ...recovery, steps: recovery.steps && withStatedFailover(recovery.steps, document) },
     { usualSteps, like: architecture, mayRush, data: readStatedTransfer(document) },
     defaults,
   );
+  const start = document.startTime === undefined ? undefined : buildDistribution(document.startTime);
+  const last = steps.findLast(isFailoverStep);
+  const stated = buildDistribution(document.takeover ?? "immediate");
+  if (last) return steps.map((one) => (one === last ? { ...one, takes: addStartTime(one.takes, { start }) } : one));
+  // The usual steps get their last one when the design is built.
+  const takes = addStartTime(stated, { start });
+  return recovery.steps && takes.mean > 0 ? [...steps, buildStartStep(takes)] : steps;
 }
+
+const isFailoverStep = ({ name }: Pick<RawStep, "name">): boolean => name === "failover";
+
+/** Gives the scenario's failover time to a failover step that has no time of its own. */
+const withStatedFailover = (steps: readonly RawStep[], { takeover }: Document): RawStep[] =>
+  steps.map((one) => (isFailoverStep(one) ? { ...one, takes: one.takes ?? takeover } : one));
 
 /** What the defaults of recovery steps depend on. */
 interface StepDefaults {

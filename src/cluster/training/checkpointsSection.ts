@@ -1,11 +1,13 @@
 import { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import type { DistributionNotation } from "../../input/distributions/notationSchema.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
 import { durationSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { runsSingleJob } from "../architectureTraits.js";
+import { addStartTime } from "../failover/statedTimes.js";
 import { defineScenarioSection } from "../scenarioSection.js";
 
 /** How a multi-node job saves its work and restarts. Times are in seconds. */
@@ -47,7 +49,7 @@ const schema = strictObjectSchema({
   restart: distributionSchema
     .optional()
     .describe(
-      "Time from all nodes being available again until the job resumes from its last checkpoint. Default: {training.restart}.",
+      "Time from all nodes being available again until the job resumes from its last checkpoint. Default: restartTime, or else {training.restart}.",
     ),
   work: durationSchema
     .optional()
@@ -56,25 +58,38 @@ const schema = strictObjectSchema({
 
 type RawCheckpoints = z.output<typeof schema>;
 
-type Document = { readonly checkpoints?: RawCheckpoints | undefined };
+type Document = {
+  readonly checkpoints?: RawCheckpoints | undefined;
+  readonly restartTime?: DistributionNotation | undefined;
+  readonly startTime?: DistributionNotation | undefined;
+};
 
 type SpecFields = { readonly checkpoints?: JobCheckpointSpec | undefined };
 
 /** The `checkpoints:` section of a scenario. */
 export const jobCheckpointsSection = defineScenarioSection({
   schema,
-  reads: ["architecture"],
-  spec({ checkpoints: raw = {} }: Document, { design, defaults }): JobCheckpointSpec | undefined {
+  reads: ["architecture", "restartTime"],
+  spec(
+    { checkpoints: raw = {}, restartTime, startTime }: Document,
+    { design, defaults },
+  ): JobCheckpointSpec | undefined {
     if (!runsSingleJob(design)) return undefined;
     const { every = "optimal", asynchronous = false, work } = raw;
     const seconds = (field: "takes" | "stall") =>
       raw[field] ?? defaults.seconds(`checkpoints.${field}`, `training.${field}`);
-    const restart = buildDistribution(raw.restart ?? defaults.law("checkpoints.restart", "training.restart"));
+    const stated = raw.restart ?? restartTime;
+    const start = stated === undefined && startTime !== undefined ? buildDistribution(startTime) : undefined;
+    const restart = addStartTime(buildDistribution(stated ?? defaults.law("checkpoints.restart", "training.restart")), {
+      start,
+    });
     const takes = seconds("takes");
     const stall = asynchronous ? seconds("stall") : takes;
     return { every, stall, lag: takes - stall, restart, work };
   },
-  findings({ checkpoints: raw }: Document, { design, listDesigns, defaults }): ValidationFinding[] {
+  findings({ checkpoints: raw, restartTime }: Document, { design, listDesigns, defaults }): ValidationFinding[] {
+    if (runsSingleJob(design) && restartTime !== undefined && !(buildDistribution(restartTime).mean > 0))
+      return [{ path: ["restartTime"], message: "must be greater than 0 for a training job", example: "5min" }];
     if (raw === undefined) return [];
     if (runsSingleJob(design)) {
       const takes = raw.takes ?? defaults.seconds("checkpoints.takes", "training.takes");

@@ -105,9 +105,6 @@ function checkWorkload(stack: RawServiceStack, name: string, service: RawStackSe
     ...(service.platform && service.platform.name !== pool.platform?.name
       ? [reject("platform", `must be the platform of its pool; ${moveToPool}, or add an architecture for a cluster`)]
       : []),
-    ...(service.takeover !== undefined && pool.platform
-      ? [reject("takeover", "has no effect, because the pool's platform sets it; use platform.settings instead")]
-      : []),
     ...checkWorkloadSize(path, service, pool),
   ];
 }

@@ -23,7 +23,7 @@ import type {
   StackPoolSpec,
 } from "../resolvedScenarioTypes.js";
 import type { RawScenario } from "../schema.js";
-import { NAMED_PRIORITIES, POOL_HOST_KEYS, type RawPool } from "./poolSchema.js";
+import { NAMED_PRIORITIES, POOL_HOST_KEYS, type RawPool, RECOVERY_KEYS } from "./poolSchema.js";
 import type { RawServiceStack, RawStackService } from "./stackSchema.js";
 import { extractServiceScenario, findNeededServices, isPoolWorkload } from "./stackSpec.js";
 
@@ -39,14 +39,17 @@ export function extractHostScenario(raw: RawScenario, name: string, pool: RawPoo
 }
 
 /** Returns a pool with the restart settings of one of its workloads. Platform settings are merged one by one. */
-export function withOwnRecovery(pool: RawPool, { platform, takeover = pool.takeover }: RawStackService): RawPool {
-  if (!platform) return { ...pool, takeover };
+export function withOwnRecovery(pool: RawPool, service: RawStackService): RawPool {
+  const { platform, takeover = pool.takeover, restartTime = pool.restartTime, startTime = pool.startTime } = service;
+  const timed = { ...pool, takeover, restartTime, startTime };
+  if (!platform) return timed;
   const settings = { ...pool.platform?.settings, ...platform.settings };
-  return { ...pool, takeover, platform: { ...pool.platform, ...platform, settings } as RawPool["platform"] };
+  return { ...timed, platform: { ...pool.platform, ...platform, settings } as RawPool["platform"] };
 }
 
 function toWorkload(service: RawStackService, isNeeded: boolean): PoolWorkload {
-  const { cores, memory, priority = 0, replicas = 1, need = 1, perHost = 1, pinnedTo, platform, takeover } = service;
+  const { cores, memory, priority = 0, replicas = 1, need = 1, perHost = 1, pinnedTo } = service;
+  const recovery = RECOVERY_KEYS.map((key) => service[key]);
   const size = { cores, memory, priority: typeof priority === "number" ? priority : NAMED_PRIORITIES[priority] };
   if (!isPoolWorkload(service)) {
     const nodes = countClusterNodes(service);
@@ -55,7 +58,7 @@ function toWorkload(service: RawStackService, isNeeded: boolean): PoolWorkload {
   return {
     ...{ ...size, replicas, need, pinnedTo },
     perHost: Math.min(perHost, replicas) > 1 ? Math.min(perHost, replicas) : undefined,
-    recovery: (platform ?? takeover) === undefined ? undefined : JSON.stringify([platform, takeover]),
+    recovery: recovery.some((value) => value !== undefined) ? JSON.stringify(recovery) : undefined,
     deploys: service.disruptions && JSON.stringify(service.disruptions),
     isPlacedLast: isNeeded ? undefined : true,
   };

@@ -15,6 +15,8 @@ export const STACK_WIDE_CLUSTER_DEFAULT_KEYS = [
   "node",
   "detection",
   "takeover",
+  "restartTime",
+  "startTime",
   "coverage",
   "manualRecovery",
   "takeoverFailed",

@@ -143,7 +143,15 @@ function buildFailureMode(
   return applyPlatformToFailureMode(scenario, own, platformFault);
 }
 
-const pickRepairFields = ({ repair, aroundTheClock, needsCrew, recovery, restarts }: FailureModeSpec) => ({
+const pickRepairFields = ({
+  repair,
+  aroundTheClock,
+  needsCrew,
+  recovery,
+  restarts,
+  isRestartStated,
+}: FailureModeSpec) => ({
+  ...(isRestartStated && { isRestartStated }),
   repair,
   aroundTheClock,
   needsCrew,

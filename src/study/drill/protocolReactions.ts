@@ -1,4 +1,5 @@
 // Translates a platform's rules for gray failures into the cuts, elections and waits that the cluster model simulates.
+
 import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
 import type { ClusterConfig } from "../../cluster/clusterConfig.js";
 import type { FaultEffect, FaultInjectionExperiment } from "../../cluster/faultInjection/injectedFault.js";
@@ -23,6 +24,7 @@ import type { ExperimentFault } from "../../scenario/drill/experimentSpec.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { findDemotionRule } from "../isolatedWrites.js";
 import { distillFault } from "../platformFaultTiming.js";
+import { listFailoverIncidents } from "../platformStatedTimes.js";
 
 const findRules = ({ platform, spec }: Scenario): GrayFailureRules | undefined =>
   platform && spec.nodes > 1 ? getGrayFailureRules(platform.name, platform.settings) : undefined;
@@ -136,7 +138,7 @@ export function findElectionTime({ platform, spec, objectives }: Scenario): Dist
   if (!platform || spec.nodes < 2 || !getPlatform(platform.name).runs.includes("majorityDecides")) return undefined;
   const times = distillFault(platform, "kill", objectives.rtoAt);
   if (typeof times === "string" || times.classes.length === 0) return undefined;
-  const parts = times.classes.map(({ share, detection, recovery }) => ({
+  const parts = listFailoverIncidents(times, spec.takeover).map(({ share, detection, recovery }) => ({
     weight: share,
     distribution: sumDistributions([detection, recovery]),
   }));

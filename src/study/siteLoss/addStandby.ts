@@ -3,6 +3,7 @@ import { buildClusterDesign, findArchitecture } from "../../architectures/regist
 import { isClusterModel } from "../../cluster/clusterModel.js";
 import type { ClusterSpec, FailureModeSpec } from "../../cluster/clusterSpec.js";
 import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
+import { addStartTime } from "../../cluster/failover/statedTimes.js";
 import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { isSeparateSiteKind } from "../../cluster/failureDomains/separateSites.js";
 import { restoreDistributionWithRetry } from "../../cluster/repair/restoreRetry.js";
@@ -95,10 +96,10 @@ const COMPARED_SHARE = 0.9;
  * abandoned if the repair ends first. A restore loses much more data, and has to promise an earlier end.
  */
 function isWorthStarting({ scenario, design }: SiteLossSubject, { phases }: Standby): boolean {
-  const { backup, classes, workingHours } = scenario.spec;
+  const { backup, classes, workingHours, takeover } = scenario.spec;
   const { outages } = sampleRecovery(phases);
   if (rebuildsServer(design)) {
-    const restore = restoreDistributionWithRetry(backup.restore, backup);
+    const restore = addStartTime(restoreDistributionWithRetry(backup.restore, backup), takeover);
     return toDistribution(outages).mean < backup.declare.mean + backup.provision.mean + restore.mean;
   }
   if (scenario.state === "stateless" || keepsReplica(scenario.siteLoss.recovery.strategy)) return true;

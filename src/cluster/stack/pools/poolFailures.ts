@@ -7,6 +7,7 @@ import { immediate } from "../../../kernel/distributions/immediate.js";
 import type { ClusterSpec, FailoverTimingVariant, FailureModeSpec, TakeoverSpec } from "../../clusterSpec.js";
 import type { DisruptionClass } from "../../disruption/disruptionClass.js";
 import { listRestartDelays, selectTrackedLimits } from "../../failover/recoveryLimitSpec.js";
+import { resolveRepairInPlace } from "../../failover/statedTimes.js";
 import type { PoolWorkload } from "./hostPool.js";
 
 /** One way in which a pool responds to the loss of a host. Its phases follow one another. */
@@ -122,10 +123,9 @@ export function describePoolFailures(
 }
 
 /** Lists the outages of one kind of crash by their rates. The platform's limit on restarts prolongs some of them. */
-function listCrashOutages(
-  { life, detection, repair, isPlatformRestart }: FailureModeSpec,
-  spec: ClusterSpec,
-): { weight: number; distribution: Distribution }[] {
+function listCrashOutages(mode: FailureModeSpec, spec: ClusterSpec): { weight: number; distribution: Distribution }[] {
+  const { life, detection, isPlatformRestart } = mode;
+  const repair = resolveRepairInPlace(mode, spec.takeover);
   const { restarts } = selectTrackedLimits(spec);
   const rate = 1 / life.mean;
   const delayed = restarts && isPlatformRestart ? listRestartDelays(restarts, rate, spec.takeover.manual.mean) : [];

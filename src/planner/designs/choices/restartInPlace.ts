@@ -1,5 +1,6 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
 import type { ClusterSpec, FailureModeSpec } from "../../../cluster/clusterSpec.js";
+import { resolveRepairInPlace } from "../../../cluster/failover/statedTimes.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
@@ -44,7 +45,9 @@ export function listFailuresFasterToRestart({ classes, takeover }: ClusterSpec):
   const manualDelay = ({ repair }: FailureModeSpec) =>
     waitsForPerson ? manual.mean : Math.min(manual.mean, repair.mean + distribution.mean);
   return (classes[0]?.modes ?? []).filter(
-    (mode) => canRestartInPlace(mode) && mode.repair.mean < distribution.mean + (1 - coverage) * manualDelay(mode),
+    (mode) =>
+      canRestartInPlace(mode) &&
+      resolveRepairInPlace(mode, takeover).mean < distribution.mean + (1 - coverage) * manualDelay(mode),
   );
 }
 
