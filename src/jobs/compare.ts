@@ -17,6 +17,7 @@ import type { DesignFromOverridesFn, SizedDesigns, WorkloadRequest } from "../st
 import { sizeForEqualWorkload } from "../study/compare/sizeForEqualWorkload.js";
 import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
 import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
+import { reportDroppedValues } from "../study/unusedInputs/reportDroppedValues.js";
 import type { JobOutcome } from "./jobOutcome.js";
 
 /** The designs to compare, and the number of copies of each that their common work takes. */
@@ -82,7 +83,8 @@ export function compareJob(
   const needsBadYears = !skipBadYears;
   const evaluate = keepSamples ? createCachingEvaluator(needsBadYears) : evaluateClusters;
   const compared = compareDesigns(contenders, solver, work, evaluate);
-  const result = { formatVersion: "1.0", ...withRecommendation(compared) };
+  const results = reportDroppedValues(contenders, compared.results);
+  const result = { formatVersion: "1.0", ...withRecommendation({ ...compared, results }) };
   const areTargetsMet = result.results.every(({ assessment }) => meetsTargets(assessment));
   return { kind: "comparison", result, areTargetsMet };
 }

@@ -18,6 +18,7 @@ import type { JobOutcome } from "./jobOutcome.js";
 import type { DesignCache } from "./plan/planJudge.js";
 import type { PlanInputs } from "./plan/siteRecovery.js";
 import { createRecoveryPlan, createStackPlanWithRecovery, markProvisionedColumns } from "./plan/siteRecovery.js";
+import { answerAndReportDroppedValues } from "./requests/rerunWithOtherValues.js";
 import { addColumnUses } from "./requests/tableAccount.js";
 
 /** The design of one cluster, the changes to a stack, or the recovery of a whole site. */
@@ -48,9 +49,10 @@ interface PlanJobOptions {
  * @param asksForRecovery whether the user has asked for that outside the scenario, for example by giving tiers.
  */
 export function choosePlanKind(
-  { scenario, inventory }: PlanInputs,
+  { scenario: given, inventory }: PlanInputs,
   asksForRecovery: boolean,
 ): { kind: PlanKind; hasRecovery: boolean } {
+  const scenario = unwrapOrThrowInputError(resolveRequestKeys(given));
   if (inventory && asksForRecovery) return { kind: "recoveryPlan", hasRecovery: true };
   if (!isStackPlanRequest(scenario)) return { kind: "plan", hasRecovery: false };
   if (asksForRecovery || statesPlaceToSurvive(scenario)) return { kind: "recoveryPlan", hasRecovery: true };
@@ -73,7 +75,9 @@ export function planJob(given: PlanJobRequest, options: PlanJobOptions = {}): Pl
     case "stackPlan":
       return planStack(request, options);
     case "recoveryPlan":
-      return planRecovery(request, options);
+      return answerAndReportDroppedValues(request.scenario, (scenario) =>
+        planRecovery({ ...request, scenario }, options),
+      );
   }
 }
 

@@ -15,6 +15,7 @@ import { analyzeInputUncertainty } from "../study/presetUncertaintyAnalysis.js";
 import { addSloAssessment, addStackSloAssessment } from "../study/slo/addSloMetricsToResult.js";
 import type { ServiceStackWithDesigns } from "../study/stack/clusterDesignsAndDomains.js";
 import { evaluateStack } from "../study/stack/evaluateStack.js";
+import { reportDroppedValues } from "../study/unusedInputs/reportDroppedValues.js";
 import type { JobOutcome } from "./jobOutcome.js";
 import type { ParsedValidScenario } from "./requests/resolveScenarioDesigns.js";
 import { resolveClusterOrStackOrThrow } from "./requests/resolveScenarioDesigns.js";
@@ -79,9 +80,10 @@ function runCluster(
     moreFollows ? withShareOfRemainingTime(solver, STEP_TIME_SHARE) : solver;
   const variants = varyDefaults && createPresetRangeVariants(subject, parsed, catalog);
   const assessesSlo = !skipSlo && subject.scenario.slo !== undefined;
-  const evaluated = evaluateDesign(subject.scenario, subject.design, leaveTimeIf(assessesSlo || varyDefaults));
+  const measured = evaluateDesign(subject.scenario, subject.design, leaveTimeIf(assessesSlo || varyDefaults));
   // With --shard, the evaluation ends the command once it has divided its runs. If it had too few to divide, this does.
   currentTaskPool.runShard?.([]);
+  const evaluated = reportDroppedValues([subject], [measured])[0]!;
   const result = {
     ...(assessesSlo ? addSloAssessment(evaluated, subject, leaveTimeIf(varyDefaults)) : evaluated),
     ...(variants && analyzeInputUncertainty(variants, evaluated, solver)),
@@ -95,7 +97,8 @@ function runStack(
   { skipSlo }: RunJobOptions,
 ): StackOutcome {
   // The search for single points of failure follows the simulation, even without an SLO.
-  const evaluated = evaluateStack(subject, withShareOfRemainingTime(solver, STEP_TIME_SHARE));
+  const measured = evaluateStack(subject, withShareOfRemainingTime(solver, STEP_TIME_SHARE));
+  const evaluated = reportDroppedValues([subject], [measured])[0]!;
   const result = skipSlo ? evaluated : addStackSloAssessment(evaluated, subject, solver);
   return { kind: "stack", result, areTargetsMet: meetsTargets(result.assessment) };
 }

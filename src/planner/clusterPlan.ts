@@ -7,7 +7,11 @@ import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../stu
 import { listDefaultPricesOfDesign } from "../study/defaultPrices.js";
 import type { ProgressCallback } from "../study/method/solverRunOptions.js";
 import { explainDowntimePricing } from "../study/modelingAssumptionNotes.js";
-import { warnOfUnusedInputs, withUncheckedTargets } from "../study/unusedInputs/findUnusedInputs.js";
+import {
+  keepDoubtsOfMetTargets,
+  warnOfUnusedInputs,
+  withUncheckedTargets,
+} from "../study/unusedInputs/findUnusedInputs.js";
 import { listBillOfMaterials } from "./advice/billOfMaterials.js";
 import { listUncoveredDisruptions } from "./advice/coverageGaps/uncoveredDisruptions.js";
 import { comparePracticesWithHardware } from "./advice/environment/practicesVersusHardware.js";
@@ -35,7 +39,7 @@ import {
 } from "./advice/explanation/planCaveats.js";
 import { findUnfencedAlternative } from "./advice/explanation/unfencedAlternative.js";
 import { warnOfUnpricedLicense } from "./advice/explanation/unpricedLicense.js";
-import { listUnusedPlanInputs } from "./advice/explanation/unusedPlanInputs.js";
+import { listUnusedPlanInputs, selectDistinctDesigns } from "./advice/explanation/unusedPlanInputs.js";
 import { describeWriteLatency } from "./advice/explanation/writeLatency.js";
 import { compareOptions } from "./advice/options/compareOptions.js";
 import { buildOfferedOptionDetails, selectOfferedOptions } from "./advice/options/selectOfferedOptions.js";
@@ -66,6 +70,7 @@ import type { CandidateEvaluator } from "./evaluation/candidateEvaluator.js";
 import { meanOrUpperBound } from "./evaluation/candidateEvaluator.js";
 import { assessCandidate, type CandidateAssessment } from "./judgment/assessCandidate.js";
 import { describeCloseCall } from "./judgment/closeCall.js";
+import { listDroppedPlanInputs } from "./request/droppedRequestValues.js";
 import { getPlanScope } from "./request/environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest, PlanRequest } from "./request/planRequest.js";
 import type { PlanRequirements } from "./request/planRequirements.js";
@@ -165,7 +170,7 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
     buildCandidateResult(candidateSet, assessment, chosen, requirements, displayed.has(assessment.candidate.id));
   const results = new Map(assessments.map((assessment) => [assessment.candidate, summarize(assessment)]));
   const losesData = [...results.values()].some(({ dataLossCost }) => dataLossCost);
-  const unused = listUnusedPlanInputs(context, considered, losesData);
+  const explained = listUnusedPlanInputs(context, considered, losesData);
   const subject = chosen?.candidate ?? considered[0];
   const defaults = reportDefaults([
     ...(context.idlePrice ? [context.idlePrice] : []),
@@ -174,6 +179,16 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
     ...(subject ? listDefaultPricesOfDesign(subject.scenario, subject.design) : []),
   ]);
   const exported = recommendation && parseExportedScenario(context, recommendation.scenario);
+  const assessment = chosen && assessRecommendation(candidateSet.evaluator, chosen, requirements, exported!);
+  const dropped = listDroppedPlanInputs(
+    context.request,
+    selectDistinctDesigns([...results.keys(), ...options.keys(), ...considered], subject).map(
+      (candidate) => () => exportCandidateScenario(context, candidate),
+    ),
+    subject?.scenario ?? context.base,
+    [...warnOfUnusedInputs(explained), ...(recommendation?.warnings ?? [])],
+  );
+  const unused = [...explained, ...keepDoubtsOfMetTargets(dropped, assessment)];
   const practices = exported ? listPracticesForProduction(context, recommendation.scenario, exported) : [];
   const measures =
     chosen && comparePracticesWithHardware(context, candidateSet, considered, chosen.candidate, practices);
@@ -192,9 +207,7 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
     services: context.services,
     asked: context.document,
     scope: getPlanScope(context),
-    assessment:
-      chosen &&
-      withUncheckedTargets(assessRecommendation(candidateSet.evaluator, chosen, requirements, exported!), unused),
+    assessment: assessment && withUncheckedTargets(assessment, unused),
     recommendation,
     ...(subject && { environment: summarizeHostingEnvironment(context, subject, chosen !== null) }),
     ...(measures && { measures }),

@@ -56,30 +56,43 @@ import { resolveSlo } from "./sloSection.js";
 import { omitSpreadOverrides } from "./spreadOverFailureDomains.js";
 import { createStackResolver, type StackResolver } from "./stack/resolveStack.js";
 import type { RawServiceStack } from "./stack/stackSchema.js";
-import { listStatedInputs } from "./statedInputs.js";
+import { listStatedInputs, type StatedInputs } from "./statedInputs.js";
+import { listStatedValues, type StatedValue } from "./statedValues.js";
 import { createScenarioVocabulary } from "./vocabulary.js";
+
+/** What a scenario was built from. */
+export interface ScenarioSource {
+  /** The normalized document, with the overrides applied. */
+  readonly document: unknown;
+  listValues(): StatedValue[];
+  /** Rebuilds the scenario from another normalized document. */
+  withDocument(document: unknown): ScenarioParseResult;
+}
+
+/** A `Scenario` must be plain data, so its source is kept here, under a part that all its copies share. */
+const sources = new WeakMap<StatedInputs, ScenarioSource>();
+
+/** Returns what a scenario was built from, if it was parsed on this thread. A cluster within a stack has no source. */
+export const findScenarioSource = ({ statedInputs }: Scenario): ScenarioSource | undefined =>
+  statedInputs && sources.get(statedInputs);
 
 /**
  * The result of parsing: a scenario with a function that locates later findings in its text, or all problems in the
  * text.
  */
 export type ScenarioParseResult =
-  | {
+  | (ScenarioSource & {
       readonly scenario: Scenario;
       readonly toProblem: (finding: ValidationFinding) => Problem;
       /** True if the scenario has `needs` and no design, so that only the planner can answer it. */
       readonly isForPlan: boolean;
-      /** The normalized document, with the overrides applied. */
-      readonly document: unknown;
-      /** Rebuilds the scenario from another normalized document. */
-      withDocument(document: unknown): ScenarioParseResult;
       /** Rebuilds the scenario with other presets without parsing the text again. */
       withPresets(catalog: PresetCatalog): ScenarioParseResult;
       /** Rebuilds the scenario with another stack, which must be valid. Only services that are new are built. */
       withStack(stack: RawServiceStack): Scenario;
       /** Finds the errors that the scenario would have with another stack, and without `needs`. */
       checkStack(stack: RawServiceStack): ValidationFinding[];
-    }
+    })
   | { readonly problems: readonly Problem[] };
 
 /**
@@ -127,7 +140,7 @@ export function findMalformedOverrides(overrides: ScenarioOverrides, catalog: Pr
 }
 
 /** What the user gave. */
-interface ScenarioSource {
+interface ScenarioText {
   readonly text: string;
   readonly fileName: string;
   readonly catalog: PresetCatalog;
@@ -136,7 +149,7 @@ interface ScenarioSource {
 /** Does the rest of `parseScenario` for a normalized document. */
 export function buildFromDocument(
   { data, overrides, spellings, problems: unreadable, warnings: ambiguities, toProblem }: NormalizedScenarioData,
-  { text, fileName, catalog }: ScenarioSource,
+  { text, fileName, catalog }: ScenarioText,
   validateSections?: SectionValidator,
 ): ScenarioParseResult {
   if (data === undefined) return { problems: redactSecretsInProblems(unreadable, text, fileName, catalog) };
@@ -152,6 +165,16 @@ export function buildFromDocument(
   const isForPlan = needs !== undefined && [architecture, drill, stack].every((other) => other === undefined);
   const statedInputs = listStatedInputs(data, overrides, spellings);
   const warnings = [...ambiguities, ...warnOfUnusedHostKeys(raw).map(toProblem)];
+  const source: ScenarioSource = {
+    document: data,
+    listValues: () => listStatedValues({ data, overrides, spellings }),
+    withDocument: (other) =>
+      buildFromDocument(
+        { data: other, overrides, spellings, problems: [], warnings: [], toProblem },
+        { text: "", fileName, catalog },
+      ),
+  };
+  sources.set(statedInputs, source);
   const buildWith = (presets: PresetCatalog): ScenarioParseResult => {
     const hosting = findCloudHosting(raw);
     const resolve = createStackResolver(raw, presets, (part) => buildScenario(part, fileName, presets));
@@ -164,12 +187,7 @@ export function buildFromDocument(
       scenario: { ...scenario, statedInputs, ...(warnings.length > 0 && { inputWarnings: warnings }) },
       toProblem,
       isForPlan,
-      document: data,
-      withDocument: (other) =>
-        buildFromDocument(
-          { data: other, overrides, spellings, problems: [], warnings: [], toProblem },
-          { text, fileName, catalog },
-        ),
+      ...source,
       withPresets(presets) {
         const others = withOwn(presets);
         const errors = checkScenarioSemantics(raw, others);

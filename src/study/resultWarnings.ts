@@ -1,6 +1,5 @@
 import type { ClusterDesign } from "../architectures/architecture.js";
 import { createArchitectureTraitsLookup } from "../architectures/registry.js";
-import { isClusterModel } from "../cluster/clusterModel.js";
 import { meanConcurrentRepairs } from "../cluster/repair/crewLoad.js";
 import type { ScenarioWarning, ScenarioWarningContext } from "../cluster/scenarioSection.js";
 import { MECHANISM_SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
@@ -16,7 +15,6 @@ import { explainUnmodeledDisruption } from "../objectives/formatRtoRpoCompliance
 import { getRecoveryTargetForDisruption, listRtoRpoTargets } from "../objectives/rtoRpoTargets.js";
 import { listModeledDisruptionClasses } from "../objectives/verdict.js";
 import { formatPlatformName } from "../platforms/productNames.js";
-import { NO_EFFECT_WARNING_CODE } from "../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
 import { formatAdjustedSetting } from "../platforms/shared/settings/validation.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { listAmbiguousInputWarnings } from "./ambiguousInputWarnings.js";
@@ -39,7 +37,6 @@ export const listPreEvaluationWarnings = (scenario: Scenario, design: ClusterDes
   ...warnOfManagedDatabaseAsCluster(scenario),
   ...warnOfRepairBacklog(scenario),
   ...warnOfUnusedSettings(scenario),
-  ...warnOfUnusedSwitchover(scenario, design),
   ...warnOfSlowDetection(scenario),
   ...warnOfUnjudgedClasses(scenario, design),
   ...warnOfNoHeadroom(scenario),
@@ -118,15 +115,10 @@ function warnOfUnusedSettings({ general, spec, platform }: Scenario): ScenarioWa
       {
         code: OVERRIDDEN_SETTING_WARNING_CODE,
         text: `the top-level ${field === "repair" ? "repair time (mttr)" : field} has no effect, because ${instead}`,
+        field,
       },
     ];
   });
-}
-
-function warnOfUnusedSwitchover({ spec }: Scenario, { model }: ClusterDesign): ScenarioWarning[] {
-  if (!spec.maintenance?.some(({ moves }) => moves) || !isClusterModel(model) || model.cluster.hasSpares) return [];
-  const text = "maintenance.moves has no effect, because there is no standby to switch over to";
-  return [{ code: NO_EFFECT_WARNING_CODE, text }];
 }
 
 function warnOfSlowDetection(scenario: Scenario): ScenarioWarning[] {

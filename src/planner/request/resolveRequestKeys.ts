@@ -7,7 +7,7 @@ import { resolveOverrideKeys } from "../../scenario/overrides/resolveKeys.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 
 /** A request to plan or to size. That for an inventory has no text. */
-interface RequestWithOverrides {
+export interface RequestWithOverrides {
   readonly text?: string;
   readonly fileName?: string;
   readonly catalog: PresetCatalog;

@@ -5,9 +5,10 @@ import { CURRENT_RELEASE } from "../../results/formatVersions.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { readStackEstimate } from "../../study/stack/estimateStack.js";
-import { withUncheckedTargets } from "../../study/unusedInputs/findUnusedInputs.js";
+import { warnOfUnusedInputs, withUncheckedTargets } from "../../study/unusedInputs/findUnusedInputs.js";
 import { listPracticesForProduction } from "../designs/environment/practicesForProduction.js";
 import { parseExportedScenario } from "../designs/exportScenario.js";
+import { listDroppedPlanInputs } from "../request/droppedRequestValues.js";
 import type { PlanRequest } from "../request/planRequest.js";
 import { evaluateCandidateChanges } from "./candidateChanges.js";
 import { createConflictTest } from "./changeConflicts.js";
@@ -134,8 +135,13 @@ export function planStackChanges(
   // In the cluster scope, the user's own figures are taken as complete.
   const practices =
     scenario.environment.scope === "cluster" ? [] : listPracticesForProduction(request, document, exported);
-  const unused = listUnusedStackPlanInputs(request, planned.query);
-  const isFullyChecked = unused.every(({ target }) => !target);
+  const explained = listUnusedStackPlanInputs(request, planned.query);
+  const designs = request.hasRecovery ? [] : [() => document, () => request.document];
+  const unused = [
+    ...explained,
+    ...listDroppedPlanInputs(request.request, designs, scenario, warnOfUnusedInputs(explained)),
+  ];
+  const isFullyChecked = unused.every(({ target, wouldMiss }) => !target && !wouldMiss?.length);
   const results = new ChangeSetResults(evaluator, isPriced, isFullyChecked);
   const assessment = best && assessed.assess(evaluator.infrastructureToday + best.cost);
   const front = findParetoFront(

@@ -7,6 +7,7 @@ import { evaluateDesignWithSolver, type ScenarioWithDesign } from "../evaluateDe
 import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
 import type { SolverRunOptions } from "../method/solverRunOptions.js";
 import { addSloAssessment } from "../slo/addSloMetricsToResult.js";
+import { reportDroppedValues } from "../unusedInputs/reportDroppedValues.js";
 import {
   type ComparedScenario,
   evaluateComparedStack,
@@ -64,7 +65,7 @@ export function runParameterSweep<Query extends ComparedScenario>(
     evaluated.push(result as ResultOf<Query>);
     progress();
   }
-  const results = warnOfUnmodeledSiteLoss(cells, evaluated).reverse();
+  const results = warnOfUnmodeledSiteLoss(cells, reportDroppedValues(cells, evaluated)).reverse();
   const points = listSweepPoints(vary).map((at, i): SweepPoint<ResultOf<Query>> => {
     const query = queries[i]!;
     if ("problems" in query) return { at, result: null, why: query.problems[0]!.message };

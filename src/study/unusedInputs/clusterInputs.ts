@@ -15,7 +15,7 @@ import { findUnusedInputs, type ReasonsForNoEffect, type UnusedInput } from "./f
 export const NO_LOAD = "no load is defined (it needs both --demand and --capacity-per-node)";
 
 /** The keys of `needs:` that a simulation reads too, for the data, its safeguards and the loss of a site. */
-const SIMULATED_NEEDS: readonly string[] = ["data", "dataLossCost", "dataValue", "safeguards", "survive"];
+export const SIMULATED_NEEDS: readonly string[] = ["data", "dataLossCost", "dataValue", "safeguards", "survive"];
 
 /** Lists the rest of `needs:` as one unused input, if the scenario of a simulation has any of it. */
 export function listUnusedNeeds(stated: StatedInputs = {}): UnusedInput[] {
@@ -131,13 +131,6 @@ function explainUnusedRecoveryFields(scenario: Scenario, design: ClusterDesign):
   };
 }
 
-/** Explains the number of repair crews, if only one thing can be broken at a time. */
-function explainUnusedCrews({ spec }: Scenario): ReasonsForNoEffect {
-  const hasParts = spec.classes.some(({ modes }) => modes.some(({ parts }) => parts.count > 1));
-  const isAlone = spec.nodes === 1 && !hasParts && !spec.storage && !spec.sites;
-  return { crews: isAlone && "a single server needs one repair at a time" };
-}
-
 /** Lists the inputs of a cluster's scenario that cannot affect its result. */
 export function listUnusedClusterInputs(scenario: Scenario, design: ClusterDesign): UnusedInput[] {
   const { architecture, objectives, spec, statedInputs } = scenario;
@@ -146,7 +139,6 @@ export function listUnusedClusterInputs(scenario: Scenario, design: ClusterDesig
   const reasons: ReasonsForNoEffect = {
     ...explainUnusedLoadFields(scenario, statedInputs),
     ...explainUnusedFailoverFields(scenario, design),
-    ...explainUnusedCrews(scenario),
     ...explainUnusedRestoreFields(scenario, statedInputs),
     ...explainUnusedRecoveryFields(scenario, design),
     ...explainUnusedQualifiers([objectives], (spec.batch ?? spec.stream) !== undefined),

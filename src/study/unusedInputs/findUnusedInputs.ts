@@ -5,6 +5,7 @@ import type { Assessment } from "../../results/assessmentSchema.js";
 import { UNCHECKED_REQUIREMENT_CODE } from "../../results/unusedInputWarnings.js";
 import { mapScopes } from "../../scenario/environment/scope.js";
 import type { StatedInput, StatedInputs } from "../../scenario/statedInputs.js";
+import { doubtAssessment } from "../assessment/doubtTargets.js";
 
 /** By the path of a field, why it cannot affect a result. It completes "because…". False if the field can. */
 export type ReasonsForNoEffect = Readonly<Record<string, string | false | undefined>>;
@@ -15,6 +16,8 @@ export interface UnusedInput extends StatedInput {
   readonly reason: string;
   /** If the field states a requirement, the name of the target that is therefore inconclusive. */
   readonly target: string | undefined;
+  /** If the field states a time, the objectives that it would miss by itself. They are therefore inconclusive. */
+  readonly wouldMiss?: readonly string[];
 }
 
 /** The fields that state a requirement, each with the name of its target in a result. */
@@ -46,15 +49,41 @@ export const findUnusedInputs = (
       : [],
   );
 
-/** Returns a warning for each unused input, those that are requirements first. */
+/** A target is named by its objective, which a class of disruption may follow: "rto node". */
+const getObjective = (target: string): string => target.split(" ")[0]!;
+
+export const isObjectiveMet = ({ targets }: Assessment, objective: string): boolean =>
+  targets.some(({ name, verdict }) => verdict === "met" && getObjective(name) === objective);
+
+/** Checks whether a time among the unused inputs would miss a target. */
+export const isInDoubt = (target: string, unused: readonly UnusedInput[]): boolean =>
+  unused.some(({ wouldMiss }) => wouldMiss?.includes(getObjective(target)));
+
+/** A target that is missed anyway is not in doubt. */
+export const keepDoubtsOfMetTargets = (
+  unused: readonly UnusedInput[],
+  assessment: Assessment | null | undefined,
+): UnusedInput[] =>
+  unused.map((input) => ({
+    ...input,
+    wouldMiss: (input.wouldMiss ?? []).filter((objective) => assessment && isObjectiveMet(assessment, objective)),
+  }));
+
+function warnOfUnusedInput({ field, name, reason, target, wouldMiss = [] }: UnusedInput): ScenarioWarning {
+  if (target) return { code: UNCHECKED_REQUIREMENT_CODE, text: `${name} was not checked, because ${reason}`, field };
+  const text = `${name} has no effect, because ${reason}`;
+  if (wouldMiss.length === 0) return { code: NO_EFFECT_WARNING_CODE, text, field };
+  const missed = wouldMiss.map((one) =>
+    one === "availability" ? "the availability target" : `the ${one.toUpperCase()}`,
+  );
+  return { code: UNCHECKED_REQUIREMENT_CODE, text: `${text}. By itself, it would miss ${missed.join(" and ")}`, field };
+}
+
+/** Returns a warning for each unused input, those that make a result inconclusive first. */
 export const warnOfUnusedInputs = (unused: readonly UnusedInput[]): ScenarioWarning[] =>
   unused
-    .toSorted((a, b) => Number(!a.target) - Number(!b.target))
-    .map(({ field, name, reason, target }) =>
-      target
-        ? { code: UNCHECKED_REQUIREMENT_CODE, text: `${name} was not checked, because ${reason}`, field }
-        : { code: NO_EFFECT_WARNING_CODE, text: `${name} has no effect, because ${reason}`, field },
-    );
+    .map(warnOfUnusedInput)
+    .sort((a, b) => Number(a.code === NO_EFFECT_WARNING_CODE) - Number(b.code === NO_EFFECT_WARNING_CODE));
 
 /** Returns an inconclusive target for each unused input that is a requirement. */
 const listUncheckedTargets = (unused: readonly UnusedInput[]): ObjectiveRow[] =>
@@ -66,7 +95,7 @@ const listUncheckedTargets = (unused: readonly UnusedInput[]): ObjectiveRow[] =>
 export const withUncheckedTargets = (assessment: Assessment, unused: readonly UnusedInput[]): Assessment => ({
   ...assessment,
   targets: [
-    ...assessment.targets,
+    ...doubtAssessment(assessment, (name) => isInDoubt(name, unused)).targets,
     ...listUncheckedTargets(unused).map((row) => ({
       ...row,
       verdict: "inconclusive" as const,

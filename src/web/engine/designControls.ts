@@ -1,14 +1,23 @@
 import { stringify } from "yaml";
+import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
 import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
-import { extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
+import {
+  createInputError,
+  extractInputProblems,
+  InputError,
+  unwrapOrThrowInputError,
+} from "../../input/diagnostics/inputError.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { getPreferredKey } from "../../input/document/synonyms.js";
 import { resolveClusterOrStackOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { evenSplitPartSize } from "../../kernel/collections.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
 import { applyScenarioOverrides, getValueAtPath } from "../../scenario/commandLineOverrides.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
+import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
+import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { getFencing } from "./diagramModel.js";
 import {
@@ -110,6 +119,7 @@ export function buildDesignControls(
     choice("fencing", "Fencing", getFencing(spec), [NONE, "self-fencing", "on"]),
     { ...field("mtbf", "MTBF of a node", "such as 2y"), value: formatInline(getStatedMtbf(cluster)) },
     field("takeover", "Failover time"),
+    field("restartTime", "Restart time"),
     field("coverage", "Failover success rate"),
     choice(
       "stalls",
@@ -130,6 +140,7 @@ export function buildDesignControls(
     field("repairContract", "Repair contract"),
     field("downtimeCost", "Downtime cost", "such as $500/min"),
     field("seed", "Random seed", "1"),
+    field(ANY_KEY, "Any other key or default", "such as failures.os.mtbf=2y"),
     ...settings.map((name) => field(`platform.settings.${name}`, `${platform?.name}: ${name}`)),
   ];
 }
@@ -235,6 +246,22 @@ function remove(block: UnvalidatedScenarioObject, [key, ...rest]: readonly strin
   if (rest.length === 0 || Object.keys(block[key] ?? {}).length === 0) delete block[key];
 }
 
+/** The control that takes `key=value`, as `--set` does. */
+const ANY_KEY = "set";
+
+/** @throws InputError */
+function setAnyKey(text: string, setting: string): string {
+  if (setting.trim() === "") return text;
+  const [, name, value] = /^\s*(?:--set\s+)?([^=]+?)\s*=(.+)$/.exec(setting) ?? [];
+  if (value === undefined)
+    throw createInputError(SET_FLAG, `${quoteValueForMessage(setting)} is not in the form key=value`);
+  const overrides = { [`platform.settings.${name}`]: value };
+  const parsed = unwrapOrThrowInputError(parseScenario(text, "", loadPresetCatalog(), overrides));
+  resolveClusterOrStackOrThrow(parsed);
+  const { expect, ...root } = parsed.document as UnvalidatedScenarioObject;
+  return serializeEditedScenario(root, text);
+}
+
 function setField(block: UnvalidatedScenarioObject, path: string, value: string): void {
   if (value.trim() === "") return remove(block, path.split("."));
   const { data, problems } = applyScenarioOverrides(block, { [path]: value });
@@ -255,6 +282,7 @@ export function applyDesignControlToScenario(
   name: string,
   value: string,
 ) {
+  if (name === ANY_KEY) return { scenario: setAnyKey(text, value), dropped: [] };
   // The expected values applied to the previous design.
   const { expect, ...root } = parseScenarioUnvalidated(text);
   const cluster: UnvalidatedScenarioObject =

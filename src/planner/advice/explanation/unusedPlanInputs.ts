@@ -159,3 +159,22 @@ export function listUnusedPlanInputs(
     ...findUnusedInputs(stated, reasons, ["needs.sites.writeWithin"]),
   ];
 }
+
+/** Selects, from the preferred candidate on, each that has an architecture, a section or a purchase that none before it has. */
+export function selectDistinctDesigns(
+  candidates: readonly PlanCandidate[],
+  preferred: PlanCandidate | undefined,
+): PlanCandidate[] {
+  const seen = new Set<string>();
+  return (preferred ? [preferred, ...candidates] : candidates).filter(
+    ({ architecture, changes, scenario, features }) => {
+      const { prices, contract, platform, siteLoss } = scenario;
+      const recovery = `${siteLoss.recovery.strategy} ${siteLoss.recovery.place}`;
+      const traits = [architecture, prices.name, contract?.name, platform?.name, recovery];
+      const { size } = seen;
+      for (const trait of [...traits, ...Object.keys(changes), ...features.map(({ kind }) => kind)])
+        seen.add(String(trait));
+      return seen.size > size;
+    },
+  );
+}

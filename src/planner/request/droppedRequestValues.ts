@@ -1,0 +1,59 @@
+// The stated values that the designs of a plan or a purchase do not depend on.
+
+import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
+import { parseScenario } from "../../scenario/parseScenario.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { listStatedValues, type StatedValue } from "../../scenario/statedValues.js";
+import {
+  createValueProbe,
+  isDroppedByAll,
+  isWarnedOf,
+  selectExaminedValues,
+  type ValueProbe,
+} from "../../study/unusedInputs/droppedValues.js";
+import { explainDroppedValues, listObjectivesMissedBy } from "../../study/unusedInputs/explainDroppedValues.js";
+import type { UnusedInput } from "../../study/unusedInputs/findUnusedInputs.js";
+import type { RawScenarioFields } from "./rawScenarioFields.js";
+import type { RequestWithOverrides } from "./resolveRequestKeys.js";
+
+/** Lists the values of a request to examine. Of a stack's services, these are the ones that flags set. */
+export const listRequestValues = ({ text = "{}", catalog, overrides }: RequestWithOverrides): StatedValue[] =>
+  selectExaminedValues(listStatedValues(parseAndNormalizeScenario(text, "", catalog, overrides))).filter(
+    ({ path, isFlag }) => isFlag || path[0] !== "stack",
+  );
+
+/** Creates the probe of a design, given as the scenario that `--out` would write. */
+export const createDesignProbe = (
+  { catalog }: RequestWithOverrides,
+  write: () => RawScenarioFields | undefined,
+): ValueProbe =>
+  createValueProbe(() => {
+    const parsed = parseScenario(JSON.stringify(write() ?? {}), "", catalog);
+    return "problems" in parsed ? undefined : parsed;
+  });
+
+/** What the planner reads itself, to build and to choose designs. A finished design need not depend on it. */
+const READ_BY_PLANNER =
+  /^(needs|replication|requests|dataLossCost|dataValue|changes|repairContracts)\b|^defaults\.(settings|safeguards|practice|rollout|licenses|hosts\.(horizon|availability)|backup\.(every|restore)$|recovery\.lag|fencing\.success)/;
+
+/**
+ * Lists the values that none of a plan's designs uses, and the times that the first one drops although they would miss a target.
+ * @param designs the recommended one first.
+ * @param recommended its scenario, with the targets of the request.
+ * @param warnings those that the plan has already.
+ */
+export function listDroppedPlanInputs(
+  request: RequestWithOverrides,
+  designs: readonly (() => RawScenarioFields)[],
+  recommended: Scenario,
+  warnings: readonly ScenarioWarning[],
+): UnusedInput[] {
+  const probes = designs.map((write) => createDesignProbe(request, write));
+  const dropped = listRequestValues(request).filter((value) => {
+    if (READ_BY_PLANNER.test(value.path.join("."))) return false;
+    if (listObjectivesMissedBy(value, recommended).length > 0) return isDroppedByAll(value, probes.slice(0, 1));
+    return !isWarnedOf(value, warnings) && isDroppedByAll(value, probes);
+  });
+  return explainDroppedValues(dropped, recommended, "the recommendation does not depend on it");
+}

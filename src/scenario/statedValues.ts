@@ -1,0 +1,78 @@
+// The single values that a user has stated, and others that could stand in their place.
+
+import type { z } from "zod";
+import { formatFieldPath } from "../input/diagnostics/inputProblem.js";
+import { getAcceptedInputShapes } from "../input/document/acceptedInputShapes.js";
+import { stepIntoSchemas } from "../input/document/keyAliases.js";
+import { getPreferredKey } from "../input/document/synonyms.js";
+import { isObject, listEntries, unique } from "../kernel/collections.js";
+import { findOverrideForPath, resolveOverridePath } from "./commandLineOverrides.js";
+import type { NormalizedScenarioData } from "./parseNormalizedDocument.js";
+import { scenarioSchema } from "./schema.js";
+import { nameOverride } from "./statedInputs.js";
+
+/** A quantity, a distribution, a boolean or one of a few words, in a normalized document. Names are none. */
+export interface StatedValue {
+  readonly path: readonly string[];
+  readonly value: unknown;
+  /** How the user set it: a flag or a path. */
+  readonly name: string;
+  readonly isFlag: boolean;
+  /** Other values, such as much larger and much smaller ones. In each list, a later one stands in if an earlier one is invalid. */
+  readonly alternatives: readonly (readonly unknown[])[];
+}
+
+const FACTORS = [
+  [30, 2, 1.1],
+  [1 / 30, 1 / 2, 0.9],
+];
+
+const NUMBER = /\d[\d,]*(?:\.\d+)?/;
+
+/** Multiplies a number, or the first one in a text. Zero counts as one. */
+function scale(value: number | string, factor: number): unknown {
+  const times = (amount: number): number => Number(((amount || 1) * factor).toPrecision(2));
+  if (typeof value === "string")
+    return value.replace(NUMBER, (digits) => `${times(Number(digits.replaceAll(",", "")))}`);
+  return Number.isInteger(value) ? (factor > 1 ? Math.ceil : Math.floor)(times(value)) : times(value);
+}
+
+/** Returns undefined for a block or a list of values. */
+function listAlternatives(
+  value: unknown,
+  schemas: readonly z.core.$ZodType[],
+  isDefault: boolean,
+): StatedValue["alternatives"] | undefined {
+  const forms = schemas.map(getAcceptedInputShapes);
+  const isTime = isDefault || forms.some(({ blocks }) => blocks.some(({ keys }) => keys.has("lognormal")));
+  if (isObject(value)) return isTime && !("size" in value || "rate" in value) ? [["11d"], ["7min"]] : undefined;
+  if (typeof value === "boolean") return [[!value]];
+  const words = unique(forms.flatMap(({ literals }) => [...literals.values()]));
+  if (words.includes(value)) return [...words, ...(isTime ? ["7min"] : [])].map((word) => [word]);
+  const isQuantity = typeof value === "number" || isDefault || forms.some(({ quantity }) => quantity);
+  if (!isQuantity || !NUMBER.test(String(value))) return [];
+  return FACTORS.map((factors) => factors.map((factor) => scale(value as number | string, factor)));
+}
+
+/** Lists the values of a document, in its order. */
+export function listStatedValues({
+  data,
+  overrides,
+  spellings,
+}: Pick<NormalizedScenarioData, "data" | "overrides" | "spellings">): StatedValue[] {
+  const visit = (value: unknown, schemas: readonly z.core.$ZodType[], path: readonly string[]): StatedValue[] => {
+    const all = listAlternatives(value, schemas, path.length === 2 && path[0] === "defaults");
+    if (!all)
+      return listEntries(value).flatMap(([key, inner]) =>
+        visit(inner, stepIntoSchemas(schemas, key).schemas, [...path, key]),
+      );
+    const alternatives = all.map((list) => list.filter((other) => other !== value)).filter((list) => list.length > 0);
+    if (alternatives.length === 0) return [];
+    const flag = findOverrideForPath(path, overrides);
+    const isWholeFlag = flag !== undefined && resolveOverridePath(flag).field.length === path.length;
+    const inFile = formatFieldPath(path.map((key) => (/^\d+$/.test(key) ? Number(key) : getPreferredKey(key))));
+    const name = isWholeFlag ? nameOverride(flag, spellings.get(flag)) : inFile;
+    return [{ path, value, name, isFlag: flag !== undefined, alternatives }];
+  };
+  return visit(data, [scenarioSchema], []);
+}

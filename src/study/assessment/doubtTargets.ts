@@ -1,0 +1,41 @@
+import type { Assessment } from "../../results/assessmentSchema.js";
+import type { RunResult } from "../../results/runResult.js";
+import { mapScopes } from "../../scenario/environment/scope.js";
+
+export type JudgedResult = Pick<RunResult, "rto" | "objectives" | "assessment"> & Partial<Pick<RunResult, "rpo">>;
+
+const doubt = <Judged extends { readonly verdict: string | null }>(judged: Judged): Judged =>
+  judged.verdict === "met" ? { ...judged, verdict: "undecided" } : judged;
+
+const doubtWithClasses = <Judged extends NonNullable<RunResult["rto" | "rpo"]>>(judged: Judged): Judged => ({
+  ...doubt(judged),
+  ...(judged.byClass && {
+    byClass: Object.fromEntries(Object.entries(judged.byClass).map(([name, own]) => [name, doubt(own)])),
+  }),
+});
+
+/** Makes some of the met targets of an assessment inconclusive, in every scope. */
+export function doubtAssessment(assessment: Assessment, isAffected: (target: string) => boolean): Assessment {
+  const lower = <Verdict>(verdict: Verdict) => (verdict === "met" ? "inconclusive" : verdict);
+  const targets = assessment.targets.map((target) =>
+    isAffected(target.name)
+      ? { ...target, verdict: lower(target.verdict), verdicts: mapScopes((scope) => lower(target.verdicts[scope])) }
+      : target,
+  );
+  return { ...assessment, targets };
+}
+
+/** Makes some of the met targets of a cluster or a stack inconclusive, wherever its result has their verdicts. */
+export function doubtTargets<Result extends JudgedResult>(
+  result: Result,
+  isAffected: (target: string) => boolean,
+): Result {
+  const { rto, rpo, objectives, assessment } = result;
+  return {
+    ...result,
+    ...(rto && isAffected("rto") && { rto: doubtWithClasses(rto) }),
+    ...(rpo && isAffected("rpo") && { rpo: doubtWithClasses(rpo) }),
+    objectives: objectives.map((row) => (isAffected(row.name) ? doubt(row) : row)),
+    assessment: doubtAssessment(assessment, isAffected),
+  };
+}

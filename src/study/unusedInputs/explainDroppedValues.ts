@@ -1,0 +1,96 @@
+// What to say about the values that a result does not depend on, and which of its verdicts they put in doubt.
+
+import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { distributionSchema } from "../../input/distributions/notationSchema.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { groupBy, sumBy, unique } from "../../kernel/collections.js";
+import { getRecoveryTargetForDisruption, listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
+import { formatPlatformName } from "../../platforms/productNames.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { StatedValue } from "../../scenario/statedValues.js";
+import { asksAboutSiteLoss } from "../siteLoss/planRecovery.js";
+import type { UnusedInput } from "./findUnusedInputs.js";
+
+/** Returns the key of a value within its cluster, or the id of a default. */
+const getKey = ({ path }: StatedValue): string =>
+  path.slice(path[0] === "stack" ? 3 : Number(path[0] === "defaults")).join(".");
+
+/** The times that are part of the outage after a server fails, and of that after a site is lost. */
+const SERVER_OUTAGE_TIME =
+  /^(detection|takeover|restartTime|startTime|fencing\.(delay|action)|volume\.(attach|detach))$|failures\.[^.]+\.detection$|failures\.application\.repair$/;
+const SITE_OUTAGE_TIME = /^recovery\.(detect|declare|leadTime|steps\.[^.]+\.takes)$/;
+const LAG = /^(replication|recovery)\.lag$/;
+
+export const isServerOutageTime = (value: StatedValue): boolean => SERVER_OUTAGE_TIME.test(getKey(value));
+
+/** Lists the objectives that a stated time would miss by itself, if it applied. */
+export function listObjectivesMissedBy(value: StatedValue, { objectives, spec }: Scenario): string[] {
+  const key = getKey(value);
+  const { data: time } = distributionSchema.safeParse(value.value);
+  if (time === undefined) return [];
+  const { mean } = buildDistribution(time);
+  const exceeds = (limit: number | undefined): boolean => limit !== undefined && mean > limit;
+  const { rto, rpo, availability, lostPlaces = [], rtoFrom } = objectives;
+  if (LAG.test(key)) return listRtoRpoTargets(rpo).some(({ seconds }) => exceeds(seconds)) ? ["rpo"] : [];
+  const isSiteTime = SITE_OUTAGE_TIME.test(key) && lostPlaces.length > 0;
+  if (!isSiteTime && !isServerOutageTime(value)) return [];
+  const classes = isSiteTime ? (["zone", "region"] as const) : (["node", "application"] as const);
+  const isTimed = rtoFrom !== "declaration" || !/(detect|detection|declare)$/.test(key);
+  const failuresPerYear = sumBy(spec.classes[0]?.modes ?? [], ({ life }) => YEAR / life.mean);
+  const allowed = isSiteTime || availability === undefined ? undefined : ((1 - availability) * YEAR) / failuresPerYear;
+  return [
+    ...(isTimed && classes.some((of) => exceeds(getRecoveryTargetForDisruption(rto, of))) ? ["rto"] : []),
+    ...(exceeds(allowed) ? ["availability"] : []),
+  ];
+}
+
+/** Returns the usual reason that a value has no effect, if it has one. It completes "because…". */
+function findReason(key: string, scenario: Scenario): string | undefined {
+  const { platform, spec, stack } = scenario;
+  if (key.startsWith("prices.")) return "that item is not on the bill";
+  if (/^(drill|experiment)\./.test(key)) return "only hasim drill reads it";
+  if (key.startsWith("recovery.") && !asksAboutSiteLoss(scenario))
+    return "nothing is recovered at another site (see --recovery-strategy)";
+  if (stack) return undefined;
+  if (key.endsWith("detection") && platform)
+    return `the settings of ${formatPlatformName(platform.name)} determine the detection time (see hasim models platforms.${platform.name})`;
+  if (key === "fencing.action" || key === "fencing.delay") return "no failover of a server here waits for it";
+  if (/^maintenance\.\d+\.moves$/.test(key)) return "there is no standby to switch over to";
+  if (key === "crews") return "no repair has to wait for another";
+  if (key === "restartTime" && spec.classes.every(({ modes }) => modes.every(({ name }) => name !== "application")))
+    return "no application crashes are modeled (--mtbf replaces them)";
+  return undefined;
+}
+
+/** Returns the path that all of these begin with. */
+function findCommonPath([first, ...others]: readonly StatedValue[]): readonly string[] {
+  const end = first!.path.findIndex((key, i) => others.some(({ path }) => path[i] !== key));
+  return end < 0 ? first!.path : first!.path.slice(0, end);
+}
+
+const MAX_NAMES = 4;
+
+/**
+ * Describes dropped values as unused inputs, one for each section and reason.
+ * @param general the reason for those that have none of their own.
+ */
+export function explainDroppedValues(
+  dropped: readonly StatedValue[],
+  scenario: Scenario | undefined,
+  general: string,
+): UnusedInput[] {
+  const explain = (value: StatedValue): string => (scenario && findReason(getKey(value), scenario)) ?? general;
+  return [...groupBy(dropped, (value) => `${value.path[0]} ${explain(value)}`).values()].map((same) => {
+    const [first, ...others] = same.map(({ name }) => name);
+    const more =
+      others.length > MAX_NAMES ? [...others.slice(0, MAX_NAMES - 1), `${others.length - MAX_NAMES + 1} more`] : others;
+    return {
+      field: findCommonPath(same).join("."),
+      name: others.length === 0 ? first! : `${first} (like ${more.join(", ")})`,
+      value: "",
+      reason: explain(same[0]),
+      target: undefined,
+      wouldMiss: unique(same.flatMap((value) => (scenario ? listObjectivesMissedBy(value, scenario) : []))),
+    };
+  });
+}

@@ -1,0 +1,143 @@
+// Whether two scenarios would have the same result, found without evaluating both.
+
+import { buildClusterDesign } from "../../architectures/registry.js";
+import { range } from "../../kernel/collections.js";
+import { memoize } from "../../kernel/memoize.js";
+import type { Model } from "../../kernel/stochasticModel.js";
+import { hashRandomWalk } from "../../solvers/randomWalk.js";
+import { annualizeItems, listInfrastructureItems } from "../annualCost.js";
+import { type ComparedScenario, isCluster } from "../compare/comparedScenario.js";
+import { buildRunResult, type ScenarioWithDesign } from "../evaluateDesign.js";
+import { replaceSpecAndReapplyPlatform } from "../forecast/removeEnvironmentOutages.js";
+import { type Measurement, measureDesign } from "../measureDesign.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../method/solverRunOptions.js";
+import { findPartitionedCluster, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
+import { getPoolFailures, listWorkloadFailures } from "../stack/pools/poolAnalysis.js";
+import { listStackCosts } from "../stack/stackCost.js";
+import { buildWorkloadTrackers } from "../workload/workloadTrackers.js";
+
+const WALKS = 48;
+
+/** A sample that is large enough to have outages to judge and to price. */
+const SHORT_RUN: SolverRunOptions = { ...DEFAULT_RUN_OPTIONS, method: "crude", maxEvents: 10_000, mttfEvents: 1 };
+
+/** The keys that repeat or describe the input, and so change with it whether it is used or not. */
+const ECHOES: ReadonlySet<string> = new Set([
+  ...["notes", "warnings", "assumptions", "defaultCounts", "notModelled", "understood", "settingChanges", "layout"],
+  ...["scenario", "otherSpec", "withPartitions", "definition", "asked"],
+]);
+
+/** Writes a result, or a part of one, without what merely repeats the input. */
+export const serializeWithoutEchoes = (value: unknown): string =>
+  JSON.stringify(value, (key, inner) => (ECHOES.has(key) ? undefined : inner));
+
+/** Creates a comparison by one aspect. A scenario that is compared with many others is described once. */
+function compareBy<Subject extends object>(
+  describe: (subject: Subject) => unknown,
+): (a: Subject, b: Subject) => boolean {
+  const getText = memoize((subject: Subject) => serializeWithoutEchoes(describe(subject)), new WeakMap());
+  return (a, b) => getText(a) === getText(b);
+}
+
+const getWalks = memoize((model: Model) => memoize((walk: number) => hashRandomWalk(model, walk)), new WeakMap());
+
+const behaveAlike = (a: Model | undefined, b: Model | undefined, walks = WALKS): boolean =>
+  a && b ? range(walks).every((walk) => getWalks(a)(walk) === getWalks(b)(walk)) : a === b;
+
+/** Returns the model of the other scopes, which has the environment's sites and partitions or lacks them. */
+const getOtherModel = memoize(({ scenario }: ScenarioWithDesign): Model | undefined => {
+  const { otherSpec } = scenario.environment;
+  return (
+    otherSpec &&
+    buildClusterDesign(scenario.architecture, replaceSpecAndReapplyPlatform(scenario, otherSpec).spec).model
+  );
+}, new WeakMap());
+
+const haveSameTermsAndCosts = compareBy(({ scenario, design }: ScenarioWithDesign) => {
+  const { objectives, slo, downtimeCost, slaCredit, environment, spec } = scenario;
+  const { checkpoints, stream, batch, requests, pattern, load } = spec;
+  // Trackers read the workload while the model runs.
+  const inDrill = scenario.experiment && [requests, load];
+  const workload = buildWorkloadTrackers(scenario, design).length > 0 && [
+    checkpoints,
+    stream,
+    batch,
+    requests,
+    pattern,
+    load,
+  ];
+  return [
+    objectives,
+    slo,
+    downtimeCost,
+    slaCredit,
+    environment,
+    workload,
+    inDrill,
+    annualizeItems(listInfrastructureItems(scenario, design)),
+  ];
+});
+
+/** For each cluster, a comparison by the results that follow from one short simulation of it. */
+const getResultComparison = memoize((base: ScenarioWithDesign) => {
+  const choice = { method: "crude", sampling: "crude", why: "" } as const;
+  const measurement: Measurement = measureDesign(choice, { ...base.scenario, seed: "1" }, base.design, SHORT_RUN);
+  return compareBy(({ scenario, design }: ScenarioWithDesign) => {
+    // The models of the other scopes have been compared, so they need no simulation.
+    const environment = {
+      ...scenario.environment,
+      ...(scenario.environment.scope === "cluster" && { otherSpec: undefined }),
+    };
+    const result = buildRunResult({ ...scenario, environment }, design, measurement, SHORT_RUN);
+    return [result, result.warnings.map(({ code }) => code)];
+  });
+}, new WeakMap());
+
+/** Compares the quickest aspects first. If the models are alike, one sample serves both. */
+function areClustersAlike(base: ScenarioWithDesign, other: ScenarioWithDesign, ignoresEnvironment: boolean): boolean {
+  const isBare = base.scenario.environment.scope === "cluster";
+  const [before, after] = [base, other].map(
+    (one) => (ignoresEnvironment && !isBare && getOtherModel(one)) || one.design.model,
+  );
+  return (
+    behaveAlike(before, after, 1) &&
+    haveSameTermsAndCosts(base, other) &&
+    behaveAlike(before, after, WALKS / 8) &&
+    getResultComparison(base)(base, other) &&
+    behaveAlike(before, after) &&
+    (ignoresEnvironment || behaveAlike(getOtherModel(base), getOtherModel(other)))
+  );
+}
+
+/** Compares all of two stacks but their clusters. */
+const haveSameFrame = compareBy((query: ServiceStackWithDesigns) => {
+  const { objectives, slo, downtimeCost, slaCredit, dataLossCost, dataValue, environment } = query.scenario;
+  const pools = query.stack.pools?.map((pool) => [getPoolFailures(pool.scenario), listWorkloadFailures(pool)]);
+  const costs = listStackCosts(query).map(({ perYear }) => perYear);
+  return [objectives, slo, downtimeCost, slaCredit, dataLossCost, dataValue, environment, query.stack, pools, costs];
+});
+
+function areStacksAlike(base: ServiceStackWithDesigns, other: ServiceStackWithDesigns): boolean {
+  if (!haveSameFrame(base, other)) return false;
+  return base.clusters.every((cluster, member) => {
+    const [own, changed] = [base, other].map(({ stack }) => stack.members[member]!.own);
+    if (own?.kind !== "cluster" || changed?.kind !== "cluster" || own.definition === changed.definition) return true;
+    if (base.clusters.indexOf(cluster) < member && other.clusters.indexOf(other.clusters[member]!) < member)
+      return true;
+    const [before, after] = [base, other].map((query) => findPartitionedCluster(query, member)?.design.model);
+    return areClustersAlike(cluster!, other.clusters[member]!, false) && behaveAlike(before, after);
+  });
+}
+
+/**
+ * Checks whether two clusters or two stacks have the same models, costs and targets, and are judged alike.
+ * @param ignoresEnvironment leaves out the sites and partitions that a cluster's environment adds.
+ */
+export function leadToSameResult(
+  base: ComparedScenario,
+  other: ComparedScenario,
+  ignoresEnvironment: boolean,
+): boolean {
+  if (isCluster(base)) return isCluster(other) && areClustersAlike(base, other, ignoresEnvironment);
+  return !isCluster(other) && areStacksAlike(base, other);
+}

@@ -1,0 +1,56 @@
+import type { ClusterOrStackResult } from "../../results/comparableResult.js";
+import type { StackResult } from "../../results/serviceStackResult.js";
+import { findScenarioSource } from "../../scenario/parseScenario.js";
+import type { StatedValue } from "../../scenario/statedValues.js";
+import { doubtTargets } from "../assessment/doubtTargets.js";
+import type { ComparedScenario } from "../compare/comparedScenario.js";
+import { createValueProbe, isDroppedByAll, isWarnedOf, selectExaminedValues } from "./droppedValues.js";
+import { explainDroppedValues, isServerOutageTime, listObjectivesMissedBy } from "./explainDroppedValues.js";
+import { isInDoubt, isObjectiveMet, keepDoubtsOfMetTargets, warnOfUnusedInputs } from "./findUnusedInputs.js";
+
+/** Each value of a stack takes rebuilding all its services. Beyond the values of flags, this many are rebuilt. */
+const MAX_REBUILT_SERVICES = 200;
+
+/** A larger sweep is examined only for times that would miss a target. */
+const MAX_DESIGNS = 32;
+
+/** Lists the values of a scenario to examine. In a stack, these are the shared ones and the times of its outages. */
+function listValues({ scenario }: ComparedScenario): StatedValue[] {
+  const values = selectExaminedValues(findScenarioSource(scenario)?.listValues() ?? []);
+  if (!scenario.stack) return values;
+  const inFile = values.filter((value) => !value.isFlag && (value.path[0] !== "stack" || isServerOutageTime(value)));
+  return [
+    ...values.filter(({ isFlag }) => isFlag),
+    ...inFile.slice(0, MAX_REBUILT_SERVICES / scenario.stack.members.length),
+  ];
+}
+
+/**
+ * Warns of the stated values that none of these scenarios uses. Where one of them drops a time that would by itself miss a
+ * target, that target is no longer met.
+ * @param results one for each scenario.
+ */
+export function reportDroppedValues<Result extends ClusterOrStackResult | StackResult>(
+  subjects: readonly ComparedScenario[],
+  results: readonly Result[],
+): Result[] {
+  const probes = subjects.map(({ scenario }) => createValueProbe(() => findScenarioSource(scenario)));
+  return results.map((result, i) => {
+    const { scenario } = subjects[i]!;
+    const isDecisive = (value: StatedValue): boolean =>
+      listObjectivesMissedBy(value, scenario).some((objective) => isObjectiveMet(result.assessment, objective));
+    const dropped = listValues(subjects[i]!).filter((value) =>
+      isDecisive(value)
+        ? probes[i]!(value) === "dropped"
+        : probes.length <= MAX_DESIGNS && !isWarnedOf(value, result.warnings) && isDroppedByAll(value, probes),
+    );
+    if (dropped.length === 0) return result;
+    const general = "nothing in this design depends on it";
+    const unused = keepDoubtsOfMetTargets(explainDroppedValues(dropped, scenario, general), result.assessment);
+    const others = result.warnings.filter((warning) => unused.every(({ field }) => field !== warning.field));
+    return {
+      ...doubtTargets(result, (name) => isInDoubt(name, unused)),
+      warnings: [...warnOfUnusedInputs(unused), ...others],
+    };
+  });
+}
