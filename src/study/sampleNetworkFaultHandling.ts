@@ -1,5 +1,5 @@
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import { resolveFailoverTime } from "../cluster/failover/statedTimes.js";
+import { resolveFailoverTime, type StatedTimes } from "../cluster/failover/statedTimes.js";
 import { createVolumeMoveDelayAdder } from "../cluster/failover/volumeMoveDelay.js";
 import { createSingleRackNetwork } from "../cluster/membership/membershipConfig.js";
 import {
@@ -68,13 +68,21 @@ export function sampleNetworkFaultTiming(
   const sample = (kind: NodeDisconnectionKind) =>
     getOrCompute(timingCache, JSON.stringify([cacheKey, kind]), () => derivePartitionResponseTiming(models(kind)));
   const withVolume = createVolumeMoveDelayAdder(spec);
-  const resolve = (recovery: Distribution) => withVolume(resolveFailoverTime(recovery, spec.takeover));
+  const { kind: main } = faults[0]!;
+  const timing = sample(main);
+  const times: StatedTimes = faults.some(({ kind }) => sample(kind).failsOver) ? spec.takeover : {};
+  const resolve = (recovery: Distribution) => withVolume(resolveFailoverTime(recovery, times));
+  const resolveTimeline = (timeline: PartitionFailoverTiming): PartitionFailoverTiming => ({
+    ...timeline,
+    // A stated failover time begins at detection, so it includes the wait for the point of no return.
+    ...(times.stated && !timeline.commitsFirst && { second: undefined }),
+    recovery: resolve(timeline.recovery),
+  });
   const timelines: PartitionFailoverTiming[][] = [];
   const addTimelines = (set: readonly PartitionFailoverTiming[]): number =>
-    timelines.push(set.map((timeline) => ({ ...timeline, recovery: resolve(timeline.recovery) }))) - 1;
+    timelines.push(set.map(resolveTimeline)) - 1;
 
   // A kind of cut that does not occur is not sampled.
-  const { kind: main } = faults[0]!;
   for (const kind of NODE_DISCONNECTION_KINDS)
     addTimelines(sample(faults.some((fault) => fault.kind === kind) ? kind : main).timelines);
   const durations = new Map(
@@ -95,7 +103,6 @@ export function sampleNetworkFaultTiming(
     outcomes: outcomes[kind](JSON.stringify(wire.repair)),
   }));
 
-  const timing = sample(main);
   const [only, another] = timelines[NODE_DISCONNECTION_KINDS.indexOf(main)]!;
   const recovery = another ? resolve(timing.recovery) : only!.recovery;
   return {

@@ -1,3 +1,4 @@
+import { applyStatedTimes, describeStatedTimes, type TrialTimes } from "./statedTimesInDrill.js";
 import { warnIfNeverWorks } from "../../cluster/disruption/neverWorksSection.js";
 import { ObserverEventKind } from "../../cluster/nodeRolesAndEventKinds.js";
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
@@ -41,13 +42,7 @@ const UNCHECKED_RPO_WARNING: ScenarioWarning = {
   field: "objectives.rpo",
 };
 
-/** Times in seconds from the fault, per trial; +Infinity if the event never occurred. */
-interface DrillTrials {
-  readonly detected: Float64Array;
-  readonly restored: Float64Array;
-  /** The seconds for which the service was down. */
-  readonly down: Float64Array;
-  readonly reached: Float64Array;
+interface DrillTrials extends TrialTimes {
   /** The number of trials in which another node took over. */
   readonly failovers: number;
   /** The number of trials in which the faulted node kept the service. */
@@ -68,7 +63,7 @@ export function simulatePlatformDrill(
   progress: ProgressCallback = () => {},
 ): PlatformDrillResult {
   const cluster = describeDrilledCluster(scenario, drill);
-  const simulated = runTrials(scenario.seed, drill, progress);
+  const simulated = applyStatedTimes(scenario, drill, runTrials(scenario.seed, drill, progress));
   const { neverWorks = cluster && explainTooFewNodes(cluster), takeover } = scenario.spec;
   const isManual = takeover.coverage === 0 && simulated.failovers > 0;
   const staysDown = isManual || (cluster && !survivesFault(cluster, drill));
@@ -122,7 +117,7 @@ export function simulatePlatformDrill(
     trials: { count: drill.trials, ...times },
     histogram: buildLinearHistogram(trials.restored.slice().sort(), BINS),
     ...reportDefaults(drill.assumptions),
-    notes: listNotes(scenario, drill),
+    notes: [...listNotes(scenario, drill), ...describeStatedTimes(scenario, drill)],
   };
 }
 
@@ -151,7 +146,7 @@ const MANUAL_FAILOVER_WARNING: ScenarioWarning = {
 /** Keeps the service down in every trial, because it did not work before the fault either. */
 function neverRecover(trials: DrillTrials): DrillTrials {
   const never = trials.restored.map(() => Number.POSITIVE_INFINITY);
-  return { detected: never, restored: never, reached: never, down: never, failovers: 0, riddenOut: 0 };
+  return { ...trials, detected: never, restored: never, reached: never, down: never, failovers: 0, riddenOut: 0 };
 }
 
 /** Delays each recovery until the faulted node is back, because the other nodes cannot serve without it. */
@@ -206,7 +201,7 @@ function runTrials(seed: string, drill: DrillSpec, progress: ProgressCallback): 
     (from, count) => runTrialsTask(seeded, from, count),
     progress,
   );
-  const times = (field: "detected" | "restored" | "reached" | "down") => {
+  const times = (field: keyof TrialTimes) => {
     const all = new Float64Array(drill.trials);
     for (const [i, block] of blocks.entries()) all.set(block[field], i * blocks[0]![field].length);
     return all;
@@ -217,6 +212,7 @@ function runTrials(seed: string, drill: DrillSpec, progress: ProgressCallback): 
     restored: times("restored"),
     reached: times("reached"),
     down: times("down"),
+ kept: times("kept"),
     failovers: count("failovers"),
     riddenOut: count("riddenOut"),
   };
@@ -235,7 +231,7 @@ const runTrialsTask = registerTaskFunction(
     const { drill } = seeded;
     const simulation = getSimulation(seeded);
     const times = () => new Float64Array(trials);
-    const [detected, restored, reached, down] = [times(), times(), times(), times()];
+    const [detected, restored, reached, down, kept] = [times(), times(), times(), times(), times()];
     const inPlace = getPlatform(drill.platform).inPlace?.includes(drill.fault) ?? false;
     let failovers = 0;
     let riddenOut = 0;
@@ -245,6 +241,7 @@ const runTrialsTask = registerTaskFunction(
       restored[trial] = nanToInfinity(incident.restored);
       reached[trial] = nanToInfinity(incident.reached);
       down[trial] = incident.down;
+      kept[trial] = Number(incident.kept);
       if (incident.kept) riddenOut++;
       if (!inPlace && !incident.kept && restored[trial]! < Number.POSITIVE_INFINITY) failovers++;
       if (reached[trial] === Number.POSITIVE_INFINITY && simulation.due < Number.POSITIVE_INFINITY) {
@@ -253,7 +250,7 @@ const runTrialsTask = registerTaskFunction(
         );
       }
     }
-    return { detected, restored, reached, down, failovers, riddenOut };
+    return { detected, restored, reached, down, kept, failovers, riddenOut };
   },
 );
 
