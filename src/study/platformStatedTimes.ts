@@ -1,5 +1,4 @@
 // Puts the times that a scenario states in the place of a platform's own.
-import { createArchitectureTraitsLookup } from "../architectures/registry.js";
 import type { ClusterSpec, FailoverTimingVariant, FailureModeSpec, TakeoverSpec } from "../cluster/clusterSpec.js";
 import { addStartTime, resolveFailoverTime } from "../cluster/failover/statedTimes.js";
 import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
@@ -13,6 +12,7 @@ import type {
   FaultNeverDetected,
 } from "../solvers/simulation/drill/failoverTimeDistributions.js";
 import { distillFault, launchesNodes, meanIncidentTime } from "./platformFaultTiming.js";
+import { findStatedRerouting } from "./statedRerouting.js";
 
 /** Returns the time to restart the application, if the scenario states it. */
 export const findStatedRestart = ({ classes }: ClusterSpec): Distribution | undefined =>
@@ -48,22 +48,17 @@ export function addClientDelayToStatedTimes(scenario: Scenario, platform: Resolv
   return { ...scenario, spec: { ...spec, takeover, classes } };
 }
 
-/**
- * Returns a platform's times for a fault. Where all nodes share the load, no work moves: the failover is the rerouting of
- * the failed node's clients, which the model does on detection. A stated failover time therefore delays that.
- */
+/** Returns a platform's times for a fault, with any stated time to reroute clients as part of the detection. */
 export function distillWithRerouting(
-  { architecture, spec, objectives }: Scenario,
+  scenario: Scenario,
   platform: ResolvedPlatform,
   fault: FaultKind,
 ): FailoverTimeDistributions | FaultNeverDetected {
-  const times = distillFault(platform, fault, objectives.rtoAt);
-  const { stated } = spec.takeover;
+  const times = distillFault(platform, fault, scenario.objectives.rtoAt);
+  const stated = findStatedRerouting(scenario);
   if (!stated || typeof times === "string") return times;
   const protocol = getPlatform(platform.name);
-  const staysOnNode = protocol.inPlace?.includes(fault) && !launchesNodes(protocol);
-  const reroutes = createArchitectureTraitsLookup(architecture).design.sharesLoad || launchesNodes(protocol);
-  if (staysOnNode || !reroutes) return times;
+  if (protocol.inPlace?.includes(fault) && !launchesNodes(protocol)) return times;
   const detection = sumDistributions([times.detection, stated]);
   return { ...times, detection, classes: times.classes.map((incident) => ({ ...incident, detection })) };
 }

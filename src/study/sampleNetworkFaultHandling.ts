@@ -10,6 +10,7 @@ import {
 } from "../cluster/membership/platformPartitions/partitionBehavior.js";
 import type { NetworkElementFailureSpec, NetworkSpec } from "../cluster/network/networkSpec.js";
 import type { PartitionKind } from "../cluster/network/partitionKindsAndSides.js";
+import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import { BoundedCache, getOrCompute, memoize } from "../kernel/memoize.js";
 import type { FaultKind } from "../platforms/platformFailoverModel.js";
@@ -24,6 +25,7 @@ import {
   type PartitionResponseTiming,
   splitPartitionsByFailover,
 } from "../solvers/simulation/drill/platformPartitionResponse.js";
+import { findStatedRerouting } from "./statedRerouting.js";
 
 /** A network fault that can occur in a scenario. */
 export interface NetworkFault {
@@ -59,10 +61,11 @@ const resumptionCache = new BoundedCache<PlatformPartitionBehavior["resumption"]
  * @param faults must not be empty.
  */
 export function sampleNetworkFaultTiming(
-  { spec, objectives }: Scenario,
+  scenario: Scenario,
   platform: ResolvedPlatform,
   faults: readonly NetworkFault[],
 ): Timing {
+  const { spec, objectives } = scenario;
   const cacheKey = [platform.name, platform.settings, objectives.rtoAt];
   const models = (kind: NodeDisconnectionKind) => buildIncidentModels(platform, objectives.rtoAt, kind);
   const sample = (kind: NodeDisconnectionKind) =>
@@ -72,8 +75,10 @@ export function sampleNetworkFaultTiming(
   const timing = sample(main);
   const times: StatedTimes = faults.some(({ kind }) => sample(kind).failsOver) ? spec.takeover : {};
   const resolve = (recovery: Distribution) => withVolume(resolveFailoverTime(recovery, times));
+  const rerouting = findStatedRerouting(scenario);
   const resolveTimeline = (timeline: PartitionFailoverTiming): PartitionFailoverTiming => ({
     ...timeline,
+    ...(rerouting && timeline.first && { first: sumDistributions([timeline.first, rerouting]) }),
     // A stated failover time begins at detection, so it includes the wait for the point of no return.
     ...(times.stated && !timeline.commitsFirst && { second: undefined }),
     recovery: resolve(timeline.recovery),

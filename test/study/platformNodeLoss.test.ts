@@ -9,7 +9,6 @@ nodes: 3
 pods: {count: 1, perNode: 4, need: 1}
 node: {failures: {hardware: {life: {exponential: 1000000000h}}}}
 coverage: 100%
-takeover: 1s
 detection: 1s
 manualRecovery: 1h
 objectives: {rtoAt: server}
@@ -64,7 +63,7 @@ it("planned work moves a node's workload the way the platform does", { tags: "de
   expectMedian({ ...moved, outageDuration: duration }, 20);
   expect(duration!.max).toBeLessThanOrEqual(30);
   // Redis Cluster has no graceful stop.
-  expect(evaluate(`${NODES}${work}\nplatform: {name: redis-cluster}`).outageDuration!.max).toBe(1);
+  expect(evaluate(`${NODES}${work}\ntakeover: 1s\nplatform: {name: redis-cluster}`).outageDuration!.max).toBe(1);
   // vSphere migrates machines live.
   expect(evaluate(`${NODES}${work}\nplatform: {name: vsphere}`).outageDuration).toBeNull();
 });

@@ -1,4 +1,3 @@
-import { applyStatedTimes, describeStatedTimes, type TrialTimes } from "./statedTimesInDrill.js";
 import { warnIfNeverWorks } from "../../cluster/disruption/neverWorksSection.js";
 import { ObserverEventKind } from "../../cluster/nodeRolesAndEventKinds.js";
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
@@ -35,6 +34,7 @@ import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
 import { explainTooFewNodes, hasSeparateClusters, toPlatformCluster, warnOfVotesAndCopies } from "../platformQuorum.js";
 import { warnOfNoOpClientSettings } from "./noOpClientSettings.js";
 import { runTrialsInParallelBatches } from "./parallelTrials.js";
+import { applyStatedTimes, describeStatedTimes, type TrialTimes } from "./statedTimesInDrill.js";
 
 const UNCHECKED_RPO_WARNING: ScenarioWarning = {
   code: NO_EFFECT_WARNING_CODE,
@@ -212,7 +212,7 @@ function runTrials(seed: string, drill: DrillSpec, progress: ProgressCallback): 
     restored: times("restored"),
     reached: times("reached"),
     down: times("down"),
- kept: times("kept"),
+    kept: times("kept"),
     failovers: count("failovers"),
     riddenOut: count("riddenOut"),
   };

@@ -41,7 +41,11 @@ function selectStatedRecovery({ spec }: Scenario, { platform, fault }: DrillSpec
 }
 
 /** Returns the trials of a drill with the scenario's own times. Trials without an outage or a recovery stay as they are. */
-export function applyStatedTimes<Trials extends TrialTimes>(scenario: Scenario, drill: DrillSpec, trials: Trials): Trials {
+export function applyStatedTimes<Trials extends TrialTimes>(
+  scenario: Scenario,
+  drill: DrillSpec,
+  trials: Trials,
+): Trials {
   const recoveries = [false, true].map((isKept) => selectStatedRecovery(scenario, drill, isKept));
   const random = new NamedRandomStreams(deriveRngKeyFromSeed(scenario.seed), ["stated times"]).stream(0);
   const [restored, reached, down] = [trials.restored.slice(), trials.reached.slice(), trials.down.slice()];
@@ -65,7 +69,9 @@ export function applyStatedTimes<Trials extends TrialTimes>(scenario: Scenario, 
 export function describeStatedTimes(scenario: Scenario, drill: DrillSpec): string[] {
   const { afterDetection, start } = selectStatedRecovery(scenario, drill, false);
   const kind = afterDetection === scenario.spec.takeover.stated ? "failover" : "restart";
-  const clients = describesClients(drill) ? "" : " Without clients.* settings, it includes the recovery of the clients.";
+  const clients = describesClients(drill)
+    ? ""
+    : " Without clients.* settings, it includes the recovery of the clients.";
   return [
     ...(afterDetection ? [`The scenario's ${kind} time replaces the platform's time after detection.${clients}`] : []),
     ...(start ? ["The time to recover includes the application's start (startTime)."] : []),

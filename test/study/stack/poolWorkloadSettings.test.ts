@@ -115,7 +115,6 @@ describe("a cluster on a pool", () => {
 
 it.each([
   ["hosts: 3", "platform: kubernetes", "a.platform: must be the platform of its pool"],
-  ["platform: kubernetes", "failover: 1min", "has no effect, because the pool's platform sets it"],
   [
     "platform: kubernetes",
     "platform: {name: kubernetes, settings: {toleration: 1.5s}}",

@@ -19,7 +19,7 @@ export function explainDataSafeguardAssumptions({
     included.some(({ text }) => text === SELF_FENCING_LABEL) &&
       "Self-fencing means that the primary stops writing as soon as it loses quorum, as with a leader lease or DRBD quorum.",
     changes.takeover !== undefined &&
-      `Failover to a running replica is assumed to take ${formatDuration(scenario.spec.takeover.law.mean)} on average. Set --failover-time to change that.`,
+      `Failover to a running replica is assumed to take ${formatDuration(scenario.spec.takeover.law.mean)} on average${scenario.spec.takeover.start ? ", with the application's start" : ""}. Set --failover-time to change that.`,
     scenario.spec.backup.data.isSizeAssumed &&
       included.some(({ name }) => name !== "fencing") &&
       "Storage and backup are priced for 1 TB of data per service. Set --data-size to change that.",
