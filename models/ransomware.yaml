@@ -12,7 +12,7 @@ silentCorruption:
   rebuild: {value: {lognormal: {mean: 7d, sigma: 0.6}}, low: {lognormal: {mean: 2d, sigma: 0.6}}, high: {lognormal: {mean: 30d, sigma: 0.6}}, grade: assumed, source: "time to set up the service again without its data"}
 backup:
   retention: {value: 30d, kind: choice, grade: assumed, source: "a month of nightly backups"}
-  dailyChange: {value: 2%, grade: assumed, source: "each day of retention stores the data that changed on that day, in addition to one full copy"}
+  dailyChange: {value: 5%, grade: assumed, source: "the same as recovery.dailyChange. Each day of retention stores the data that changed on that day, in addition to one full copy"}
   immutable:
     retention: {value: 90d, kind: choice, grade: assumed, source: "a quarter of a year, which outlasts nine in ten ransomware dwell times"}
 dataValue:

@@ -125,7 +125,7 @@ export async function importAsScenario(
   const appliesToStack = Object.keys(readScenarioOverrides(flags)).every(
     (path) =>
       STACK_SCENARIO_TOP_LEVEL_KEYS.includes(path.split(".")[0]!) ||
-      (isRecovery && /^(?:platform\.settings\.)?(?:recovery|backup|prices)\./.test(path)),
+      (isRecovery && /^(?:platform\.settings\.)?(?:recovery|backup|prices|needs)\./.test(path)),
   );
   // A plan covers the whole of a repository, but only one service of named files.
   const isWhole =

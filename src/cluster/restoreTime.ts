@@ -45,11 +45,15 @@ export const restoreSchema = createDerivedDurationSchema("restore", {
 type RawRestore = z.output<typeof restoreSchema>;
 
 /** The fields of `needs.data`. */
-type StatedData = { readonly [Key in "size" | "restoreRate" | "writeRate" | "dailyChange"]?: number | undefined };
+type StatedData = {
+  readonly [Key in "size" | "restoreRate" | "writeRate" | "dailyChange" | "link" | "reduction"]?: number | undefined;
+};
 
 /** The fields of a scenario that describe its data. */
 export interface DataFields extends WritePatternFields {
-  readonly backup?: (RawBackupSchedule & { readonly restore?: RawRestore | undefined }) | undefined;
+  readonly backup?:
+    | (RawBackupSchedule & Pick<StatedData, "dailyChange"> & { readonly restore?: RawRestore | undefined })
+    | undefined;
   readonly dataSize?: number | undefined;
   readonly needs?: (WritePatternFields["needs"] & { readonly data?: StatedData | undefined }) | undefined;
   readonly storage?: { readonly count?: number | undefined } | undefined;
@@ -71,6 +75,10 @@ export function readStatedTransfer({ backup, dataSize, needs }: DataFields, part
   return { size: total && total / parts, rate: needs?.data?.restoreRate ?? rate };
 }
 
+/** Returns the share of the data that is written each day, if either key states it. */
+export const readStatedDailyChange = ({ needs, backup }: DataFields): number | undefined =>
+  needs?.data?.dailyChange ?? backup?.dailyChange;
+
 /**
  * Resolves the size, the restore rate and the writes of a cluster's data. Only their uses count as assumptions.
  * @param forWrites records the defaults of the writes.
@@ -81,7 +89,6 @@ export function resolveData(
   forWrites = presets,
 ): DataSpec {
   const { size, rate } = readStatedTransfer(document);
-  const { writeRate, dailyChange } = document.needs?.data ?? {};
   const bytes = size ?? presets.data("backup.dataSize") * (document.storage?.count ?? 1);
   return {
     size: bytes,
@@ -89,8 +96,10 @@ export function resolveData(
     restoreRate: rate ?? presets.dataRate("backup.restoreRate"),
     isRateAssumed: rate === undefined,
     writeRate:
-      writeRate ??
-      (bytes * (dailyChange ?? forWrites.fraction("needs.data.dailyChange", "recovery.dailyChange"))) / DAY,
+      document.needs?.data?.writeRate ??
+      (bytes *
+        (readStatedDailyChange(document) ?? forWrites.fraction("needs.data.dailyChange", "recovery.dailyChange"))) /
+        DAY,
     writePattern: resolveWritePattern(document, forWrites),
   };
 }

@@ -16,6 +16,14 @@ export const disasterRecoverySchema = z
       .exactOptional()
       .describe("True if nodes at other places keep the data, but have no quorum or too little capacity."),
     assumesThirdSite: z.boolean().exactOptional().describe("True if a witness without a place is taken to survive."),
+    slowLink: z
+      .object({
+        bitsPerSecond: numberSchema,
+        averageBitsPerSecond: numberSchema,
+        delay: numberSchema.nullable().describe("Seconds that it adds to dataLoss; null if the copy never catches up."),
+      })
+      .exactOptional()
+      .describe("Present if the copy falls behind on the link of needs.data.link."),
     share: numberSchema.describe("The share of losses that recoveryTime and the lag of a replica cover."),
     recoveryTime: numberSchema.nullable().describe("Seconds until the service is back; null for none."),
     dataLoss: numberSchema.nullable().describe("Seconds of writes that are lost; null for none."),
@@ -30,7 +38,7 @@ export const disasterRecoverySchema = z
       .describe("Absent if no data is recovered."),
     link: z
       .object({
-        averageBitsPerSecond: numberSchema.describe("The writes, or the daily change."),
+        averageBitsPerSecond: numberSchema.describe("The writes, or the daily change, after data reduction."),
         bitsPerSecond: numberSchema,
         firstCopyTime: numberSchema.describe("Seconds to copy all data once, beside the writes."),
       })

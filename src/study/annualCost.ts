@@ -5,6 +5,7 @@ import {
   type FailureDomainKind,
   listSitesWithNodes,
 } from "../cluster/failureDomains/failureDomainSpec.js";
+import { readSentShare } from "../cluster/linkLoad.js";
 import { countShelfSpares } from "../cluster/repair/spareParts/shelfStock.js";
 import { YEAR } from "../input/units/timeConstants.js";
 import { sumBy } from "../kernel/collections.js";
@@ -29,7 +30,7 @@ import { needsUnstatedArbiter } from "./platformQuorum.js";
 import { countPayingClusters, countSitePurchases, listSiteStaffHours, SPARE_SERVER } from "./siteCosts.js";
 import { restateAsRecoveryStrategy, type SecondSite } from "./siteLoss/asRecoveryStrategy.js";
 import { listRecoveryPurchases, RECOVERY_ONLY_PRICES } from "./siteLoss/recoveryCosts.js";
-import { findWriteRate, sizeRecoveryLink } from "./siteLoss/recoveryLink.js";
+import { countOwnedLinks, findSentRate, sizeRecoveryLink } from "./siteLoss/recoveryLink.js";
 import { countStaffHours } from "./staffHours.js";
 
 const TERABYTE = 1e12;
@@ -121,8 +122,8 @@ function listItems(scenario: Scenario, design: PricedDesign, secondSite?: Second
   const { writtenOff, ...items } = prices.items;
   const { size, isSizeAssumed } = spec.backup.data;
   const writeRate = scenario.objectives.lostPlaces?.length
-    ? findWriteRate(scenario, design)
-    : (needs?.data?.writeRate ?? 0);
+    ? findSentRate(scenario, design)
+    : (needs?.data?.writeRate ?? 0) * readSentShare(scenario);
   const { priceFactor: linePrice } = sizeRecoveryLink(scenario, design, true);
   const writtenTbPerYear = (writeRate * YEAR) / TERABYTE;
   const quantities: Readonly<Record<string, number>> = {
@@ -137,7 +138,7 @@ function listItems(scenario: Scenario, design: PricedDesign, secondSite?: Second
         : 0,
     witness: paysForWitness(scenario) ? 1 : 0,
     rack: countRemoteCopies("rack", spec),
-    siteLine: linePrice * Math.max(0, countSeparateSites(spec) - 1),
+    siteLine: linePrice * Math.max(0, countSeparateSites(spec) - 1 - countOwnedLinks(scenario)),
     crossZoneTraffic: writtenTbPerYear * countRemoteCopies("zone", spec),
     crossRegionTraffic: writtenTbPerYear * countRemoteCopies("region", spec),
     staffHour: countStaffHours(spec.nodes, buys.hasSeveralWriters) + staffHours,

@@ -16,7 +16,6 @@ const RECOVERY_FLAGS = {
     "A .csv or .xlsx table of tiers, with the columns Tier, Match, RTO, RPO, Downtime cost, After and Runs twice. It plans the recovery of a whole inventory or stack.",
   ),
   restores: stringFlag(GROUP, "A table of timed restores, with their size and duration. It replaces --restore-rate."),
-  link: stringFlag(GROUP, "Speed of the link that you have to the place of recovery, such as 1Gbit/s."),
   csv: stringFlag("Output:", "Write the runbook for a lost site to this .csv file: each VM in order, with its times."),
 };
 
@@ -49,6 +48,6 @@ export function readPlanInputs(
   scenario: PlanRequest,
 ): PlanInputs {
   const ofHosts = RECOVERY_HOST_OPTIONS.filter((name) => inventory ?? HOST_FLAGS.includes(toFlagName(name)));
-  const stated = Object.fromEntries([...ofHosts, "link", "cluster"].map((name) => [name, flags[toFlagName(name)]]));
+  const stated = Object.fromEntries([...ofHosts, "cluster"].map((name) => [name, flags[toFlagName(name)]]));
   return { scenario, inventory, recovery: { ...stated, tiers, restores, quotes }, account };
 }

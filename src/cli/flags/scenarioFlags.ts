@@ -105,7 +105,13 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
     },
     "daily-change": {
       field: "needs.data.dailyChange",
-      describe: "Share of the data that changes each day, such as 2%. It sizes the link to another site.",
+      describe:
+        "Share of the data that changes each day, such as 2%. It sizes the link to another site and the retained backups.",
+    },
+    link: {
+      field: "needs.data.link",
+      describe:
+        "Speed of the link that you have to the other site, such as 1Gbit/s. If data shrinks by 85% on it, add --set needs.data.reduction=85%.",
     },
     "write-rate": {
       field: "needs.data.writeRate",

@@ -59,6 +59,7 @@ export const RELATED_FLAGS: RelatedTerms = {
   "env, provider, cloud, aws, gcp, azure, on-prem": ["environment", "prices"],
   "cost, price, revenue, outage-cost": ["downtime-cost", "budget", "prices"],
   "currency, fx, eur, euro": ["exchange-rate"],
+  "compression, dedup, deduplication, reduction, data-reduction, wan": ["link", "set"],
   "boot-time, reboot-time": ["restart-time", "start-time"],
   "load, traffic, rps, qps, tps, throughput": ["demand", "capacity-per-node"],
   "threads, jobs, j, parallel, concurrency, cores, cpus": ["workers"],

@@ -58,23 +58,27 @@ export const backupRetentionFields = {
   dailyChange: fractionSchema
     .optional()
     .describe(
-      "Share of the data that changes in a day, and that each day of retention adds to the stored size. Default: {backup.dailyChange}.",
+      "Share of the data that changes in a day, and that each day of retention adds to the stored size. Default: needs.data.dailyChange, or else {backup.dailyChange}.",
     ),
   immutable: immutableCopySchema.optional(),
 };
 
 type RawBackupRetention = z.output<z.ZodObject<typeof backupRetentionFields>>;
 
-/** Resolves the retention keys of `backup:`. Without a data threat they are modeled only if the scenario sets one. */
+/**
+ * Resolves the retention keys of `backup:`. Without a data threat they are modeled only if the scenario sets one.
+ * @param data `needs.data`, whose daily change holds unless the backup has its own.
+ */
 export function resolveBackupRetention(
   { retention, dailyChange, immutable }: RawBackupRetention,
+  data: Pick<RawBackupRetention, "dailyChange"> | undefined,
   hasDataThreat: boolean,
   defaults: PresetDefaultsTracker,
 ): BackupRetentionSpec {
   if (!hasDataThreat && (retention ?? dailyChange ?? immutable) === undefined) return {};
   return {
     retention: retention ?? defaults.seconds("backup.retention"),
-    dailyChange: dailyChange ?? defaults.fraction("backup.dailyChange"),
+    dailyChange: dailyChange ?? data?.dailyChange ?? defaults.fraction("backup.dailyChange", "recovery.dailyChange"),
     immutable: immutable && {
       every: immutable.every,
       retention: immutable.retention ?? defaults.seconds("backup.immutable.retention"),

@@ -151,7 +151,7 @@ export const backupSection = defineScenarioSection({
       restore: resolveBackupRestoreTime("backup.restore", document, defaults),
       data: resolveData(document, defaults),
       ...(raw.success !== undefined && { success: raw.success }),
-      ...resolveBackupRetention(raw, hasDataThreat, defaults),
+      ...resolveBackupRetention(raw, document.needs?.data, hasDataThreat, defaults),
     };
   },
   findings({ backup: raw = {}, sites }: Document, { defaults }): ValidationFinding[] {

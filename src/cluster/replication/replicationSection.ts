@@ -1,15 +1,15 @@
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { formatDuration, formatInterval, formatRoughDuration } from "../../input/units/duration.js";
-import { mixture } from "../../kernel/distributions/composite/mixture.js";
 import { shiftDistribution } from "../../kernel/distributions/composite/shifted.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
-import { empirical } from "../../kernel/distributions/empirical.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
 import { exp } from "../../kernel/math/deterministicMath.js";
 import { isMultiSiteArchitecture, servesFromAllSites } from "../architectureTraits.js";
 import { layOutFailureDomains, listSeparateSites } from "../failureDomains/separateSites.js";
+import { type DataFields, resolveData } from "../restoreTime.js";
 import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../scenarioSection.js";
-import { findLinkBacklog, type LinkBacklog, resolveWritePattern } from "../writePattern.js";
+import { findLinkBacklog, resolveWritePattern } from "../writePattern.js";
+import { addBacklog, findLagOnStatedLink } from "./linkQueue.js";
 import { replicaLagWithLinkOutages } from "./replicaLagAfterOutages.js";
 import { type DataReplicationValidationInput, validateDataReplicationSection } from "./replicationChecks.js";
 import {
@@ -30,6 +30,8 @@ import {
 export interface DataReplicationSpec {
   /** The replica's lag at a random moment, including link cuts. If absent, it has every write. */
   readonly lag?: Distribution | undefined;
+  /** Present if writes queue for the link of `needs.data.link`: the lag if they did not. */
+  readonly withoutQueue?: Pick<DataReplicationSpec, "lag">;
   /** How long writes stall after the last standby or a site is lost. If absent, writes never wait. */
   readonly stall?: Distribution | undefined;
   /**
@@ -66,10 +68,11 @@ interface PromotionInputs {
  */
 export const maxDistanceForRoundTrip = (roundTrip: number): number => roundTrip / (2 * FIBER_SECONDS_PER_METER);
 
-type Document = DataReplicationValidationInput & {
-  readonly state?: string | undefined;
-  readonly volume?: unknown;
-};
+type Document = DataReplicationValidationInput &
+  DataFields & {
+    readonly state?: string | undefined;
+    readonly volume?: unknown;
+  };
 
 type SpecFields = {
   readonly replication?: DataReplicationSpec | undefined;
@@ -90,10 +93,15 @@ export const dataReplicationSection = defineScenarioSection({
     const oneWay = (raw.distance ?? 0) * FIBER_SECONDS_PER_METER;
     const preset = (field: string) => `replication.${mode}.${field}`;
     const stale = isMultiSiteArchitecture(design) ? undefined : modePromotesStaleStandby(mode) ? "promoted" : "waits";
+    const addQueue = <Lag extends Distribution | undefined>(lag: Lag) => {
+      const isRemote = listSeparateSites(layOutFailureDomains(document.sites)).length > 0;
+      const queued = isRemote && findLagOnStatedLink(lag, document, () => resolveData(document, defaults, defaults));
+      return queued ? { lag: queued, withoutQueue: { lag } } : { lag };
+    };
     if (!isAsyncReplication(mode)) {
       const stall = buildDistribution(raw.stall ?? defaults.law("replication.stall", preset("stall")));
       return {
-        lag: line && replicaLagWithLinkOutages(undefined, line, stall.mean),
+        ...addQueue(line && replicaLagWithLinkOutages(undefined, line, stall.mean)),
         stall,
         stale,
         line,
@@ -107,14 +115,14 @@ export const dataReplicationSection = defineScenarioSection({
     const backlog = used ? findLinkBacklog(resolveWritePattern(document, defaults), 1 / used) : undefined;
     const localLag = backlog ? addBacklog(usualLag, backlog) : usualLag;
     const baseLag = oneWay > 0 ? shiftDistribution({ by: oneWay, distribution: localLag }) : localLag;
-    const lag = line ? replicaLagWithLinkOutages(baseLag, line)! : baseLag;
+    const lags = addQueue(line ? replicaLagWithLinkOutages(baseLag, line)! : baseLag);
     return {
-      lag,
+      ...lags,
       line,
       stale,
       roundTrip: 0,
       maxLag,
-      promotable: maxLag === undefined ? 1 : 1 - exp(-lag.cumulativeHazard(maxLag)),
+      promotable: maxLag === undefined ? 1 : 1 - exp(-lags.lag.cumulativeHazard(maxLag)),
     };
   },
   findings: validateDataReplicationSection,
@@ -130,23 +138,12 @@ export const dataReplicationSection = defineScenarioSection({
       const text = `the replication link fails every ${formatInterval(life.mean)} on average, for ${formatRoughDuration(repair.mean)}. A failover before the replica catches up loses all writes since the link failed. Check that your RPO allows this`;
       return [{ code: "cut-line-loses", text }];
     }
-    if (!spec.lag || recovery || recoveryPlace) return [];
+    if (!spec.lag || spec.withoutQueue || recovery || recoveryPlace) return [];
     const text = `replication is asynchronous, so a failover loses the last ${formatDuration(spec.lag.mean)} of writes on average. If that is too much, use synchronous replication`;
     return [{ code: "async-loses", text }];
   },
   delays: ({ replication: spec }: SpecFields) => (spec?.stall ? [spec.stall] : []),
 });
-
-/** Returns the lag of a replica whose link is too slow for the peak of the writes. */
-function addBacklog(usualLag: Distribution, { lags }: LinkBacklog): Distribution {
-  const behind = lags.filter((lag) => lag > 0).map((lag) => lag + usualLag.mean);
-  if (behind.length === 0) return usualLag;
-  const parts = [
-    { weight: lags.length - behind.length, distribution: usualLag },
-    { weight: behind.length, distribution: empirical({ values: behind }) },
-  ];
-  return mixture({ parts: parts.filter(({ weight }) => weight > 0) });
-}
 
 /** Returns the default replication between sites, which is asynchronous. */
 function getDefaultReplication(

@@ -35,7 +35,7 @@ export const QUOTE_COLUMNS = {
   count: "qty quantity count menge",
   billing: "billing(period|cycle)? period unit per term interval",
   currency: "currency",
-  watts: "(avg|average|typical)?power(draw|consumption|usage)?(in)?(k?w|watts?)? watt(s|age)",
+  watts: "(avg|average|typical)?power(draw|consumption|usage)?(in)?([km]?w|(kilo|mega)?watts?)? watt(s|age)",
   support: recurring("(support|maintenance)"),
   license: recurring("(software)?licen[sc](es?|ing)"),
 };

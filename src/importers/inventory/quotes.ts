@@ -1,5 +1,6 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { formatMoneyAmount } from "../../input/format/numbers.js";
+import { findWattsPerUnit } from "../../input/units/power.js";
 import { omitUndefined, unique } from "../../kernel/collections.js";
 import type { Column } from "../tables/columns.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
@@ -118,9 +119,11 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
 
 function readWatts(table: QuoteTable, row: SheetRow): number | undefined {
   const column = table.columns.watts;
-  const inKilowatts = /kw$/.test(column?.key ?? "") || /kw/i.test(table.readText(row, column));
-  const power = table.readQuantity(row, column, !inKilowatts);
-  if (power && (power.before || !/^(k?w|watts?|)$/i.test(power.after)))
+  const [ofColumn = "W"] = /(?:[km]w|(?:kilo|mega)watts?)$/.exec(column?.key ?? "") ?? [];
+  const [unit = ofColumn] = /[a-z]*w[a-z]*/i.exec(table.readText(row, column)) ?? [];
+  const watts = findWattsPerUnit(unit);
+  const power = table.readQuantity(row, column, watts === 1);
+  if (power && (power.before || !watts || !findWattsPerUnit(power.after || unit)))
     throw table.reject(row, column!, "is not a power such as 800 W or 0.8 kW; correct it");
-  return power && power.number * (inKilowatts ? 1000 : 1);
+  return power && power.number * watts!;
 }

@@ -1,9 +1,10 @@
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import { formatLinkSpeed } from "../../input/format/numbers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import type { ObjectiveRow } from "../objectiveResultSchemas.js";
 import type { RtoRpoObjective } from "../rtoRpoTargets.js";
-import type { SiteLossOutcome } from "./siteLossOutcome.js";
+import type { SiteLossOutcome, SlowLink } from "./siteLossOutcome.js";
 import { listSiteLossTargets, type SiteLossCoverage, type SiteLossTarget } from "./siteLossTargets.js";
 
 /** The verdict on an RTO or RPO for the loss of a place. */
@@ -34,18 +35,25 @@ export function judgeSiteLoss(
 export const listUnsurvivedPlaces = ({ lostPlaces = [] }: SiteLossCoverage, findOutcome: FindOutcome): LostPlace[] =>
   lostPlaces.filter((place) => findOutcome(place).strategy === "none");
 
+/** Says in a clause what a link is too slow for. */
+export const describeSlowLink = ({ bitsPerSecond, averageBitsPerSecond, delay }: SlowLink): string =>
+  `the link of ${formatLinkSpeed(bitsPerSecond)} is too slow for ${delay === null ? "" : "the peaks of "}changes that average ${formatLinkSpeed(averageBitsPerSecond)}`;
+
 /** Says why a service does not come back. */
-export const describeNoRecovery = ({ lostPlace, survivorsStop }: SiteLossOutcome): string =>
-  survivorsStop
-    ? `the nodes that remain after the loss of a ${lostPlace} have no quorum, or too little capacity`
-    : `no copy of the data survives the loss of the ${lostPlace}`;
+export const describeNoRecovery = ({ lostPlace, survivorsStop, slowLink }: SiteLossOutcome): string =>
+  slowLink
+    ? describeSlowLink(slowLink)
+    : survivorsStop
+      ? `the nodes that remain after the loss of a ${lostPlace} have no quorum, or too little capacity`
+      : `no copy of the data survives the loss of the ${lostPlace}`;
 
 function describeResult({ objective, outcome }: SiteLossVerdict): string {
-  const { recoveryTime, dataLoss, lostPlace } = outcome;
+  const { recoveryTime, dataLoss, lostPlace, slowLink } = outcome;
   if (recoveryTime === null || dataLoss === null) return describeNoRecovery(outcome);
   const loss = `the loss of the ${lostPlace}`;
   if (objective === "rto") return `recovering from ${loss} takes ${formatRoughDuration(recoveryTime)}`;
-  return dataLoss === 0 ? `${loss} loses no data` : `${loss} loses ${formatRoughDuration(dataLoss)} of data`;
+  const cause = slowLink ? ` over the link of ${formatLinkSpeed(slowLink.bitsPerSecond)}` : "";
+  return dataLoss === 0 ? `${loss} loses no data` : `${loss} loses ${formatRoughDuration(dataLoss)} of data${cause}`;
 }
 
 /** Explains a verdict in a clause. */

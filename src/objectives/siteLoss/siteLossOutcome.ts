@@ -3,6 +3,14 @@ import type { LostPlace, RecoveryPlace, RecoveryStrategy } from "../../cluster/s
 /** A recovery strategy, or a design that carries on at its other sites. */
 type DisasterRecoveryStrategy = RecoveryStrategy | "stretched" | "multi-site";
 
+/** A stated link on which the copy at the other site falls behind. */
+export interface SlowLink {
+  readonly bitsPerSecond: number;
+  readonly averageBitsPerSecond: number;
+  /** The seconds that it adds to the data loss; null if the copy never catches up. */
+  readonly delay: number | null;
+}
+
 /** What happens to a design when a place is gone for good, with its data. */
 export interface SiteLossOutcome {
   readonly lostPlace: LostPlace;
@@ -15,6 +23,7 @@ export interface SiteLossOutcome {
   readonly survivorsStop?: boolean;
   /** True if it relies on a witness that the scenario does not place. */
   readonly assumesThirdSite?: boolean;
+  readonly slowLink?: SlowLink;
   /** The share of losses that `recoveryTime` and the lag of a replica cover. */
   readonly share: number;
   /** The seconds until the service is back, and the seconds of writes that are lost. Null if the data is gone. */

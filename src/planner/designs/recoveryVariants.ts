@@ -6,7 +6,7 @@ import { isPlacePrepared, STRATEGY_BY_SECOND_SITE } from "../../cluster/siteReco
 import { demandPatternSection } from "../../cluster/workload/demandPatternSection.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { resolveSiteLoss } from "../../scenario/siteLoss/resolveSiteLoss.js";
+import { resolveSiteLoss, restateDailyChange } from "../../scenario/siteLoss/resolveSiteLoss.js";
 import { sumCostOfClusters } from "../../study/annualCost.js";
 import { addStandby, listFailingHomes } from "../../study/siteLoss/addStandby.js";
 import { findWidestLostPlace } from "../../study/siteLoss/planRecovery.js";
@@ -44,7 +44,13 @@ const parseRecovery = memoize(
 export function addRecovery(context: ParsedPlanRequest, local: PlanCandidate, recovery: DesignChoice): PlanCandidate {
   const { needs, dataSize, prices } = local.scenario;
   const pattern = demandPatternSection.schema.optional().parse(context.document.pattern);
-  const document = { recovery: parseRecovery(recovery), needs, dataSize, pattern };
+  const document = {
+    ...restateDailyChange(local.scenario.siteLoss),
+    recovery: parseRecovery(recovery),
+    needs,
+    dataSize,
+    pattern,
+  };
   const siteLoss = resolveSiteLoss(document, prices.name === "cloud", context.request.catalog);
   const subject = addStandby({ scenario: { ...local.scenario, siteLoss }, design: local.design });
   const { scenario, design } = subject;

@@ -1,3 +1,4 @@
+import { readSentShare, readStatedLinkSpeed } from "../../cluster/linkLoad.js";
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import type { RawRecovery } from "../../cluster/siteRecovery/recoverySection.js";
 import { keepsReplica, type RecoveryPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
@@ -78,7 +79,10 @@ export function planInventoryRecovery(
   const site = catchUnparsable(() => buildInventoryTiers(inventory, request.tiers, terms, request.purchase));
   if (site instanceof UnparsableFileError) return { problems: [site.problem] };
   if ("problems" in site) return site;
-  const rate = prices && `Prices that your quotes do not give are converted at $1 = ${prices.exchange}.`;
+  const rate =
+    prices &&
+    !request.purchase.exchangeRate &&
+    `Prices that your quotes do not give are converted at $1 = ${prices.exchange}. Give your rate with --exchange-rate.`;
   return planRecoveryOfSite({ ...site, notes: flattenAndDropFalsy(site.notes, rate) }, terms, request);
 }
 
@@ -151,7 +155,12 @@ function planRecoveryOfSite(site: TieredSite, terms: RecoveryTerms, request: Rec
   };
   const prepared = places[0] === "new-hardware" ? "second-site" : places[0]!;
   const today = createSimulator(prepared);
-  const link = describeChanges(tiers, terms, today.resolve("pilot-light"), request.link);
+  const link = describeChanges(
+    tiers,
+    terms,
+    today.resolve("pilot-light"),
+    readStatedLinkSpeed(scenario) ?? request.link,
+  );
   const presets = defaults.unrecorded;
   const mayDecideFaster = mayTune && recovery.declare === undefined && scenario.objectives.rtoFrom !== "declaration";
   const plain = places[0] === prepared ? today : createSimulator(places[0]!);
@@ -181,7 +190,7 @@ function planRecoveryOfSite(site: TieredSite, terms: RecoveryTerms, request: Rec
   const verdicts = described.tiers.map(({ verdict }) => verdict);
   const isUnchecked = verdicts.includes("inconclusive") || listUncheckedRequirements({ warnings }).length > 0;
   const isMissed = verdicts.includes("missed") || protection.cost > left;
-  const { dailyChange, writeRate } = scenario.needs?.data ?? {};
+  const { writeRate } = scenario.needs?.data ?? {};
   const replicas = tiers.flatMap((tier, i) =>
     sumTierBytes(tier) > 0 ? countReplicas(tier, protection.strategies[i]!) : [],
   );
@@ -218,8 +227,8 @@ function planRecoveryOfSite(site: TieredSite, terms: RecoveryTerms, request: Rec
       },
       ...{ downtimeCurrency: site.downtimeCurrency ?? currency, restoreRate, restoreOnly },
       dailyChange: {
-        share: link.bytes && (link.averageBitsPerSecond * DAY) / 8 / link.bytes,
-        isAssumed: (dailyChange ?? writeRate) === undefined,
+        share: link.bytes && (link.averageBitsPerSecond * DAY) / 8 / link.sentBytes,
+        isAssumed: scenario.siteLoss.isDailyChangeAssumed && writeRate === undefined,
       },
       withoutSize: tiers.flatMap(({ systems }) => systems.flatMap(({ name, maxBytes }) => (maxBytes ? name : []))),
       withoutTier: site.withoutTier,
@@ -250,7 +259,9 @@ function describeChanges(
   const bytes = sumBy(tiers, sumTierBytes);
   return {
     ...{ bytes, stated, utilization: { max: linkUtilization, pattern: writePattern }, mayBackUpMoreOften: mayTune },
-    averageBitsPerSecond: bytes && 8 * (scenario.needs?.data?.writeRate ?? (bytes * dailyChange) / DAY),
+    sentBytes: bytes * readSentShare(scenario),
+    averageBitsPerSecond:
+      bytes && 8 * readSentShare(scenario) * (scenario.needs?.data?.writeRate ?? (bytes * dailyChange) / DAY),
     lag: recovery.lag!.inverseHazard(-log1p(-getRecoveryShare(scenario))),
   };
 }

@@ -1,3 +1,4 @@
+import { findFirstCopyTime } from "../../cluster/linkLoad.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { annualize } from "../../study/annualCost.js";
@@ -8,7 +9,6 @@ import { listTierPurchases } from "./protectionCosts.js";
 import type { Protection } from "./recommendProtection.js";
 import { listRunbookSteps, traceProgress } from "./recoveryTimeline.js";
 import { findTiersToRunTwice, isStandby } from "./runningStandbys.js";
-import { findFirstCopyTime } from "./siteLink.js";
 
 /** Reports what a protection achieves, and what it takes. */
 export function describeProtection(

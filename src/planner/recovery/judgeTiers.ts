@@ -1,3 +1,4 @@
+import { hasNoRoomForFirstCopy } from "../../cluster/linkLoad.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { sumBy } from "../../kernel/collections.js";
 import type { RecoveredTier, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
@@ -7,7 +8,6 @@ import type { RecoverySchedule } from "../../study/siteLoss/tiers/tierSimulator.
 import { sumRestoredBytes, TierSimulator } from "../../study/siteLoss/tiers/tierSimulator.js";
 import { findTierDataLoss } from "./runningStandbys.js";
 import type { LinkTerms, TierDataLoss } from "./siteLink.js";
-import { hasNoRoomForFirstCopy } from "./siteLink.js";
 
 type TierOutcome = Omit<SiteRecovery["restoreOnly"]["tiers"][number], "restoreRateNeeded">;
 type Obstacle = RecoveredTier["obstacles"][number];

@@ -1,3 +1,4 @@
+import { isSaturated } from "../../cluster/linkLoad.js";
 import { keepsReplica } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { sumBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
@@ -12,7 +13,7 @@ import { findBestOrder } from "./orderRestores.js";
 import type { PricingContext } from "./protectionCosts.js";
 import { listSharedPurchases, listTierPurchases } from "./protectionCosts.js";
 import { chooseStandby, findTierDataLoss, getStatedStrategy } from "./runningStandbys.js";
-import { createLinkSizer, isSaturated } from "./siteLink.js";
+import { createLinkSizer } from "./siteLink.js";
 
 /** The recommended protection of all tiers at one place of recovery. */
 export interface Protection extends RecoverySchedule {

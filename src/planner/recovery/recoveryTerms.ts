@@ -18,7 +18,7 @@ import { parseScenario } from "../../scenario/parseScenario.js";
 import { withUsualStandby } from "../../scenario/prices/machinePrices.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { SiteLossSpec } from "../../scenario/siteLoss/resolveSiteLoss.js";
-import { resolveSiteLoss } from "../../scenario/siteLoss/resolveSiteLoss.js";
+import { resolveSiteLoss, restateDailyChange } from "../../scenario/siteLoss/resolveSiteLoss.js";
 import type { RecoveryTier, TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import type { PlanRequest } from "../request/planRequest.js";
 import type { RawScenarioFields } from "../request/rawScenarioFields.js";
@@ -53,13 +53,13 @@ export const readVmLag = (defaults: PresetDefaultsTracker): number =>
 
 /** The fields that a plan for a whole site uses. */
 const USED_FIELDS =
-  /^(?:recovery\.|backup\.(?:every|takes|logs|success)|prices|takeover$|downtimeCost$|environment$|objectives\.(?:rto|rpo|compliance|rtoFrom)$|needs\.(?:survive|budget|data\.|backup\.|sites\.max|constraints\.(?:cloud|settings|automaticSiteFailover)))/;
+  /^(?:recovery\.|backup\.(?:every|takes|logs|success|dailyChange)|prices|takeover$|downtimeCost$|environment$|objectives\.(?:rto|rpo|compliance|rtoFrom)$|needs\.(?:survive|budget|data\.|backup\.|sites\.max|constraints\.(?:cloud|settings|automaticSiteFailover)))/;
 
 /** `--set` names a platform's setting, unless it begins with one of these. */
 export const resolveSetFlags = (overrides: ScenarioOverrides = {}): ScenarioOverrides =>
   Object.fromEntries(
     Object.entries(overrides).map(([path, text]) => [
-      path.replace(/^platform\.settings\.(?=(?:recovery|backup|prices)\.)/, ""),
+      path.replace(/^platform\.settings\.(?=(?:recovery|backup|prices|needs)\.)/, ""),
       text,
     ]),
   );
@@ -121,7 +121,11 @@ export const createStrategyResolver = (
   declare = recovery.declare,
 ): ((strategy: TierStrategy) => SiteLossSpec) =>
   memoize((strategy: TierStrategy) => {
-    const document = { recovery: { ...recovery, strategy, place, declare }, needs: scenario.needs };
+    const document = {
+      ...restateDailyChange(scenario.siteLoss),
+      recovery: { ...recovery, strategy, place, declare },
+      needs: scenario.needs,
+    };
     const spec = resolveSiteLoss(document, scenario.prices.name === "cloud", catalog);
     if (scenario.objectives.rtoFrom !== "declaration") return spec;
     const atOnce = buildDistribution("immediate");

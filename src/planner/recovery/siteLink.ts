@@ -1,23 +1,20 @@
 import type { BackupSchedule } from "../../cluster/backupSchedule.js";
 import { findRestoreSourceAfterLoss } from "../../cluster/backupSchedule.js";
+import { findBacklog, isSaturated, type LinkLoad } from "../../cluster/linkLoad.js";
 import { findLogsSinceBackup } from "../../cluster/restoreTime.js";
 import { keepsReplica } from "../../cluster/siteRecovery/recoveryStrategy.js";
-import { findCapacityNeeded, findLinkBacklog, type LinkUtilization } from "../../cluster/writePattern.js";
-import { DAY, YEAR } from "../../input/units/timeConstants.js";
+import { findCapacityNeeded } from "../../cluster/writePattern.js";
+import { DAY } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
-import { memoize } from "../../kernel/memoize.js";
 import { MIN_BACKUP_WINDOW } from "../../study/siteLoss/recoveryLink.js";
 import type { RecoveryTier, TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { countSystems, sumTierBytes } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { COMMON_BACKUP_INTERVALS } from "../designs/settings/backups.js";
 
 /** How the changes of all tiers reach the place of recovery. */
-export interface LinkTerms {
-  /** The average rate of all changes. */
-  readonly averageBitsPerSecond: number;
+export interface LinkTerms extends LinkLoad {
   /** The bytes of all tiers. */
   readonly bytes: number;
-  readonly utilization: LinkUtilization;
   /** The speed of a link that exists. */
   readonly stated: number | undefined;
   /** The lag of a replica while the link keeps up. */
@@ -26,42 +23,21 @@ export interface LinkTerms {
   readonly mayBackUpMoreOften: boolean;
 }
 
-const findMostLost = memoize(
-  ({ pattern }: LinkUtilization) => memoize((capacity: number) => findLinkBacklog(pattern, capacity)?.mostLost ?? 0),
-  new WeakMap(),
-);
-
-/** Returns the seconds of writes that wait at the end of their peak, if the link is slower than that. */
-const findBacklog = ({ averageBitsPerSecond, utilization }: LinkTerms, speed: number): number =>
-  findMostLost(utilization)(speed / averageBitsPerSecond);
-
-/** Whether the changes pile up without end. */
-export const isSaturated = ({ averageBitsPerSecond }: LinkTerms, speed: number): boolean =>
-  speed <= averageBitsPerSecond;
-
-/** Returns the seconds until all data has crossed a link once, beside the changes; null if it never has. */
-export const findFirstCopyTime = (terms: LinkTerms, speed: number): number | null =>
-  isSaturated(terms, speed) ? null : (8 * terms.bytes) / (speed - terms.averageBitsPerSecond);
-
-/** Whether the changes leave so little of a link that no copy would exist for half a year. */
-export const hasNoRoomForFirstCopy = (terms: LinkTerms, speed: number): boolean =>
-  speed * terms.utilization.max < terms.averageBitsPerSecond && (findFirstCopyTime(terms, speed) ?? 0) > YEAR / 2;
-
 /** Returns the changes of some seconds as a share of the data. Blocks that change twice are sent once. */
-const findChangedShare = ({ averageBitsPerSecond, bytes }: LinkTerms, seconds: number): number =>
-  bytes && Math.min(1, (averageBitsPerSecond * seconds) / (8 * bytes));
+const findChangedShare = ({ averageBitsPerSecond, sentBytes }: LinkTerms, seconds: number): number =>
+  sentBytes && Math.min(1, (averageBitsPerSecond * seconds) / (8 * sentBytes));
 
 /** Returns the shipped logs that a tier's restore reads, as a share of its data. Tiers write in proportion to their size. */
 export const findShareOfLogs = (
-  { averageBitsPerSecond, bytes, utilization }: LinkTerms,
+  { averageBitsPerSecond, sentBytes, utilization }: LinkTerms,
   { backup }: RecoveryTier,
-): number => bytes && (averageBitsPerSecond * findLogsSinceBackup(backup, utilization.pattern)) / (8 * bytes);
+): number => sentBytes && (averageBitsPerSecond * findLogsSinceBackup(backup, utilization.pattern)) / (8 * sentBytes);
 
 /** Returns the greatest age of the newest backup at the place of recovery. Tiers share the link by their size. */
 function findBackupAge(terms: LinkTerms, backup: BackupSchedule, speed: number): number {
   const { from, every, takes } = findRestoreSourceAfterLoss(backup);
   if (from !== "backup") return every + takes + findBacklog(terms, speed);
-  return every + Math.max(takes, (8 * terms.bytes * findChangedShare(terms, every)) / speed);
+  return every + Math.max(takes, (8 * terms.sentBytes * findChangedShare(terms, every)) / speed);
 }
 
 /** Lists the schedules that a tier's backups may have, the present one first. Each leaves as much time as it takes. */
@@ -99,7 +75,7 @@ function findSpeedForRpo(terms: LinkTerms, tier: RecoveryTier): number {
   const { from, every, takes } = findRestoreSourceAfterLoss(listSchedules(terms, tier).at(-1)!);
   const { rpo = Number.POSITIVE_INFINITY } = tier;
   const isReachable = sumTierBytes(tier) > 0 && from === "backup" && every + takes <= rpo;
-  return isReachable ? (8 * terms.bytes * findChangedShare(terms, every)) / (rpo - every) : 0;
+  return isReachable ? (8 * terms.sentBytes * findChangedShare(terms, every)) / (rpo - every) : 0;
 }
 
 /**
@@ -114,7 +90,8 @@ export function createLinkSizer(
   const speeds = tiers.map((tier) => findSpeedForRpo(terms, tier));
   const stores = tiers.filter((tier) => sumTierBytes(tier) > 0);
   const window = Math.max(MIN_BACKUP_WINDOW, ...stores.map(({ backup }) => backup.takes));
-  const ofOne = terms.bytes && (8 * terms.bytes * findChangedShare(terms, DAY)) / sumBy(stores, countSystems) / window;
+  const ofOne =
+    terms.sentBytes && (8 * terms.sentBytes * findChangedShare(terms, DAY)) / sumBy(stores, countSystems) / window;
   const forPeak = terms.averageBitsPerSecond * findCapacityNeeded(terms.utilization);
   const findSpeed = (strategy: TierStrategy | undefined, i: number): number => {
     if (strategy === undefined || sumTierBytes(tiers[i]!) === 0) return 0;

@@ -103,16 +103,21 @@ function mapServices(
   return { ...document, stack: { ...stack, services: Object.fromEntries(services) } };
 }
 
+interface StatefulService {
+  /** True if it is lost with the site, so that the recovery pays for its backup. */
+  readonly isLost: boolean;
+  readonly hasRetention: boolean;
+}
+
 /**
  * Gives a stateful cluster the size, the backups and the restore rate that the recovery of its site counts on.
  * @param inherited the `backup:` of the whole stack.
- * @param isLost true if it is lost with the site, so that the recovery pays for its backup.
  */
 function withSiteWideData(
   service: RawScenarioFields,
   inherited: unknown,
   flags: ScenarioOverrides,
-  isLost: boolean,
+  { isLost, hasRetention }: StatefulService,
 ): RawScenarioFields {
   const { backup = inherited, dataSize = flags["needs.data.size"] } = service;
   const own = asMappingOrEmpty(backup);
@@ -123,7 +128,8 @@ function withSiteWideData(
     rate !== undefined && (own.restore === undefined || isTransfer)
       ? { ...asMappingOrEmpty(own.restore), rate }
       : undefined;
-  const changes = omitUndefined({ every, takes, logs, restore });
+  const dailyChange = own.dailyChange === undefined && hasRetention ? flags["needs.data.dailyChange"] : undefined;
+  const changes = omitUndefined({ every, takes, logs, restore, dailyChange });
   const isChanged = backup === undefined ? isLost : Object.keys(changes).length > 0;
   return omitUndefined({ ...service, dataSize, ...(isChanged && { backup: { ...own, ...changes } }) });
 }
@@ -157,20 +163,28 @@ export function parseLocalRequest(
   const parsed = parseStackPlanRequest(omitSiteWideFlags(request), selectTargets);
   if ("problems" in parsed) return parsed;
   const { today } = parsed;
-  const isLostByName = new Map(
+  const stateful = new Map(
     today.stack.members.flatMap(({ name }, member) =>
       today.clusters[member]?.scenario.state === "stateful"
-        ? [[name, listPlacesHolding(today, member, place).length > 0] as const]
+        ? [
+            [
+              name,
+              {
+                isLost: listPlacesHolding(today, member, place).length > 0,
+                hasRetention: today.clusters[member].scenario.spec.backup.retention !== undefined,
+              },
+            ] as const,
+          ]
         : [],
     ),
   );
   const flags = {
-    ...request.overrides,
+    ...resolveSetFlags(request.overrides),
     ...(measuredRate && { "needs.data.restoreRate": `${Math.round(measuredRate)}B/s` }),
   };
   const completed = parseStackPlanRequest(parsed.request, (document) =>
     mapServices(selectTargets(document, listLocalClasses(today)), (service, name) =>
-      isLostByName.has(name) ? withSiteWideData(service, document.backup, flags, isLostByName.get(name)!) : service,
+      stateful.has(name) ? withSiteWideData(service, document.backup, flags, stateful.get(name)!) : service,
     ),
   );
   const asked = { ...parsed.asked, needs: { ...asMappingOrEmpty(parsed.asked.needs), survive: place } };

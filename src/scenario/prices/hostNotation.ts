@@ -13,6 +13,7 @@ import {
   reject,
   toNumber,
 } from "../../input/units/optionParsers.js";
+import { parsePower } from "../../input/units/power.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { unique } from "../../kernel/collections.js";
 
@@ -39,15 +40,7 @@ const HOST_KEYS = {
   storage: ["storageBytes", quantity(parseDataSize)],
   sockets: ["sockets", integer(1, 64, "2")],
   price: ["price", money],
-  power: [
-    "watts",
-    checked(
-      (text) => toNumber(text.replace(/ ?W$/i, "")),
-      (n) => n >= 0,
-      "a number of watts",
-      "800W",
-    ),
-  ],
+  power: ["watts", quantity(parsePower)],
   support: ["supportPerYear", perYear],
 } satisfies Record<string, [string, Parser<unknown>]>;
 

@@ -131,12 +131,23 @@ export const planRequirementsSchema = strictObjectSchema({
     dailyChange: fractionSchema
       .optional()
       .describe(
-        "The share of the data that changes each day. Without writeRate, it sizes the link to the place of recovery, and the shipped logs. Default: {recovery.dailyChange}.",
+        "The share of the data that changes each day. Without writeRate, it sizes the link to the place of recovery, and the shipped logs. It also sizes the retained backups. Default: backup.dailyChange, or else {recovery.dailyChange}.",
       ),
     writePeak: factor
       .optional()
       .describe(
         "The highest rate of writes as a multiple of the average, such as 3 if they all come in 8 hours, or 1 if they are steady. Default: that of the load's pattern or peak, or else {recovery.writePeak}.",
+      ),
+    link: positiveDataRateSchema
+      .optional()
+      .describe(
+        "The speed of the link that you have to the other site, such as 1Gbit/s. It is not billed, and writes that exceed it wait. Default: a link that carries the peak is bought.",
+      ),
+    reduction: fractionSchema
+      .refine((share) => share < 1, "must be below 100%; 85% means that 15% of the data is sent")
+      .optional()
+      .describe(
+        "The share by which compression and deduplication shrink the data on the link to another site. With 85%, 15% is sent. Default: 0%.",
       ),
     restoreRate: positiveDataRateSchema
       .optional()

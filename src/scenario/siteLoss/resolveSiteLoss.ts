@@ -1,4 +1,4 @@
-import { type DataFields, readStatedTransfer } from "../../cluster/restoreTime.js";
+import { type DataFields, readStatedDailyChange, readStatedTransfer } from "../../cluster/restoreTime.js";
 import { type RawRecovery, resolveFailback, resolveRecoverySteps } from "../../cluster/siteRecovery/recoverySection.js";
 import {
   isPlacePrepared,
@@ -20,6 +20,7 @@ export interface SiteLossSpec {
   readonly mtbf: number;
   /** The share of the data that is rewritten each day. */
   readonly dailyChange: number;
+  readonly isDailyChangeAssumed: boolean;
   /** The share of a link's speed that the average writes may take. */
   readonly linkUtilization: number;
   readonly writePattern: WritePattern;
@@ -51,7 +52,7 @@ export function resolveSiteLoss(document: SiteLossDocument, isRented: boolean, c
   const input = {
     recovery: document.recovery,
     data: readStatedTransfer(document),
-    dailyChange: document.needs?.data?.dailyChange,
+    dailyChange: readStatedDailyChange(document),
     writes: { pattern: document.pattern, needs: { data: document.needs?.data, services: document.needs?.services } },
     isRented,
   };
@@ -64,12 +65,17 @@ export function resolveSiteLoss(document: SiteLossDocument, isRented: boolean, c
       recovery,
       mtbf: buildLifetimeDistribution(facts.life("site.site.life")).mean,
       dailyChange,
+      isDailyChangeAssumed: input.dailyChange === undefined,
       linkUtilization: facts.fraction("line.used"),
       writePattern: resolveWritePattern(input.writes, defaults),
       assumptions: defaults.assumptions,
     };
   });
 }
+
+/** Returns the fields that give another strategy the same stated daily change. */
+export const restateDailyChange = ({ dailyChange, isDailyChangeAssumed }: SiteLossSpec): SiteLossDocument =>
+  isDailyChangeAssumed ? {} : { backup: { dailyChange } };
 
 function resolveStrategy(
   { recovery: raw = {}, data, isRented }: SiteLossInput,

@@ -7,6 +7,7 @@ import { addStartTime } from "../../cluster/failover/statedTimes.js";
 import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { isSeparateSiteKind } from "../../cluster/failureDomains/separateSites.js";
 import { restoreDistributionWithRetry } from "../../cluster/repair/restoreRetry.js";
+import { findLagOnStatedLink } from "../../cluster/replication/linkQueue.js";
 import { serviceToleratesWorkSlotLoss } from "../../cluster/service/workSlotStates.js";
 import {
   buildStartStep,
@@ -110,7 +111,8 @@ function isWorthStarting({ scenario, design }: SiteLossSubject, { phases }: Stan
   return classes.some(({ modes }) => modes.some(isSlower));
 }
 
-function replaceDeadServer({ spec, state, siteLoss }: Scenario, standby: Standby): Partial<ClusterSpec> {
+function replaceDeadServer(scenario: Scenario, standby: Standby): Partial<ClusterSpec> {
+  const { spec, state, siteLoss } = scenario;
   const { phases, automatic, failback } = standby;
   const lag = state === "stateful" ? siteLoss.recovery.lag : undefined;
   const recoveryPlace: RecoveryPlaceSpec = {
@@ -126,7 +128,8 @@ function replaceDeadServer({ spec, state, siteLoss }: Scenario, standby: Standby
   if (!lag) return { recoveryPlace };
   // The replica also stands in for lost storage.
   const storage = spec.storage && { ...spec.storage, restore: toDistribution(sampleRecovery(phases).outages) };
-  return { recoveryPlace, storage, replication: { lag, promotable: 1, roundTrip: 0 } };
+  const queued = findLagOnStatedLink(lag, scenario, () => spec.backup.data);
+  return { recoveryPlace, storage, replication: { lag: queued ?? lag, promotable: 1, roundTrip: 0 } };
 }
 
 /** Returns the failure domains of a scenario, with the outages around all nodes shortened; undefined if none is. */

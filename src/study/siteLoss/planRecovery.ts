@@ -12,10 +12,11 @@ import {
 } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
 import { mixture } from "../../kernel/distributions/composite/mixture.js";
+import { shiftDistribution } from "../../kernel/distributions/composite/shifted.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { SiteLossOutcome } from "../../objectives/siteLoss/siteLossOutcome.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { findBackupDelay } from "./recoveryLink.js";
+import { findBackupDelay, findSlowLink } from "./recoveryLink.js";
 import { countRecoveryNodes } from "./recoveryNodes.js";
 
 /** A scenario and its design. */
@@ -28,7 +29,7 @@ export interface SiteLossSubject {
 export type RecoveryPhases = Pick<SiteRecoverySpec, "detect" | "declare" | "steps" | "manual">;
 
 /** How a design's recovery strategy brings it back. */
-export interface PlannedRecovery extends Pick<SiteLossOutcome, "strategy" | "place" | "isAutomatic"> {
+export interface PlannedRecovery extends Pick<SiteLossOutcome, "strategy" | "place" | "isAutomatic" | "slowLink"> {
   /** The last step starts the service, as a failover within the cluster does. */
   readonly phases: RecoveryPhases;
   /** The lag of a replica, or the greatest age of a backup in seconds; null if all data is lost. */
@@ -50,17 +51,32 @@ export function planRecovery(subject: SiteLossSubject, lostPlace: LostPlace): Pl
   const { strategy, place, automatic, lag, detect, declare, manual } = recovery;
   const { backup, takeover } = scenario.spec;
   const hasData = scenario.state === "stateful";
-  const hasCopy = !hasData || keepsReplica(strategy) || (strategy === "restore" && hasBackup(subject, lostPlace));
+  const sendsCopy = keepsReplica(strategy) || (strategy === "restore" && hasBackup(subject, lostPlace));
+  const slowLink = sendsCopy ? findSlowLink(scenario, subject.design, lag ? "writes" : "backups") : undefined;
+  const hasCopy = !hasData || (sendsCopy && slowLink?.delay !== null);
   const steps = listRecoverySteps(recovery, {
     restore: hasData && hasCopy ? restoreDistributionWithRetry(backup.restore, backup) : undefined,
     servingNodes: countRecoveryNodes(subject),
   });
   const phases = { detect, declare, manual, steps: [...steps, buildStartStep(takeover.law)] };
-  if (!hasCopy) return { strategy: "none", place: null, isAutomatic: false, phases, loses: null };
-  const findAge = () => maxBackupAge(findRestoreSourceAfterLoss(backup)) + findBackupDelay(scenario, subject.design);
-  const loses = hasData ? (lag ?? findAge()) : 0;
-  return { strategy: strategy === "none" ? "restore" : strategy, place, isAutomatic: automatic, phases, loses };
+  if (!hasCopy)
+    return { strategy: "none", place: null, isAutomatic: false, phases, loses: null, ...(slowLink && { slowLink }) };
+  const findAge = () =>
+    maxBackupAge(findRestoreSourceAfterLoss(backup)) + (slowLink?.delay ?? findBackupDelay(scenario, subject.design));
+  const loses = hasData ? (lag ? addLinkDelay(lag, slowLink?.delay) : findAge()) : 0;
+  return {
+    strategy: strategy === "none" ? "restore" : strategy,
+    place,
+    isAutomatic: automatic,
+    phases,
+    loses,
+    ...(slowLink && { slowLink }),
+  };
 }
+
+/** Returns the lag of a replica at the moment when most writes wait for its link. */
+export const addLinkDelay = (lag: Distribution, delay: number | null | undefined): Distribution =>
+  delay ? shiftDistribution({ by: delay, distribution: lag }) : lag;
 
 /** Returns the time from a loss until the nodes run at the place of recovery, and only the service has to start. */
 export function sumTimeUntilNodesRun({ detect, declare, steps, manual }: RecoveryPhases): Distribution {

@@ -5,7 +5,7 @@ import { HOUR, YEAR } from "../../input/units/timeConstants.js";
 import type { PriceListItem, Purchase, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { countServerHours } from "../staffHours.js";
 import type { SecondSite } from "./asRecoveryStrategy.js";
-import { findWriteRate, sizeRecoveryLink, sumDataSize } from "./recoveryLink.js";
+import { countOwnedLinks, findSentRate, sizeRecoveryLink, sumDataSize } from "./recoveryLink.js";
 import { countRecoveryNodes } from "./recoveryNodes.js";
 
 const TERABYTE = 1e12;
@@ -111,9 +111,9 @@ function countTransfer(
   const { priceFactor } = sizeRecoveryLink(scenario, design, isSynchronous);
   const traffic = isInRegion ? "crossZoneTraffic" : "crossRegionTraffic";
   return {
-    siteLine: priceFactor,
+    siteLine: priceFactor * (1 - countOwnedLinks(scenario)),
     siteBackupLine: keepsReplica(scenario.siteLoss.recovery.strategy) ? priceFactor : 0,
-    [traffic]: (findWriteRate(scenario, design) * YEAR) / TERABYTE,
+    [traffic]: (findSentRate(scenario, design) * YEAR) / TERABYTE,
   };
 }
 

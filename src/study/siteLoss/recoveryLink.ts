@@ -1,8 +1,18 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
 import { findRestoreSourceAfterLoss } from "../../cluster/backupSchedule.js";
+import {
+  findBacklog,
+  findFirstCopyTime,
+  hasNoRoomForFirstCopy,
+  isSaturated,
+  type LinkLoad,
+  readSentShare,
+  readStatedLinkSpeed,
+} from "../../cluster/linkLoad.js";
 import { findCapacityNeeded } from "../../cluster/writePattern.js";
 import { DAY, HOUR } from "../../input/units/timeConstants.js";
 import { minBy } from "../../kernel/collections.js";
+import type { SlowLink } from "../../objectives/siteLoss/siteLossOutcome.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /** The link that carries a design's writes or backups to another site. */
@@ -12,7 +22,7 @@ export interface RecoveryLink {
   readonly bitsPerSecond: number;
   /** The seconds that the first full copy takes, beside the writes. */
   readonly firstCopyTime: number;
-  /** Its price as a multiple of the price `siteLine`, which is for 1 Gbit/s. */
+  /** The price of a link that is sized for the writes, as a multiple of the price `siteLine`, which is for 1 Gbit/s. */
   readonly priceFactor: number;
 }
 
@@ -51,11 +61,40 @@ export function sumDataSize({ spec, state }: Scenario, { buys, recoveryPoint }: 
   return spec.backup.data.size * (recoveryPoint === "shared" ? buys.dataCopies : 1);
 }
 
-/** Returns the average bytes per second that a design writes: the stated rate, or else its daily change. */
-export const findWriteRate = (scenario: Scenario, design: StoredDesign): number =>
+/** Returns the average bytes per second that a design sends to another site: its writes or its daily change, after data reduction. */
+export const findSentRate = (scenario: Scenario, design: StoredDesign): number =>
   scenario.state === "stateless"
     ? 0
-    : (scenario.needs?.data?.writeRate ?? (sumDataSize(scenario, design) * scenario.siteLoss.dailyChange) / DAY);
+    : readSentShare(scenario) *
+      (scenario.needs?.data?.writeRate ?? (sumDataSize(scenario, design) * scenario.siteLoss.dailyChange) / DAY);
+
+const describeLoad = (scenario: Scenario, design: StoredDesign): LinkLoad => ({
+  averageBitsPerSecond: 8 * findSentRate(scenario, design),
+  sentBytes: readSentShare(scenario) * sumDataSize(scenario, design),
+  utilization: { max: scenario.siteLoss.linkUtilization, pattern: scenario.spec.backup.data.writePattern },
+});
+
+/** Counts the links between sites that exist already, and so are not bought. */
+export const countOwnedLinks = (scenario: Scenario): number => Number(readStatedLinkSpeed(scenario) !== undefined);
+
+/**
+ * Describes the link that a scenario states, if the copy at the other site falls behind on it.
+ * @param carries whether writes cross it as they come, or with the backups.
+ */
+export function findSlowLink(
+  scenario: Scenario,
+  design: StoredDesign,
+  carries: "writes" | "backups",
+): SlowLink | undefined {
+  const bitsPerSecond = readStatedLinkSpeed(scenario);
+  if (bitsPerSecond === undefined || scenario.state === "stateless") return undefined;
+  const load = describeLoad(scenario, design);
+  const link = { bitsPerSecond, averageBitsPerSecond: load.averageBitsPerSecond };
+  if (isSaturated(load, bitsPerSecond) || hasNoRoomForFirstCopy(load, bitsPerSecond)) return { ...link, delay: null };
+  const isContinuous = carries === "writes" || findRestoreSourceAfterLoss(scenario.spec.backup).from !== "backup";
+  const delay = isContinuous ? findBacklog(load, bitsPerSecond) : findBackupDelay(scenario, design);
+  return delay > 0 ? { ...link, delay } : undefined;
+}
 
 /** No link is sized to carry a backup in less time. */
 export const MIN_BACKUP_WINDOW = HOUR;
@@ -63,7 +102,7 @@ export const MIN_BACKUP_WINDOW = HOUR;
 /** Returns the bits that change in this many seconds, if backups carry them to the other site; otherwise 0. */
 const countBackupBits = (scenario: Scenario, design: StoredDesign, seconds: number): number =>
   scenario.siteLoss.recovery.strategy === "restore"
-    ? 8 * Math.min(sumDataSize(scenario, design), findWriteRate(scenario, design) * seconds)
+    ? 8 * Math.min(readSentShare(scenario) * sumDataSize(scenario, design), findSentRate(scenario, design) * seconds)
     : 0;
 
 /** Returns the seconds by which the newest copy arrives at the other site later than it would be complete on site. */
@@ -75,18 +114,20 @@ export function findBackupDelay(scenario: Scenario, design: StoredDesign): numbe
 
 /**
  * Finds the cheapest link that carries a design's writes at their peak, so that no replica falls behind, and a day's changes in the time
- * that a backup takes. It does not depend on the backup interval, so tuning that never lowers a price.
+ * that a backup takes. It does not depend on the backup interval, so tuning that never lowers a price. A stated link keeps its speed.
  * @param spansSites true for the link between sites that both have nodes, which carries no backups.
  */
 export function sizeRecoveryLink(scenario: Scenario, design: StoredDesign, spansSites = false): RecoveryLink {
-  const averageBitsPerSecond = 8 * findWriteRate(scenario, design);
-  const { takes, data } = scenario.spec.backup;
+  const load = describeLoad(scenario, design);
+  const { averageBitsPerSecond, utilization } = load;
+  const { takes } = scenario.spec.backup;
   const window = Math.max(MIN_BACKUP_WINDOW, takes);
   const needed = Math.max(
-    averageBitsPerSecond * findCapacityNeeded({ max: scenario.siteLoss.linkUtilization, pattern: data.writePattern }),
+    averageBitsPerSecond * findCapacityNeeded(utilization),
     spansSites ? SITE_LINE_BITS_PER_SECOND : countBackupBits(scenario, design, DAY) / window,
   );
-  const { bitsPerSecond, priceFactor } = findCheapestLink(needed);
-  const firstCopyTime = (8 * sumDataSize(scenario, design)) / (bitsPerSecond - averageBitsPerSecond);
+  const { bitsPerSecond: sized, priceFactor } = findCheapestLink(needed);
+  const bitsPerSecond = readStatedLinkSpeed(scenario) ?? sized;
+  const firstCopyTime = findFirstCopyTime(load, bitsPerSecond) ?? Number.POSITIVE_INFINITY;
   return { averageBitsPerSecond, bitsPerSecond, firstCopyTime, priceFactor };
 }

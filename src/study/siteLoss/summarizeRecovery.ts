@@ -19,5 +19,6 @@ export function summarizeDisasterRecovery(
   const { priceFactor: __, ...link } = sizeRecoveryLink(restated?.scenario ?? scenario, design, spansSites);
   const { isSizeAssumed, restoreRate, isRateAssumed } = scenario.spec.backup.data;
   const data = { size: sumDataSize(scenario, design), isSizeAssumed, restoreRate, isRateAssumed };
-  return { ...outcome, data, link };
+  // Zones carry on without the link to another site, however slow that is.
+  return { ...outcome, data, ...(Number.isFinite(link.firstCopyTime) && { link }) };
 }

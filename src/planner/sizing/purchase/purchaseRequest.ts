@@ -16,6 +16,11 @@ export type StorageProduct = (typeof STORAGE_PRODUCTS)[number];
 /** A model of host as the user describes it. What it omits is that of the present hosts, or an estimate. */
 export type HostModel = Partial<HostQuote> & { readonly name: string; readonly maxPods?: number | undefined };
 
+/** The most that the first order may cost, or else the hosts in a year. */
+export interface Budget extends Money {
+  readonly isYearly: boolean;
+}
+
 /** What the user says about a purchase. Whatever is absent has a default. */
 export interface PurchaseRequest
   extends Partial<Pick<PurchaseTerms, "growth" | "horizon" | "delivery" | "orderEvery">> {
@@ -26,6 +31,9 @@ export interface PurchaseRequest
   readonly owned?: "all" | (Partial<Resources> & { readonly count: number; readonly sockets?: number | undefined });
   readonly license?: Omit<License, "minCores"> & { readonly minCores?: number | undefined };
   readonly powerPrice?: Money;
+  readonly budget?: Budget;
+  /** The stated value of one dollar. The request's amounts have been converted at it. */
+  readonly exchangeRate?: Money;
   readonly overcommit?: number;
   readonly memoryOvercommit?: number;
   /** A share of each host's cores and memory, or amounts of them. */

@@ -1,0 +1,41 @@
+import { YEAR } from "../input/units/timeConstants.js";
+import { memoize } from "../kernel/memoize.js";
+import type { DataFields } from "./restoreTime.js";
+import { findLinkBacklog, type LinkUtilization, type WritePattern } from "./writePattern.js";
+
+/** What crosses the link to another site, after any data reduction. Speeds are in bits per second. */
+export interface LinkLoad {
+  /** The average rate of all changes. */
+  readonly averageBitsPerSecond: number;
+  /** The bytes of one full copy. */
+  readonly sentBytes: number;
+  readonly utilization: LinkUtilization;
+}
+
+/** Returns the share of the data that is left to send after compression and deduplication. */
+export const readSentShare = ({ needs }: Pick<DataFields, "needs">): number => 1 - (needs?.data?.reduction ?? 0);
+
+/** Returns the bits per second of the link that exists, if a scenario states one. */
+export const readStatedLinkSpeed = ({ needs }: Pick<DataFields, "needs">): number | undefined =>
+  needs?.data?.link && 8 * needs.data.link;
+
+const findMostLost = memoize(
+  (pattern: WritePattern) => memoize((capacity: number) => findLinkBacklog(pattern, capacity)?.mostLost ?? 0),
+  new WeakMap(),
+);
+
+/** Returns the seconds of writes that wait at the end of their peak, if the link is slower than that. */
+export const findBacklog = ({ averageBitsPerSecond, utilization }: LinkLoad, speed: number): number =>
+  findMostLost(utilization.pattern)(speed / averageBitsPerSecond);
+
+/** Whether the changes pile up without end. */
+export const isSaturated = ({ averageBitsPerSecond }: LinkLoad, speed: number): boolean =>
+  speed <= averageBitsPerSecond;
+
+/** Returns the seconds until all data has crossed a link once, beside the changes; null if it never has. */
+export const findFirstCopyTime = (load: LinkLoad, speed: number): number | null =>
+  isSaturated(load, speed) ? null : (8 * load.sentBytes) / (speed - load.averageBitsPerSecond);
+
+/** Whether the changes leave so little of a link that no copy would exist for half a year. */
+export const hasNoRoomForFirstCopy = (load: LinkLoad, speed: number): boolean =>
+  speed * load.utilization.max < load.averageBitsPerSecond && (findFirstCopyTime(load, speed) ?? 0) > YEAR / 2;
