@@ -26,6 +26,7 @@ import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import type { JobOutcome } from "./jobOutcome.js";
 import type { LoadPurchaseOptions } from "./requests/loadOptions.js";
 import { addLoadHistory, parseLoadPurchaseOptions } from "./requests/loadOptions.js";
+import { readExchangeRate } from "./requests/purchaseCurrency.js";
 import type { InventoryCapacityOptions, PurchaseOptions } from "./requests/purchaseOptions.js";
 import { parsePurchaseOptions } from "./requests/purchaseOptions.js";
 import { selectCluster } from "./requests/selectCluster.js";
@@ -89,7 +90,7 @@ function sizeLoad({ kind, scenario, history, purchase, account, ...options }: Lo
   const { result: planned, document } = unwrapOrThrowInputError(
     planCapacity(history ? addLoadHistory(scenario, history) : scenario, {
       ...options,
-      purchase: parseLoadPurchaseOptions(purchase),
+      purchase: parseLoadPurchaseOptions(purchase, readExchangeRate(scenario)),
     }),
   );
   const result = {
@@ -101,7 +102,9 @@ function sizeLoad({ kind, scenario, history, purchase, account, ...options }: Lo
 }
 
 function sizePools({ kind, scenario, purchase, account }: PoolRequest): SizeOutcome {
-  const { result, document } = unwrapOrThrowInputError(planPoolCapacity(scenario, parsePurchaseOptions(purchase)));
+  const { result, document } = unwrapOrThrowInputError(
+    planPoolCapacity(scenario, parsePurchaseOptions(purchase, readExchangeRate(scenario))),
+  );
   return { kind, result: addColumnUses(result, account), document, areTargetsMet: meetsTargets(result.assessment) };
 }
 
@@ -114,7 +117,7 @@ function sizeInventory({
 }: InventoryRequest): SizeOutcome {
   rejectUnjudgedFields(overrides);
   const { cluster, quotes } = purchase;
-  const terms = parsePurchaseOptions(purchase);
+  const terms = parsePurchaseOptions(purchase, readExchangeRate({ catalog, overrides }));
   const clusters = cluster === undefined ? inventory.clusters : [selectCluster(inventory, cluster)];
   const { result: planned, document } = unwrapOrThrowInputError(
     planInventory({ ...inventory, clusters }, terms, { catalog, overrides }),

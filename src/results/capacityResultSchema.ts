@@ -7,6 +7,7 @@ import {
 } from "../kernel/statistics/estimateSchemas.js";
 import { assessmentField } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
+import { budgetField } from "./budgetSchema.js";
 import { columnsField, purchaseSchema } from "./purchaseSchema.js";
 import { runResultSchema } from "./runResult.js";
 import { unusedInputWarningsField } from "./unusedInputWarnings.js";
@@ -72,6 +73,7 @@ export const capacityPlanResultSchema = z.object({
     }),
   ),
   purchase: purchaseSchema.exactOptional(),
+  budget: budgetField,
   columns: columnsField,
   zoneLoss: z
     .object({

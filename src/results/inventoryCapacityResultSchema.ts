@@ -7,6 +7,7 @@ import {
 } from "../kernel/statistics/estimateSchemas.js";
 import { assessmentSchema } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
+import { budgetField } from "./budgetSchema.js";
 import { columnsField, purchaseSchema } from "./purchaseSchema.js";
 import { runResultSchema } from "./runResult.js";
 import { unusedInputWarningsField } from "./unusedInputWarnings.js";
@@ -74,6 +75,7 @@ export const inventoryCapacityResultSchema = z.object({
   formatVersion: z.literal("1.0"),
   scenario: stringSchema,
   read: stringListSchema.describe("What was read from the file, and what was left out."),
+  budget: budgetField,
   columns: columnsField,
   clusters: z.array(cluster),
   density,

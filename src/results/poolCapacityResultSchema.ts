@@ -8,6 +8,7 @@ import {
 import { STACK_OBJECTIVE_NAMES } from "../objectives/objectiveResultSchemas.js";
 import { assessmentField } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
+import { budgetField } from "./budgetSchema.js";
 import { outOfReachField } from "./inventoryCapacityResultSchema.js";
 import { poolHeadroomFields, poolResultSchema } from "./poolResultSchema.js";
 import { columnsField, purchaseSchema } from "./purchaseSchema.js";
@@ -77,6 +78,7 @@ export const poolCapacityResultSchema = z.object({
   currency: stringSchema,
   targets: numberSchema.describe("Number of targets of the stack and its services."),
   pools: z.array(pool),
+  budget: budgetField,
   columns: columnsField,
   purchase: purchaseSchema.exactOptional().describe("That of the pool, if the stack has only one."),
   outOfReach: outOfReachField,

@@ -125,7 +125,11 @@ export const purchaseSchema = z
     orders: z.array(order).describe("In order of time. Empty if the owned hosts last until the horizon."),
     totalCost,
     sizes: z.array(size).describe("N+0, N+1, N+2… for today's demand."),
-    quotes: z.array(quote).describe("Ranked by totalCost plus the cost of downtime. The first is the chosen one."),
+    quotes: z
+      .array(quote)
+      .describe(
+        "The first is the chosen one. They are ranked by totalCost plus the cost of downtime, unless a budget rules out the best.",
+      ),
     otherGrowth: z
       .array(
         z.object({

@@ -79,8 +79,10 @@ const MONEY_FLAGS = ["downtime-cost", "data-loss-cost", "data-value", "budget", 
 
 const readBareAmount =
   (flag: string): Interpretation =>
-  (flags) =>
-    typeof flags[flag] === "string" ? { [flag]: addDollarSign(`--${flag}`, flags[flag]) } : {};
+  (flags, known) =>
+    typeof flags[flag] === "string"
+      ? { [flag]: addDollarSign(`--${flag}`, flags[flag], findUsualPeriod(flag, known)) }
+      : {};
 
 /** Matches the price among the fields of `--host`. */
 const HOST_PRICE = /(?<=\bprice=).*?(?=, *[a-z]+=|$)/;
@@ -95,15 +97,16 @@ const readBareHostPrices: Interpretation = ({ host }) => {
 /** Matches an amount without a currency, or what is left of one, up to its unit. */
 const BARE_AMOUNT = /^([\d.,]*) ?(?:k|m|bn?)?(?=$|\/| (?:per|an?) )/i;
 
-/** The flags that take a rate, with the period to suggest. */
-const USUAL_PERIODS: Readonly<Record<string, string>> = { "--downtime-cost": "/h", "--budget": "/y" };
+/** Returns the period to suggest for a flag that takes only a rate. In a command that plans orders, a budget may be for the first. */
+const findUsualPeriod = (flag: string, known: readonly string[]): string | undefined =>
+  flag === "downtime-cost" ? "/h" : flag === "budget" && !known.includes("order-every") ? "/y" : undefined;
 
 /**
  * Reads an amount without a currency as dollars, and repeats it in a warning, because a shell expands the `$1` of
  * `$12000/h` to nothing. Returns any other text unchanged.
  * @throws InputError if its start shows that a digit is gone, or if a rate has no period.
  */
-function addDollarSign(flag: string, text: string): string {
+function addDollarSign(flag: string, text: string, period?: string): string {
   const amount = text.trim();
   const [bare, digits] = BARE_AMOUNT.exec(amount) ?? [];
   if (digits === undefined || amount === "") return text;
@@ -113,7 +116,6 @@ function addDollarSign(flag: string, text: string): string {
       flag,
       `${quoted} has no currency, and looks like what is left when a shell removes a $ and the first digit; put the whole amount in single quotes`,
     );
-  const period = USUAL_PERIODS[flag];
   if (period && bare === amount)
     throw createInputError(flag, `${quoted} has no currency and no time unit`, `${flag} '$${amount}${period}'`);
   const message = `${quoted} is read as $${amount}. If you typed a $, the shell removed it and the first digit: use single quotes`;

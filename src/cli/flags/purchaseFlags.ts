@@ -30,6 +30,10 @@ const PURCHASE_FLAGS = {
     PURCHASE,
     "A model to buy, such as 'cores=64,memory=1TB,price=$34k', or with price=$2.10/h to rent. Further keys: name, sockets, ghz, gpus, pods, storage, power, support. Can be repeated.",
   ),
+  budget: stringFlag(
+    PURCHASE,
+    "The most that the first order may cost, such as '$300k', or the hosts in a year, such as '$80k/y'. A quote that fits is preferred.",
+  ),
   quotes: stringFlag(PURCHASE, "A .csv or .xlsx table of models to choose from, with their sizes and prices."),
   owned: stringFlag(
     PURCHASE,

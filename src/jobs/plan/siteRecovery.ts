@@ -30,6 +30,7 @@ import { filterOverrides } from "../../scenario/commandLineOverrides.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import type { TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
+import { readExchangeRate } from "../requests/purchaseCurrency.js";
 import type { InventoryCapacityOptions } from "../requests/purchaseOptions.js";
 import { parsePurchaseOptions, RECOVERY_HOST_OPTIONS, toFlagName } from "../requests/purchaseOptions.js";
 import { selectCluster } from "../requests/selectCluster.js";
@@ -70,10 +71,13 @@ export interface PlanInputs {
 }
 
 /** Parses the options of a recovery, and says what they have measured. */
-function parseRecoveryOptions({ inventory, recovery = {} }: PlanInputs): { request: RecoveryRequest; read: string[] } {
+function parseRecoveryOptions({ scenario, inventory, recovery = {} }: PlanInputs): {
+  request: RecoveryRequest;
+  read: string[];
+} {
   const { tiers, restores, link, cluster: _, ...options } = recovery;
   const [purchase, speed] = runStepsCollectingProblems(
-    () => parsePurchaseOptions(options),
+    () => parsePurchaseOptions(options, inventory && readExchangeRate(scenario)),
     () => (link === undefined ? undefined : parseLinkSpeed(link)),
   );
   if (purchase.owned === "all")

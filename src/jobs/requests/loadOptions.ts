@@ -1,20 +1,32 @@
 import type { LoadHistory } from "../../importers/inventory/inventoryTypes.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
+import type { Money } from "../../input/units/money.js";
 import type { PlanRequest } from "../../planner/request/planRequest.js";
 import type { PurchaseRequest } from "../../planner/sizing/purchase/purchaseRequest.js";
 import { type PurchaseOptions, parsePurchaseOptions } from "./purchaseOptions.js";
 
 /** The options of a purchase that apply to the nodes of a load. */
-export const LOAD_PURCHASE_OPTIONS = ["host", "owned", "license", "powerPrice", "delivery", "orderEvery"] as const;
+export const LOAD_PURCHASE_OPTIONS = [
+  "host",
+  "owned",
+  "license",
+  "powerPrice",
+  "delivery",
+  "orderEvery",
+  "budget",
+] as const;
 export type LoadPurchaseOptions = Pick<PurchaseOptions, (typeof LOAD_PURCHASE_OPTIONS)[number]>;
 
 /**
  * Parses the options for buying the nodes of a load.
  * @throws InputError
  */
-export function parseLoadPurchaseOptions(options: LoadPurchaseOptions): PurchaseRequest {
-  const request = parsePurchaseOptions(Object.fromEntries(LOAD_PURCHASE_OPTIONS.map((name) => [name, options[name]])));
+export function parseLoadPurchaseOptions(options: LoadPurchaseOptions, exchangeRate?: Money): PurchaseRequest {
+  const request = parsePurchaseOptions(
+    Object.fromEntries(LOAD_PURCHASE_OPTIONS.map((name) => [name, options[name]])),
+    exchangeRate,
+  );
   const { models, owned, license, powerPrice } = request;
   if (models.length > 1)
     throw createInputError("--host", "can be given only once for a load, whose capacity per node is that of one model");

@@ -2,6 +2,7 @@ import type { HostQuote } from "../../importers/inventory/inventoryTypes.js";
 import { createInputError, runStepsCollectingProblems } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { parseLicense } from "../../input/units/license.js";
+import type { Money } from "../../input/units/money.js";
 import {
   checked,
   duration,
@@ -9,17 +10,21 @@ import {
   integer,
   money,
   type Parser,
+  perYear,
   quantity,
   reject,
   toNumber,
 } from "../../input/units/optionParsers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
+import { splitRateText } from "../../input/units/timeUnits.js";
 import { parseYearlyGrowth } from "../../input/units/yearlyGrowth.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import { listCurrencies } from "../../planner/sizing/purchase/purchaseDefaults.js";
 import type { HostModel, PurchaseRequest } from "../../planner/sizing/purchase/purchaseRequest.js";
 import { STORAGE_PRODUCTS } from "../../planner/sizing/purchase/purchaseRequest.js";
+import { adviseOneCurrency } from "../../scenario/prices/exchangeRate.js";
 import { MODEL_KEYS, parseHostCount, parseHostFields, SIZE_KEYS } from "../../scenario/prices/hostNotation.js";
+import { convertPurchase } from "./purchaseCurrency.js";
 import { parseStartDate } from "./startDate.js";
 
 /** The options of a purchase. Each has the notation and the default of the flag of `hasim capacity` with its name. */
@@ -32,6 +37,8 @@ export interface PurchaseOptions {
   /** Such as "$350/core/y,min=16". */
   readonly license?: string | undefined;
   readonly powerPrice?: string | undefined;
+  /** The most for the first order, such as "$300k", or for the annual cost, such as "$80k/y". */
+  readonly budget?: string | undefined;
   readonly overcommit?: string | number | undefined;
   readonly memoryOvercommit?: string | number | undefined;
   readonly hostOverhead?: string | number | undefined;
@@ -101,6 +108,8 @@ const PARSERS = {
   owned: parseOwned,
   license: parseHostLicense,
   powerPrice: (text, flag) => money(text.replace(/\/kWh$/i, ""), flag),
+  budget: (text, flag) =>
+    splitRateText(text) ? { ...perYear(text, flag), isYearly: true } : { ...money(text, flag), isYearly: false },
   overcommit: ratio(100, "4"),
   memoryOvercommit: ratio(10, "1.25"),
   hostOverhead: (text, flag) =>
@@ -128,9 +137,10 @@ export const toFlagName = (option: string): string => option.replace(/[A-Z]/g, (
 
 /**
  * Parses the options of a purchase. Messages name them by their flags.
+ * @param exchangeRate the value of one dollar.
  * @throws InputError with all problems.
  */
-export function parsePurchaseOptions(options: PurchaseOptions): PurchaseRequest {
+export function parsePurchaseOptions(options: PurchaseOptions, exchangeRate?: Money): PurchaseRequest {
   const { host = [], quotes = [], measuredUse, from } = options;
   const [hosts, source] = [[host].flat(), quotes.length > 0 ? "--quotes" : "--host"];
   const parseModel = (text: string, i: number): HostModel => ({
@@ -145,14 +155,17 @@ export function parsePurchaseOptions(options: PurchaseOptions): PurchaseRequest 
       return [key, value === undefined ? undefined : parse(String(value).trim(), `--${toFlagName(key)}`)];
     }),
   );
-  const request: PurchaseRequest = {
-    models,
-    ...omitUndefined({ dateAfter, measuredUse, ...Object.fromEntries(entries) }),
-  };
+  const request = convertPurchase(
+    {
+      models,
+      ...omitUndefined({ dateAfter, measuredUse, ...Object.fromEntries(entries) }),
+    },
+    exchangeRate,
+  );
   const twice = models.find(({ name }, i) => models.findIndex((other) => other.name === name) < i);
   if (twice) throw createInputError(source, `two models are named ${quoteValueForMessage(twice.name)}; rename one`);
   const currencies = listCurrencies(request);
   if (currencies.length < 2) return request;
-  const message = `the quotes, licenses and power are priced in ${currencies.join(" and ")}; use one currency`;
+  const message = `the quotes, licenses and power are priced in ${currencies.join(" and ")}; ${adviseOneCurrency(currencies)}`;
   throw createInputError(source, message);
 }

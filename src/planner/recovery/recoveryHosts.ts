@@ -7,15 +7,11 @@ import type {
 } from "../../importers/inventory/inventoryTypes.js";
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
-import type { Money } from "../../input/units/money.js";
-import { parseMoney } from "../../input/units/money.js";
 import { maxBy } from "../../kernel/collections.js";
-import { resolvePriceList } from "../../scenario/prices/priceLists.js";
+import { findRoughExchangeRate } from "../../scenario/prices/pricesSchema.js";
 import type { Purchase } from "../../scenario/resolvedScenarioTypes.js";
 import { listWorkloads } from "../sizing/purchase/offerHosts.js";
 import { mergeClusters, planInventory } from "../sizing/purchase/planInventory.js";
-import { listCurrencies } from "../sizing/purchase/purchaseDefaults.js";
 import type { HostModel, PurchaseRequest } from "../sizing/purchase/purchaseRequest.js";
 import { warnOfDoubts } from "../sizing/purchase/unusedPurchaseInputs.js";
 import type { TieredSite } from "./buildTiers.js";
@@ -71,27 +67,22 @@ export function sizeRecoveryHosts(
   const isAssumed = request.models.length === 0;
   const models = isAssumed ? [assumeHost(whole, request)] : request.models;
   const { prices } = scenario;
-  // An estimate is in dollars, and the price list may not be.
-  const listedServer = resolvePriceList(catalog, "own-hardware").items.server!.amount;
-  const perDollar = (prices.items.server?.amount ?? listedServer) / listedServer;
-  const [quoted = "USD"] = listCurrencies(request);
-  const usualPower = parseMoney(String(createPresetDefaultsTracker(catalog).rawValue("hosts.powerPrice"))) as {
-    value: Money;
+  const { server } = prices.items;
+  const exchangeRate = request.exchangeRate ?? findRoughExchangeRate(prices.currency);
+  const format = (amount: number): string => `${amount.toFixed(9)} ${prices.currency}`;
+  const list = {
+    like: "own-hardware",
+    exchange: format(exchangeRate.amount),
+    server: server?.grade === "given" ? format(server.amount) : undefined,
   };
-  const converted = quoted !== usualPower.value.currency &&
-    quoted === prices.currency &&
-    models.some(({ watts }) => watts) && {
-      powerPrice: { amount: usualPower.value.amount * perDollar, currency: quoted },
-    };
   const plan = planInventory(
     { file, clusters: [whole] },
-    { ...converted, ...request, models, owned: request.owned ?? { count: 0 } },
-    { catalog, overrides: { environment: "none" } },
+    { ...request, exchangeRate, models, owned: request.owned ?? { count: 0 } },
+    { catalog, overrides: { environment: "none", prices: JSON.stringify(list) } },
   );
   if ("problems" in plan) return plan;
   const { purchase, warnings = [], rules, assumptions } = plan.result;
-  const { hosts, host, model, billOfMaterials, currency } = purchase!;
-  const exchange = currency === prices.currency ? 1 : perDollar;
+  const { hosts, host, model, billOfMaterials } = purchase!;
   // Only an estimated host comes with its running costs.
   const quote = models.find(({ name, price }) => name === model && price);
   const unpriced = quote ? flattenAndDropFalsy(!quote.watts && "power", !quote.supportPerYear && "support") : [];
@@ -103,7 +94,7 @@ export function sizeRecoveryHosts(
       return {
         name: kind === "hardware" ? item : `${item} of the hosts`.replace("of owned hosts of the", "of the owned"),
         quantity,
-        price: { amount: unitPrice * exchange, unit, per: "node", grade: "given", source: "" },
+        price: { amount: unitPrice, unit, per: "node", grade: "given", source: "" },
         lifetime: years === null ? lifetime : undefined,
       };
     });

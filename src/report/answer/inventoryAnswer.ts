@@ -22,7 +22,7 @@ import {
 } from "../plan/purchaseText.js";
 import { type Answer, createAnswerFormatter, essential, optional } from "./answer.js";
 import { describeWiderScope } from "./downtimeByScope.js";
-import { buildBestQuotesTable, buildNearbySizesTable, describeLaterOrders } from "./purchaseParts.js";
+import { buildBestQuotesTable, buildBudgetTable, buildNearbySizesTable, describeLaterOrders } from "./purchaseParts.js";
 import { listWarningCaveats } from "./warningCaveats.js";
 
 /** Builds the answer of `capacity` for an inventory. */
@@ -43,6 +43,7 @@ export function buildInventoryAnswer(result: InventoryCapacityResult): Answer {
         : purchase.quotes.length > 1
           ? buildBestQuotesTable(purchase)
           : buildNearbySizesTable(purchase, "Hosts", [buildUtilizationColumn(purchase)]),
+      buildBudgetTable(assessment),
     ],
     caveats: [
       ...essential(

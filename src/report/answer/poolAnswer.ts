@@ -8,7 +8,7 @@ import { buildTable, formatPurchaseHeadline } from "../plan/purchaseText.js";
 import { formatSpares } from "../stack/poolsTable.js";
 import { type Answer, createAnswerFormatter, essential, optional, selectTitle } from "./answer.js";
 import { describeWiderScope } from "./downtimeByScope.js";
-import { describeLaterOrders } from "./purchaseParts.js";
+import { buildBudgetTable, describeLaterOrders } from "./purchaseParts.js";
 import { TYPICAL_VALUES } from "./runAnswer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
 
@@ -25,7 +25,7 @@ function buildPoolAnswer(result: PoolCapacityResult): Answer {
         pool.purchase && hasOwnPurchase(pool) && `${formatPurchaseHeadline(pool.purchase)}.`,
       ),
     ),
-    tables: [only ? [buildPoolSizesTable(result, only)] : buildPoolsTable(result)],
+    tables: [only ? [buildPoolSizesTable(result, only)] : buildPoolsTable(result), buildBudgetTable(assessment)],
     caveats: [
       ...essential(only?.purchase && describeLaterOrders(only.purchase)),
       ...describeWiderScope(assessment).filter(({ isEssential }) => isEssential),

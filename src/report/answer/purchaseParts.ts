@@ -4,11 +4,13 @@ import { formatInteger, formatMoneyAmount, formatRoughMoney } from "../../input/
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatInterval, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
+import type { Assessment } from "../../results/assessmentSchema.js";
 import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
 import type { Section } from "../format/document.js";
-import { verdictMark } from "../format/document.js";
+import { table, verdictMark } from "../format/document.js";
 import type { Column } from "../plan/purchaseText.js";
 import { buildPriceColumn, buildTable, formatOrderTime, formatQuoteName } from "../plan/purchaseText.js";
+import { listTargetRows } from "./targetRows.js";
 
 /** The most later orders that an answer names. */
 const MAX_ORDERS = 2;
@@ -85,4 +87,10 @@ export function buildBestQuotesTable({ quotes, currency, horizon }: PurchasePlan
     ],
   ];
   return [buildTable(quotes.slice(0, MAX_QUOTES), columns, 0)];
+}
+
+/** Builds the row of the verdict on a budget; empty without one. */
+export function buildBudgetTable(assessment: Assessment | undefined): Section {
+  const targets = assessment?.targets.filter(({ name }) => name === "budget") ?? [];
+  return targets.length > 0 ? [table(listTargetRows(targets))] : [];
 }

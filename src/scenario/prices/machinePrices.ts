@@ -28,7 +28,9 @@ export function withHostPrices(
   const perKilowattHour = convertCurrency(getPreset(catalog, "hosts.powerPrice"), given).amount;
   return {
     ...(typeof given === "string" ? { like: given } : given),
-    ...(rentPerYear ? { instance: { perSecond: rentPerYear.amount / YEAR, currency } } : price && { server: price }),
+    ...(rentPerYear
+      ? { instance: { perSecond: rentPerYear.amount / YEAR, currency: rentPerYear.currency } }
+      : price && { server: price }),
     ...(watts !== undefined && { power: { perSecond: ((watts / 1000) * perKilowattHour) / HOUR, currency } }),
   };
 }

@@ -9,6 +9,7 @@ import { listPresetNames, type PresetCatalog } from "../../input/presets/catalog
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import type { PriceListItem } from "../resolvedScenarioTypes.js";
 import type { RawScenario } from "../schema.js";
+import { formatExchangeRateFlag } from "./exchangeRate.js";
 import { checkInstanceSize, INSTANCE_RATE_KEYS, parseInstanceName } from "./instanceSizes.js";
 import { checkHost } from "./machinePrices.js";
 import {
@@ -24,6 +25,7 @@ import {
   type PriceListNameOrOverrides,
   presetToPrice,
   priceToAmountAndUnit,
+  toListCurrency,
 } from "./priceLists.js";
 import { formatExampleExchangeRate, type RawPriceListValue } from "./pricesSchema.js";
 
@@ -53,7 +55,9 @@ export function validatePricesSection(raw: RawScenario, catalog: PresetCatalog):
     ...checkCurrencies(raw, currency, list),
     ...checkSizeIsRented(raw, list),
     ...checkHost(raw, alternatives.length > 0 ? alternatives.map((one) => getPriceListName(one)!) : [list]),
-    ...listPriceOverrides(given).flatMap(([item, value]) => checkCurrency(["prices", item], value, currency, list)),
+    ...listPriceOverrides(given).flatMap(([item, value]) =>
+      checkCurrency(["prices", item], toListCurrency(value, given), currency, list),
+    ),
     ...checkAlternativeLists(raw, alternatives, currency, catalog),
     ...checkContractMatchesList(["repairContract"], repairContract, given, catalog),
     ...checkContractConstraints(
@@ -201,6 +205,14 @@ function checkContractMatchesList(
   ];
 }
 
+/** What to say of the price of a machine that the other price list has. */
+const MACHINE_OF_OTHER_LIST: Readonly<Record<string, string>> = {
+  server:
+    "is a price to buy, but the cloud list rents its machines; give a rent such as --server-price '$2.10/h' (instance in a file), or use --prices own-hardware",
+  instance:
+    "is a rent, but the servers are your own; use --prices cloud, or give a price to buy such as --server-price '$22k' (server in a file)",
+};
+
 function checkPriceUnit(
   path: FieldPathSegment[],
   item: string,
@@ -209,6 +221,8 @@ function checkPriceUnit(
   catalog: PresetCatalog,
 ): ValidationFinding[] {
   const known = [...listPresetNames(catalog, `prices.${list}`), ...listRepairContractsForPriceList(catalog, list)];
+  if (!known.includes(item) && Object.hasOwn(MACHINE_OF_OTHER_LIST, item))
+    return [{ path, message: MACHINE_OF_OTHER_LIST[item]!, at: "key" }];
   if (item !== PRICES_EXCHANGE_RATE_KEY && !known.includes(item)) {
     const names = suggestNames(item, known);
     const message = names.length > 0 ? "unknown price" : `unknown price; the ${list} list has ${known.join(", ")}`;
@@ -236,7 +250,7 @@ function checkCurrencies(raw: RawScenario, currency: string, list: string): Vali
     [["needs", "dataLossCost"], raw.needs?.dataLossCost],
     [["needs", "dataValue"], raw.needs?.dataValue],
     [["needs", "immutableCopy", "price"], raw.needs?.immutableCopy?.price],
-    [["host"], raw.host?.price],
+    [["host"], raw.host?.price && toListCurrency(raw.host.price, raw.prices ?? list)],
     [["license"], raw.license?.price],
     [["dataLossCost"], raw.dataLossCost],
     [["dataValue"], raw.dataValue],
@@ -269,9 +283,8 @@ function reportCurrencyMismatch(
   currency: string,
   list = "own-hardware",
 ): ValidationFinding {
-  const message = `is in ${own}, but the prices are in ${currency}; use one currency, or convert the prices`;
-  return {
-    path,
-    message: `${message} with prices: {like: ${list}, exchange: ${formatExampleExchangeRate(own)}}`,
-  };
+  const message = `is in ${own}, but the prices are in ${currency}; use one currency`;
+  if (currency !== "USD") return { path, message };
+  const key = `prices: {like: ${list}, exchange: ${formatExampleExchangeRate(own)}}`;
+  return { path, message: `${message}, or convert the prices with ${formatExchangeRateFlag(own)} (in a file, ${key})` };
 }

@@ -1,11 +1,12 @@
 import { listPresetNames, type Preset, type PresetCatalog } from "../../input/presets/catalog.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import { parseDuration } from "../../input/units/duration.js";
-import { parseMoney, parseMoneyRate } from "../../input/units/money.js";
+import { type Money, parseMoney, parseMoneyRate } from "../../input/units/money.js";
 import { parseWithFirstSuccessfulParser } from "../../input/units/quantityParser.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { BoundedCache, getOrCompute, memoize } from "../../kernel/memoize.js";
 import type { PriceList, PriceListItem, RepairContract } from "../resolvedScenarioTypes.js";
+import { convertDollars } from "./exchangeRate.js";
 import type { RawPriceListValue } from "./pricesSchema.js";
 
 /** A scenario's `prices:`: the name of a price list, or overrides to one. */
@@ -39,7 +40,7 @@ function applyPriceOverride(item: string, listed: PriceListItem, given: PriceLis
   const override = typeof given === "string" ? undefined : given[item];
   return override === undefined
     ? listed
-    : { ...listed, ...priceToAmountAndUnit(override), grade: "given", source: "the scenario" };
+    : { ...listed, ...priceToAmountAndUnit(toListCurrency(override, given)), grade: "given", source: "the scenario" };
 }
 
 /** The keys of a scenario that imply where it runs. */
@@ -60,7 +61,12 @@ export const isRentedByDefault = ({ environment, platform, needs }: HostingField
 /** Returns the price that the scenario itself gives for an item that no list has, such as an instance type. */
 export function findOwnPrice(given: PriceListNameOrOverrides, item: string): PriceListItem | undefined {
   if (typeof given === "string" || !Object.hasOwn(given, item)) return undefined;
-  return { ...priceToAmountAndUnit(given[item]!), per: "node", grade: "given", source: "the scenario" };
+  return {
+    ...priceToAmountAndUnit(toListCurrency(given[item]!, given)),
+    per: "node",
+    grade: "given",
+    source: "the scenario",
+  };
 }
 
 /** Returns the name of the list that `prices:` refers to, directly (`own-hardware`) or through `like`. */
@@ -145,11 +151,21 @@ function parsePriceValue(value: unknown): Exclude<RawPriceListValue, string> | u
   return "value" in parsed ? parsed.value : undefined;
 }
 
+/** Returns the value of one dollar, if `prices:` states it. */
+export function findExchangeRate(given: PriceListNameOrOverrides): Money | undefined {
+  const rate = typeof given === "object" ? given[PRICES_EXCHANGE_RATE_KEY] : undefined;
+  return typeof rate === "object" && "amount" in rate ? rate : undefined;
+}
+
+/** Converts a price that the scenario gives in dollars, like the listed one that it replaces. */
+export const toListCurrency = (value: RawPriceListValue, given: PriceListNameOrOverrides): RawPriceListValue =>
+  typeof value === "object" ? convertDollars(value, findExchangeRate(given)) : value;
+
 /** Converts a listed price to the scenario's currency. */
 export function convertCurrency(preset: Preset, given: PriceListNameOrOverrides): PriceListItem {
   const price = presetToPrice(preset);
-  const rate = typeof given === "object" ? given[PRICES_EXCHANGE_RATE_KEY] : undefined;
-  if (price.unit === "seconds" || typeof rate !== "object" || !("amount" in rate)) return price;
+  const rate = findExchangeRate(given);
+  if (price.unit === "seconds" || !rate) return price;
   return { ...price, amount: price.amount * rate.amount };
 }
 

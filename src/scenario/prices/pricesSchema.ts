@@ -19,12 +19,12 @@ const ROUGH_RATE_PER_DOLLAR: Readonly<Record<string, number>> = {
   ...{ EUR: 0.9, GBP: 0.75, JPY: 150, INR: 85, CHF: 0.85, CAD: 1.4, AUD: 1.5, NZD: 1.7 },
   ...{ CNY: 7, KRW: 1400, BRL: 5.5, SEK: 10, NOK: 10, DKK: 6.5, PLN: 4 },
 };
+export const findRoughExchangeRate = (currency: string): Money => ({
+  amount: ROUGH_RATE_PER_DOLLAR[currency] ?? 1,
+  currency,
+});
 export const formatExampleExchangeRate = (currency: string): string =>
-  `${ROUGH_RATE_PER_DOLLAR[currency] ?? 1} ${currency}`;
-
-/** Returns the flag that converts the prices to a currency at a rough rate. It needs no quotes in a shell. */
-export const formatExchangeRateFlag = (currency: string): string =>
-  `--exchange-rate ${formatExampleExchangeRate(currency).replace(" ", "")}`;
+  `${findRoughExchangeRate(currency).amount} ${currency}`;
 
 /** Parses a price or the name of a list: `$9000`, `$500/y`, `$0.08/GB-month`, `5y`, `cloud`. */
 function parsePrice(text: string): QuantityParseResult<RawPriceListValue> {

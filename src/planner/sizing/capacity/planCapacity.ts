@@ -1,6 +1,7 @@
 import { countNodesForLoad } from "../../../cluster/workload/loadPeriods.js";
 import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
 import { createPresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
 import { maxBy } from "../../../kernel/collections.js";
 import { getObjectiveLabel } from "../../../objectives/registry.js";
 import { reportDefaults } from "../../../results/assumptionSchemas.js";
@@ -13,8 +14,9 @@ import { assumeAvailability } from "../../request/assumedInputs.js";
 import { type ParsedPlanRequest, type PlanRequest, parsePlanRequest } from "../../request/planRequest.js";
 import { extractPlanRequirements, listStatedObjectives } from "../../request/planRequirements.js";
 import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
-import { buildPurchase, priceHosts } from "../purchase/buildPurchase.js";
+import { buildPurchase, priceHosts, type SizedModel } from "../purchase/buildPurchase.js";
 import { chooseSize } from "../purchase/chooseSize.js";
+import { addBudgetVerdict, chooseWithinBudget } from "../purchase/purchaseBudget.js";
 import { listOmittedCosts, resolvePurchaseTerms } from "../purchase/purchaseDefaults.js";
 import type { PurchaseRequest } from "../purchase/purchaseRequest.js";
 import { findFirstFactor, isRented } from "../purchase/scheduleOrders.js";
@@ -115,16 +117,19 @@ export function planCapacity(
     .filter((count) => count < lastSpares)
     .map((count) => sizes.evaluate(lastServing, count));
   const derated = derateLoad(curve, base.spec, { zones, isSharded: !isShared });
-  const orders = buildPurchase([
-    {
-      ...{ ...prices, ...chosen, terms },
-      limit: "requests",
-      utilization: {
-        requests: curve.now / (load.capacityPerNode * (isShared ? Math.max(serving, hosts - 1) : serving)),
-      },
-      demand: { amount: curve.now, unit: "requests/s" },
+  const offer: SizedModel = {
+    ...{ ...prices, ...chosen, terms },
+    limit: "requests",
+    utilization: {
+      requests: curve.now / (load.capacityPerNode * (isShared ? Math.max(serving, hosts - 1) : serving)),
     },
-  ]);
+    demand: { amount: curve.now, unit: "requests/s" },
+  };
+  const orders = buildPurchase([offer]);
+  // A quote replaces the price list, by which the scenario's budget would be judged.
+  const stated = purchase.models[0]?.price?.currency === currency ? context.needs.budget : undefined;
+  const ofScenario = stated && { budget: { amount: stated.perSecond * YEAR, currency, isYearly: true } };
+  const affordable = chooseWithinBudget([[offer]], { ...ofScenario, ...purchase });
 
   const lost =
     zones === undefined ? null : analyzeZoneLossHeadroom(context, sizes, lastServing, steps.at(-1)!.nodes, zones);
@@ -140,12 +145,9 @@ export function planCapacity(
       final.reduce(boundBySmallerSize, sizes.evaluate(lastServing, lastSpares)),
       scope,
     ),
-    assessment: assessSize(
-      context,
-      now,
-      scope,
-      isShared ? { ...load, demand: curve.now } : undefined,
-      chosen.rule.spares > 0,
+    ...addBudgetVerdict(
+      assessSize(context, now, scope, isShared ? { ...load, demand: curve.now } : undefined, chosen.rule.spares > 0),
+      affordable?.verdict,
     ),
     ...(unmetScope && {
       outOfReach: {

@@ -1,3 +1,4 @@
+import type { ScenarioWarning } from "../../../cluster/scenarioSection.js";
 import { countHostsNeeded } from "../../../cluster/stack/pools/homePlacement.js";
 import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
@@ -23,16 +24,17 @@ import type { PlanRequest } from "../../request/planRequest.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { withPoolHosts } from "../../stack/evaluatePoolSize.js";
 import { type ParsedStackPlanRequest, parseStackPlanRequest } from "../../stack/stackPlanRequest.js";
-import { buildPurchase } from "../purchase/buildPurchase.js";
+import { buildPurchase, type SizedModel } from "../purchase/buildPurchase.js";
 import { rejectModels, TOO_MANY_HOSTS } from "../purchase/offerHosts.js";
 import { findMainCause, TWO_ZONES_LOSE_QUORUM, USUAL_ZONES } from "../purchase/outOfReach.js";
 import { offerPoolHosts } from "../purchase/poolOffers.js";
 import { buildHostFields, listZoneSites } from "../purchase/poolScenario.js";
+import { addBudgetVerdict, chooseWithinBudget } from "../purchase/purchaseBudget.js";
 import { resolvePurchaseTerms } from "../purchase/purchaseDefaults.js";
 import type { PurchaseRequest } from "../purchase/purchaseRequest.js";
 import { isRented } from "../purchase/scheduleOrders.js";
 import { warnOfDoubts } from "../purchase/unusedPurchaseInputs.js";
-import { sizePoolOffer } from "./sizePoolOffer.js";
+import { type SizedPool, sizePoolOffer } from "./sizePoolOffer.js";
 import { listUnusedPoolInputs } from "./unusedSizingInputs.js";
 
 /**
@@ -54,10 +56,15 @@ export function planPoolCapacity(
   const { today } = parsed;
   const { scenario, stack } = today;
   const defaults = createPresetDefaultsTracker(request.catalog);
-  const outcomes = stack.pools!.map((_, index) => planPool(today, index, purchase, defaults, request.catalog));
+  const outcomes = stack.pools!.map((_, index) => sizePoolOffers(today, index, purchase, defaults, request.catalog));
   const problems = outcomes.flatMap((outcome) => ("problems" in outcome ? outcome.problems : []));
   if (problems.length > 0) return { problems };
-  const plans = outcomes as PoolPlan[];
+  const offers = outcomes as PoolOffers[];
+  const affordable = chooseWithinBudget(
+    offers.map(({ viable }) => viable.map(({ model }) => model)),
+    purchase,
+  );
+  const plans = offers.map((ofPool, index) => planPool(stack.pools![index]!, index, ofPool, affordable?.models[index]));
   const recommended = { ...stack, pools: plans.map(({ spec }) => spec) };
   const assessment = createStackEstimator()({ ...today, stack: recommended }).assess();
   const pools = plans.map(({ sizing }) => sizing);
@@ -81,11 +88,12 @@ export function planPoolCapacity(
     targets: plans[0]!.targets,
     pools,
     ...(pools.length === 1 && { purchase: pools[0]!.purchase }),
-    assessment,
+    ...addBudgetVerdict(assessment, affordable?.verdict),
     ...(pools.length === 1 && isMissed(pools[0]!) && { outOfReach: explainMiss() }),
     warnings: [
       ...warnOfDoubts(purchase.models.flatMap(({ warnings = [] }) => warnings)),
       ...warnOfUnusedInputs(listUnusedPoolInputs(request, purchase, today)),
+      ...(purchase.models.some(({ price }) => price) ? [] : warnOfScaledPrice(request, recommended.pools)),
       ...listAmbiguousInputWarnings(scenario),
       ...listPoolWarnings(recommended),
     ],
@@ -101,6 +109,15 @@ export function planPoolCapacity(
     ]),
   };
   return { result, document: withPools(parsed.document, recommended.pools) };
+}
+
+/** Says that `--server-price` is not the price of a pool's host, if that has another size than the price list's. */
+function warnOfScaledPrice({ overrides = {} }: PlanRequest, pools: readonly StackPoolSpec[]): ScenarioWarning[] {
+  const isStated = "prices.server" in overrides || "prices.instance" in overrides;
+  const isScaled = pools.some(({ serverPriceFactor = 1 }) => serverPriceFactor !== 1);
+  const text =
+    "--server-price is scaled from a usual server to the size of the hosts. For their exact price, use price= in --host.";
+  return warnOfDoubts(isStated && isScaled ? [text] : []);
 }
 
 /** Writes the hosts of resolved pools into the document of their stack. */
@@ -145,13 +162,19 @@ interface PoolPlan {
   readonly notes: readonly string[];
 }
 
-function planPool(
+/** A pool on each model of host that can hold it, and why the others cannot. */
+interface PoolOffers {
+  readonly viable: readonly (SizedPool & { readonly stack: ServiceStackSpec })[];
+  readonly rejected: InvalidInputResult;
+}
+
+function sizePoolOffers(
   today: ServiceStackWithDesigns,
   index: number,
   request: PurchaseRequest,
   defaults: PresetDefaultsTracker,
   catalog: PresetCatalog,
-): PoolPlan | InvalidInputResult {
+): PoolOffers | InvalidInputResult {
   const present = today.stack.pools![index]!;
   const tried = (request.models.length > 0 ? request.models : [undefined]).map((model) => {
     const offer = offerPoolHosts(present, model, request, defaults, catalog);
@@ -167,8 +190,19 @@ function planPool(
   });
   const viable = tried.flatMap(({ sized }) => sized ?? []);
   const rejected = rejectModels(tried, `pool ${present.name}`);
-  if (viable.length === 0) return rejected;
-  const purchase = buildPurchase(viable.map(({ model }) => model));
+  return viable.length === 0 ? rejected : { viable, rejected };
+}
+
+function planPool(
+  present: StackPoolSpec,
+  index: number,
+  { viable, rejected }: PoolOffers,
+  chosen: SizedModel | undefined,
+): PoolPlan {
+  const purchase = buildPurchase(
+    viable.map(({ model }) => model),
+    chosen,
+  );
   const { stack, sizes, targets } = viable.find(({ model }) => model.name === purchase.model)!;
   const { hosts, spares, cost } = sizes.find((size) => size.hosts === purchase.hosts)!;
   const spec = withPoolHosts(stack, index, hosts).pools![index]!;

@@ -10,7 +10,11 @@ import { explainUnusedSimulationFields, explainUnusedStackFields } from "../../.
 import type { ParsedPlanRequest, PlanRequest } from "../../request/planRequest.js";
 import { listRequestInputs } from "../../request/requestInputs.js";
 import type { PurchaseRequest } from "../purchase/purchaseRequest.js";
-import { explainUnusedPurchaseOptions, listPurchaseInputs } from "../purchase/unusedPurchaseInputs.js";
+import {
+  explainUnusedPurchaseOptions,
+  explainUnusedServerPrice,
+  listPurchaseInputs,
+} from "../purchase/unusedPurchaseInputs.js";
 
 const AROUND_THE_CLOCK = "the size is chosen for the availability around the clock";
 
@@ -41,6 +45,7 @@ export const listUnusedLoadInputs = (
       ...explainUnusedFailoverFields(bought.scenario, bought.design),
       ...explainUnusedQualifiers([base.objectives]),
       ...explainUnusedPurchaseOptions(purchase, demand!.growth),
+      ...explainUnusedServerPrice(purchase),
     },
   );
 

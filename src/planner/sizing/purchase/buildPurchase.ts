@@ -74,8 +74,17 @@ function listSeries(model: SizedModel, orders: PurchasePlan["orders"], terms: Pu
     });
 }
 
-/** Ranks models of host by their total cost until the horizon, and plans the orders of the best. */
-export function buildPurchase(models: readonly SizedModel[]): PurchasePlan {
+/** Returns the cost of a model until the horizon, with that of its downtime. */
+export function scoreModel(model: SizedModel, { totalCost } = planOrders(model, model.terms)): number {
+  const { downtimeCostPerYear } = model.sizes.find(({ hosts }) => hosts === model.hosts)!;
+  return totalCost + ((downtimeCostPerYear ?? 0) * model.terms.horizon) / YEAR;
+}
+
+/**
+ * Ranks models of host by their total cost until the horizon, and plans the orders of the best.
+ * @param chosen the one that a budget puts first.
+ */
+export function buildPurchase(models: readonly SizedModel[], chosen?: SizedModel): PurchasePlan {
   const ranked = models
     .map((model) => {
       const { hosts, terms, vendor, isLimitedByPods } = model;
@@ -93,9 +102,9 @@ export function buildPurchase(models: readonly SizedModel[]): PurchasePlan {
         ...(isLimitedByPods && { isLimitedByPods }),
         ...(isRented(model.items) && { isRented: true }),
       };
-      return { model, plan, quote, score: plan.totalCost + ((downtimeCostPerYear ?? 0) * terms.horizon) / YEAR };
+      return { model, plan, quote, score: scoreModel(model, plan) };
     })
-    .sort((a, b) => a.score - b.score);
+    .sort((a, b) => Number(b.model === chosen) - Number(a.model === chosen) || a.score - b.score);
   const { model, plan, quote } = ranked[0]!;
   const { hosts, hostsForGrowth, minimumHosts, ownedHosts, basis, limit, utilization, currency, terms } = model;
   const { growth, horizon, delivery, orderEvery } = terms;

@@ -36,6 +36,7 @@ import {
 import { findMainCause, TWO_ZONES_LOSE_QUORUM, USUAL_ZONES } from "./outOfReach.js";
 import { estimateHostCost } from "./poolOffers.js";
 import { buildFleetDocument } from "./poolScenario.js";
+import { addBudgetVerdict, chooseWithinBudget } from "./purchaseBudget.js";
 import { listCurrencies, listOmittedCosts, resolveHostPricing, resolvePurchaseTerms } from "./purchaseDefaults.js";
 import type { PurchaseRequest } from "./purchaseRequest.js";
 import { findFirstFactor, isRented } from "./scheduleOrders.js";
@@ -78,6 +79,11 @@ export function planInventory(
   if (today.scenario.downtimeCost && (setting.currency ?? prices.currency) !== prices.currency)
     return reject(
       "--downtime-cost",
+      `is in ${prices.currency}, but the hosts are priced in ${setting.currency}; use one currency`,
+    );
+  if (request.exchangeRate && (setting.currency ?? prices.currency) !== prices.currency)
+    return reject(
+      "--exchange-rate",
       `is in ${prices.currency}, but the hosts are priced in ${setting.currency}; use one currency`,
     );
   const stated = resolveInventoryRules(request, platform?.name, defaults);
@@ -134,7 +140,10 @@ export function planInventory(
     // A VM must fit on a host as it is configured, however little of that it uses.
     const tooSmall = measuredUse && findShortcoming(createFleet(whole, model, { count: 0 }, stated), stated);
     if (tooSmall) return { model, why: tooSmall };
-    const serverPriceFactor = scaleHostPrice({ ...offer.model, overcommit: stated.overcommit }, prices, catalog);
+    const serverPriceFactor =
+      (prices.items.server ?? prices.items.instance)?.grade === "given"
+        ? 1
+        : scaleHostPrice({ ...offer.model, overcommit: stated.overcommit }, prices, catalog);
     const estimate = estimateHostCost({ ...today.stack.pools![0]!, serverPriceFactor }, lifetime);
     const { price = estimate.price } = offer.model;
     const costs = { ...priceOffer(offer, price, pricing, offer.model.price ? [] : estimate.running), lifetime };
@@ -150,7 +159,9 @@ export function planInventory(
   const viable = tried.flatMap(({ offer, sized }) => (offer ? [{ offer, sized }] : []));
   const rejected = rejectModels(tried, file);
   if (viable.length === 0) return rejected;
-  const purchase = buildPurchase(viable.map(({ sized }) => sized));
+  const offers = viable.map(({ sized }) => sized);
+  const affordable = chooseWithinBudget([offers], request);
+  const purchase = buildPurchase(offers, affordable?.models[0]);
   const { offer } = viable.find(({ sized }) => sized.name === purchase.model)!;
   const { fleet } = offer;
   const { hosts } = purchase;
@@ -187,7 +198,8 @@ export function planInventory(
     rejected: notConsidered,
     document: { ...kept, scope: document.scope, stack },
     result: {
-      ...{ ...common, assessment },
+      ...common,
+      ...addBudgetVerdict(assessment, affordable?.verdict),
       purchase: {
         ...purchase,
         ...(fleet.storage && { hostsToRebuild: fleet.countHostsToRebuild() }),

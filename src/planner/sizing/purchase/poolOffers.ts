@@ -7,6 +7,7 @@ import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTrack
 import type { Money } from "../../../input/units/money.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { range } from "../../../kernel/collections.js";
+import { adviseOneCurrency } from "../../../scenario/prices/exchangeRate.js";
 import type { StackPoolSpec } from "../../../scenario/resolvedScenarioTypes.js";
 import { scaleHostPrice } from "../../../scenario/stack/resolvePools.js";
 import { getPoolCost } from "../../../study/stack/stackCost.js";
@@ -86,7 +87,8 @@ export function offerPoolHosts(
   const { price: estimate, running } = estimateHostCost(spec, lifetime);
   const pricing = resolveHostPricing(request, currency, scenario.platform?.name, defaults);
   const price = model?.price ?? estimate;
-  if (price.currency !== currency) return `is priced in ${price.currency}, but the scenario in ${currency}`;
+  if (price.currency !== currency)
+    return `is priced in ${price.currency}, but the scenario in ${currency}; ${adviseOneCurrency([price.currency, currency])}`;
   const costs = { ...priceOffer(offer, price, pricing, model?.price ? [] : running), lifetime };
   const isPriced = (model?.price ?? request.license) !== undefined;
   const priced = isPriced ? { ...spec, pricePerHost: priceHosts({ ...costs, ownedHosts: 0 }, 1).costPerYear } : spec;

@@ -4,6 +4,7 @@ import { type Money, parseMoney } from "../../../input/units/money.js";
 import { MONTH, YEAR } from "../../../input/units/timeConstants.js";
 import { unique } from "../../../kernel/collections.js";
 import type { PurchasePlan } from "../../../results/purchaseSchema.js";
+import { convertDollars } from "../../../scenario/prices/exchangeRate.js";
 import type { HostPricing } from "./hostCosts.js";
 import type { PurchaseRequest } from "./purchaseRequest.js";
 import type { PurchaseTerms } from "./scheduleOrders.js";
@@ -20,15 +21,16 @@ export function resolvePurchaseTerms(
   return { growth, horizon, delivery, orderEvery, dateAfter };
 }
 
-/** The default price of power applies only to quotes in its currency, and the minimum of cores only to vSphere. */
+/** The default price of power applies only to quotes in its currency or at a stated exchange rate, and the minimum of cores only to vSphere. */
 export function resolveHostPricing(
-  { models, license, powerPrice }: PurchaseRequest,
+  { models, license, powerPrice, exchangeRate }: PurchaseRequest,
   currency: string,
   platform: string | undefined,
   defaults: PresetDefaultsTracker,
 ): HostPricing {
   const getUsualPowerPrice = (): Money | undefined => {
-    const { value } = parseMoney(String(defaults.rawValue("hosts.powerPrice"))) as { value: Money };
+    const { value: listed } = parseMoney(String(defaults.rawValue("hosts.powerPrice"))) as { value: Money };
+    const value = convertDollars(listed, exchangeRate);
     if (value.currency !== currency || !models.some(({ watts }) => watts)) return undefined;
     defaults.word("powerPrice", "hosts.powerPrice");
     return value;

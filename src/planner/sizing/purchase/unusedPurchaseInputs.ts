@@ -44,6 +44,12 @@ export function explainUnusedPurchaseOptions({ models }: PurchaseRequest, growth
   };
 }
 
+/** Explains the price of a server, if each model has its own. */
+export function explainUnusedServerPrice({ models }: PurchaseRequest): ReasonsForNoEffect {
+  const isQuoted = models.length > 0 && models.every(({ price }) => price) && "the host has its own price";
+  return { "prices.server": isQuoted, "prices.instance": isQuoted };
+}
+
 /** Lists the inputs that cannot affect the purchase for an inventory. */
 export const listUnusedInventoryInputs = (
   overrides: ScenarioOverrides | undefined,
@@ -56,6 +62,7 @@ export const listUnusedInventoryInputs = (
       standby: "every host runs workloads, and none stands by",
       ...explainUnusedSimulationFields(false),
       ...explainUnusedPurchaseOptions(request, request.growth ?? 0),
+      ...explainUnusedServerPrice(request),
       "purchase.owned":
         request.owned === "all" && hosts.length === 0 && "the inventory lists no hosts. Give their number instead",
     },
@@ -72,12 +79,15 @@ export function listInputsUnusedByCheck(
   reason: string,
 ): UnusedInput[] {
   const stated = { ...listStatedInputs({}, overrides), ...listPurchaseInputs(request) };
+  const ofBudget = request.budget
+    ? [{ field: "purchase.budget", name: "--budget", value: "", reason, target: "budget" }]
+    : [];
   return findUnusedInputs(stated, {
     ...Object.fromEntries(Object.keys(stated).map((field) => [field, reason])),
     "platform.name": false,
     "purchase.storage":
       hosts.every(({ storageBytes }) => !storageBytes) && "the inventory lists no storage in its hosts",
-  });
+  }).concat(ofBudget);
 }
 
 /** Turns what is in doubt about a file into warnings. */
