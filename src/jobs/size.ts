@@ -4,6 +4,7 @@ import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTyp
 import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import type { PlanRequest } from "../planner/request/planRequest.js";
 import type { RawScenarioFields } from "../planner/request/rawScenarioFields.js";
+import { resolveRequestKeys } from "../planner/request/resolveRequestKeys.js";
 import type { CapacityPlanOptions } from "../planner/sizing/capacity/planCapacity.js";
 import { planCapacity } from "../planner/sizing/capacity/planCapacity.js";
 import { planPoolCapacity } from "../planner/sizing/capacity/planPoolCapacity.js";
@@ -75,7 +76,8 @@ type SizeOutcome = (
  * @throws InputError
  */
 export function sizeJob<Request extends SizeRequest>(request: Request): Extract<SizeOutcome, Pick<Request, "kind">>;
-export function sizeJob(request: SizeRequest): SizeOutcome {
+export function sizeJob(given: SizeRequest): SizeOutcome {
+  const request = { ...given, scenario: unwrapOrThrowInputError(resolveRequestKeys(given.scenario)) } as SizeRequest;
   switch (request.kind) {
     case "capacity":
       return sizeLoad(request);

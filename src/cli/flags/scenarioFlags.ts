@@ -201,8 +201,7 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
     prices: { field: "prices", describe: "Price list: own-hardware, or cloud (the list prices of AWS)." },
     "server-price": {
       field: "prices.server",
-      describe:
-        "Price of one server, such as '$22k'. With --prices cloud, the rent of one instance, such as '$2.10/h'.",
+      describe: "Price of one server, such as '$22k'. In a cloud, the rent of one instance, such as '$2.10/h'.",
       chooseField: chooseServerPriceField,
     },
     "exchange-rate": {

@@ -1,6 +1,5 @@
 import type { Money } from "../../input/units/money.js";
 import { omitUndefined } from "../../kernel/collections.js";
-import { resolveSetFlags } from "../../planner/recovery/recoveryTerms.js";
 import type { PlanRequest } from "../../planner/request/planRequest.js";
 import { asMappingOrEmpty } from "../../planner/request/rawScenarioFields.js";
 import type { PurchaseRequest } from "../../planner/sizing/purchase/purchaseRequest.js";
@@ -15,7 +14,7 @@ export function readExchangeRate({
   catalog,
   overrides,
 }: Partial<PlanRequest> & Pick<PlanRequest, "catalog">): Money | undefined {
-  const { data } = parseAndNormalizeScenario(text, "", catalog, resolveSetFlags(overrides));
+  const { data } = parseAndNormalizeScenario(text, "", catalog, overrides);
   return findExchangeRate(pricesSchema.safeParse(asMappingOrEmpty(data).prices).data ?? {});
 }
 

@@ -44,7 +44,7 @@ import { buildInventoryTiers } from "./inventoryTiers.js";
 import type { DecisionOption, Protection } from "./recommendProtection.js";
 import { recommendProtection } from "./recommendProtection.js";
 import type { RecoveryTerms } from "./recoveryTerms.js";
-import { createStrategyResolver, readVmLag, resolveRecoveryTerms, resolveSetFlags } from "./recoveryTerms.js";
+import { createStrategyResolver, readVmLag, resolveRecoveryTerms } from "./recoveryTerms.js";
 import { assessRestoreOnly } from "./restoreOnly.js";
 import { countReplicas } from "./runningStandbys.js";
 import { findShareOfLogs, type LinkTerms } from "./siteLink.js";
@@ -70,11 +70,10 @@ export function planInventoryRecovery(
   request: RecoveryRequest,
   scenario: Pick<PlanRequest, "catalog" | "overrides">,
 ): RecoveryPlan | InvalidInputResult {
-  const overrides = resolveSetFlags(scenario.overrides);
   const [currency = "USD"] = listCurrencies(request.purchase);
   const prices =
     currency === "USD" ? undefined : { like: "own-hardware", exchange: formatExampleExchangeRate(currency) };
-  const terms = resolveRecoveryTerms({ ...scenario, overrides, fileName: inventory.file }, { prices });
+  const terms = resolveRecoveryTerms({ ...scenario, fileName: inventory.file }, { prices });
   if ("problems" in terms) return terms;
   const site = catchUnparsable(() => buildInventoryTiers(inventory, request.tiers, terms, request.purchase));
   if (site instanceof UnparsableFileError) return { problems: [site.problem] };
@@ -101,14 +100,11 @@ export function planStackRecovery(
   const { survive, budget, constraints } = asMappingOrEmpty(needs);
   const { cloud, settings, automaticSiteFailover } = asMappingOrEmpty(constraints);
   const { rto, rpo, compliance, rtoFrom } = asMappingOrEmpty(objectives);
-  const terms = resolveRecoveryTerms(
-    { ...input, overrides: resolveSetFlags(input.overrides) },
-    {
-      ...{ objectives: { rto, rpo, compliance, rtoFrom }, environment, backup },
-      prices: prices ?? stack.scenario.prices.name,
-      needs: omitUndefined({ survive, budget, constraints: { cloud, settings, automaticSiteFailover } }),
-    },
-  );
+  const terms = resolveRecoveryTerms(input, {
+    ...{ objectives: { rto, rpo, compliance, rtoFrom }, environment, backup },
+    prices: prices ?? stack.scenario.prices.name,
+    needs: omitUndefined({ survive, budget, constraints: { cloud, settings, automaticSiteFailover } }),
+  });
   if ("problems" in terms) return terms;
   const targets = readServiceTargets(asked);
   const site = catchUnparsable(() => buildStackTiers(stack, targets, input.fileName, request.tiers, terms));

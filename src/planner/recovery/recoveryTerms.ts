@@ -53,16 +53,7 @@ export const readVmLag = (defaults: PresetDefaultsTracker): number =>
 
 /** The fields that a plan for a whole site uses. */
 const USED_FIELDS =
-  /^(?:recovery\.|backup\.(?:every|takes|logs|success|dailyChange)|prices|takeover$|downtimeCost$|environment$|objectives\.(?:rto|rpo|compliance|rtoFrom)$|needs\.(?:survive|budget|data\.|backup\.|sites\.max|constraints\.(?:cloud|settings|automaticSiteFailover)))/;
-
-/** `--set` names a platform's setting, unless it begins with one of these. */
-export const resolveSetFlags = (overrides: ScenarioOverrides = {}): ScenarioOverrides =>
-  Object.fromEntries(
-    Object.entries(overrides).map(([path, text]) => [
-      path.replace(/^platform\.settings\.(?=(?:recovery|backup|prices|needs)\.)/, ""),
-      text,
-    ]),
-  );
+  /^(?:recovery\.|backup\.(?:every|takes|logs|success|dailyChange)|prices|defaults\b|takeover$|downtimeCost$|environment$|objectives\.(?:rto|rpo|compliance|rtoFrom)$|needs\.(?:survive|budget|data\.|backup\.|sites\.max|constraints\.(?:cloud|settings|automaticSiteFailover)))/;
 
 /**
  * Resolves the terms of a recovery.

@@ -15,20 +15,16 @@ import type { PlanRequest } from "../request/planRequest.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 import { getServiceFields } from "../stack/applyStackPatches.js";
 import { type ParsedStackPlanRequest, parseStackPlanRequest } from "../stack/stackPlanRequest.js";
-import { resolveSetFlags } from "./recoveryTerms.js";
 
 /** Returns a request without the flags that a stack takes only for the recovery of its site. */
 export const omitSiteWideFlags = (request: PlanRequest): PlanRequest => ({
   ...request,
-  overrides: filterOverrides(
-    resolveSetFlags(request.overrides),
-    (path) => !/^(?:recovery\.|needs\.(?:data|backup)\.)/.test(path),
-  ),
+  overrides: filterOverrides(request.overrides ?? {}, (path) => !/^(?:recovery\.|needs\.(?:data|backup)\.)/.test(path)),
 });
 
 /** Returns the `recovery:` section that the flags of a request give. */
 export function readRecoveryFlags({ fileName, catalog, overrides }: PlanRequest): RawScenarioFields {
-  const flags = filterOverrides(resolveSetFlags(overrides), (path) => path.startsWith("recovery."));
+  const flags = filterOverrides(overrides ?? {}, (path) => path.startsWith("recovery."));
   return asMappingOrEmpty(asMappingOrEmpty(parseAndNormalizeScenario("{}", fileName, catalog, flags).data).recovery);
 }
 
@@ -179,7 +175,7 @@ export function parseLocalRequest(
     ),
   );
   const flags = {
-    ...resolveSetFlags(request.overrides),
+    ...request.overrides,
     ...(measuredRate && { "needs.data.restoreRate": `${Math.round(measuredRate)}B/s` }),
   };
   const completed = parseStackPlanRequest(parsed.request, (document) =>
