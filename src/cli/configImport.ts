@@ -30,7 +30,7 @@ import { readMachineFiles } from "./capacityFiles.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
 import { asksForSiteRecovery } from "./flags/recoveryFlags.js";
 import { readScenarioOverrides, rejectFolderFlags } from "./flags/scenarioFlags.js";
-import { applyValidOverrides } from "./importOverrides.js";
+import { applyValidOverrides, resolveSetKeys } from "./importOverrides.js";
 import { readThirdPartyFile, substituteScenarioForFile } from "./inputFiles.js";
 
 import { listFolders, readRepository } from "./repository/readRepository.js";
@@ -122,16 +122,18 @@ export async function importAsScenario(
   scope: ImportedScenarioKind,
 ): Promise<string> {
   const isRecovery = scope === "needs" && asksForSiteRecovery(flags);
-  const appliesToStack = Object.keys(readScenarioOverrides(flags)).every(
-    (path) =>
-      STACK_SCENARIO_TOP_LEVEL_KEYS.includes(path.split(".")[0]!) ||
-      (isRecovery && /^(?:platform\.settings\.)?(?:recovery|backup|prices|needs)\./.test(path)),
-  );
+  const appliesToStack = (services: readonly ImportedService[]): boolean =>
+    Object.keys(resolveSetKeys(readScenarioOverrides(flags), services)).every(
+      (path) =>
+        STACK_SCENARIO_TOP_LEVEL_KEYS.includes(path.split(".")[0]!) ||
+        (isRecovery && /^(?:recovery|backup)\./.test(path)),
+    );
   // A plan covers the whole of a repository, but only one service of named files.
-  const isWhole =
-    appliesToStack &&
+  const mayBeWhole =
+    appliesToStack([]) &&
     (scope === "stack" || (scope === "needs" && (listFolders(files).length > 0 || flags.tiers !== undefined)));
-  const read = await (isWhole ? readSystemForStack : readSystemFromConfigFiles)(files, flags);
+  const read = await (mayBeWhole ? readSystemForStack : readSystemFromConfigFiles)(files, flags);
+  const isWhole = mayBeWhole && appliesToStack(read.services);
   const isStack = isWhole && (scope === "stack" || read.services.length > 1 || !read.services[0]!.design);
   // `--nodes` needs to know that a scaling group has further zones, which its cluster form does not say.
   const toCluster = (service: ImportedService): ImportedService =>

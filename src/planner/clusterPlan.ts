@@ -7,6 +7,7 @@ import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../stu
 import { listDefaultPricesOfDesign } from "../study/defaultPrices.js";
 import type { ProgressCallback } from "../study/method/solverRunOptions.js";
 import { explainDowntimePricing } from "../study/modelingAssumptionNotes.js";
+import { warnOfSlowLinkInAll } from "../study/siteLoss/slowLinkWarning.js";
 import {
   keepDoubtsOfMetTargets,
   warnOfUnusedInputs,
@@ -229,7 +230,11 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
       candidates: applyCheapestPracticesToEach(candidateSet, requirements),
     }),
     unfit: rejected.map(({ architecture, why }) => ({ architecture, why })),
-    warnings: [...warnOfUnusedInputs(unused), ...warnOfUnpricedLicense(context, candidateSet.candidates)],
+    warnings: [
+      ...warnOfUnusedInputs(unused),
+      ...warnOfUnpricedLicense(context, candidateSet.candidates),
+      ...warnOfSlowLinkInAll(context.base, candidateSet.candidates),
+    ],
     notes: [
       ...listPrunedCandidateNotes(skipped),
       ...listSensitivityNotes(recommendation),

@@ -26,6 +26,7 @@ import { simulatePlatformDrill } from "../../study/drill/simulatePlatformDrill.j
 import { compareDrillWithLog } from "../../study/measuredDrill/compareWithPrediction.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { appendToDrillHistory, createDrillProvenance, validateDrillHistoryFile } from "../drillHistoryFile.js";
+import { listFlagNames } from "../flags/flagAliases.js";
 import {
   camelCase,
   type Flags,
@@ -36,7 +37,12 @@ import {
 } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withChartFlags, withDetailsFlag } from "../flags/outputFlags.js";
-import { flagValueToYaml, readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
+import {
+  flagValueToYaml,
+  listScenarioFlagNames,
+  readScenarioOverrides,
+  withScenarioFlags,
+} from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
 import { warnOfUnusedFlags } from "../flags/unusedFlags.js";
 import { readLoadTestLogFile } from "../loadTestLogFile.js";
@@ -171,7 +177,10 @@ export async function handler(flags: Flags): Promise<number> {
   const [history, junit, visuals, evidence] = await parseOutputFlags(flags);
   const { file, hasExperiment, onCluster, implied, overrides } = readDrill(flags);
   if (!onCluster)
-    warnOfUnusedFlags(["--rpo", "--availability"], "the drill of a platform judges only times; use hasim run");
+    warnOfUnusedFlags(
+      listFlagsUnusedOnPlatform(flags),
+      "the drill of a platform judges only times, from its own settings; use hasim run",
+    );
   const measured = await runAgainstLog(hasExperiment ? file : undefined, overrides, flags);
   const result = measured?.result ?? (onCluster ? runOnCluster(file, overrides) : runOnPlatform(file, overrides));
   const provenance = { ...createDrillProvenance(file, overrides), log: measured?.log };
@@ -299,7 +308,15 @@ const FLAG_FIELDS: Readonly<Record<string, string>> = {
   rto: "objectives.rto",
   "rto-at": "objectives.rtoAt",
   seed: "seed",
+  takeover: "takeover",
+  "start-time": "startTime",
+  "restart-time": "restartTime",
 };
+
+const listFlagsUnusedOnPlatform = (flags: Flags): string[] =>
+  listScenarioFlagNames()
+    .filter((flag) => flags[flag] !== undefined && !(flag in FLAG_FIELDS))
+    .map((flag) => `--${listFlagNames(flag)[0]}`);
 
 function platformOverrides(flags: Flags): ScenarioOverrides {
   const overrides: Record<string, string> = {};

@@ -94,7 +94,8 @@ export const dataReplicationSection = defineScenarioSection({
     const preset = (field: string) => `replication.${mode}.${field}`;
     const stale = isMultiSiteArchitecture(design) ? undefined : modePromotesStaleStandby(mode) ? "promoted" : "waits";
     const addQueue = <Lag extends Distribution | undefined>(lag: Lag) => {
-      const isRemote = listSeparateSites(layOutFailureDomains(document.sites)).length > 0;
+      const isRemote =
+        isMultiSiteArchitecture(design) || listSeparateSites(layOutFailureDomains(document.sites)).length > 0;
       const queued = isRemote && findLagOnStatedLink(lag, document, () => resolveData(document, defaults, defaults));
       return queued ? { lag: queued, withoutQueue: { lag } } : { lag };
     };

@@ -25,7 +25,12 @@ import {
   findAvailabilityTarget,
   formatAllowedDowntime,
 } from "./downtimeByScope.js";
-import { buildBestQuotesTable, buildNearbySizesTable, describeLaterOrders } from "./purchaseParts.js";
+import {
+  buildBestQuotesTable,
+  buildNearbySizesTable,
+  describeLaterOrders,
+  describeUnmetBudget,
+} from "./purchaseParts.js";
 import { listTargetRows } from "./targetRows.js";
 import { listWarningCaveats } from "./warningCaveats.js";
 
@@ -37,6 +42,7 @@ export function buildCapacityAnswer(result: CapacityPlanResult): Answer {
   return {
     conclusion: flattenAndDropFalsy(
       outOfReach ? explainUnreachableTarget(result) : describeOrder(result),
+      !outOfReach && describeUnmetBudget(result.budget),
       explainNodeCount(result, false),
     ),
     tables: [

@@ -22,7 +22,13 @@ import {
 } from "../plan/purchaseText.js";
 import { type Answer, createAnswerFormatter, essential, optional } from "./answer.js";
 import { describeWiderScope } from "./downtimeByScope.js";
-import { buildBestQuotesTable, buildBudgetTable, buildNearbySizesTable, describeLaterOrders } from "./purchaseParts.js";
+import {
+  buildBestQuotesTable,
+  buildBudgetTable,
+  buildNearbySizesTable,
+  describeLaterOrders,
+  describeUnmetBudget,
+} from "./purchaseParts.js";
 import { listWarningCaveats } from "./warningCaveats.js";
 
 /** Builds the answer of `capacity` for an inventory. */
@@ -34,7 +40,7 @@ export function buildInventoryAnswer(result: InventoryCapacityResult): Answer {
     conclusion: flattenAndDropFalsy(
       describeUncheckedRequirements(result),
       outOfReach && describeOutOfReach(outOfReach),
-      purchase ? describePurchase(purchase) : `${summarizeClusters(clusters)}.`,
+      purchase ? describePurchase(purchase, describeUnmetBudget(result.budget)) : `${summarizeClusters(clusters)}.`,
       warnings.filter(qualifiesVerdict).map(({ text }) => text),
     ),
     tables: [
@@ -91,7 +97,7 @@ const PURPOSES: Partial<Record<PurchasePlan["basis"], string>> = {
 };
 
 /** Says what to buy now, what the hosts are for, and which resource is the limit. */
-function describePurchase(purchase: PurchasePlan): string[] {
+function describePurchase(purchase: PurchasePlan, ofBudget: string | undefined): string[] {
   const { hosts, minimumHosts, hostsForGrowth = 0, ownedHosts, utilization, zoneLossUtilization, basis } = purchase;
   const spare = hosts - hostsForGrowth - minimumHosts;
   const parts = flattenAndDropFalsy(
@@ -112,6 +118,7 @@ function describePurchase(purchase: PurchasePlan): string[] {
   const total = ownedHosts > 0 ? `. You need ${formatInteger(hosts)} in all` : "";
   return flattenAndDropFalsy(
     `${formatPurchaseHeadline(purchase)}${total}: ${joinWithAnd(parts)}.`,
+    ofBudget,
     share !== undefined && `${resource} is the limit, at ${formatUtilization(share)} with ${lost} down.`,
   );
 }

@@ -8,7 +8,7 @@ import { buildTable, formatPurchaseHeadline } from "../plan/purchaseText.js";
 import { formatSpares } from "../stack/poolsTable.js";
 import { type Answer, createAnswerFormatter, essential, optional, selectTitle } from "./answer.js";
 import { describeWiderScope } from "./downtimeByScope.js";
-import { buildBudgetTable, describeLaterOrders } from "./purchaseParts.js";
+import { buildBudgetTable, describeLaterOrders, describeUnmetBudget } from "./purchaseParts.js";
 import { TYPICAL_VALUES } from "./runAnswer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
 
@@ -18,13 +18,15 @@ function buildPoolAnswer(result: PoolCapacityResult): Answer {
   const only = pools.length === 1 ? pools[0] : undefined;
   return {
     title: selectTitle(result.scenario),
-    conclusion: pools.flatMap((pool) =>
-      flattenAndDropFalsy(
-        `Pool ${pool.name} needs ${formatCountWithNoun(pool.recommendation.hosts, "host")} (${formatSpares(pool.recommendation.spares)})${describeChange(pool)}.`,
-        (only || getRecommendedSize(pool).missed.length > 0) && explainPoolSize(result, pool).join(" "),
-        pool.purchase && hasOwnPurchase(pool) && `${formatPurchaseHeadline(pool.purchase)}.`,
-      ),
-    ),
+    conclusion: pools
+      .flatMap((pool) =>
+        flattenAndDropFalsy(
+          `Pool ${pool.name} needs ${formatCountWithNoun(pool.recommendation.hosts, "host")} (${formatSpares(pool.recommendation.spares)})${describeChange(pool)}.`,
+          (only || getRecommendedSize(pool).missed.length > 0) && explainPoolSize(result, pool).join(" "),
+          pool.purchase && hasOwnPurchase(pool) && `${formatPurchaseHeadline(pool.purchase)}.`,
+        ),
+      )
+      .concat(describeUnmetBudget(result.budget) ?? []),
     tables: [only ? [buildPoolSizesTable(result, only)] : buildPoolsTable(result), buildBudgetTable(assessment)],
     caveats: [
       ...essential(only?.purchase && describeLaterOrders(only.purchase)),

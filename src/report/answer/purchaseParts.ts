@@ -5,6 +5,7 @@ import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatInterval, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
+import type { BudgetVerdict } from "../../results/budgetSchema.js";
 import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
 import type { Section } from "../format/document.js";
 import { table, verdictMark } from "../format/document.js";
@@ -94,3 +95,13 @@ export function buildBudgetTable(assessment: Assessment | undefined): Section {
   const targets = assessment?.targets.filter(({ name }) => name === "budget") ?? [];
   return targets.length > 0 ? [table(listTargetRows(targets))] : [];
 }
+
+const BUDGET_SENTENCES = {
+  met: undefined,
+  missed: "That is over your budget.",
+  inconclusive: "That may be over your budget.",
+};
+
+/** Says so if a purchase is not known to fit its budget. */
+export const describeUnmetBudget = (budget: BudgetVerdict | undefined): string | undefined =>
+  budget && BUDGET_SENTENCES[budget.verdict];

@@ -114,7 +114,9 @@ export function planPoolCapacity(
 /** Says that `--server-price` is not the price of a pool's host, if that has another size than the price list's. */
 function warnOfScaledPrice({ overrides = {} }: PlanRequest, pools: readonly StackPoolSpec[]): ScenarioWarning[] {
   const isStated = "prices.server" in overrides || "prices.instance" in overrides;
-  const isScaled = pools.some(({ serverPriceFactor = 1 }) => serverPriceFactor !== 1);
+  const isScaled = pools.some(
+    ({ serverPriceFactor = 1, pricePerHost }) => pricePerHost === undefined && serverPriceFactor !== 1,
+  );
   const text =
     "--server-price is scaled from a usual server to the size of the hosts. For their exact price, use price= in --host.";
   return warnOfDoubts(isStated && isScaled ? [text] : []);

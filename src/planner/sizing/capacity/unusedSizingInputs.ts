@@ -59,6 +59,10 @@ export const listUnusedPoolInputs = (
     { ...listRequestInputs(request), ...listPurchaseInputs(purchase) },
     {
       ...explainUnusedStackFields(today),
+      ...(!today.clusters.some(Boolean) && {
+        "prices.server":
+          today.stack.pools!.every(({ pricePerHost }) => pricePerHost !== undefined) && "each pool has its own price",
+      }),
       ...explainUnusedSiteLoss(request),
       ...explainUnusedSimulationFields(today.clusters.some(Boolean)),
       ...explainUnusedPurchaseOptions(purchase, purchase.growth ?? 0),

@@ -30,7 +30,6 @@ export function listHostNotes(
       `A new node runs at most ${model.maxPods} pods (pods= in --host).`,
     isReplaced && "The present hosts are replaced. To keep them, use --owned all.",
     countsThreads && !isReplaced && overcommit > 1 && "The present hosts' CPUs are threads, and each counts as a core.",
-    !model.price && "The hosts' prices are estimates.",
   );
 }
 

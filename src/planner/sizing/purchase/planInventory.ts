@@ -134,16 +134,16 @@ export function planInventory(
 
   const lifetime =
     prices.items.writtenOff?.amount ?? resolvePurchaseTerms({ ...request, delivery: 0 }, defaults).horizon;
+  const hasServerPrice = (prices.items.server ?? prices.items.instance)?.grade === "given";
   const tried = (models.length > 0 ? models : [undefined]).map((model) => {
     const offer = offerHosts(cluster, model, request, rules);
     if (typeof offer === "string") return { model, why: offer };
     // A VM must fit on a host as it is configured, however little of that it uses.
     const tooSmall = measuredUse && findShortcoming(createFleet(whole, model, { count: 0 }, stated), stated);
     if (tooSmall) return { model, why: tooSmall };
-    const serverPriceFactor =
-      (prices.items.server ?? prices.items.instance)?.grade === "given"
-        ? 1
-        : scaleHostPrice({ ...offer.model, overcommit: stated.overcommit }, prices, catalog);
+    const serverPriceFactor = hasServerPrice
+      ? 1
+      : scaleHostPrice({ ...offer.model, overcommit: stated.overcommit }, prices, catalog);
     const estimate = estimateHostCost({ ...today.stack.pools![0]!, serverPriceFactor }, lifetime);
     const { price = estimate.price } = offer.model;
     const costs = { ...priceOffer(offer, price, pricing, offer.model.price ? [] : estimate.running), lifetime };
@@ -230,6 +230,7 @@ export function planInventory(
         notConsidered,
         clusters.length > 1 && `The ${clusters.length} clusters are sized as one. To size one of them, use --cluster.`,
         listHostNotes(whole, offer, hosts, request, rules.overcommit),
+        !offer.model.price && `The hosts' ${hasServerPrice ? "running costs" : "prices"} are estimates.`,
         noteBusyHosts(checked, stated.overcommit),
         hasFrequencies &&
           fleet.demand.cores > sumResources(listWorkloads(cluster)).cores * (1 + 1e-9) &&
