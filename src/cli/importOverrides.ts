@@ -50,7 +50,7 @@ function applyClusterKey(services: readonly ImportedService[], path: string, tex
     );
   const results = clusters.map((service) =>
     parseScenario(formatServicesAsScenario([service], service.name), "--set", loadPresetCatalog(), {
-      [`platform.settings.scenario.${path}`]: text,
+      [`platform.settings.${path}`]: text,
     }),
   );
   const changed = clusters.filter((_, i) => !("problems" in results[i]!));

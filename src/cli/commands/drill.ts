@@ -309,6 +309,7 @@ const FLAG_FIELDS: Readonly<Record<string, string>> = {
   "rto-at": "objectives.rtoAt",
   seed: "seed",
   takeover: "takeover",
+  coverage: "coverage",
   "start-time": "startTime",
   "restart-time": "restartTime",
 };

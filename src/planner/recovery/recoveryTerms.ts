@@ -53,7 +53,7 @@ export const readVmLag = (defaults: PresetDefaultsTracker): number =>
 
 /** The fields that a plan for a whole site uses. */
 const USED_FIELDS =
-  /^(?:recovery\.|backup\.(?:every|takes|logs|success|dailyChange)|prices|defaults\b|takeover$|downtimeCost$|environment$|objectives\.(?:rto|rpo|compliance|rtoFrom)$|needs\.(?:survive|budget|data\.|backup\.|sites\.max|constraints\.(?:cloud|settings|automaticSiteFailover)))/;
+  /^(?:recovery\.|backup\.(?:every|takes|logs|success|dailyChange)|prices|defaults\b|takeover$|startTime$|downtimeCost$|environment$|objectives\.(?:rto|rpo|compliance|rtoFrom)$|needs\.(?:survive|budget|data\.|backup\.|sites\.max|constraints\.(?:cloud|settings|automaticSiteFailover)))/;
 
 /**
  * Resolves the terms of a recovery.

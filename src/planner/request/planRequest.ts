@@ -6,6 +6,7 @@ import { formatDuration } from "../../input/units/duration.js";
 import { applyScenarioOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
+import { sharePricesWithAlternatives } from "../../scenario/prices/alternativeLists.js";
 import { withCustomRepairContracts } from "../../scenario/prices/customRepairContracts.js";
 import { buildDemandGrowthCurve, type DemandGrowthCurve, findPeakDemand } from "../../scenario/prices/demandGrowth.js";
 import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
@@ -108,7 +109,11 @@ export function parsePlanRequest(given: PlanRequest): ParsedPlanRequest | Invali
   const needs = parsed.scenario.needs ?? {};
   const base = withDefaultServiceTime(withNeeds(parsed.scenario, needs), asMappingOrEmpty(data).requests);
   const services = countServices(needs, base);
-  const typed = applyScenarioOverrides(data, overrides).data as RawScenarioFields;
+  const typed = sharePricesWithAlternatives(
+    applyScenarioOverrides(data, overrides).data,
+    overrides,
+    catalog,
+  ) as RawScenarioFields;
   // The planner compares these fields by name, so other spellings (raft, aws, None) are resolved here.
   const normalized = asMappingOrEmpty(parseAndNormalizeScenario(text, fileName, catalog, overrides).data);
   const named = ["architecture", "service", "platform", "prices"].filter((key) => normalized[key] !== undefined);

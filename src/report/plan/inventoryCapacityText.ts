@@ -45,11 +45,15 @@ export const listInventoryConclusions = ({
   outOfReach,
   clusters,
   density,
+  assessment,
   warnings = [],
 }: InventoryCapacityResult): string[] =>
   flattenAndDropFalsy(
     purchase ? formatPurchaseHeadline(purchase) : summarizeClusters(clusters),
     warnings.filter(qualifiesVerdict).map(({ text }) => text),
+    assessment?.targets.flatMap(({ name, asked, got, verdict }) =>
+      name === "budget" ? `The budget of ${asked} is ${verdict}: ${got}.` : [],
+    ),
     density && describeDensity(density),
     purchase && describePurchasedHosts(purchase),
     outOfReach && describeOutOfReach(outOfReach),
