@@ -5,6 +5,8 @@ import { disasterRecoverySchema } from "./disasterRecoverySchema.js";
 
 const verdict = verdictSchema.nullable().describe("On the RTO and RPO together; null if neither covers it.");
 
+const missReason = stringSchema.exactOptional().describe("Why the verdict is missed, as a clause.");
+
 const optionRecoveries = z.object({
   serverFailure: z
     .object({
@@ -13,10 +15,11 @@ const optionRecoveries = z.object({
         .describe("Seconds within which the required share of crashes and of hardware failures are over."),
       dataLoss: numberSchema.nullable().describe("Seconds of writes that are lost with a server; null if all are."),
       verdict,
+      missReason,
     })
     .describe("What happens when a server fails. The verdict covers all failures of the cluster."),
   disasterRecovery: z
-    .object({ ...disasterRecoverySchema.shape, verdict })
+    .object({ ...disasterRecoverySchema.shape, verdict, missReason })
     .describe("What happens when the site is lost."),
 });
 

@@ -314,6 +314,10 @@ const comparedOption = candidateResult
       .describe("The largest cause of its downtime. Absent if it has no downtime."),
     ...optionRecoveryFields,
     verdicts: z.record(stringSchema, verdictSchema.nullable()).describe("By objective; null if it was not evaluated."),
+    missReasons: z
+      .record(stringSchema, stringSchema)
+      .exactOptional()
+      .describe("Why each missed objective is missed, as a clause."),
   });
 
 const comparison = z.object({

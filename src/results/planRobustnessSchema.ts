@@ -23,6 +23,9 @@ const decisiveAssumptionSchema = z.object({
   to: stringSchema.nullable().describe("The id of the option that is then better; null if a target is missed."),
   text: stringSchema.describe("The condition and its consequence, as a sentence."),
   measure: stringSchema.describe("How to find the real value, as a sentence."),
+  setWith: stringListSchema
+    .exactOptional()
+    .describe("Command-line arguments that state it, with the default as an example."),
 });
 
 /** Schema of how far a recommendation depends on the defaults that the plan assumed. */

@@ -22,6 +22,7 @@ import { gpuJobSchema } from "./gpuJobSchema.js";
 import { modelVsHistorySchema } from "./outageHistoryFitResult.js";
 import { productionDowntimeForecastSchema } from "./productionForecastSchema.js";
 import { sloResultSchema } from "./sloResultSchema.js";
+import { whatMattersMostSchema } from "./whatMattersMostSchema.js";
 
 export type { DurationQuantiles, Estimate } from "../kernel/statistics/estimateArithmetic.js";
 export type { MarkovSensitivityAnalysis, YearlyDowntimeDistribution } from "../metrics/analysisAndProvenanceSchemas.js";
@@ -176,6 +177,7 @@ export const runResultSchema = z
         }),
       )
       .describe("The defaults in use, ranked by their effect on downtime, largest first."),
+    whatMattersMost: whatMattersMostSchema.exactOptional(),
     cost,
     assessment: assessmentField,
     forecast: productionDowntimeForecastSchema

@@ -17,6 +17,7 @@ import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "./method/r
 import { isOutOfTime, type SolverRunOptions } from "./method/solverRunOptions.js";
 import { estimateMinChainStates, hasLargeStateVector } from "./method/stateSpaceSize.js";
 import { computeDefaultWarmup } from "./method/warmup.js";
+import { findWhatMattersMost, type VariedInputs } from "./whatMattersMost/findWhatMattersMost.js";
 
 /**
  * The largest chain to solve, as states times cells per world. These solve instantly; larger ones would be slow, since
@@ -53,6 +54,8 @@ export interface PresetRangeVariants {
   /** Null if the query uses no preset with a known range. */
   readonly extremes: { readonly good: ScenarioWithDesign; readonly bad: ScenarioWithDesign } | null;
   readonly worstCases: readonly WorstCasePreset[];
+  /** Without these, only the downtime is analyzed. */
+  readonly inputs?: VariedInputs;
 }
 
 /** The number of activities to simulate per variation. Each is more informative in a rare-event simulation. */
@@ -80,8 +83,23 @@ interface DownEstimate {
 const exactEstimate = (down: number): DownEstimate => ({ down, atLeast: down });
 const ZERO = exactEstimate(0);
 
+/** Analyzes how a result's downtime depends on the presets, and finds the input that decides its verdict. */
+export function analyzeInputUncertainty(
+  variants: PresetRangeVariants,
+  result: RunResult,
+  given: SolverRunOptions,
+): Pick<RunResult, "inputUncertainty" | "defaultsThatMatter" | "whatMattersMost" | "notes"> {
+  const { baseline, inputs } = variants;
+  // Ignore the time limit except for the widest models: this takes a second or two, and a replay without a limit must
+  // give the same result.
+  const options = hasLargeStateVector(baseline.design.model) ? given : { ...given, goOn: undefined, left: undefined };
+  const downtime = analyzeDowntime(variants, result, options);
+  const whatMattersMost = inputs && findWhatMattersMost(baseline, inputs, { ...result, ...downtime }, options);
+  return { ...downtime, ...(whatMattersMost && { whatMattersMost }) };
+}
+
 /**
- * Analyzes how the uncertainty of the presets affects a result.
+ * Analyzes how the uncertainty of the presets affects the downtime.
  * The range is the reported unavailability per service, scaled by the factors by which it changes when all presets are
  * at one end of their ranges or the other. That is unlikely, so it is not a confidence interval. It is null if there is
  * no estimate to scale or both ends are equal.
@@ -90,14 +108,11 @@ const ZERO = exactEstimate(0);
  * All variations use one method: a Markov solution with exponential approximations if the chains are small, otherwise
  * short simulations of the result's kind with common random numbers. A result from episodes is varied by episodes.
  */
-export function analyzeInputUncertainty(
+function analyzeDowntime(
   { baseline, extremes, worstCases }: PresetRangeVariants,
   { method, solver, perService, notes }: Pick<RunResult, "method" | "solver" | "perService" | "notes">,
-  given: SolverRunOptions,
+  options: SolverRunOptions,
 ): Pick<RunResult, "inputUncertainty" | "defaultsThatMatter" | "notes"> {
-  // Ignore the time limit except for the widest models: this takes a second or two, and a replay without a limit must
-  // give the same result.
-  const options = hasLargeStateVector(baseline.design.model) ? given : { ...given, goOn: undefined, left: undefined };
   if (extremes === null) return { inputUncertainty: null, defaultsThatMatter: [], notes };
   const builders: readonly QueryFactory[] = [
     () => baseline,

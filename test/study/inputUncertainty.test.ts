@@ -20,10 +20,7 @@ const server = (repair: string, nodes = 1) =>
   );
 const fakeResult = (mean: number | null, method: RunResult["method"] = "crude") => {
   const found = { mean, low: 0, high: 1 };
-  return { method, perService: { unavailability: found }, notes: [] as string[] } as Pick<
-    RunResult,
-    "method" | "perService" | "notes"
-  >;
+  return { method, perService: { unavailability: found }, notes: [] as string[] } as unknown as RunResult;
 };
 const computeRange = (three: readonly ReturnType<typeof server>[], found: number | null) => {
   const [baseline, good, bad] = three as [

@@ -2,10 +2,10 @@ import type { AssumedDefault } from "./assumedDefault.js";
 import type { PresetCatalog } from "./catalog.js";
 
 /**
- * Matches presets for which a higher value is better for the service. For all others, `low` is the favorable end: the
+ * Whether a preset is a chance of success, for which more is better. For all others, `low` is the favorable end: the
  * shorter duration, the smaller fraction, or the longer lifetime.
  */
-const MORE_IS_BETTER = /(coverage|success|stops|helps|rush)$/i;
+export const isSuccessRate = (id: string): boolean => /(coverage|success|stops|helps|rush)$/i.test(id);
 
 /**
  * Returns two catalogs, with every preset that a scenario relies on set to the favorable and to the unfavorable end of
@@ -20,13 +20,13 @@ export function buildBestAndWorstCasePresets(
   for (const id of new Set(assumptions.map(({ preset }) => preset))) {
     const preset = catalog.presets.get(id);
     if (preset?.low === undefined || preset.high === undefined) continue;
-    const [better, worse] = MORE_IS_BETTER.test(id) ? [preset.high, preset.low] : [preset.low, preset.high];
+    const [better, worse] = isSuccessRate(id) ? [preset.high, preset.low] : [preset.low, preset.high];
     good.set(id, { ...preset, value: better });
     bad.set(id, { ...preset, value: worse });
   }
   return { best: { presets: good }, worst: { presets: bad } };
 }
 
-/** Returns the unfavorable end of an assumption's range, formatted for display. */
-export const formatWorstCasePresetValue = ({ preset, low, high }: AssumedDefault): string =>
-  (MORE_IS_BETTER.test(preset) ? low : high) ?? "";
+/** Returns the favorable and the unfavorable end of an assumption's range, formatted for display. */
+export const formatPresetEnds = ({ preset, low = "", high = "" }: AssumedDefault): { best: string; worst: string } =>
+  isSuccessRate(preset) ? { best: high, worst: low } : { best: low, worst: high };

@@ -101,3 +101,6 @@ export const formatPredictedAvailability = (availability: number): string =>
 function formatPercentWithDecimals(fraction: number, decimals: number): string {
   return `${trimTrailingZeros((fraction * 100).toFixed(Math.min(Math.max(decimals, 0), MAX_DECIMALS)))}%`;
 }
+
+/** Names the percentile that covers a share: "p90", "p99.5". */
+export const formatPercentile = (share: number): string => `p${Number((100 * share).toPrecision(10))}`;

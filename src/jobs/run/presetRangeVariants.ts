@@ -1,33 +1,64 @@
 import { unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
-import { buildBestAndWorstCasePresets, formatWorstCasePresetValue } from "../../input/presets/bestAndWorstCase.js";
-import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { fractionSchema } from "../../input/document/quantityFieldSchemas.js";
+import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
+import { buildBestAndWorstCasePresets, formatPresetEnds, isSuccessRate } from "../../input/presets/bestAndWorstCase.js";
+import { overridePreset, type PresetCatalog } from "../../input/presets/catalog.js";
 import { summarizePresetValue } from "../../input/presets/summarizePresetValue.js";
+import { listArgumentsForDefault } from "../../scenario/argumentsForDefault.js";
 import { listDefaultsUsedByDesign, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import type { PresetRangeVariants } from "../../study/presetUncertaintyAnalysis.js";
+import type { RangeEnd, VariedDefault } from "../../study/whatMattersMost/findWhatMattersMost.js";
 import { type ParsedValidScenario, resolveDesignOrThrow } from "../requests/resolveScenarioDesigns.js";
+import { buildDesignIfValid, listStatedValueVariants, listTimeoutVariants } from "./documentVariants.js";
 
-/**
- * Creates variants of a query with its presets at the ends of their ranges: all at their best, all at their worst, and
- * each alone at its worst.
- */
+/** Creates variants of a query with its presets at the ends of their ranges, all together and each alone. */
 export function createPresetRangeVariants(
   query: ScenarioWithDesign,
   parsed: ParsedValidScenario,
   catalog: PresetCatalog,
 ): PresetRangeVariants {
   const uncertain = listUncertainPresets(query);
-  const { best, worst } = buildBestAndWorstCasePresets(catalog, uncertain);
+  const ends = buildBestAndWorstCasePresets(catalog, uncertain);
   const withPresets = (presets: PresetCatalog) =>
     resolveDesignOrThrow(unwrapOrThrowInputError(parsed.withPresets(presets)));
+  const vary = (assumption: AssumedDefault): VariedDefault => {
+    const { what, preset: id } = assumption;
+    const preset = catalog.presets.get(id);
+    const buildWith = (value: unknown) => () =>
+      preset && buildDesignIfValid(parsed.withPresets(overridePreset(catalog, id, value)));
+    const describeEnd = (end: "best" | "worst"): RangeEnd => {
+      const moved = ends[end].presets.get(id);
+      const shown = formatPresetEnds(assumption)[end];
+      return {
+        value: summarizePresetValue(moved) ?? shown,
+        setWith: listArgumentsForDefault(assumption, moved?.value ?? shown),
+        build: buildWith(moved?.value),
+      };
+    };
+    const success = isSuccessRate(id) ? fractionSchema.safeParse(preset?.value).data : undefined;
+    return {
+      what,
+      value: summarizePresetValue(preset) ?? assumption.value,
+      best: describeEnd("best"),
+      worst: describeEnd("worst"),
+      ...(success !== undefined && { failure: { chance: 1 - success, buildWithout: buildWith("100%") } }),
+    };
+  };
+  const defaults = uncertain.map(vary);
   return {
     baseline: query,
-    extremes: uncertain.length === 0 ? null : { good: withPresets(best), bad: withPresets(worst) },
-    worstCases: uncertain.map((assumption) => ({
-      what: assumption.what,
-      value: summarizePresetValue(catalog.presets.get(assumption.preset)) ?? assumption.value,
-      worst: summarizePresetValue(worst.presets.get(assumption.preset)) ?? formatWorstCasePresetValue(assumption),
-      build: () => withPresets(buildBestAndWorstCasePresets(catalog, [assumption]).worst),
+    extremes: uncertain.length === 0 ? null : { good: withPresets(ends.best), bad: withPresets(ends.worst) },
+    worstCases: defaults.map(({ what, value, worst }) => ({
+      what,
+      value,
+      worst: worst.value,
+      build: () => worst.build() ?? query,
     })),
+    inputs: {
+      defaults,
+      listTimeouts: () => listTimeoutVariants(query, parsed),
+      listStated: () => listStatedValueVariants(parsed),
+    },
   };
 }
 

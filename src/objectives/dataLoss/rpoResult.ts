@@ -217,7 +217,8 @@ function atLeastAsOften(disruptions: ConfidenceInterval, losses: readonly DataLo
  * A schedule bounds the age of a copy, so an RPO is a limit on it, however rarely it is needed. The same holds if no
  * copy is left.
  */
-const isHardLimited = ({ from }: DataLossRateAndAge): boolean => isPeriodicRestoreSource(from) || from === "nothing";
+export const isHardLimited = ({ from }: DataLossRateAndAge): boolean =>
+  isPeriodicRestoreSource(from) || from === "nothing";
 
 /** The loss that a design incurs whenever its active node fails, by recovery point. */
 const INHERENT_CAUSES: Readonly<Partial<Record<RecoveryPoint, DataLossCause>>> = {

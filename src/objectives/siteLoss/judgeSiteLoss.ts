@@ -1,7 +1,7 @@
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { formatLinkSpeed } from "../../input/format/numbers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
-import { formatPercent } from "../../input/units/fraction.js";
+import { formatPercent, formatPercentile } from "../../input/units/fraction.js";
 import type { ObjectiveRow } from "../objectiveResultSchemas.js";
 import type { RtoRpoObjective } from "../rtoRpoTargets.js";
 import type { SiteLossOutcome, SlowLink } from "./siteLossOutcome.js";
@@ -64,6 +64,9 @@ export function explainSiteLossVerdict(verdict: SiteLossVerdict): string {
   return `${describeResult(verdict)}, ${isMet ? "within" : "more than"} ${limit}`;
 }
 
+const notePercentile = ({ recoveryTime, share }: SiteLossOutcome): string =>
+  recoveryTime === null ? "" : ` (${formatPercentile(share)})`;
+
 /** Builds the row of a verdict. It is named after the class of its target, or else after the place. */
 export function buildSiteLossRow(verdict: SiteLossVerdict): ObjectiveRow {
   const { objective, target, outcome, isMet } = verdict;
@@ -72,7 +75,7 @@ export function buildSiteLossRow(verdict: SiteLossVerdict): ObjectiveRow {
   return {
     name: `${objective} ${target.of ?? target.place}`,
     asked: `at most ${limit}${share}`,
-    got: describeResult(verdict),
+    got: describeResult(verdict) + (objective === "rto" ? notePercentile(outcome) : ""),
     limit,
     lostPlace: target.place,
     verdict: isMet ? "met" : "missed",
@@ -103,7 +106,10 @@ function buildSurvivalRow(outcome: SiteLossOutcome): ObjectiveRow {
     name: "survive",
     asked: `the loss of the ${lostPlace}`,
     limit: `a lost ${lostPlace}`,
-    got: recoveryTime === null ? describeNoRecovery(outcome) : `back in ${formatRoughDuration(recoveryTime)}`,
+    got:
+      recoveryTime === null
+        ? describeNoRecovery(outcome)
+        : `back in ${formatRoughDuration(recoveryTime)}${notePercentile(outcome)}`,
     lostPlace,
     verdict: recoveryTime === null ? "missed" : "met",
   };

@@ -1,6 +1,7 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { sumBy } from "../../kernel/collections.js";
 import { code, headline, type Inline, muted, paragraph, type Section, type Span } from "../format/document.js";
+import { buildHowToSet } from "../format/howToSet.js";
 import { createDocumentFormatter, type TerminalStyle } from "../format/renderDocument.js";
 
 /** Something that could make an answer wrong, or that it leaves open. */
@@ -10,6 +11,8 @@ export interface Caveat {
   readonly isEssential: boolean;
   /** Present for a warning about the input, with its code. */
   readonly warningCode?: string;
+  /** The command-line arguments that replace the default that it names. */
+  readonly setWith?: readonly string[] | undefined;
 }
 
 /** What a command says by default. `--details` has everything else. */
@@ -45,7 +48,8 @@ export const optional = toCaveats(false);
 const MAX_CAVEAT_LINES = 3;
 const CHARACTERS_PER_LINE = 80;
 
-const countLines = ({ text }: Caveat): number => Math.ceil(text.length / CHARACTERS_PER_LINE);
+const countLines = ({ text, setWith }: Caveat): number =>
+  Math.ceil(text.length / CHARACTERS_PER_LINE) + buildHowToSet(setWith).length;
 
 /**
  * Selects the essential caveats and the most important other one. Further ones follow, in order, while all fit in three
@@ -74,7 +78,10 @@ export function layOutAnswer({ title, verdict, conclusion: [first, ...rest], tab
     ],
     ...tables,
     [
-      ...selectCaveats(caveats).map((caveat) => paragraph(formatCaveat(caveat), { hang: 2 })),
+      ...selectCaveats(caveats).flatMap((caveat) => [
+        paragraph(formatCaveat(caveat), { hang: 2 }),
+        ...buildHowToSet(caveat.setWith),
+      ]),
       paragraph([muted("More: "), code("--details")]),
     ],
   ];

@@ -21,6 +21,7 @@ import { formatScopeDowntime } from "../assessment/assessmentText.js";
 import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { describePortfolioDowntime } from "../comparison/applicationsTable.js";
 import { formatEstimatedAnnualCost, preparesForSiteLoss } from "../comparison/comparedDesigns.js";
+import { explainHiddenMisses } from "../comparison/hiddenMisses.js";
 import { MAX_LISTED_SERVICES } from "../comparison/serviceDifferences.js";
 import { describeWorseDataLosses, listRecoveryColumnsOfDesigns } from "../comparison/suitability.js";
 import {
@@ -30,10 +31,10 @@ import {
 } from "../comparison/summaryText.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
-import { type Block, type Inline, muted } from "../format/document.js";
+import { type Block, type Inline, muted, paragraph } from "../format/document.js";
 import { capitalize, formatTargetName } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
-import { describeRecoveryOutcome } from "../format/recoveryPhrases.js";
+import { describePercentile, describeRecoveryOutcome } from "../format/recoveryPhrases.js";
 import { buildColumnTable } from "../format/tableColumns.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { buildSloSections } from "../sloSections.js";
@@ -54,7 +55,7 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
   return {
     conclusion: describeChoice(comparison, choice),
     tables: [
-      [buildTable(designs, choice)],
+      [buildTable(designs, choice), ...buildLegend(designs)],
       ...buildServiceDifferenceSections(comparison, MAX_LISTED_SERVICES),
       ...buildSloSections(comparison),
     ],
@@ -103,6 +104,15 @@ function buildTable(designs: readonly ComparedDesign[], choice: ComparedDesign |
     highlight,
     stackable: recovery.map((column) => columns.indexOf(column)),
   });
+}
+
+function buildLegend(designs: readonly ComparedDesign[]): Block[] {
+  const server = designs.every(({ purchase }) => purchase.recovery);
+  const shares = server ? unique(designs.map(({ purchase }) => purchase.recovery!.share)) : [];
+  return [
+    ...(server ? [describePercentile(...shares)] : []),
+    ...explainHiddenMisses(designs, { server, site: designs.some(preparesForSiteLoss) }),
+  ].map((text) => paragraph(muted(text), { indent: 2, hang: 2 }));
 }
 
 /** The most targets that a cell names. */

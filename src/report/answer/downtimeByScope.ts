@@ -16,6 +16,7 @@ import {
   findWiderScopeAtRisk,
   formatScopeAvailability,
   formatScopeDowntime,
+  formatScopeNines,
   labelTargets,
   listAddedCauses,
 } from "../assessment/assessmentText.js";
@@ -103,20 +104,21 @@ export const findAvailabilityTarget = ({ targets }: Assessment): AssessedTarget 
 /**
  * Builds the table of the downtime with more and more causes. An arrow marks the row that decides.
  * @param own what the first row counts, such as "server failures".
- * @param placement a remark on the infrastructure, such as "all in one rack".
+ * @param placement a remark on the infrastructure, such as "in one rack".
  */
 export function buildCausesTable(assessment: Assessment, own: string, placement = ""): Block {
   const target = findAvailabilityTarget(assessment);
   const scopes = SCOPES.filter((scope) => scope === "cluster" || addsCauses(assessment, scope));
-  const remarks = { cluster: "", infrastructure: placement, production: "a rough forecast" };
+  const remarks = { cluster: "", infrastructure: placement, production: "rough guess" };
   const rows = scopes.map((scope): Inline[] => [
     scope === "cluster" ? capitalize(own) : capitalize(nameCountedCauses([assessment], scope)),
     formatScopeDowntime(assessment, scope),
     formatScopeAvailability(assessment, scope),
+    formatScopeNines(assessment, scope),
     target ? markVerdict(toObjectiveVerdict(target.verdicts[scope])) : muted(remarks[scope]),
   ]);
   return table(rows, {
-    header: ["Counting", "Downtime/yr", "Availability", target ? labelTargets([target]) : ""],
+    header: ["Counting", "Downtime/yr", "Availability", "Nines", target ? labelTargets([target]) : ""],
     highlight: scopes.findLastIndex((scope) => isWithinScope(scope, assessment.scope)),
   });
 }

@@ -1,5 +1,5 @@
 import { formatPointEstimate } from "../../input/format/estimates.js";
-import { formatInteger, formatLinkSpeed, formatRoughMoney } from "../../input/format/numbers.js";
+import { formatDataSize, formatInteger, formatLinkSpeed, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
@@ -10,7 +10,7 @@ import { formatOperatingPractices } from "../../planner/request/environment/oper
 import type { PlanResult } from "../../results/planResultSchema.js";
 import type { Span } from "../format/document.js";
 import { type Inline, muted, paragraph, type Section, table } from "../format/document.js";
-import { describeRecoveryOutcome } from "../format/recoveryPhrases.js";
+import { describePercentile, describeRecoveryOutcome } from "../format/recoveryPhrases.js";
 import { describeUncheckedRequirements } from "../format/uncheckedRequirements.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { describeOfferedOptions } from "../plan/alternativesText.js";
@@ -34,6 +34,7 @@ import {
   describeAssumedDataSize,
   describeLossyFailovers,
   explainOtherMisses,
+  findAssumedDataSize,
   listRecoveryColumns,
 } from "../plan/recoveryText.js";
 import { findBaselineRow } from "../plan/strategyTable.js";
@@ -66,14 +67,9 @@ export function buildPlanAnswer(plan: PlanResult): Answer {
       ...(plan.assessment ? describeWiderScope(plan.assessment).filter(({ isEssential }) => isEssential) : []),
       ...essential(describeIgnoredDesign(plan)),
       ...listWarningCaveats([...listDesignWarnings(plan), ...listInputWarnings(plan)]),
-      ...optional(
-        otherRelaxations.map((text) => `Or: ${text}`),
-        recommendation?.robustness?.decisive[0]?.text,
-        dependsOnDataSize(plan) && describeAssumedDataSize(plan),
-        listDecisionChanges(plan, 1),
-        describeTies(plan),
-        TYPICAL_VALUES,
-      ),
+      ...optional(otherRelaxations.map((text) => `Or: ${text}`)),
+      ...describeDecisiveDefaults(plan),
+      ...optional(listDecisionChanges(plan, 1), describeTies(plan), TYPICAL_VALUES),
     ],
   };
 }
@@ -132,8 +128,19 @@ const subtractShownCosts = (plan: PlanResult): number =>
   roundEstimatedCost(findRecommendedResult(plan)!.infrastructure) -
   roundEstimatedCost(findBaselineRow(plan)!.infrastructure);
 
-const dependsOnDataSize = ({ recommendation }: PlanResult): boolean =>
-  Boolean(recommendation?.disasterRecovery?.dataSizeBreakEvens?.length);
+/** Names the defaults that could change the advice, with how to set them. */
+function describeDecisiveDefaults(plan: PlanResult): Caveat[] {
+  const { robustness, disasterRecovery } = plan.recommendation ?? {};
+  const sizes = (disasterRecovery?.dataSizeBreakEvens?.length ? describeAssumedDataSize(plan) : []).map((text) => ({
+    text,
+    setWith: ["--data-size", formatDataSize(findAssumedDataSize(plan)!).replace(" ", "")],
+  }));
+  return [...(robustness?.decisive.slice(0, 1) ?? []), ...sizes].map(({ text, setWith }) => ({
+    text,
+    setWith,
+    isEssential: false,
+  }));
+}
 
 /** Says how the recommendation can lose data, and what its targets do not cover. */
 function describeDataRisks(plan: PlanResult): Caveat[] {
@@ -183,6 +190,10 @@ function buildOptionsTable(plan: PlanResult): Section {
   };
   const showsDowntime = availability !== undefined || !withSite;
   const halves = listRecoveryColumns(plan).slice(0, withSite ? 2 : 1);
+  // The cost beside it explains a missed budget, unless that includes losses.
+  const unquantified = listOtherTargets(plan).flatMap(({ objective }) =>
+    objective === "budget" && !isPriced ? [] : objective,
+  );
   const columns = flattenAndDropFalsy<OptionColumn<JudgedOption>>(
     {
       header: isPriced ? "Total/yr" : "Cost/yr",
@@ -203,7 +214,10 @@ function buildOptionsTable(plan: PlanResult): Section {
     listOtherTargets(plan).map(({ objective, label }) => ({
       header: label,
       target: "",
-      cell: (option: JudgedOption) => mark(option, objective),
+      cell: (option: JudgedOption) => [
+        mark(option, objective),
+        unquantified.includes(objective) && option.missReasons?.[objective] ? "*" : "",
+      ],
     })),
     halves,
   );
@@ -214,10 +228,8 @@ function buildOptionsTable(plan: PlanResult): Section {
   const recommended = rows.findIndex(({ isRecommended }) => isRecommended);
   const legend = flattenAndDropFalsy(
     rows.some(({ verdicts }) => verdicts.includes("undecided")) && "? is inconclusive.",
-    explainOtherMisses(
-      plan,
-      rows.map(({ option }) => option),
-    ),
+    explainOtherMisses(plan, rows, unquantified),
+    halves.length > 0 && describePercentile(comparison!.rows[0]!.disasterRecovery!.share),
     comparison!.rows.some(({ siteLossCost }) => siteLossCost) && "Totals include the expected cost of a disaster.",
     showsDowntime && plan.assessment && describeDowntimeBasis(plan.assessment),
   );

@@ -1,5 +1,7 @@
 import { formatRoughMoney } from "../../input/format/numbers.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
+import { formatPercent } from "../../input/units/fraction.js";
 import { type PlanWithRecovery, toStackPlan } from "../../results/convertPlanFormats.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { titledSection } from "../format/document.js";
@@ -9,13 +11,14 @@ import {
   describeRecommendation,
   describeRecoveryAssumptions,
   describeToday,
+  formatRate,
   HOST_FAILURE_NOTE,
   listObstacles,
 } from "../recoveryPlan/recoverySentences.js";
 import { buildTierTable } from "../recoveryPlan/recoveryTables.js";
 import { describeBothHalves } from "../stackPlan/bothHalvesSentences.js";
 import { buildStackTargetsSection } from "../stackPlan/stackPlanTables.js";
-import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
+import { type Answer, type Caveat, createAnswerFormatter, essential } from "./answer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
 
 /** The most tiers in the table. Those that miss a target come first. */
@@ -26,8 +29,15 @@ const MAX_TARGETS = 3;
 
 const listRecoveryCaveats = (plan: SiteRecovery): Caveat[] => [
   ...essential(describeNeeds(plan, false), describeCheaperCloud(plan), describeLossWithoutRpo(plan)),
-  ...optional(describeRecoveryAssumptions(plan)),
+  { text: describeRecoveryAssumptions(plan), isEssential: false, setWith: listArgumentsForAssumptions(plan) },
 ];
+
+const listArgumentsForAssumptions = ({ restoreRate, dailyChange, storageBytes }: SiteRecovery): string[] =>
+  flattenAndDropFalsy<string>(
+    storageBytes > 0 &&
+      restoreRate.source === "assumed" && ["--restore-rate", formatRate(restoreRate.bytesPerSecond).replace(" ", "")],
+    storageBytes > 0 && dailyChange.isAssumed && ["--daily-change", formatPercent(dailyChange.share)],
+  );
 
 /** Names the cloud, which a budget would make the plan choose, if that is cheaper. */
 const describeCheaperCloud = ({ costPerYearInCloud: cost, costPerYear, currency }: SiteRecovery): string | false =>

@@ -9,7 +9,6 @@ import type { RunResult } from "../../results/runResult.js";
 import { mapScopes } from "../../scenario/environment/scope.js";
 import { describeTargetVerdict } from "../assessment/assessmentText.js";
 import { nameCountedCauses, nameOwnFailures } from "../assessment/countedCauses.js";
-import type { ForecastableResult } from "../forecast/phrases.js";
 import { dropWarningsCoveredByForecast, getServiceMetrics } from "../forecast/phrases.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import { type Inline, table } from "../format/document.js";
@@ -17,14 +16,14 @@ import { capitalize } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { describeRecoveryOutcome } from "../format/recoveryPhrases.js";
 import { describeSloVerdict, findEnclosure } from "../run/conclusion.js";
-import { describeWorstDataLoss } from "../run/dataLossPhrases.js";
+import { describeWorstDataLoss, losesNoData } from "../run/dataLossPhrases.js";
 import { describeTotalDataLossRisk } from "../run/dataThreatsText.js";
 import { describeGpuSpares } from "../run/gpuJobPhrases.js";
-import { describeInfluentialDefault } from "../run/influentialDefaults.js";
 import { buildHistorySections, describeFailedRequests } from "../run/keyFacts.js";
 import { describeModeledDesign } from "../run/objectiveVerdictText.js";
 import { namePlannedDowntime } from "../run/plannedDowntime.js";
 import { buildStorageGroupsSection } from "../run/storageGroupsText.js";
+import { describeWhatMattersMost } from "../run/whatMattersMostText.js";
 import { buildWorkloadMetricRows } from "../run/workloadMetricRows.js";
 import { buildSloSections } from "../sloSections.js";
 import { type Answer, type Caveat, createAnswerFormatter, essential, optional, selectTitle } from "./answer.js";
@@ -91,7 +90,7 @@ const nameClusterFailures = (result: RunResult): string =>
 
 function describePlacement({ assessment, nodes, layout }: RunResult): string {
   const enclosure = !layout && nodes > 1 && findEnclosure(assessment);
-  return enclosure ? `all in one ${enclosure}` : "";
+  return enclosure ? `in one ${enclosure}` : "";
 }
 
 const describeUsefulTime = ({ figures: { effectiveTime } }: RunResult): string =>
@@ -118,8 +117,8 @@ function describeDowntime(result: RunResult): string {
 /** A lower rate is given as the time between outages. */
 const RARE_OUTAGES_PER_YEAR = 0.95;
 
-/** Says how often a service is down, and for how long at a time. */
-function describeOutageLengths(result: ForecastableResult): string | undefined {
+/** Says how often a service is down, for how long at a time, and if no data is lost. */
+function describeOutageLengths(result: RunResult): string | undefined {
   const { outagesPerYear, downtimePerYear, unavailability } = getServiceMetrics(result);
   const perYear = outagesPerYear.mean;
   if (!perYear || isNegligibleRate(perYear) || unavailability.mean === 1) return undefined;
@@ -134,7 +133,8 @@ function describeOutageLengths(result: ForecastableResult): string | undefined {
     : mean > 0
       ? `, of ${formatRoughDuration(mean)} on average`
       : "";
-  return `That is ${frequency}${length}.`;
+  const safety = losesNoData(result) ? (p95 ? ", and lose no data" : ", with no data lost") : "";
+  return `That is ${frequency}${length}${safety}.`;
 }
 
 function listFactRows(result: RunResult): FactRow[] {
@@ -148,7 +148,9 @@ function listFactRows(result: RunResult): FactRow[] {
     ],
     ["Failed requests", describeFailedRequests(result)],
     ["Data loss", describeWorstDataLoss(result)],
-    ...(recovery ? [[`${capitalize(recovery.lostPlace)} lost`, describeRecoveryOutcome(recovery)] as const] : []),
+    ...(recovery
+      ? [[`${capitalize(recovery.lostPlace)} lost`, describeRecoveryOutcome(recovery, recovery.share)] as const]
+      : []),
   ];
   return [
     ...listTargetRows(assessment.targets.filter((target) => target !== findAvailabilityTarget(assessment))),
@@ -157,14 +159,18 @@ function listFactRows(result: RunResult): FactRow[] {
   ];
 }
 
-/** Says that the result rests on defaults, and names the one that matters most. */
+/** Names the input that matters most, and says that the result rests on defaults. */
 export function describeDefaults({
   assumptions,
-  defaultsThatMatter = [],
-}: Pick<RunResult, "assumptions"> & Partial<Pick<RunResult, "defaultsThatMatter">>): Caveat[] {
-  if (describeEstimatedDefaults(assumptions) === undefined) return [];
-  const [name, effect] = defaultsThatMatter[0] ? describeInfluentialDefault(defaultsThatMatter[0]) : [];
-  return optional(`${TYPICAL_VALUES}${name ? ` What matters most: ${name} (${effect}).` : ""}`);
+  assessment,
+  whatMattersMost: found,
+}: Pick<RunResult, "assumptions" | "assessment" | "whatMattersMost">): Caveat[] {
+  const typical = describeEstimatedDefaults(assumptions) && TYPICAL_VALUES;
+  if (!found) return optional(typical);
+  const text = flattenAndDropFalsy(assessment.targets.length === 0 && typical, describeWhatMattersMost(found)).join(
+    " ",
+  );
+  return [{ text, isEssential: assessment.targets.length > 0, setWith: found.alternative?.setWith }];
 }
 
 export const TYPICAL_VALUES = "Unstated rates and prices are typical values.";

@@ -2,6 +2,7 @@ import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../inp
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { unique } from "../../kernel/collections.js";
+import { log } from "../../kernel/math/deterministicMath.js";
 import type { AssessedTarget, Assessment, TargetVerdict } from "../../results/assessmentSchema.js";
 import { findWorstVerdict, toObjectiveVerdict } from "../../results/assessmentSchema.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
@@ -91,6 +92,16 @@ export function formatScopeAvailability({ downtimePerYear, intervals }: Assessme
   return high === YEAR && mean === null
     ? "–"
     : POINT_FORMATTERS.upTime({ mean, low: low / YEAR, high: Math.min(1, bound), level: 1 });
+}
+
+/** Formats the nines in a scope, or their lower bound if no outage was observed. It never rounds up to a whole nine. */
+export function formatScopeNines({ downtimePerYear, intervals }: Assessment, scope: DowntimeScope): string {
+  const isBound = downtimePerYear[scope] === 0;
+  const seconds = isBound ? intervals[scope].high : downtimePerYear[scope];
+  if (seconds === 0 || (isBound && seconds >= YEAR)) return "–";
+  // The addend keeps exactly 99.9% from becoming 2.9 by a rounding error.
+  const nines = Math.max(0, log(YEAR / seconds) / Math.LN10) + 1e-9;
+  return isBound ? `>${(Math.floor(10 * nines) / 10).toFixed(1)}` : Math.min(nines, Math.floor(nines) + 0.9).toFixed(1);
 }
 
 /** The names of causes in the narrow column of the table. Any other is shown as it is. */

@@ -26,6 +26,13 @@ const NAMES_BY_PATH = new Map(
     "backup.declare": "time to decide on a restore",
     "declared after": "time to declare a disaster",
     "recovery.declare": "time to declare a disaster",
+    "recovery.detect": "time to detect a disaster",
+    "recovery.manual": "time to finish a failed step by hand",
+    "recovery.leadTime": "time to get new servers",
+    "recovery.steps.scaleUp.takes": "server launch time",
+    "recovery.steps.scaleUp.success": "launch success rate",
+    "recovery.steps.scaleUp.rush": "launch success rate in a disaster",
+    "backup.restore.rate": "restore rate",
     "backup.provision": "server provisioning time",
     "backup.restore": "restore time",
     "needs.data.writePeak": "ratio of peak to average writes",
@@ -58,6 +65,7 @@ const NAMES_BY_PATH = new Map(
 const NAMES_BY_LAST_KEY = new Map(
   Object.entries({
     life: "MTBF",
+    mtbf: "MTBF",
     every: "interval",
     repair: "repair time",
     restart: "restart time",
@@ -70,17 +78,19 @@ const NAMES_BY_LAST_KEY = new Map(
     outage: "outage duration",
     launch: "launch time",
     rollback: "rollback time",
+    success: "success rate",
     oneTerabyte: "time for 1 TB",
   }),
 );
 
 /** Leading keys that only say where in a scenario the setting is. */
-const SECTION_PREFIX = /^(failures|disruptions?|sites?|recovery\.steps|platform\.settings)\./;
+const SECTION_PREFIX = /^(failures|needs|disruptions?|sites?|recovery\.steps|platform\.settings)\./;
 
 const isOutageInterval = (path: string): boolean => /^disruption.*\.every$/.test(path);
 
 /** Names a default in words: "failures.os.life" gives "OS MTBF", and "takeover" gives "failover time". */
-export function describeDefaultName(path: string): string {
+export function describeDefaultName(field: string): string {
+  const path = field.replace(/^(defaults\.(operations\.)?|node\.(?=failures))/, "");
   const known = NAMES_BY_PATH.get(path);
   if (known !== undefined) return known;
   const keys = path.replace(SECTION_PREFIX, "").replace(".takes.", ".").split(".");

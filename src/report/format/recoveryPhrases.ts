@@ -3,6 +3,7 @@
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { formatDataSize, formatLinkSpeed } from "../../input/format/numbers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
+import { formatPercentile } from "../../input/units/fraction.js";
 import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
 
 /** The time and the data that one kind of incident takes, in seconds. Null if the service or its data does not return. */
@@ -17,10 +18,23 @@ export const SERVER_FAILURE_TITLE = "A server fails";
 export const titleSiteLoss = (place: LostPlace): string =>
   place === "zone" ? "A zone is lost" : `The ${place} is lost`;
 
-/** Formats a recovery for a table: "2h 30m, loses 1s". */
-export function formatRecovery({ recoveryTime, dataLoss, survivorsStop }: RecoveryFigures): string {
+/** Says which percentile the times in a table are. */
+export const describePercentile = (...shares: number[]): string =>
+  `Recovery times are ${shares.map(formatPercentile).join(" or ")}.`;
+
+/** Whether a reader can see that a time, as a table rounds it, misses its limit. A time of null never ends. */
+export const showsMiss = (seconds: number | null, limit: number | null): boolean =>
+  seconds === null ||
+  (limit !== null && seconds > limit && formatRoughDuration(seconds) !== formatRoughDuration(limit));
+
+/**
+ * Formats a recovery for a table: "2h 30m, loses 1s".
+ * @param share names the percentile of the time, where no legend does.
+ */
+export function formatRecovery({ recoveryTime, dataLoss, survivorsStop }: RecoveryFigures, share?: number): string {
   if (dataLoss === null) return survivorsStop ? "stays down" : "all data is lost";
-  const time = recoveryTime === null ? "stays down" : formatRoughDuration(recoveryTime);
+  const percentile = share === undefined ? "" : ` (${formatPercentile(share)})`;
+  const time = recoveryTime === null ? "stays down" : formatRoughDuration(recoveryTime) + percentile;
   return dataLoss === 0 ? time : `${time}, loses ${formatRoughDuration(dataLoss)}`;
 }
 
@@ -58,8 +72,8 @@ export function describeRecoveryLink({ link, data, strategy }: DisasterRecovery)
 }
 
 /** Says what becomes of the service and its data: "back in 2h 30m, loses 1s", "all data is lost". */
-export const describeRecoveryOutcome = (recovery: RecoveryFigures): string =>
-  `${recovery.dataLoss === null || recovery.recoveryTime === null ? "" : "back in "}${formatRecovery(recovery)}`;
+export const describeRecoveryOutcome = (recovery: RecoveryFigures, share?: number): string =>
+  `${recovery.dataLoss === null || recovery.recoveryTime === null ? "" : "back in "}${formatRecovery(recovery, share)}`;
 
 /** Says in sentences what happens when the site is lost. */
 export function describeSiteLoss(recovery: DisasterRecovery): string {

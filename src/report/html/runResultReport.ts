@@ -17,9 +17,9 @@ import { getHeadlineVerdict, listRunConclusions } from "../run/conclusion.js";
 import { describeAnnualCost } from "../run/costText.js";
 import { describeWorstDataLoss } from "../run/dataLossPhrases.js";
 import { buildRunAppendixSections } from "../run/detailsText.js";
-import { describeInfluentialDefault } from "../run/influentialDefaults.js";
 import { describeOutages } from "../run/keyFacts.js";
 import { buildTargetsSection, describeModeledDesign } from "../run/objectiveVerdictText.js";
+import { describeWhatMattersMost } from "../run/whatMattersMostText.js";
 import { buildWorkloadMetricRows } from "../run/workloadMetricRows.js";
 import { buildSloSections } from "../sloSections.js";
 import { buildDowntimeSection } from "./downtimeTables.js";
@@ -67,7 +67,7 @@ export function buildRunResultReport(result: RunResult): ReportDocument {
       ...buildReportScopeTable(result),
       ...buildReportTargets(result),
       chart(mainChart),
-      ...buildResultLimits(result, result.defaultsThatMatter.slice(0, 1).map(describeMostInfluentialDefault)),
+      ...buildResultLimits(result, result.whatMattersMost ? [describeWhatMattersMost(result.whatMattersMost)] : []),
     ],
     appendices: [
       printedAppendix("Design and outages", buildCountedNote(result), [design]),
@@ -76,11 +76,6 @@ export function buildRunResultReport(result: RunResult): ReportDocument {
       appendix("Results and assumptions", buildWarningsSection(result.warnings), ...buildRunAppendixSections(result)),
     ],
   };
-}
-
-function describeMostInfluentialDefault(influential: RunResult["defaultsThatMatter"][number]): string {
-  const [name, effect] = describeInfluentialDefault(influential);
-  return `This default matters most: ${name} (${effect}).`;
 }
 
 /** Returns the tone of a result's verdict. A target that is met but at risk in production is a warning. */

@@ -92,10 +92,7 @@ function listComparisonNotes(plan: PlanResult, rows: readonly ComparisonRow[]): 
     contract ? `Unless noted, options include ${describeRepairContract(contract)}.` : [],
     plan.services > 1 &&
       `Costs are for ${plan.services === 2 ? "both" : `all ${formatInteger(plan.services)}`} services, and downtime is per service.`,
-    explainOtherMisses(
-      plan,
-      rows.map(({ option }) => option),
-    ),
+    explainOtherMisses(plan, rows),
     explainSharedOutages(rows),
     plan.comparison?.rows.some(({ siteLossCost }) => siteLossCost) &&
       `Totals include the expected cost of a lost ${plan.comparison.rows[0]!.disasterRecovery!.lostPlace}, at an assumed rate.`,

@@ -22,7 +22,14 @@ type OptionFigures = Pick<
 export type JudgedOption = OptionFigures &
   Pick<
     ComparedOption,
-    "strategy" | "isBestOfStrategy" | "isBaselineOnly" | "mainCause" | "verdicts" | "serverFailure" | "disasterRecovery"
+    | "strategy"
+    | "isBestOfStrategy"
+    | "isBaselineOnly"
+    | "mainCause"
+    | "verdicts"
+    | "missReasons"
+    | "serverFailure"
+    | "disasterRecovery"
   >;
 
 export type NamedOption = JudgedOption & { readonly name: string };

@@ -3,17 +3,21 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatInterval, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
+import { groupBy } from "../../kernel/collections.js";
 import { SEARCHED_SIZE_FACTORS } from "../../planner/advice/recovery/dataSizeBreakEvens.js";
 import type { OptionRecoveries, RecoveryTargets } from "../../results/planRecoverySchemas.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import { type Inline, muted } from "../format/document.js";
+import { capitalize } from "../format/labels.js";
 import {
   describeRecoveryLink,
   formatRecovery,
   SERVER_FAILURE_TITLE,
+  showsMiss,
   titleSiteLoss,
 } from "../format/recoveryPhrases.js";
 import { markVerdict } from "../format/verdictBlocks.js";
+import type { JudgedOption } from "./evaluatedOptions.js";
 
 /** A column of a table of options. */
 export interface OptionColumn<Option> {
@@ -33,11 +37,7 @@ const formatLimits = ({ rto, rpo }: RecoveryTargets["siteLoss"]): string =>
 
 /** Whether a half misses its targets although its own figures are within them, as a server without a rebuild plan does. */
 const missesOtherwise = (half: Half | undefined, { rto, rpo }: RecoveryTargets["serverFailure"]): boolean =>
-  half?.verdict === "missed" &&
-  half.recoveryTime !== null &&
-  half.dataLoss !== null &&
-  half.recoveryTime <= (rto ?? half.recoveryTime) &&
-  half.dataLoss <= (rpo ?? half.dataLoss);
+  half?.verdict === "missed" && !showsMiss(half.recoveryTime, rto) && !showsMiss(half.dataLoss, rpo);
 
 function formatHalf(half: Half | undefined, limits: RecoveryTargets["serverFailure"]): Inline {
   if (!half) return muted("–");
@@ -45,17 +45,29 @@ function formatHalf(half: Half | undefined, limits: RecoveryTargets["serverFailu
   return half.verdict ? [markVerdict(half.verdict), ` ${text}`] : text;
 }
 
-/** Explains the asterisk in the columns of these options, if one has it. */
+/**
+ * Gives the reason for each asterisk in these rows.
+ * @param unquantified the objectives whose cells have a mark and no figure.
+ */
 export function explainOtherMisses(
   { comparison }: PlanResult,
-  options: readonly Partial<OptionRecoveries>[],
+  rows: readonly { readonly name: string; readonly option: JudgedOption }[],
+  unquantified: readonly string[] = [],
 ): string[] {
-  const { serverFailure: server, siteLoss: site } = comparison?.recoveryTargets ?? {};
-  const isMarked = options.some(
-    ({ serverFailure, disasterRecovery }) =>
-      server && site && (missesOtherwise(serverFailure, server) || missesOtherwise(disasterRecovery, site)),
+  const limits = comparison?.recoveryTargets;
+  const explain = (half: Half | undefined, own: RecoveryTargets["siteLoss"] | undefined): string | undefined =>
+    own && missesOtherwise(half, own) ? (half!.missReason ?? "another kind of failure misses the target") : undefined;
+  const misses = rows.flatMap(({ name, option }) =>
+    flattenAndDropFalsy<string>(
+      ...unquantified.map((objective) => option.missReasons?.[objective]),
+      explain(option.serverFailure, limits?.serverFailure),
+      explain(option.disasterRecovery, limits?.siteLoss),
+    ).map((reason) => ({ name, reason })),
   );
-  return isMarked ? ["* It misses a target for another reason (see --details)."] : [];
+  const groups = [...groupBy(misses, ({ reason }) => reason)];
+  return groups.map(([reason, same]) =>
+    groups.length === 1 ? `* ${capitalize(reason)}.` : `* ${same.map(({ name }) => name).join("; ")}: ${reason}.`,
+  );
 }
 
 /**
@@ -101,11 +113,18 @@ export function describeRecommendedRecovery(plan: PlanResult): string[] {
   );
 }
 
+/** Returns the bytes per service that a plan has assumed; undefined if they are stated, or do not matter. */
+export function findAssumedDataSize({ recommendation, services }: PlanResult): number | undefined {
+  const { data, dataSizeBreakEvens } = recommendation?.disasterRecovery ?? {};
+  return data && dataSizeBreakEvens && (data.size * recommendation!.candidate.copies) / services;
+}
+
 /** Names the size of data that a plan has assumed, and the sizes at which its advice changes; empty if none matters. */
-export function describeAssumedDataSize({ recommendation, services }: PlanResult): string[] {
-  const { data, dataSizeBreakEvens: points } = recommendation?.disasterRecovery ?? {};
-  if (!data || !points) return [];
-  const size = (data.size * recommendation!.candidate.copies) / services;
+export function describeAssumedDataSize(plan: PlanResult): string[] {
+  const { recommendation, services } = plan;
+  const size = findAssumedDataSize(plan);
+  if (size === undefined) return [];
+  const points = recommendation!.disasterRecovery!.dataSizeBreakEvens!;
   const [least, most] = SEARCHED_SIZE_FACTORS.map((factor) => formatDataSize(factor * size));
   const changes = points.map(({ text }) => text).join(" ") || `The advice holds from ${least} to ${most}.`;
   return [`Assumed: ${formatDataSize(size)} of data${services > 1 ? " per service" : ""}. ${changes}`];

@@ -126,10 +126,7 @@ function buildLegend(plan: PlanResult, rows: readonly ComparisonRow[]): string {
     "✗ missed",
     verdicts.includes("undecided") && "? inconclusive",
     verdicts.includes(null) && "– not evaluated",
-    explainOtherMisses(
-      plan,
-      rows.map(({ option }) => option),
-    ).length > 0 && "* missed for another reason",
+    explainOtherMisses(plan, rows).map((text) => text.slice(0, -1)),
   );
   const absent = Object.entries({ none: "no redundancy", dr: "DR alone", ha: "HA alone" })
     .filter(([strategy]) => rows.every(({ option }) => option.strategy !== strategy))

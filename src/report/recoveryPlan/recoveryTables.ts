@@ -7,6 +7,7 @@ import { USUAL_INSTANCE } from "../../scenario/stack/resolvePools.js";
 import type { Inline, Section } from "../format/document.js";
 import { muted, paragraph, strong, table, titledSection, verdictMark } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
+import { describePercentile } from "../format/recoveryPhrases.js";
 import { formatRate } from "./recoverySentences.js";
 
 type Outcome = Pick<RecoveredTier, "recoveryTime" | "dataLoss" | "verdict">;
@@ -30,8 +31,13 @@ function formatBeside(seconds: number, target: number | null): string {
 function formatOutcome(outcome: Outcome | undefined, { rto, rpo }: RecoveredTier, more = ""): Inline {
   if (!outcome) return "  –";
   const { recoveryTime, dataLoss, verdict } = outcome;
-  const loses = dataLoss === null || dataLoss > (rpo ?? dataLoss) ? `, loses ${formatLoss(dataLoss)}` : "";
-  const text = `${formatBeside(recoveryTime, rto)}${more}${loses}`;
+  const loses =
+    dataLoss === null || dataLoss > (rpo ?? dataLoss)
+      ? `, loses ${dataLoss === null ? formatLoss(dataLoss) : formatBeside(dataLoss, rpo)}`
+      : "";
+  // Within both targets, a tier is missed only if the link has no room for its first copy.
+  const link = verdict === "missed" && !loses && recoveryTime <= (rto ?? recoveryTime) ? ", link too slow" : "";
+  const text = `${formatBeside(recoveryTime, rto)}${more}${loses}${link}`;
   return verdict ? [verdictMark(verdict === "inconclusive" ? null : verdict === "met"), ` ${text}`] : `  ${text}`;
 }
 
@@ -60,12 +66,11 @@ export function buildTierTable(plan: SiteRecovery, maxRows: number): Section {
       `, ${tier.strategy === "restore" && tier.bytes === 0 ? "started" : formatStrategy(tier.strategy)}`,
     ),
   ]);
+  const omitted = shown.length < tiers.length ? `These are ${shown.length} of ${tiers.length} tiers. ` : "";
   const names = isCounted ? ["Tier", `${capitalize(systemKind)}s`] : ["Service"];
   return [
     table(rows, { header: [...names, "Data", "RTO", "RPO", "Today", "Recommended"] }),
-    ...(shown.length < tiers.length
-      ? [paragraph(muted(`These are ${shown.length} of ${tiers.length} tiers.`), { indent: 2 })]
-      : []),
+    paragraph(muted(omitted + describePercentile(plan.share)), { indent: 2 }),
   ];
 }
 

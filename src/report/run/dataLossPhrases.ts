@@ -70,3 +70,13 @@ export function formatWorstDataLossCell(result: RunResult): string {
     (mayDiverge ? "one side's writes after a split brain" : "none in the modeled failures")
   );
 }
+
+/** The warnings about a loss of data that a result does not count. */
+const UNCOUNTED_LOSSES: readonly string[] = ["no-copy", "async-loses", "lag-not-stated"];
+
+/** Whether none of the counted outages can lose data. What a bad release does to the data is unknown. */
+export const losesNoData = (result: RunResult): boolean =>
+  result.assessment.scope !== "production" &&
+  describeWorstDataLoss(result) === undefined &&
+  !result.splitBrain.incidentsPerYear.mean &&
+  !result.warnings.some(({ code }) => UNCOUNTED_LOSSES.includes(code));

@@ -27,6 +27,7 @@ import { buildMetricsSection } from "./metricsText.js";
 import { buildRecoveryTimeSection, buildTargetsSection } from "./objectiveVerdictText.js";
 import { buildDataLossSection, buildOutageDurationsSection } from "./outageDurationsText.js";
 import { buildStorageGroupsSection } from "./storageGroupsText.js";
+import { buildWhatMattersMostSection } from "./whatMattersMostText.js";
 
 /** Builds the sections that only `--details` shows. Each starts with a heading. */
 export const buildRunAppendixSections = (result: RunResult): Section[] => [
@@ -41,7 +42,11 @@ export const buildRunAppendixSections = (result: RunResult): Section[] => [
   ...buildDowntimeCauseSections(result),
   ...buildSensitivitySections(result),
   buildCostSection(result),
-  titledSection("Sensitivity to defaults", ...buildInfluentialDefaultsSection(result, Number.POSITIVE_INFINITY)),
+  titledSection(
+    "Sensitivity to defaults",
+    ...buildWhatMattersMostSection(result),
+    ...buildInfluentialDefaultsSection(result, Number.POSITIVE_INFINITY),
+  ),
   ...buildCaveatSections(result),
   buildForecastAssumptionsSection(result),
   buildMethodSection(result),

@@ -30,19 +30,29 @@ export function measureDesignRecovery(query: ScenarioWithDesign, result: RunResu
   const { spec } = query.scenario;
   const share = getRecoveryShare(query.scenario);
   const disasterRecovery = summarizeDisasterRecovery(query);
-  const [site, ...otherSites] = listSitesWithNodes(spec.sites ?? []);
-  const siteLoss = otherSites.length > 0 && describeSiteLoss(query.scenario, site!, share);
+  const siteTime = measureSiteFailoverTime(query, TRIALS);
   return {
     share,
-    // The first node is active in every design, and has the same random streams in each.
-    failoverTime: measureRecoveryTime(query, { kind: "shutdown", whom: [0] }, share),
-    ...(otherSites.length > 0 && {
-      siteFailoverTime: siteLoss ? measureRecoveryTime(query, siteLoss, share) : disasterRecovery.recoveryTime,
+    failoverTime: measureFailoverTime(query, TRIALS),
+    ...(listSitesWithNodes(spec.sites ?? []).length > 1 && {
+      siteFailoverTime: siteTime === undefined ? disasterRecovery.recoveryTime : siteTime,
     }),
     serverDataLoss: findServerDataLoss(query),
     disasterRecovery,
     dataLoss: findWorstDataLoss(query, result),
   };
+}
+
+/** Drills the loss of the first node, which is active in every design, and has the same random streams in each. */
+export const measureFailoverTime = (query: ScenarioWithDesign, trials: number): number | null =>
+  measureRecoveryTime(query, { kind: "shutdown", whom: [0] }, trials);
+
+/** Drills an outage of the first site. Undefined if it never fails, or there is no other. */
+export function measureSiteFailoverTime(query: ScenarioWithDesign, trials: number): number | null | undefined {
+  const { scenario } = query;
+  const [site, other] = listSitesWithNodes(scenario.spec.sites ?? []);
+  const fault = other && describeSiteLoss(scenario, site!, getRecoveryShare(scenario));
+  return fault && measureRecoveryTime(query, fault, trials);
 }
 
 /** Describes an outage of a site that lasts as long as `share` of them do. Undefined if the site never fails. */
@@ -70,12 +80,13 @@ const recoveryTimes = new BoundedCache<number | null>(64);
 function measureRecoveryTime(
   { scenario, design }: ScenarioWithDesign,
   fault: SingleFault,
-  share: number,
+  trials: number,
 ): number | null {
-  return getOrCompute(recoveryTimes, JSON.stringify([identifyBehavior(scenario), fault, share]), () => {
+  const share = getRecoveryShare(scenario);
+  return getOrCompute(recoveryTimes, JSON.stringify([identifyBehavior(scenario), fault, share, trials]), () => {
     const { solver } = prepareSingleFault(scenario, design, fault);
-    const times = Float64Array.from(range(TRIALS), (trial) => solver.runTrial(trial).faults[0]!.recovered).sort();
-    const time = times[Math.max(0, Math.ceil(share * TRIALS) - 1)]!;
+    const times = Float64Array.from(range(trials), (trial) => solver.runTrial(trial).faults[0]!.recovered).sort();
+    const time = times[Math.max(0, Math.ceil(share * trials) - 1)]!;
     return Number.isFinite(time) ? time : null;
   });
 }

@@ -137,7 +137,7 @@ function findBestOfStrategy(
   const tuned = applyAllTunableSettings(candidateSet.tuningContext, cluster, requirements);
   const improved = tuned && withPractices(tuned, best.candidate.practices);
   const countMet = (assessment: CandidateAssessment) =>
-    Object.values(judgeEachObjective(query, assessment)).filter((verdict) => verdict === "met").length;
+    Object.values(judgeEachObjective(query, assessment).verdicts).filter((verdict) => verdict === "met").length;
   return improved && countMet(improved) > countMet(best) ? improved : best;
 }
 
@@ -164,7 +164,7 @@ function listEliminated(
 function judgeEachObjective(
   { candidateSet, requirements }: ComparisonQuery,
   assessment: CandidateAssessment,
-): Record<string, ObjectiveVerdict | null> {
+): Pick<ComparedOption, "verdicts" | "missReasons"> {
   const judge = (objective: ObjectiveName, { misses, byObjective }: CandidateAssessment): ObjectiveVerdict | null => {
     const own = misses.filter((miss) => miss.objective === objective);
     if (own.length > 0) return own.every(({ unclear }) => unclear) ? "undecided" : "missed";
@@ -173,18 +173,18 @@ function judgeEachObjective(
     return result ? (result.verdict ?? result.rows()[0]?.verdict ?? "met") : null;
   };
   const { candidate } = assessment;
-
-  const judgeAlone = (objective: ObjectiveName) => {
+  const mayAssessAlone = candidate.nodes <= MAX_NODES_TO_EVALUATE || !assessment.metrics.fallback;
+  const judged = listStatedObjectives(requirements).map((objective) => {
     const alone = { ...withOnlyObjective(requirements, objective), dataLossCost: undefined };
-    return judge(objective, assessCandidate(candidateSet.evaluator, candidate, alone));
+    const isOpen = mayAssessAlone && judge(objective, assessment) === null;
+    const own = isOpen ? assessCandidate(candidateSet.evaluator, candidate, alone) : assessment;
+    const miss = own.misses.find((one) => one.objective === objective && !one.unclear);
+    return { objective, verdict: judge(objective, own), miss };
+  });
+  return {
+    verdicts: Object.fromEntries(judged.map(({ objective, verdict }) => [objective, verdict])),
+    missReasons: Object.fromEntries(judged.flatMap(({ objective, miss }) => (miss ? [[objective, miss.text]] : []))),
   };
-  return Object.fromEntries(
-    listStatedObjectives(requirements).map((objective) => [
-      objective,
-      judge(objective, assessment) ??
-        (candidate.nodes <= MAX_NODES_TO_EVALUATE || !assessment.metrics.fallback ? judgeAlone(objective) : null),
-    ]),
-  );
 }
 
 /** A job is judged by the work that it loses, and not by how long a recovery takes. */
@@ -216,7 +216,7 @@ function buildRow(
     environmentDowntimePerYear: (candidate.outageProfile?.adopted.unavailability ?? 0) * YEAR,
     ...(main && { mainCause: { cause: main.cause, share: main.mean / sumBy(causes, ({ mean }) => mean) } }),
     ...(hasBothHalves(candidate) && describeRecoveries(query.candidateSet.evaluator, candidate, requirements)),
-    verdicts: judgeEachObjective(query, assessment),
+    ...judgeEachObjective(query, assessment),
   };
 }
 

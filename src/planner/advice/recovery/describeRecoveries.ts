@@ -1,6 +1,7 @@
 import type { DisruptionClass } from "../../../cluster/disruption/disruptionClass.js";
 import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchemas.js";
 import { getRecoveryTargetForDisruption } from "../../../objectives/rtoRpoTargets.js";
+import { explainSiteLossVerdict } from "../../../objectives/siteLoss/judgeSiteLoss.js";
 import { listSiteLossTargets, withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
 import { combineVerdicts, listModeledDisruptionClasses } from "../../../objectives/verdict.js";
 import type { OptionRecoveries, RecoveryTargets } from "../../../results/planRecoverySchemas.js";
@@ -21,15 +22,17 @@ export function describeRecoveries(
   requirements: PlanRequirements,
 ): OptionRecoveries {
   const afterLoss = (["rto", "rpo"] as const).flatMap((name) => listSiteLossVerdicts(candidate, name, requirements));
+  const miss = afterLoss.find(({ isMet }) => !isMet);
   return {
     serverFailure: {
       recoveryTime: findServerRecoveryTime(evaluator, candidate),
       dataLoss: findServerDataLoss(candidate),
-      verdict: judgeClusterFailures(evaluator, candidate, requirements),
+      ...judgeClusterFailures(evaluator, candidate, requirements),
     },
     disasterRecovery: {
       ...summarizeDisasterRecovery(candidate),
-      verdict: afterLoss.length === 0 ? null : afterLoss.every(({ isMet }) => isMet) ? "met" : "missed",
+      verdict: afterLoss.length === 0 ? null : miss ? "missed" : "met",
+      ...(miss && { missReason: explainSiteLossVerdict(miss) }),
     },
   };
 }
@@ -52,20 +55,21 @@ function findServerRecoveryTime(evaluator: CandidateEvaluator, candidate: PlanCa
 
 const MIN_RECOVERY_TIME = 0.1;
 
-/** Judges the RTO and RPO for the cluster's own failures; null if there is neither. */
+/** Judges the RTO and RPO for the cluster's own failures. The verdict is null if there is neither. */
 function judgeClusterFailures(
   evaluator: CandidateEvaluator,
   candidate: PlanCandidate,
   requirements: PlanRequirements,
-): ObjectiveVerdict | null {
+): Pick<OptionRecoveries["serverFailure"], "verdict" | "missReason"> {
   const local = { ...requirements, objectives: withoutSiteLoss(requirements.objectives), dataLossCost: undefined };
-  const verdicts = (["rto", "rpo"] as const)
+  const assessments = (["rto", "rpo"] as const)
     .filter((name) => local.objectives[name] !== undefined)
-    .map((name): ObjectiveVerdict => {
-      const { feasible, unclear } = assessCandidate(evaluator, candidate, withOnlyObjective(local, name));
-      return feasible ? "met" : unclear ? "undecided" : "missed";
-    });
-  return verdicts.length === 0 ? null : combineVerdicts(verdicts);
+    .map((name) => assessCandidate(evaluator, candidate, withOnlyObjective(local, name)));
+  const verdicts = assessments.map(
+    ({ feasible, unclear }): ObjectiveVerdict => (feasible ? "met" : unclear ? "undecided" : "missed"),
+  );
+  const miss = assessments.flatMap(({ misses }) => misses).find(({ unclear }) => !unclear);
+  return { verdict: verdicts.length === 0 ? null : combineVerdicts(verdicts), ...(miss && { missReason: miss.text }) };
 }
 
 /** Returns the RTO and RPO for a failed server, and for the widest loss that the targets cover. */

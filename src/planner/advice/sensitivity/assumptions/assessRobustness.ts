@@ -1,9 +1,11 @@
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../../../input/format/wordingHelpers.js";
+import type { PresetCatalog } from "../../../../input/presets/catalog.js";
 import { minBy } from "../../../../kernel/collections.js";
 import { bisect } from "../../../../kernel/math/bisection.js";
 import { pow } from "../../../../kernel/math/deterministicMath.js";
 import { getObjectiveDefinition, type ObjectiveName } from "../../../../objectives/registry.js";
 import type { DecisiveAssumption, PlanRobustness } from "../../../../results/planRobustnessSchema.js";
+import { listArgumentsForDefault } from "../../../../scenario/argumentsForDefault.js";
 import { describeAlternative } from "../../../designs/candidateNames.js";
 import { getCandidateBeforePractices } from "../../../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../../../designs/planCandidate.js";
@@ -61,7 +63,9 @@ export function assessRobustness(
     .filter(({ variation }, i, all) => all.findIndex((other) => other.variation.preset === variation.preset) === i);
 
   const uncheckedTargets = listStatedObjectives(requirements).filter((name) => UNCHECKED_TARGETS.includes(name));
-  const decisive = selectReported(ranked).map((breakEven) => describeBreakEven(breakEven, chosen));
+  const decisive = selectReported(ranked).map((breakEven) =>
+    describeBreakEven(breakEven, chosen, context.request.catalog),
+  );
   return {
     robustness: { decisive, notVaried: [], uncheckedTargets, text: summarize(ranked.length, uncheckedTargets) },
     measureFor(rival) {
@@ -118,7 +122,11 @@ function findBreakEven(variation: AssumptionVariation): BreakEven[] {
   return [{ variation, position: (low + high) / 2, overturn }];
 }
 
-function describeBreakEven({ variation, position, overturn }: BreakEven, chosen: PlanCandidate): DecisiveAssumption {
+function describeBreakEven(
+  { variation, position, overturn }: BreakEven,
+  chosen: PlanCandidate,
+  { presets }: PresetCatalog,
+): DecisiveAssumption {
   const { what, preset, unit, assumed, limit } = variation;
   const { subject, measure } = describeAssumption(variation);
   const value = findValueAt(variation, position);
@@ -134,7 +142,12 @@ function describeBreakEven({ variation, position, overturn }: BreakEven, chosen:
     : `${getObjectiveDefinition(overturn.misses).label} is missed`;
   const text = `If ${condition}, ${consequence}.`;
   const outcome = { misses: overturn.misses ?? null, to: overturn.to?.id ?? null };
-  return { what, preset, unit, assumed, direction, value, limit, ...outcome, text, measure };
+  // The preset of a factor gives only its range.
+  const setWith =
+    unit === "factor"
+      ? ["--set", `${what}=${assumed}`]
+      : listArgumentsForDefault(variation, presets.get(preset)!.value);
+  return { what, preset, unit, assumed, direction, value, limit, ...outcome, text, measure, setWith };
 }
 
 function summarize(decisive: number, unchecked: readonly ObjectiveName[]): string {

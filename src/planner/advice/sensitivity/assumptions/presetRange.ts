@@ -2,7 +2,7 @@ import { buildLifetimeDistribution } from "../../../../input/distributions/build
 import { timeToFailureSchema } from "../../../../input/distributions/notationSchema.js";
 import { dataRateSchema, fractionSchema } from "../../../../input/document/quantityFieldSchemas.js";
 import type { Preset } from "../../../../input/presets/catalog.js";
-import { parseDuration } from "../../../../input/units/duration.js";
+import { scaleDurations } from "../../../../input/units/scaleDurations.js";
 
 /** One half of a preset's plausible range, in numbers. A distribution is represented by its mean. */
 export interface PresetHalfRange {
@@ -56,11 +56,3 @@ export function writePresetValue({ preset, kind, assumed, bytes }: PresetHalfRan
 }
 
 const formatSeconds = (seconds: number): string => `${seconds.toFixed(6)}s`;
-
-function scaleDurations(value: unknown, factor: number): unknown {
-  if (Array.isArray(value)) return value.map((item) => scaleDurations(item, factor));
-  if (typeof value === "object" && value !== null)
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, scaleDurations(item, factor)]));
-  const parsed = typeof value === "string" ? parseDuration(value) : undefined;
-  return parsed && "value" in parsed ? formatSeconds(parsed.value * factor) : value;
-}
