@@ -1,4 +1,4 @@
-import { addStartTime } from "../cluster/failover/statedTimes.js";
+import { addStartTime } from "../cluster/node/statedTimes.js";
 import { restoreDistributionWithRetry } from "../cluster/repair/restoreRetry.js";
 import type { Architecture } from "./architecture.js";
 import {

@@ -10,13 +10,13 @@ import type {
   UtilizationLimit,
 } from "../cluster/clusterSpec.js";
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
-import { addStartTime } from "../cluster/failover/statedTimes.js";
 import {
   buildDetectionDistribution,
   getHeartbeatConfig,
 } from "../cluster/network/section/buildDetectionAndSuspicion.js";
 import { resolveDefaultBetaFactor } from "../cluster/node/commonCauseSection.js";
 import type { RepairSpec } from "../cluster/node/repairSpec.js";
+import { addStartTime } from "../cluster/node/statedTimes.js";
 import { resolveRestartAttempts } from "../cluster/repair/restartSchema.js";
 import type { ScenarioSectionDefaultsContext } from "../cluster/scenarioSection.js";
 import { MECHANISM_SCENARIO_SECTIONS, type ResolvedScenarioSections } from "../cluster/scenarioSectionRegistry.js";

@@ -5,8 +5,8 @@ import type {
   PlatformFaultResponseTiming,
   PlatformTimingByNodeLossKind,
 } from "../cluster/clusterSpec.js";
-import { addStartTime } from "../cluster/failover/statedTimes.js";
 import { INFINITE_TIME_DISTRIBUTION } from "../cluster/faultInjection/injectedFault.js";
+import { addStartTime } from "../cluster/node/statedTimes.js";
 import { isReplicaCrash } from "../cluster/stack/pools/poolFailures.js";
 import { formatInteger } from "../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../input/format/wordingHelpers.js";

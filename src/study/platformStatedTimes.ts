@@ -1,6 +1,6 @@
 // Puts the times that a scenario states in the place of a platform's own.
 import type { ClusterSpec, FailoverTimingVariant, FailureModeSpec, TakeoverSpec } from "../cluster/clusterSpec.js";
-import { addStartTime, resolveFailoverTime } from "../cluster/failover/statedTimes.js";
+import { addStartTime, resolveFailoverTime } from "../cluster/node/statedTimes.js";
 import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { deterministic } from "../kernel/distributions/deterministic.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";

@@ -1,5 +1,4 @@
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import { resolveFailoverTime, type StatedTimes } from "../cluster/failover/statedTimes.js";
 import { createVolumeMoveDelayAdder } from "../cluster/failover/volumeMoveDelay.js";
 import { createSingleRackNetwork } from "../cluster/membership/membershipConfig.js";
 import {
@@ -10,6 +9,7 @@ import {
 } from "../cluster/membership/platformPartitions/partitionBehavior.js";
 import type { NetworkElementFailureSpec, NetworkSpec } from "../cluster/network/networkSpec.js";
 import type { PartitionKind } from "../cluster/network/partitionKindsAndSides.js";
+import { resolveFailoverTime, type StatedTimes } from "../cluster/node/statedTimes.js";
 import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import { BoundedCache, getOrCompute, memoize } from "../kernel/memoize.js";

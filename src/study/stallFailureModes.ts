@@ -1,6 +1,6 @@
 import type { FailureModeSpec } from "../cluster/clusterSpec.js";
-import { addStartTime, resolveFailoverTime } from "../cluster/failover/statedTimes.js";
 import type { TransientNodeStallSpec } from "../cluster/node/stallsSection.js";
+import { addStartTime, resolveFailoverTime } from "../cluster/node/statedTimes.js";
 import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
 import { exponential } from "../kernel/distributions/exponential.js";
 import { immediate } from "../kernel/distributions/immediate.js";

@@ -8,9 +8,9 @@ import type {
   TakeoverSpec,
 } from "../clusterSpec.js";
 import type { DisruptionClass } from "../disruption/disruptionClass.js";
-import { resolveRepairBeforeStart, resolveRepairInPlace } from "../failover/statedTimes.js";
 import type { NodeFaultId } from "../ids.js";
 import type { RestartAttemptSpec } from "./repairSpec.js";
+import { resolveRepairBeforeStart, resolveRepairInPlace } from "./statedTimes.js";
 
 /** A way for a node to fail, as declared by the mechanism that causes it. */
 export interface NodeFaultDefinition {

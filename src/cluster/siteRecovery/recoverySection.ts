@@ -15,8 +15,8 @@ import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.
 import { deterministic } from "../../kernel/distributions/deterministic.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { exp } from "../../kernel/math/deterministicMath.js";
-import { addStartTime } from "../failover/statedTimes.js";
 import { countNodesInDomain, type RawFailureDomain } from "../failureDomains/sitesSection.js";
+import { addStartTime } from "../node/statedTimes.js";
 import { type DataFields, readStatedTransfer, resolveRestoreTime } from "../restoreTime.js";
 import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../scenarioSection.js";
 import {

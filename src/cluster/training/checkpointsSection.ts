@@ -7,7 +7,7 @@ import { durationSchema, strictObjectSchema } from "../../input/document/quantit
 import { formatDuration } from "../../input/units/duration.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { runsSingleJob } from "../architectureTraits.js";
-import { addStartTime } from "../failover/statedTimes.js";
+import { addStartTime } from "../node/statedTimes.js";
 import { defineScenarioSection } from "../scenarioSection.js";
 
 /** How a multi-node job saves its work and restarts. Times are in seconds. */

@@ -3,9 +3,9 @@ import { buildClusterDesign, findArchitecture } from "../../architectures/regist
 import { isClusterModel } from "../../cluster/clusterModel.js";
 import type { ClusterSpec, FailureModeSpec } from "../../cluster/clusterSpec.js";
 import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
-import { addStartTime } from "../../cluster/failover/statedTimes.js";
 import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { isSeparateSiteKind } from "../../cluster/failureDomains/separateSites.js";
+import { addStartTime } from "../../cluster/node/statedTimes.js";
 import { restoreDistributionWithRetry } from "../../cluster/repair/restoreRetry.js";
 import { findLagOnStatedLink } from "../../cluster/replication/linkQueue.js";
 import { serviceToleratesWorkSlotLoss } from "../../cluster/service/workSlotStates.js";

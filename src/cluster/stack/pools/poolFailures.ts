@@ -7,7 +7,7 @@ import { immediate } from "../../../kernel/distributions/immediate.js";
 import type { ClusterSpec, FailoverTimingVariant, FailureModeSpec, TakeoverSpec } from "../../clusterSpec.js";
 import type { DisruptionClass } from "../../disruption/disruptionClass.js";
 import { listRestartDelays, selectTrackedLimits } from "../../failover/recoveryLimitSpec.js";
-import { resolveRepairInPlace } from "../../failover/statedTimes.js";
+import { resolveRepairInPlace } from "../../node/statedTimes.js";
 import type { PoolWorkload } from "./hostPool.js";
 
 /** One way in which a pool responds to the loss of a host. Its phases follow one another. */

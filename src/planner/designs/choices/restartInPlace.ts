@@ -1,6 +1,6 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
 import type { ClusterSpec, FailureModeSpec } from "../../../cluster/clusterSpec.js";
-import { resolveRepairInPlace } from "../../../cluster/failover/statedTimes.js";
+import { resolveRepairInPlace } from "../../../cluster/node/statedTimes.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
