@@ -31,6 +31,7 @@ import { completePriceList } from "./overrides/completePriceList.js";
 import { getFlagOfOverride, SET_FLAG } from "./overrides/flaggedFields.js";
 import { resolveOverrideKeys } from "./overrides/resolveKeys.js";
 import { parseScenarioYaml } from "./parseYamlWithinLimits.js";
+import { sharePricesWithAlternatives } from "./prices/alternativeLists.js";
 import { withCustomRepairContracts } from "./prices/customRepairContracts.js";
 import { BASE_PRICE_LIST_KEY, PRICES_EXCHANGE_RATE_KEY } from "./prices/priceLists.js";
 import { scenarioSchema } from "./schema.js";
@@ -84,7 +85,7 @@ export function parseAndNormalizeScenario(
   const expandedAgain = merged && expandNodeShorthand(merged.data);
   const withSpares = expandSparesShorthand(expandedAgain ? expandedAgain.data : flags.data);
   const { data, findings } = spreadOverFailureDomains(
-    completePriceList(withSpares.data, overrides, catalog),
+    sharePricesWithAlternatives(completePriceList(withSpares.data, overrides, catalog), overrides, catalog),
     overrides,
     catalog,
   );

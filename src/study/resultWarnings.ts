@@ -19,8 +19,11 @@ import { formatAdjustedSetting } from "../platforms/shared/settings/validation.j
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { listAmbiguousInputWarnings } from "./ambiguousInputWarnings.js";
 import { evaluateRpo } from "./evaluateRpo.js";
+import { warnOfFailoverWithoutOutage } from "./failoverWithoutOutage.js";
 import { warnOfPlatformLimit } from "./platformAcrossSites.js";
 import { warnOfPlatformQuorum } from "./platformQuorum.js";
+import { warnOfSlowLink } from "./siteLoss/slowLinkWarning.js";
+import { findStatedRerouting } from "./statedRerouting.js";
 import { suggestShorterTimeout } from "./suggestShorterTimeout.js";
 import { warnOfUnsafeLoad } from "./workload/loadHeadroom.js";
 import { listWorkloadWarnings } from "./workload/workloadTrackers.js";
@@ -37,9 +40,11 @@ export const listPreEvaluationWarnings = (scenario: Scenario, design: ClusterDes
   ...warnOfManagedDatabaseAsCluster(scenario),
   ...warnOfRepairBacklog(scenario),
   ...warnOfUnusedSettings(scenario),
+  ...warnOfFailoverWithoutOutage(scenario, design),
   ...warnOfSlowDetection(scenario),
   ...warnOfUnjudgedClasses(scenario, design),
   ...warnOfNoHeadroom(scenario),
+  ...warnOfSlowLink({ scenario, design }),
   ...warnOfNoDataCopy(scenario, design),
   ...warnOfOrdinaryServers(scenario),
 ];
@@ -123,7 +128,7 @@ function warnOfUnusedSettings({ general, spec, platform }: Scenario): ScenarioWa
 
 function warnOfSlowDetection(scenario: Scenario): ScenarioWarning[] {
   const { objectives, spec } = scenario;
-  if (objectives.rtoFrom === "declaration") return [];
+  if (objectives.rtoFrom === "declaration" || findStatedRerouting(scenario)) return [];
   const modesByText = new Map<string, string[]>();
   for (const { name, detection, disruption = "node" } of spec.classes.flatMap((kind) => kind.modes)) {
     const rto = getRecoveryTargetForDisruption(objectives.rto, disruption);

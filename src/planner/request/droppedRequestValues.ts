@@ -35,7 +35,7 @@ export const createDesignProbe = (
 
 /** What the planner reads itself, to build and to choose designs. A finished design need not depend on it. */
 const READ_BY_PLANNER =
-  /^(needs|replication|requests|dataLossCost|dataValue|changes|repairContracts)\b|^defaults\.(settings|safeguards|practice|rollout|licenses|hosts\.(horizon|availability)|backup\.(every|restore)$|recovery\.lag|fencing\.success)/;
+  /^(needs(?!\.data\.(dailyChange|link|reduction))|replication|requests|dataLossCost|dataValue|changes|repairContracts)\b|^defaults\.(settings|safeguards|practice|rollout|licenses|hosts\.(horizon|availability)|backup\.(every|restore)$|recovery\.lag|fencing\.success)/;
 
 /**
  * Lists the values that none of a plan's designs uses, and the times that the first one drops although they would miss a target.

@@ -107,13 +107,12 @@ export function explainUnusedRestoreFields(
 
 /** Explains the fields about the loss of a site, if it is not asked about or the design recovers in another way. */
 function explainUnusedRecoveryFields(scenario: Scenario, design: ClusterDesign): ReasonsForNoEffect {
-  const { spec, needs, siteLoss } = scenario;
+  const { spec, siteLoss } = scenario;
   if (!asksAboutSiteLoss(scenario)) {
     const isLocal = listSitesWithNodes(spec.sites ?? []).length < 2 && !spec.backup.logs;
     const noLink = isLocal && "no data goes to another site (see --survive)";
     return {
       "needs.data.writeRate": noLink,
-      "needs.data.dailyChange": noLink,
       "needs.data.writePeak": !spec.replication?.lag && !spec.replication?.line && noLink,
     };
   }
@@ -127,7 +126,6 @@ function explainUnusedRecoveryFields(scenario: Scenario, design: ClusterDesign):
       (spec.recovery
         ? `${takesOver}. For another place, give an architecture in one site a recovery strategy, as in --arch single --recovery-strategy ${strategy}`
         : takesOver),
-    "needs.data.dailyChange": needs?.data?.writeRate !== undefined && "the write rate sizes the link",
   };
 }
 

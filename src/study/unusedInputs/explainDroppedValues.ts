@@ -51,6 +51,9 @@ function findReason(key: string, scenario: Scenario): string | undefined {
   if (/^(drill|experiment)\./.test(key)) return "only hasim drill reads it";
   if (key.startsWith("recovery.") && !asksAboutSiteLoss(scenario))
     return "nothing is recovered at another site (see --recovery-strategy)";
+  if (/^needs\.data\.(dailyChange|link|reduction)$/.test(key) && !asksAboutSiteLoss(scenario))
+    return "no data goes to another site (see --survive)";
+  if (key === "needs.data.dailyChange" && scenario.needs?.data?.writeRate) return "the write rate sizes the link";
   if (stack) return undefined;
   if (key.endsWith("detection") && platform)
     return `the settings of ${formatPlatformName(platform.name)} determine the detection time (see hasim models platforms.${platform.name})`;

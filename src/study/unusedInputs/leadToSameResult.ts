@@ -1,6 +1,7 @@
 // Whether two scenarios would have the same result, found without evaluating both.
 
 import { buildClusterDesign } from "../../architectures/registry.js";
+import { hasQueuePerNode } from "../../cluster/workload/requestQueueingSection.js";
 import { range } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { Model } from "../../kernel/stochasticModel.js";
@@ -56,16 +57,17 @@ const getOtherModel = memoize(({ scenario }: ScenarioWithDesign): Model | undefi
 const haveSameTermsAndCosts = compareBy(({ scenario, design }: ScenarioWithDesign) => {
   const { objectives, slo, downtimeCost, slaCredit, environment, spec } = scenario;
   const { checkpoints, stream, batch, requests, pattern, load } = spec;
-  // Trackers read the workload while the model runs.
-  const inDrill = scenario.experiment && [requests, load];
+  // Trackers read the workload while the model runs. The policies of requests are for overloads and drills.
+  const queue = requests && [requests.takes, requests.p99, requests.concurrency, hasQueuePerNode(requests)];
   const workload = buildWorkloadTrackers(scenario, design).length > 0 && [
     checkpoints,
     stream,
     batch,
-    requests,
+    queue,
     pattern,
     load,
   ];
+  const policies = [load && spec.requestsWithTimeout, scenario.experiment && [requests, load]];
   return [
     objectives,
     slo,
@@ -73,7 +75,7 @@ const haveSameTermsAndCosts = compareBy(({ scenario, design }: ScenarioWithDesig
     slaCredit,
     environment,
     workload,
-    inDrill,
+    policies,
     annualizeItems(listInfrastructureItems(scenario, design)),
   ];
 });

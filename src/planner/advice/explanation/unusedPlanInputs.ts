@@ -72,9 +72,6 @@ function explainUnusedByCandidates(
       "no option fails over to a second site (see --survive)",
     "needs.data.writeRate": noTransfer,
     "needs.data.writePeak": !base.spec.replication && noTransfer,
-    "needs.data.dailyChange":
-      (needs.data?.writeRate !== undefined && "the write rate sizes the link") ||
-      (!isRecovered && !mayShipLogs && "no option recovers at another site (see --survive)"),
     "needs.sites.max": (needs.sites?.max ?? 1) > 1 && needs.survive === undefined && countsNoSite,
     "needs.sites.distances": countsNoSite,
     "needs.sites.writeWithin": isSingleSite && SINGLE_SITE,
