@@ -19,7 +19,7 @@ export const whatMattersMostSchema = z
     isStated: z.boolean(),
     alternative: z
       .object({
-        value: stringSchema.describe("An end of its plausible range, or half of a platform's timeout."),
+        value: stringSchema.describe("An end of its plausible range, or half or twice a platform's timeout."),
         seconds: numberSchema,
         setWith: z.array(stringSchema).describe("The command-line arguments that set this value."),
       })

@@ -84,7 +84,7 @@ describe("what matters most", { tags: "deep" }, () => {
     ["--arch single --rto 4h", "repair"],
     ["--arch active-active --rto 2s", "detection"],
     ["--arch backup-and-restore --rpo 4h", "backup.every"],
-    ["--platform patroni --rto 10s", "platform.settings.ttl"],
+    ["--platform patroni --rto 40s", "platform.settings.ttl"],
     ["--platform redis-sentinel", "takeoverFailed"],
   ])("in run %s is %s, which the pasted hint replaces", async (flags, what) => {
     const before = await run(flags);
@@ -130,5 +130,5 @@ describe("a default screen", { tags: "deep" }, () => {
   it("says why a design misses a target that its row seems to meet", async () =>
     expect(
       unwrap(await print("compare --arch active-passive,n+1 --rto node=5m,application=5s --method episodes")),
-    ).toMatch(/✗ active-passive.*RTO \(application\): met in \d+%/));
+    ).toMatch(/✗ active-passive.*RTO \(application\): met in [\d.]+%/));
 });

@@ -14,7 +14,7 @@ import { listEntries } from "../../kernel/collections.js";
 import { withField } from "../../scenario/commandLineOverrides.js";
 import type { ScenarioParseResult } from "../../scenario/parseScenario.js";
 import { buildDesignFromScenario, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
-import type { ImprovableDefault, VariedStatedValue } from "../../study/whatMattersMost/findWhatMattersMost.js";
+import type { RangeEnd, VariedDefault, VariedStatedValue } from "../../study/whatMattersMost/findWhatMattersMost.js";
 import type { ParsedValidScenario } from "../requests/resolveScenarioDesigns.js";
 
 /** About as far as the ends of a preset's range lie from its value. */
@@ -66,16 +66,17 @@ export function listStatedValueVariants(parsed: ParsedValidScenario): VariedStat
 
 const PLATFORM_SETTINGS = "platform.settings.";
 
-/** Lists the times that a platform leaves at their defaults, each with a variant in which it is halved. */
-export const listTimeoutVariants = (
-  { scenario }: ScenarioWithDesign,
-  parsed: ParsedValidScenario,
-): ImprovableDefault[] =>
+/** Lists the times that a platform leaves at their defaults, each with variants in which it is halved and doubled, as far as the platform allows. */
+export const listTimeoutVariants = ({ scenario }: ScenarioWithDesign, parsed: ParsedValidScenario): VariedDefault[] =>
   scenario.assumptions.flatMap(({ what, value, kind }) => {
     const seconds = what.startsWith(PLATFORM_SETTINGS) && kind === "quantity" && durationSchema.safeParse(value).data;
     if (!seconds) return [];
-    const half = serializeDuration(seconds / 2);
-    const setWith = ["--set", `${what.slice(PLATFORM_SETTINGS.length)}=${half}`];
-    const build = () => buildDesignIfValid(parsed.withDocument(withField(parsed.document, what.split("."), half)));
-    return { what, value, best: { value: half, setWith, build } };
+    const name = what.slice(PLATFORM_SETTINGS.length);
+    const describeEnd = (time: number): RangeEnd => {
+      const changed = parsed.withDocument(withField(parsed.document, what.split("."), serializeDuration(time)));
+      const changes = "scenario" in changed ? changed.scenario.platform?.changes : [];
+      const used = serializeDuration(changes?.find((change) => change.name === name)?.used ?? time);
+      return { value: used, setWith: ["--set", `${name}=${used}`], build: () => buildDesignIfValid(changed) };
+    };
+    return { what, value, best: describeEnd(seconds / 2), worst: describeEnd(2 * seconds) };
   });

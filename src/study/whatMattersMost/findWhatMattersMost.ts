@@ -26,9 +26,6 @@ export interface VariedDefault {
   readonly failure?: { readonly chance: number; readonly buildWithout: VariantFactory };
 }
 
-/** A default with a value that may do better. */
-export type ImprovableDefault = Omit<VariedDefault, "worst">;
-
 /** A quantity that the user has stated, with scenarios in which it is lower and higher. */
 export interface VariedStatedValue {
   readonly what: string;
@@ -39,8 +36,8 @@ export interface VariedStatedValue {
 /** The inputs of a scenario that could decide a verdict. */
 export interface VariedInputs {
   readonly defaults: readonly VariedDefault[];
-  /** The timeouts of a platform have no range, but can explain a miss. */
-  listTimeouts(): ImprovableDefault[];
+  /** The timeouts of a platform have no range, but can decide a target. */
+  listTimeouts(): VariedDefault[];
   listStated(): VariedStatedValue[];
 }
 
@@ -101,8 +98,8 @@ const isNotable = ({ seconds, limit }: MeasuredTarget, other: number): boolean =
   Math.max(seconds / other, other / seconds) >= NOTABLE_FACTOR || seconds <= limit !== other <= limit;
 
 /** Finds the default that brings a met target closest to a miss. */
-function findGreatestRisk(target: MeasuredTarget, { defaults }: VariedInputs): WhatMattersMost | undefined {
-  const effects = defaults
+function findGreatestRisk(target: MeasuredTarget, inputs: VariedInputs): WhatMattersMost | undefined {
+  const effects = [...inputs.defaults, ...inputs.listTimeouts()]
     .map((input) => ({ input, end: input.worst, seconds: target.measureVariant(input.worst.build) }))
     .filter(({ seconds }) => seconds > target.seconds && isNotable(target, seconds));
   if (effects.length === 0) return undefined;
@@ -135,7 +132,7 @@ function findCauseOfMiss(target: MeasuredTarget, inputs: VariedInputs): WhatMatt
 
 /** A default at one end of its range, and the figure that results. */
 interface DefaultEffect {
-  readonly input: ImprovableDefault;
+  readonly input: VariedDefault;
   readonly end: RangeEnd;
   readonly seconds: number;
 }
