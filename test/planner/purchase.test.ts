@@ -90,8 +90,14 @@ describe("a purchase for an inventory", () => {
     expect(plan(VMWARE, HOST).purchase.zoneLossUtilization).toBeUndefined();
   });
 
+  it("converts a quote in dollars at the stated rate", () => {
+    const overrides = { downtimeCost: "€2000/h", prices: "{like: own-hardware, exchange: €0.5}" };
+    const { currency, orders } = plan(VMWARE, { host: "cores=64,memory=1TB,price=$34,000" }, overrides).purchase;
+    expect([currency, orders[0].cost / orders[0].hosts]).toEqual(["EUR", 17_000]);
+  });
+
   it.each([
-    ["$34,000", "€2000/h", "{like: own-hardware, exchange: €0.5}"],
+    ["£34,000", "€2000/h", "{like: own-hardware, exchange: €0.5}"],
     ["€34,000", "$2000/h", "cloud"],
   ])("does not add hosts at %s to downtime at %s", (price, downtimeCost, prices) => {
     expect(() => plan(VMWARE, { host: `cores=64,memory=1TB,price=${price}` }, { downtimeCost, prices })).toThrow(

@@ -68,6 +68,7 @@ function createPricing({ tiers }) {
   const bytes = sumBy(tiers, ({ systems: [{ count, bytes }] }) => count * bytes);
   const link = {
     bytes,
+    sentBytes: bytes,
     averageBitsPerSecond: (8 * 0.05 * bytes) / 86_400,
     utilization: { max: 0.5, pattern: concentrateWrites(3) },
     lag: 1,
