@@ -36,6 +36,7 @@ const NAMES_BY_PATH = new Map(
     "backup.provision": "server provisioning time",
     "backup.restore": "restore time",
     "needs.data.writePeak": "ratio of peak to average writes",
+    "needs.data.dailyChange": "share of the data that changes in a day",
     "backup.every": "backup interval",
     "backup.takes": "backup duration",
     "backup.dailyChange": "share of the data that changes in a day",

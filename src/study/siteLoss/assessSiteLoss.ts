@@ -15,7 +15,8 @@ import { memoize } from "../../kernel/memoize.js";
 import type { SiteLossOutcome } from "../../objectives/siteLoss/siteLossOutcome.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { drillSiteLoss } from "./drillSiteLoss.js";
-import { planRecovery, type SiteLossSubject } from "./planRecovery.js";
+import { addLinkDelay, findWidestLostPlace, planRecovery, type SiteLossSubject } from "./planRecovery.js";
+import { findSlowLink } from "./recoveryLink.js";
 import { type RecoverySample, readRecoveryTime, sampleRecovery } from "./sampleRecovery.js";
 
 /** The share of losses that must meet a target if the compliance is a share of years, most of which have no loss. */
@@ -43,7 +44,10 @@ export const assessSiteLoss = ({ scenario, design }: SiteLossSubject, place: Los
 
 /** How a design comes back, before its times are read at the required share. */
 interface Recovery
-  extends Pick<SiteLossOutcome, "strategy" | "place" | "isAutomatic" | "survivorsStop" | "assumesThirdSite"> {
+  extends Pick<
+    SiteLossOutcome,
+    "strategy" | "place" | "isAutomatic" | "survivorsStop" | "assumesThirdSite" | "slowLink"
+  > {
   readonly sample: RecoverySample;
   /** The lag of a replica, or the seconds that are lost at most. */
   readonly loses: Distribution | number | null;
@@ -52,8 +56,11 @@ interface Recovery
 function computeOutcome(subject: SiteLossSubject, lostPlace: LostPlace): SiteLossOutcome {
   const { scenario } = subject;
   const places = listOccupiedPlaces(scenario.spec, lostPlace);
-  const hasSurvivors = places.length > 0 && hasDataAtEachPlace(subject);
-  const { sample, loses, ...recovery } = (hasSurvivors && carryOnElsewhere(subject, places)) || {
+  const hasReplicas = places.length > 0 && hasDataAtEachPlace(subject);
+  const crossesLink = lostPlace === findWidestLostPlace(scenario) || listSeparateSites(scenario.spec.sites).length > 0;
+  const slowLink = hasReplicas && crossesLink ? findSlowLink(scenario, subject.design, "writes") : undefined;
+  const hasSurvivors = hasReplicas && slowLink?.delay !== null;
+  const { sample, loses, ...recovery } = (hasSurvivors && carryOnElsewhere(subject, places, slowLink?.delay ?? 0)) || {
     ...recoverByStrategy(subject, lostPlace),
     ...(hasSurvivors && { survivorsStop: true }),
   };
@@ -62,6 +69,7 @@ function computeOutcome(subject: SiteLossSubject, lostPlace: LostPlace): SiteLos
   const lost = typeof loses === "number" || loses === null ? loses : loses.inverseHazard(-log1p(-share));
   return {
     lostPlace,
+    ...(slowLink && !recovery.survivorsStop && { slowLink }),
     ...recovery,
     share,
     recoveryTime: lost === null ? null : readRecoveryTime(isTimedFromLoss ? sample.outages : sample.steps, share),
@@ -79,12 +87,17 @@ const hasDataAtEachPlace = ({
   (state === "stateless" || (!spec.storage && (recoveryPoint === "replicas" || recoveryPoint === "copy")));
 
 /** Describes the failover to the design's other places. Returns undefined if the loss of any one of them stops it. */
-function carryOnElsewhere(subject: SiteLossSubject, places: readonly FailureDomainSpec[]): Recovery | undefined {
+function carryOnElsewhere(
+  subject: SiteLossSubject,
+  places: readonly FailureDomainSpec[],
+  linkDelay: number,
+): Recovery | undefined {
   const { scenario, design } = subject;
   const { recovery, replication, sites = [], quorum } = scenario.spec;
   const traits = findArchitecture(scenario.architecture)!;
   const place = scenario.prices.name === "cloud" ? "cloud" : "second-site";
-  const loses = (design.recoveryPoint === "copy" && replication?.lag) || 0;
+  const lag = design.recoveryPoint === "copy" && (replication?.withoutQueue ?? replication)?.lag;
+  const loses = lag ? addLinkDelay(lag, linkDelay) : linkDelay;
   if (recovery && traits.secondSite) {
     const { thirdSite } = recovery;
     const lostVote = thirdSite && isDomainWithin(sites, thirdSite.domain, sites.indexOf(places[0]!));

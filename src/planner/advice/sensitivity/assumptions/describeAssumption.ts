@@ -38,6 +38,7 @@ const DESCRIPTIONS: readonly (readonly [pattern: RegExp, subject: string, measur
   [/^witness\..*\.repair$/, "the mean length of a witness outage", HISTORY],
   [/^fencing\.success$/, "the fencing success rate", "Fence a node repeatedly in a test."],
   [/.*\.(declare|declaration\.takes)$/, "the mean time to declare a disaster", "Time it in an unannounced exercise."],
+  [/^recovery\.dailyChange$/, "the daily change of the data", "Look up the size of an incremental backup."],
   [/^recovery\.detect$/, "the mean time to detect a site outage", DRILL],
   [/^recovery\..*\.(\w+)\.takes$/, "the mean time of a site recovery's $1 step", DRILL],
   [
