@@ -22,14 +22,15 @@ import type { CapacityPlanResult } from "../results/capacityResultSchema.js";
 import type { InventoryCapacityResult } from "../results/inventoryCapacityResultSchema.js";
 import type { PoolCapacityResult } from "../results/poolCapacityResultSchema.js";
 import { listUncheckedRequirements } from "../results/unusedInputWarnings.js";
-import { getCliFlagForField } from "../scenario/cliFlagForField.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
+import { nameOverride } from "../scenario/statedInputs.js";
 import type { JobOutcome } from "./jobOutcome.js";
 import type { LoadPurchaseOptions } from "./requests/loadOptions.js";
 import { addLoadHistory, parseLoadPurchaseOptions } from "./requests/loadOptions.js";
 import { readExchangeRate } from "./requests/purchaseCurrency.js";
 import type { InventoryCapacityOptions, PurchaseOptions } from "./requests/purchaseOptions.js";
 import { parsePurchaseOptions } from "./requests/purchaseOptions.js";
+import { answerAndReportDroppedValues } from "./requests/rerunWithOtherValues.js";
 import { selectCluster } from "./requests/selectCluster.js";
 import type { TableAccount } from "./requests/tableAccount.js";
 import { addColumnUses } from "./requests/tableAccount.js";
@@ -77,7 +78,11 @@ type SizeOutcome = (
  */
 export function sizeJob<Request extends SizeRequest>(request: Request): Extract<SizeOutcome, Pick<Request, "kind">>;
 export function sizeJob(given: SizeRequest): SizeOutcome {
-  const request = { ...given, scenario: unwrapOrThrowInputError(resolveRequestKeys(given.scenario)) } as SizeRequest;
+  const resolved = unwrapOrThrowInputError(resolveRequestKeys(given.scenario));
+  return answerAndReportDroppedValues(resolved, (scenario) => size({ ...given, scenario } as SizeRequest));
+}
+
+function size(request: SizeRequest): SizeOutcome {
   switch (request.kind) {
     case "capacity":
       return sizeLoad(request);
@@ -142,5 +147,5 @@ function rejectUnjudgedFields(overrides: ScenarioOverrides): void {
     /^(objectives\.(?!availability$)|service\.|needs\.)/.test(path),
   );
   const message = "does not apply to an inventory, which is sized by --availability and --downtime-cost; remove it";
-  if (unjudged) throw createInputError(getCliFlagForField(unjudged) ?? unjudged, message);
+  if (unjudged) throw createInputError(nameOverride(unjudged), message);
 }

@@ -5,6 +5,7 @@ import { formatFieldPath } from "../input/diagnostics/inputProblem.js";
 import { getAcceptedInputShapes } from "../input/document/acceptedInputShapes.js";
 import { stepIntoSchemas } from "../input/document/keyAliases.js";
 import { getPreferredKey } from "../input/document/synonyms.js";
+import { parseDuration } from "../input/units/duration.js";
 import { isObject, listEntries, unique } from "../kernel/collections.js";
 import { findOverrideForPath, resolveOverridePath } from "./commandLineOverrides.js";
 import type { NormalizedScenarioData } from "./parseNormalizedDocument.js";
@@ -27,6 +28,8 @@ const FACTORS = [
   [1 / 30, 1 / 2, 0.9],
 ];
 
+const LONG_TIMES = ["111d", "11h"];
+
 const NUMBER = /\d[\d,]*(?:\.\d+)?/;
 
 /** Multiplies a number, or the first one in a text. Zero counts as one. */
@@ -45,13 +48,16 @@ function listAlternatives(
 ): StatedValue["alternatives"] | undefined {
   const forms = schemas.map(getAcceptedInputShapes);
   const isTime = isDefault || forms.some(({ blocks }) => blocks.some(({ keys }) => keys.has("lognormal")));
-  if (isObject(value)) return isTime && !("size" in value || "rate" in value) ? [["11d"], ["7min"]] : undefined;
+  if (isObject(value))
+    return isTime && !("size" in value || "rate" in value) ? [["7min", "7s"], LONG_TIMES] : undefined;
   if (typeof value === "boolean") return [[!value]];
   const words = unique(forms.flatMap(({ literals }) => [...literals.values()]));
   if (words.includes(value)) return [...words, ...(isTime ? ["7min"] : [])].map((word) => [word]);
   const isQuantity = typeof value === "number" || isDefault || forms.some(({ quantity }) => quantity);
   if (!isQuantity || !NUMBER.test(String(value))) return [];
-  return FACTORS.map((factors) => factors.map((factor) => scale(value as number | string, factor)));
+  const scaled = FACTORS.map((factors) => factors.map((factor) => scale(value as number | string, factor)));
+  // A step may pass unnoticed while a much longer one runs beside it.
+  return isTime && "value" in parseDuration(String(value)) ? [...scaled, LONG_TIMES] : scaled;
 }
 
 /** Lists the values of a document, in its order. */
@@ -66,7 +72,12 @@ export function listStatedValues({
       return listEntries(value).flatMap(([key, inner]) =>
         visit(inner, stepIntoSchemas(schemas, key).schemas, [...path, key]),
       );
-    const alternatives = all.map((list) => list.filter((other) => other !== value)).filter((list) => list.length > 0);
+    // A protocol is simulated heartbeat by heartbeat, which would take too long.
+    const isSetting = /\bplatforms?\./.test(path.join("."));
+    const alternatives = all
+      .filter((list) => list !== LONG_TIMES || !isSetting)
+      .map((list) => list.filter((other) => other !== value))
+      .filter((list) => list.length > 0);
     if (alternatives.length === 0) return [];
     const flag = findOverrideForPath(path, overrides);
     const isWholeFlag = flag !== undefined && resolveOverridePath(flag).field.length === path.length;

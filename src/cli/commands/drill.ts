@@ -44,7 +44,7 @@ import {
   withScenarioFlags,
 } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
-import { warnOfUnusedFlags } from "../flags/unusedFlags.js";
+import { warnOfUnusedFlags, warnOfUnusedSetKeys } from "../flags/unusedFlags.js";
 import { readLoadTestLogFile } from "../loadTestLogFile.js";
 import { createNodeFaultExperiment } from "../nodeFaultDrill.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
@@ -172,15 +172,13 @@ function hasDesignWithoutPlatform(file: string | undefined, { arch, gpus, platfo
   return (arch ?? gpus ?? (file && peekScenarioDesign(file).architecture)) !== undefined;
 }
 
+const ONLY_TIMES = "the drill of a platform judges only times, from its own settings; use hasim run";
+
 /** Runs a drill. The exit code is 1 if a threshold fails. */
 export async function handler(flags: Flags): Promise<number> {
   const [history, junit, visuals, evidence] = await parseOutputFlags(flags);
   const { file, hasExperiment, onCluster, implied, overrides } = readDrill(flags);
-  if (!onCluster)
-    warnOfUnusedFlags(
-      listFlagsUnusedOnPlatform(flags),
-      "the drill of a platform judges only times, from its own settings; use hasim run",
-    );
+  if (!onCluster) warnOfUnusedFlags(listFlagsUnusedOnPlatform(flags), ONLY_TIMES);
   const measured = await runAgainstLog(hasExperiment ? file : undefined, overrides, flags);
   const result = measured?.result ?? (onCluster ? runOnCluster(file, overrides) : runOnPlatform(file, overrides));
   const provenance = { ...createDrillProvenance(file, overrides), log: measured?.log };
@@ -268,6 +266,12 @@ function runOnPlatform(file: string | undefined, overrides: ScenarioOverrides): 
       "has nothing to drill; add a `drill`, `experiment` or `platform` section",
       "drill: {platform: etcd, fault: kill}",
     );
+  warnOfUnusedSetKeys(
+    scenario,
+    (path) =>
+      path.startsWith("drill.") || path.startsWith("defaults.platforms") || Object.values(FLAG_FIELDS).includes(path),
+    ONLY_TIMES,
+  );
   try {
     return simulatePlatformDrill(scenario, scenario.drill, undefined, createProgressLine("trials"));
   } catch (error) {

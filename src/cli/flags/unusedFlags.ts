@@ -1,5 +1,8 @@
-// The flags that set no field of a scenario, and so are not covered by the warnings of a result.
+// The flags without effect that the warnings of a result do not cover.
+
 import { NO_EFFECT_WARNING_CODE } from "../../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
+import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { getReproductionArgs } from "../parallel/reproductionArgs.js";
 import { printWarning } from "../terminal/inputWarnings.js";
 import { isFlagGiven } from "./flagAliases.js";
@@ -9,6 +12,17 @@ import type { Flags } from "./flagHelpers.js";
 export function warnOfUnusedFlags(names: readonly string[], reason: string): void {
   for (const flag of names.filter((name) => isFlagGiven(name, getReproductionArgs())))
     printWarning({ code: NO_EFFECT_WARNING_CODE, text: `${flag} has no effect, because ${reason}` });
+}
+
+/** Prints a warning to stderr for each key that `--set` has given a scenario, and that the command does not read. */
+export function warnOfUnusedSetKeys(
+  { statedInputs = {} }: Scenario,
+  isRead: (path: string) => boolean,
+  reason: string,
+): void {
+  for (const [path, { name }] of Object.entries(statedInputs))
+    if (name.startsWith(`${SET_FLAG} `) && !isRead(path))
+      printWarning({ code: NO_EFFECT_WARNING_CODE, text: `${name} has no effect, because ${reason}` });
 }
 
 /**

@@ -181,13 +181,8 @@ export const siteRecoverySection = defineScenarioSection({
       return [{ path: ["standby"], message, example: `architecture: ${names.join(", ")}`, at: "key" }];
     }
     if (raw === undefined) return [];
-    // A plan tries designs both with and without a second site.
-    const hasStrategy = (raw.strategy ?? raw.place) !== undefined;
-    if (!design.secondSite && !hasStrategy && document.needs !== undefined) return [];
-    if (!design.secondSite && !hasStrategy) {
-      const message = "has no effect, because this architecture has no standby site; add a strategy";
-      return [{ path: ["recovery"], message, example: "strategy: pilot-light", at: "key" }];
-    }
+    // A plan or a comparison has designs both with and without a second site. A result warns if none uses the section.
+    if (!design.secondSite && (raw.strategy ?? raw.place) === undefined) return [];
     return [
       ...checkStrategy(raw),
       ...(raw.steps ?? []).flatMap((entry, i) => checkStep(entry, document.sites, ["recovery", "steps", i])),
