@@ -40,7 +40,11 @@ import {
 } from "./advice/explanation/planCaveats.js";
 import { findUnfencedAlternative } from "./advice/explanation/unfencedAlternative.js";
 import { warnOfUnpricedLicense } from "./advice/explanation/unpricedLicense.js";
-import { listUnusedPlanInputs, selectDistinctDesigns } from "./advice/explanation/unusedPlanInputs.js";
+import {
+  doubtComparedOptions,
+  listUnusedPlanInputs,
+  selectDistinctDesigns,
+} from "./advice/explanation/unusedPlanInputs.js";
 import { describeWriteLatency } from "./advice/explanation/writeLatency.js";
 import { compareOptions } from "./advice/options/compareOptions.js";
 import { buildOfferedOptionDetails, selectOfferedOptions } from "./advice/options/selectOfferedOptions.js";
@@ -209,7 +213,10 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
     asked: context.document,
     scope: getPlanScope(context),
     assessment: assessment && withUncheckedTargets(assessment, unused),
-    recommendation,
+    recommendation: recommendation && {
+      ...recommendation,
+      warnings: recommendation.warnings.filter((warning) => dropped.every(({ field }) => field !== warning.field)),
+    },
     ...(subject && { environment: summarizeHostingEnvironment(context, subject, chosen !== null) }),
     ...(measures && { measures }),
     ...(backupProtection && { backupProtection }),
@@ -220,7 +227,7 @@ export function explainPlan(outcome: SearchOutcome, progress: ProgressCallback =
       ...buildOfferedOptionDetails(candidateSet.evaluator, candidate, requirements, current),
       is: kinds,
     })),
-    comparison,
+    comparison: doubtComparedOptions(comparison, unused),
     todayUnfit: current?.reason ?? null,
     obstacle,
     candidates: [...results.values()],

@@ -50,8 +50,9 @@ const RESULT_1_4 = {
   version: "1.4",
   adds: `${WITH_WARNING_FIELD.adds}, the solver of a cluster, the gpuJob of a cluster, disasterRecovery, cost.siteLoss, objectives.lostPlace`,
 };
-const WITH_APPROXIMATION = { since: "0.6.0", adds: "approximation" };
+const WITH_APPROXIMATION = { since: "0.6.0", adds: "approximation, whatMattersMost, disasterRecovery.slowLink" };
 const WITH_RECOMMENDED = { ...WITH_APPROXIMATION, adds: `${WITH_APPROXIMATION.adds}, recommended, purchases.name` };
+const WITH_BUDGET = { since: "0.6.0", adds: "budget" };
 const RESULT_1_5 = { ...WITH_APPROXIMATION, version: "1.5" };
 const SINCE_0_3_0 = [
   { ...INITIAL_VERSION, since: "0.3.0" },
@@ -93,7 +94,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.5",
       since: "0.6.0",
-      adds: "defaults, restartTime, startTime, host, needs.data.writePeak, runsTwice in a service, and objectives.rto.node in a stack",
+      adds: "defaults, restartTime, startTime, host, needs.data.link, needs.data.reduction, needs.data.writePeak, runsTwice in a service, and objectives.rto.node in a stack",
     },
   ],
   result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3, RESULT_1_4, RESULT_1_5],
@@ -145,7 +146,11 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       version: "1.4",
       adds: `${WITH_WARNINGS.adds}, map, mapOmitted, candidates.solver, candidates.fallback, siteLossCost, notCovered.design.title, comparison.recoveryTargets, the serverFailure and disasterRecovery of comparison.rows and notCovered.design, and in recommendation nearMiss, crossCheck and disasterRecovery`,
     },
-    { version: "1.5", since: "0.6.0", adds: "cheaperWithRisk, writeLatency and purchases.size in recommendation" },
+    {
+      version: "1.5",
+      since: "0.6.0",
+      adds: "cheaperWithRisk, writeLatency and purchases.size in recommendation, setWith in its decisive assumptions, missReasons and missReason in comparison.rows, disasterRecovery.slowLink",
+    },
   ],
   "stack-plan": [
     { ...INITIAL_VERSION, since: "0.3.0" },
@@ -185,6 +190,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { version: "1.1", since: "0.3.0", adds: "capacityPerNode, minimumServed" },
     { ...WITH_ASSESSMENT, version: "1.2", adds: `${WITH_ASSESSMENT.adds}, outOfReach, headroom, purchase` },
     { ...WITH_WARNINGS, version: "1.3", adds: `${WITH_WARNINGS.adds}, steps.minimumNodes, ${PURCHASE_KEYS_0_5_0}` },
+    { ...WITH_BUDGET, version: "1.4" },
   ],
   "pool-capacity": [
     { ...INITIAL_VERSION, since: "0.3.0" },
@@ -194,6 +200,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       adds: `${WITH_ASSESSMENT.adds}, purchase, outOfReach, pools.purchase, pools.sizes.maintenanceDowntimePerYear`,
     },
     { ...WITH_WARNING_FIELD, version: "1.2", adds: `${WITH_WARNING_FIELD.adds}, ${PURCHASE_KEYS_0_5_0}` },
+    { ...WITH_BUDGET, version: "1.3" },
   ],
   "inventory-capacity": [
     { ...INITIAL_VERSION, since: "0.4.0" },
@@ -202,6 +209,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       version: "1.1",
       adds: `${WITH_WARNINGS.adds}, density, today.density, today.canRebuild, today.isLimitedByPods, purchase.zoneLossUtilization, ${PURCHASE_KEYS_0_5_0}`,
     },
+    { ...WITH_BUDGET, version: "1.2" },
   ],
   verify: [INITIAL_VERSION],
   check: [

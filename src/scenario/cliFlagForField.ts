@@ -1,7 +1,13 @@
+/** The paths of the defaults that have a flag. */
+export const REBOOT_TIME_FIELD = "defaults.failures\\.os\\.repair";
+export const POWER_PRICE_FIELD = "defaults.hosts\\.powerPrice";
+
 const FLAG_NAMES: Readonly<Record<string, string>> = {
   architecture: "--arch",
   siteCount: "--sites",
   failover: "--failover-time",
+  [REBOOT_TIME_FIELD]: "--reboot-time",
+  [POWER_PRICE_FIELD]: "--power-price",
   "slo.target": "--slo",
   "drill.thresholds": "--threshold",
   "platform.name": "--platform",

@@ -4,12 +4,16 @@ import { z } from "zod";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import type { ValidationFinding } from "../input/diagnostics/inputProblem.js";
 import { findSchemasAtPath } from "../input/document/keyAliases.js";
+import { moneyRateSchema, moneySchema } from "../input/document/quantityFieldSchemas.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { findPresetId, readStatedPreset, withStatedPresets } from "../input/presets/statedPresets.js";
+import { YEAR } from "../input/units/timeConstants.js";
 import { listEntries } from "../kernel/collections.js";
 import type { PlatformName } from "../platforms/registry.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/schemasByPlatform.js";
 import { withCustomRepairContracts } from "./prices/customRepairContracts.js";
+import { findExchangeRate } from "./prices/priceLists.js";
+import { pricesSchema } from "./prices/pricesSchema.js";
 
 export const defaultsSectionSchema = z
   .record(z.string(), z.unknown())
@@ -24,6 +28,15 @@ function findSettingSchema(id: string): z.ZodType | undefined {
   return findSchemasAtPath(PLATFORM_SETTING_SCHEMAS[platform as PlatformName], path.split("."))[0] as
     | z.ZodType
     | undefined;
+}
+
+/** Converts a price in the currency of a document's exchange rate to dollars, which all presets are in. */
+function toDollars(stated: unknown, document: unknown): unknown {
+  const rate = findExchangeRate(pricesSchema.safeParse(Object(document).prices).data ?? {});
+  const price = moneySchema.safeParse(stated).data ?? moneyRateSchema.safeParse(stated).data;
+  if (!rate || price?.currency !== rate.currency) return stated;
+  const [amount, period] = "amount" in price ? [price.amount, ""] : [price.perSecond * YEAR, "/y"];
+  return `$${(amount / rate.amount).toFixed(9)}${period}`;
 }
 
 /** An entry of `defaults:`. It has no findings if it is valid. */
@@ -41,7 +54,12 @@ function readStatedDefaults(document: unknown, catalog: PresetCatalog): StatedDe
       const message = "unknown default (hasim models lists their ids)";
       return { id: name, value: stated, findings: [{ path, message, suggestion, at: "key" }] };
     }
-    const { value, findings } = readStatedPreset(catalog.presets.get(id)!, stated, catalog, findSettingSchema(id));
+    const { value, findings } = readStatedPreset(
+      catalog.presets.get(id)!,
+      toDollars(stated, document),
+      catalog,
+      findSettingSchema(id),
+    );
     return { id, value, findings: findings.map((finding) => ({ ...finding, path: [...path, ...finding.path] })) };
   });
 }

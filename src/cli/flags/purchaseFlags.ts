@@ -2,6 +2,7 @@ import type { Argv } from "yargs";
 import { PURCHASE_OPTION_NAMES, type PurchaseOptions, toFlagName } from "../../jobs/requests/purchaseOptions.js";
 import type { CommandTables } from "../capacityFiles.js";
 import { booleanFlag, type Flags, stringFlag } from "./flagHelpers.js";
+import { POWER_PRICE_HELP } from "./hostFlag.js";
 
 const [HOSTS, PURCHASE] = ["Hosts:", "Purchase:"];
 
@@ -43,7 +44,7 @@ const PURCHASE_FLAGS = {
     PURCHASE,
     "Price per core, socket or host, once or per year, such as '$350/core/y,min=16' with at least 16 cores per socket.",
   ),
-  "power-price": stringFlag(PURCHASE, "Price of a kWh that a host draws, with cooling. Default: {hosts.powerPrice}."),
+  "power-price": stringFlag(PURCHASE, POWER_PRICE_HELP),
   delivery: stringFlag(PURCHASE, "Time from an order until its hosts serve. Default: {hosts.delivery}."),
   "order-every": stringFlag(PURCHASE, "Group later orders by year (the default) or quarter."),
 };

@@ -24,15 +24,20 @@ const HOST_FLAGS = RECOVERY_HOST_OPTIONS.map(toFlagName).filter(
   (name) => !["license", "spares", "max-utilization"].includes(name),
 );
 
+/** Those of them that a single cluster has too. */
+const CLUSTER_HOST_FLAGS = ["host", "power-price"];
+
 /** The flags that apply only to the recovery of a whole site. */
-export const SITE_RECOVERY_FLAGS = [...Object.keys(RECOVERY_FLAGS), ...HOST_FLAGS].filter((name) => name !== "host");
+export const SITE_RECOVERY_FLAGS = [...Object.keys(RECOVERY_FLAGS), ...HOST_FLAGS].filter(
+  (name) => !CLUSTER_HOST_FLAGS.includes(name),
+);
 
 /** Adds the flags for the recovery of a whole site. */
 export const withRecoveryFlags = <T>(yargs: Argv<T>): Argv<T> =>
   withHostFlag(
     withPurchaseFlags(
       yargs.options(RECOVERY_FLAGS) as Argv<T>,
-      HOST_FLAGS.filter((name) => name !== "host"),
+      HOST_FLAGS.filter((name) => !CLUSTER_HOST_FLAGS.includes(name)),
     ),
     " For an inventory, a model to buy for the second site.",
   );

@@ -9,6 +9,7 @@ import { parseDuration } from "../../input/units/duration.js";
 import { OBJECTIVE_FLAG_HELP } from "../../objectives/registry.js";
 import { PLATFORM_REGISTRY } from "../../platforms/registry.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
+import { REBOOT_TIME_FIELD } from "../../scenario/cliFlagForField.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
 import { scenarioSchema } from "../../scenario/schema.js";
@@ -159,11 +160,16 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
       describe: "Heartbeat interval, such as 1s. A node is declared down after 3 missed heartbeats; write 1s,5 for 5.",
       toYaml: heartbeatToYaml,
     },
-    takeover: { field: "takeover", describe: "Time from detecting a failure until another node serves, such as 30s." },
+    takeover: {
+      field: "takeover",
+      describe:
+        "Time from detecting a failure until another node serves, such as 30s. A repaired node takes as long to serve again.",
+    },
     "restart-time": {
       field: "restartTime",
       describe: "Time to restart a crashed application on its node, such as 1m.",
     },
+    "reboot-time": { field: REBOOT_TIME_FIELD, describe: "Time to reboot a node after its OS crashes, such as 9m." },
     "start-time": {
       field: "startTime",
       describe: "Time that the application takes to start after a failover, such as 2m.",

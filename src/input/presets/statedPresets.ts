@@ -37,13 +37,16 @@ export const findPresetId = (catalog: PresetCatalog, name: string): string | und
   indexIds(catalog).get(foldId(name));
 
 const ABOVE_ZERO = "must be greater than zero";
-const IN_DOLLARS = "must be in dollars, as all default prices are; give other currencies under prices";
+const IN_DOLLARS = "must be in dollars, or in the currency of --exchange-rate";
+
+/** Matches the ids of the times that cannot be zero. */
+const PERIOD =
+  /\.(every|test|after|writtenOff|horizon|halfLife|hours|retention|outage|rebuild)$|^training\.(takes|restart)$/;
 
 const lifetimeSchema = timeToFailureSchema.refine((life) => buildLifetimeDistribution(life).mean > 0, ABOVE_ZERO);
 
 /** The kinds of quantity, each before any that would accept its values too. */
 const QUANTITY_SCHEMAS: readonly z.ZodType[] = [
-  durationSchema.refine((seconds) => seconds > 0, ABOVE_ZERO),
   durationSchema,
   fractionSchema,
   moneySchema.refine(({ currency }) => currency === "USD", IN_DOLLARS),
@@ -68,7 +71,10 @@ function inferValueSchema(
     const number = [value, low ?? 0, high ?? 0].every(Number.isInteger) ? z.int() : z.number();
     return value === 0 || low === 0 ? number.min(0) : number.positive();
   }
-  const quantity = QUANTITY_SCHEMAS.find((schema) => schema.safeParse(value).success);
+  const quantity = QUANTITY_SCHEMAS.find((schema) =>
+    [value, low ?? value].every((one) => schema.safeParse(one).success),
+  );
+  if (quantity && PERIOD.test(id)) return quantity.refine((time) => time !== 0 && time !== "immediate", ABOVE_ZERO);
   if (quantity) return quantity;
   if (isObject(value))
     return strictObjectSchema(

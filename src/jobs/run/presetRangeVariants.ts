@@ -32,6 +32,7 @@ export function createPresetRangeVariants(
       return {
         value: summarizePresetValue(moved) ?? shown,
         setWith: listArgumentsForDefault(assumption, moved?.value ?? shown),
+        setWithSpread: listArgumentsForDefault(assumption, moved?.value ?? shown, true),
         build: buildWith(moved?.value),
       };
     };

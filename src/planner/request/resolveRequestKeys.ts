@@ -23,7 +23,7 @@ export function resolveRequestKeys<Request extends RequestWithOverrides>(
   // The planner reports a text that cannot be read.
   if (file === undefined) return request;
   const { overrides, problems } = resolveOverrideKeys(file, request.overrides ?? {}, catalog);
-  const ofDefaults = filterOverrides(overrides, (path) => /^defaults\b/.test(path));
+  const ofDefaults = filterOverrides(overrides, (path) => /^(defaults|prices)\b/.test(path));
   const { data } = applyScenarioOverrides(file, ofDefaults);
   const invalid = checkStatedDefaults(data, catalog).map((finding) =>
     parseAndNormalizeScenario(text, fileName, catalog, request.overrides).toProblem(finding),

@@ -37,8 +37,8 @@ export function explainUnknownKey(
   if (platform === null || (platform && suggestNames(first, listSettings(platform)).length > 0)) return undefined;
   const ids = [...catalog.presets.keys()];
   const known = [...listSchemaPaths().filter(isPlainPath), ...ids, ...ids.map(toPreferredPath)];
-  const ofFlag = findFieldOfFlag(name);
-  const typo = ofFlag ? toPreferredPath(ofFlag) : findTypo(name, known);
+  const ofFlag = findFieldOfFlag(name) ?? findFieldOfFlag(`${name}-time`);
+  const typo = ofFlag ? toPreferredPath(ofFlag.replace(/^defaults\.|\\/g, "")) : findTypo(name, known);
   const owner = findPlatformWithSetting(name);
   if (owner && !ofFlag && !isStack) {
     const message = `${quoteValueForMessage(name)} is a platform setting, but no platform is selected`;

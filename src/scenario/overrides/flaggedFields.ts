@@ -1,6 +1,6 @@
 import { foldCaseAndSeparators as fold } from "../../input/document/foldCaseAndSeparators.js";
 import { OBJECTIVE_FLAG_HELP } from "../../objectives/registry.js";
-import { getCliFlagForField } from "../cliFlagForField.js";
+import { getCliFlagForField, POWER_PRICE_FIELD, REBOOT_TIME_FIELD } from "../cliFlagForField.js";
 
 /** The flag that sets any field. */
 export const SET_FLAG = "--set";
@@ -8,7 +8,8 @@ export const SET_FLAG = "--set";
 /** By block, the keys that have a flag of their own. A test compares them with the flags of the commands. */
 const FLAGGED_KEYS: Readonly<Record<string, string>> = {
   "": `architecture nodes gpus zones siteCount regions standby fencing state environment mtbf repair mttr repairContract crews
-    detection takeover failover coverage restartTime startTime stalls scope downtimeCost prices host license horizon warmup seed`,
+    detection takeover failover coverage restartTime startTime stalls scope downtimeCost prices host license horizon warmup seed
+    ${REBOOT_TIME_FIELD} ${POWER_PRICE_FIELD}`,
   "service.": "need spares demand capacityPerNode minimum maxUtilization",
   "objectives.": `${Object.keys(OBJECTIVE_FLAG_HELP).join(" ")} covers compliance`,
   "quorum.": "witness",

@@ -26,6 +26,7 @@ import { toPresetName, toScenarioKey } from "./defaultNames.js";
 import { explainUnknownKey } from "./explainUnknownKey.js";
 import { getFlagOfOverride, SET_FLAG } from "./flaggedFields.js";
 import { keepSurroundings } from "./keepSurroundings.js";
+import { expandStatedMean } from "./statedMean.js";
 
 type Path = readonly string[];
 
@@ -65,8 +66,8 @@ export function resolveOverrideKeys(
   const platform = findPlatform(document, given);
   const isStack = isObject(getValueAtPath(document, ["stack"]));
   // A block comes before the keys inside it.
-  for (const [key, text] of named.toSorted(([a], [b]) => (isStack ? 0 : a.split(".").length - b.split(".").length))) {
-    const name = key.replace(SET_PREFIX, "");
+  for (const [key, typed] of named.toSorted(([a], [b]) => (isStack ? 0 : a.split(".").length - b.split(".").length))) {
+    const [name, text] = expandStatedMean(key.replace(SET_PREFIX, ""), typed, catalog);
     const { data } = applyScenarioOverrides(document, isStack ? {} : overrides);
     const setting = platform && findSetting(platform, name);
     const isOwn = setting !== undefined || namesPartOfStack(document, name);
@@ -75,7 +76,7 @@ export function resolveOverrideKeys(
       const problem = !isOwn && SET_PREFIX.test(key) && explainUnknownKey(name, { platform, isStack }, catalog);
       const prefix = SET_PREFIX.exec(key)?.[0] ?? "platform.settings.";
       if (problem) problems.push(problem);
-      else overrides = { ...overrides, [setting === undefined ? key : prefix + setting]: text };
+      else overrides = { ...overrides, [setting === undefined ? key : prefix + setting]: typed };
       continue;
     }
     const full = joinOverridePath(path);

@@ -66,7 +66,10 @@ export function explainUnusedFailoverFields(
   if (!isClusterModel(model)) return {};
   const { placesPods, secondSite } = findArchitecture(architecture)!;
   const { hasSpares, config } = model.cluster;
-  const noStandby = !hasSpares && "this design has no standby node to fail over to";
+  const elsewhere = spec.recoveryPlace
+    ? " in its site. A recovery has a success rate for each step (see hasim models recovery)"
+    : "";
+  const noStandby = !hasSpares && `this design has no standby node to fail over to${elsewhere}`;
   const onlyBetweenSites =
     secondSite &&
     spec.nodes <= 2 * config.slots &&

@@ -89,8 +89,14 @@ export function createValueProbe(findSource: () => ScenarioSource | undefined): 
     if (typeof base !== "object") return "unknown";
     return tryAlternatives(stated, (candidate) => {
       const other = build(source.withDocument(withField(source.document, path, candidate)), isRough);
+      if (other === undefined) return undefined;
+      if (other === "unfit") return false;
+      // A repair time also implies a price, which must not hide that a platform has replaced the time itself.
+      const { repairPrices, platform } = base.scenario;
+      const compared =
+        platform && path[0] === "repair" ? { ...other, scenario: { ...other.scenario, repairPrices } } : other;
       // Such a time is meant for the failure of a server, so an effect on partitions alone is no use of it.
-      return other && other !== "unfit" && leadToSameResult(base, other, isServerOutageTime(stated));
+      return leadToSameResult(base, compared, isServerOutageTime(stated));
     });
   };
   const known = new Map<string, ValueUse>();

@@ -13,11 +13,14 @@ import type { UnusedInput } from "./findUnusedInputs.js";
 
 /** Returns the key of a value within its cluster, or the id of a default. */
 const getKey = ({ path }: StatedValue): string =>
-  path.slice(path[0] === "stack" ? 3 : Number(path[0] === "defaults")).join(".");
+  path
+    .slice(path[0] === "stack" ? 3 : Number(path[0] === "defaults"))
+    .join(".")
+    .replace(/^operations\./, "");
 
 /** The times that are part of the outage after a server fails, and of that after a site is lost. */
 const SERVER_OUTAGE_TIME =
-  /^(detection|takeover|restartTime|startTime|fencing\.(delay|action)|volume\.(attach|detach))$|failures\.[^.]+\.detection$|failures\.application\.repair$/;
+  /^(detection|takeover|failover|restartTime|startTime|fencing\.(delay|action)|volume\.(attach|detach))$|failures\.[^.]+\.detection$|failures\.application\.(repair|mttr)$/;
 const SITE_OUTAGE_TIME = /^recovery\.(detect|declare|leadTime|steps\.[^.]+\.takes)$/;
 const LAG = /^(replication|recovery)\.lag$/;
 
@@ -47,6 +50,8 @@ export function listObjectivesMissedBy(value: StatedValue, { objectives, spec }:
 /** Returns the usual reason that a value has no effect, if it has one. It completes "because…". */
 function findReason(key: string, scenario: Scenario): string | undefined {
   const { platform, spec, stack } = scenario;
+  if (key === "prices.exchange") return "no price in dollars is left to convert";
+  if (key === "hosts.powerPrice") return "the power of a server is not stated (such as --host power=450W)";
   if (key.startsWith("prices.")) return "that item is not on the bill";
   if (/^(drill|experiment)\./.test(key)) return "only hasim drill reads it";
   if (key.startsWith("recovery.") && !asksAboutSiteLoss(scenario))
@@ -59,10 +64,19 @@ function findReason(key: string, scenario: Scenario): string | undefined {
     return `the settings of ${formatPlatformName(platform.name)} determine the detection time (see hasim models platforms.${platform.name})`;
   if (key === "fencing.action" || key === "fencing.delay") return "no failover of a server here waits for it";
   if (/^maintenance\.\d+\.moves$/.test(key)) return "there is no standby to switch over to";
+  if (key === "repair" && platform)
+    return `${formatPlatformName(platform.name)} brings a server back in its own time. It only selects the price of support`;
+  if (key === "failures.os.repair") return "no OS crash takes the default time (--mtbf replaces those crashes)";
   if (key === "crews") return "no repair has to wait for another";
   if (key === "restartTime" && spec.classes.every(({ modes }) => modes.every(({ name }) => name !== "application")))
     return "no application crashes are modeled (--mtbf replaces them)";
   return undefined;
+}
+
+/** Returns the scenario of the cluster that a value belongs to, or else the whole one. */
+function findCluster({ path }: StatedValue, scenario: Scenario): Scenario {
+  const own = path[0] === "stack" && scenario.stack?.members.find(({ name }) => name === path[2])?.own;
+  return own && own.kind === "cluster" ? own.scenario : scenario;
 }
 
 /** Returns the path that all of these begin with. */
@@ -82,7 +96,8 @@ export function explainDroppedValues(
   scenario: Scenario | undefined,
   general: string,
 ): UnusedInput[] {
-  const explain = (value: StatedValue): string => (scenario && findReason(getKey(value), scenario)) ?? general;
+  const explain = (value: StatedValue): string =>
+    (scenario && findReason(getKey(value), findCluster(value, scenario))) ?? general;
   return [...groupBy(dropped, (value) => `${value.path[0]} ${explain(value)}`).values()].map((same) => {
     const [first, ...others] = same.map(({ name }) => name);
     const more =

@@ -25,7 +25,7 @@ const SHORT_RUN: SolverRunOptions = { ...DEFAULT_RUN_OPTIONS, method: "crude", m
 /** The keys that repeat or describe the input, and so change with it whether it is used or not. */
 const ECHOES: ReadonlySet<string> = new Set([
   ...["notes", "warnings", "assumptions", "defaultCounts", "notModelled", "understood", "settingChanges", "layout"],
-  ...["scenario", "otherSpec", "withPartitions", "definition", "asked"],
+  ...["scenario", "otherSpec", "withPartitions", "definition", "asked", "runsTwice"],
 ]);
 
 /** Writes a result, or a part of one, without what merely repeats the input. */

@@ -14,10 +14,18 @@ const MAX_REBUILT_SERVICES = 200;
 /** A larger sweep is examined only for times that would miss a target. */
 const MAX_DESIGNS = 32;
 
+/** The sections that a plan writes against disruptions that its scenario need not model. */
+const SAFEGUARDS: readonly string[] = ["backup", "fencing", "quorum", "storage"];
+
 /** Lists the values of a scenario to examine. In a stack, these are the shared ones and the times of its outages. */
 function listValues({ scenario }: ComparedScenario): StatedValue[] {
   const values = selectExaminedValues(findScenarioSource(scenario)?.listValues() ?? []);
-  if (!scenario.stack) return values;
+  const isSafeguard = (value: StatedValue): boolean =>
+    scenario.needs?.safeguards !== undefined &&
+    !value.isFlag &&
+    SAFEGUARDS.includes(value.path[0]!) &&
+    !isServerOutageTime(value);
+  if (!scenario.stack) return values.filter((value) => !isSafeguard(value));
   const inFile = values.filter((value) => !value.isFlag && (value.path[0] !== "stack" || isServerOutageTime(value)));
   return [
     ...values.filter(({ isFlag }) => isFlag),

@@ -13,6 +13,8 @@ type VariantFactory = () => ScenarioWithDesign | undefined;
 export interface RangeEnd {
   readonly value: string;
   readonly setWith: readonly string[];
+  /** The arguments that also keep the spread of a time, on which an RTO or RPO depends. */
+  readonly setWithSpread?: readonly string[];
   readonly build: VariantFactory;
 }
 
@@ -138,6 +140,7 @@ interface DefaultEffect {
 }
 
 function describeDefault(target: MeasuredTarget, { input, end, seconds }: DefaultEffect): WhatMattersMost {
+  const isPercentile = target.subject.metric === "rto" || target.subject.metric === "rpo";
   const failure = target.subject.metric === "rto" && input.failure;
   return {
     ...target.subject,
@@ -145,7 +148,7 @@ function describeDefault(target: MeasuredTarget, { input, end, seconds }: Defaul
     what: input.what,
     value: input.value,
     isStated: false,
-    alternative: { value: end.value, seconds, setWith: end.setWith },
+    alternative: { value: end.value, seconds, setWith: (isPercentile && end.setWithSpread) || end.setWith },
     ...(failure && {
       failure: { chance: failure.chance, secondsWithout: target.measureVariant(failure.buildWithout) },
     }),

@@ -232,12 +232,6 @@ describe("recovery validation", () => {
     expect(found).toContain("cannot be set with warm-standby");
   });
 
-  it("rejects recovery: in a design without site failover", () => {
-    expect(listScenarioProblems("architecture: n+1\nnodes: 6\nrecovery: {declare: 1h}").join("\n")).toContain(
-      "this architecture has no standby site",
-    );
-  });
-
   it("rejects sites with the wrong node total, duplicate names or no node count", () => {
     const found = listScenarioProblems(`architecture: warm-standby
 nodes: 4

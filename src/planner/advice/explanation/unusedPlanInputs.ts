@@ -2,6 +2,8 @@ import { createArchitectureTraitsLookup, findArchitecture } from "../../../archi
 import { runsSingleJob } from "../../../cluster/architectureTraits.js";
 import { listDataThreats } from "../../../cluster/disruption/dataThreatSections.js";
 import { listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchemas.js";
+import type { PlanResult } from "../../../results/planResultSchema.js";
 import type { PlanRequirementsSection } from "../../../scenario/prices/planRequirementsSchema.js";
 import {
   explainUnusedFailoverFields,
@@ -12,6 +14,7 @@ import {
 } from "../../../study/unusedInputs/clusterInputs.js";
 import {
   findUnusedInputs,
+  isInDoubt,
   type ReasonsForNoEffect,
   type UnusedInput,
 } from "../../../study/unusedInputs/findUnusedInputs.js";
@@ -20,6 +23,8 @@ import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
 import { listRequestInputs } from "../../request/requestInputs.js";
+
+type Comparison = NonNullable<PlanResult["comparison"]>;
 
 /** Fields that can appear both in a scenario and under `needs:`. */
 const DUPLICATED_FIELDS = [
@@ -174,4 +179,20 @@ export function selectDistinctDesigns(
       return seen.size > size;
     },
   );
+}
+
+/** Takes the marks of success from the options of a plan, for each objective that an unused time would miss. */
+export function doubtComparedOptions(comparison: Comparison, unused: readonly UnusedInput[]): Comparison {
+  const doubt = (verdict: ObjectiveVerdict | null, ...objectives: string[]): ObjectiveVerdict | null =>
+    verdict === "met" && objectives.some((objective) => isInDoubt(objective, unused)) ? "undecided" : verdict;
+  const rows = comparison.rows.map((row) => {
+    const { verdicts, serverFailure: server, disasterRecovery: site } = row;
+    return {
+      ...row,
+      verdicts: Object.fromEntries(Object.entries(verdicts).map(([name, verdict]) => [name, doubt(verdict, name)])),
+      ...(server && { serverFailure: { ...server, verdict: doubt(server.verdict, "rto", "rpo") } }),
+      ...(site && { disasterRecovery: { ...site, verdict: doubt(site.verdict, "rto", "rpo") } }),
+    };
+  });
+  return { ...comparison, rows };
 }

@@ -146,7 +146,7 @@ function describeBreakEven(
   const setWith =
     unit === "factor"
       ? ["--set", `${what}=${assumed}`]
-      : listArgumentsForDefault(variation, presets.get(preset)!.value);
+      : listArgumentsForDefault(variation, presets.get(preset)!.value, true);
   return { what, preset, unit, assumed, direction, value, limit, ...outcome, text, measure, setWith };
 }
 

@@ -1,0 +1,68 @@
+// @module-tag deep
+import { expect, test } from "vitest";
+import { runHasim } from "../cli/runCli.js";
+
+const FILES = {
+  "fenced.yaml": "architecture: active-active\nhorizon: 1y\nfencing: {action: 20m}",
+  "stack.yaml": "stack: {services: {db: {architecture: active-passive, mtbf: 1y, restartTime: 2h}}}",
+  "vms.csv": "Name,Type,Count,CPUs,Memory (GB),Disk (GB)\nh,host,3,32,256,\nv,vm,40,4,8,200\n",
+};
+const PLAN = "plan --architectures active-passive --environment none --settings false --mtbf 1y";
+const LOAD = "capacity --demand 500/s --capacity-per-node 1000/s --mtbf 1y";
+
+async function ask(command: string) {
+  const { code, stdout } = await runHasim([...command.split(" "), "--json"], FILES);
+  const whole = JSON.parse(stdout);
+  const result = whole.results?.[0] ?? whole.points?.[0].result ?? whole;
+  return { code, result, warnings: result.warnings.filter(({ field }) => field) };
+}
+
+test.each([
+  ["run fenced.yaml", ["fencing.action"]],
+  ["run fenced.yaml --rto 1h", ["fencing.action"]],
+  ["run fenced.yaml --arch active-passive", []],
+  ["run --platform haproxy --set fencing.action=20m", ["fencing.action"]],
+  ["run --arch n+1 --set recovery.declare=3m --set recovery.detect=1m", ["recovery"]],
+  ["run --arch single --crews 2 --set prices.witness=$9/y --server-price $9k", ["crews", "prices.witness"]],
+  ["run --arch single --set storage.ceph.mtbf=1y --set site.rack.mtbf=1y", ["defaults.storage.ceph.life"]],
+  ["run --arch active-active --set maintenance=[{kind:\tpatching,moves:\t5s}]", ["maintenance.0.moves"]],
+  ["run stack.yaml", ["stack.services.db.restartTime"]],
+  ["compare --arch single,pilot-light --runs 20 --set recovery.declare=3m", []],
+  ["sweep --arch single --runs 20 --vary manualRecovery=1h,2h", ["manualRecovery"]],
+  [`${PLAN} --rto 5m --restart-time 1m --set manualRecovery=9m`, ["restartTime"]],
+  [`${LOAD} --restart-time 1m --mttr 9h`, ["restartTime"]],
+  ["capacity vms.csv --set hosts.overcommit=2 --set training.takes=1m", ["defaults.training.takes"]],
+  ["plan vms.csv --survive site --set recovery.declare=3m --set training.takes=1m", ["defaults.training.takes"]],
+])("%s names the values without effect, and passes", async (command, fields) => {
+  const { code, warnings } = await ask(command);
+  expect(warnings.map(({ field }) => field)).toEqual(fields);
+  expect(code).toBe(0);
+});
+
+test.each([
+  ["run fenced.yaml --rto 5m", "fencing.action"],
+  // Five failures of 20 minutes are more than the 53 minutes that this allows.
+  ["run fenced.yaml --availability 99.99%", "fencing.action"],
+  ["run --platform vsphere --detection 10m --rto 8m", "detection"],
+  ["run stack.yaml --rto 1h", "stack.services.db.restartTime"],
+  ["compare --arch active-passive,quorum --mtbf 1y --restart-time 2h --rto 1h", "restartTime"],
+  [`${PLAN} --rto 5m --restart-time 20m`, "restartTime"],
+  [`${LOAD} --restart-time 9d --availability 99%`, "restartTime"],
+])("%s is inconclusive, because the time without effect would miss the target", async (command, field) => {
+  const { code, warnings, result } = await ask(command);
+  expect(warnings).toMatchObject([{ code: "requirement-not-checked", field }]);
+  expect(result.assessment.targets[0].verdict).toBe("inconclusive");
+  expect(code).toBe(1);
+  expect((await runHasim(command.split(" "), FILES)).stdout).not.toMatch(/PASS|✓ *(\d|RTO|Avail)/);
+});
+
+test("a target that is missed anyway stays missed", async () => {
+  const { warnings, result } = await ask("run fenced.yaml --rto 1ms");
+  expect(warnings).toMatchObject([{ code: "setting-without-effect" }]);
+  expect(result.assessment.targets[0].verdict).toBe("missed");
+});
+
+test("the drill of a platform names a key that it does not read", async () => {
+  const { stderr } = await runHasim("drill --platform etcd --trials 10 --set mttr=4h --set heartbeat=50ms".split(" "));
+  expect(stderr.match(/--set \w+/g)).toEqual(["--set mttr"]);
+});

@@ -1,0 +1,73 @@
+// @module-tag deep
+// Each flag that takes a number changes the answer or gets a warning, in every job.
+import { expect, test } from "vitest";
+import { loadCommand } from "../../src/cli/commandRegistry.js";
+import { describeCommandFlags } from "../../src/cli/help/flagCatalog.js";
+import { getFlagPlaceholder } from "../../src/cli/help/flagPlaceholders.js";
+import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
+import { describeFigures } from "./tryInput.js";
+
+const FILES = { "vms.csv": "Name,Type,Count,CPUs,Memory (GB),Disk (GB)\nh,host,3,32,256,\nv,vm,40,4,8,200\n" };
+
+const QUESTIONS = [
+  ["run", { arch: "active-passive", mtbf: "30d", environment: "none", method: "monte-carlo", runs: "4" }],
+  [
+    "plan",
+    { architectures: "active-passive", mtbf: "1y", environment: "none", availability: "90%", settings: "false" },
+  ],
+  ["plan vms.csv", { survive: "site", rto: "4h", from: "2030-01-01" }],
+  ["capacity", { demand: "250/s", "capacity-per-node": "100/s", mtbf: "1y", availability: "99%", environment: "none" }],
+  ["capacity vms.csv", {}],
+];
+
+const EXEMPT_GROUPS = /Input|Output|Simulation|Method|Parallel|History|Help/i;
+
+/** The kinds of value that are names, files or blocks of keys. The test of the schema has those keys. */
+const NO_NUMBERS = /^(name|file|list|kind|event|spec|design|place|scope|true\|false|name=values?|text|date)$/;
+
+/** By flag or else by kind, two values that are far apart. */
+const VALUES = {
+  duration: ["3s", "9h"],
+  n: ["2", "5"],
+  percent: ["20%", "95%"],
+  cost: ["$7/h", "$90000/h"],
+  rate: ["2MB/s", "900MB/s"],
+  factor: ["1", "4"],
+  size: ["2GB", "90TB"],
+  target: ["50%", "99%"],
+  days: ["1", "6"],
+  "from-to": ["08:00-09:00", "01:00-23:00"],
+  ...Object.fromEntries(["mtbf", "delivery", "window", "backup-every"].map((flag) => [flag, ["30d", "300d"]])),
+  ...Object.fromEntries(["demand", "capacity-per-node"].map((flag) => [flag, ["90/s", "400/s"]])),
+  ...Object.fromEntries(["server-price", "data-value", "power-price"].map((flag) => [flag, ["$1", "$90000"]])),
+  ...Object.fromEntries(["zones", "regions", "max-sites", "max-nodes"].map((flag) => [flag, ["1", "2"]])),
+  "exchange-rate": ["0.5EUR", "2EUR"],
+};
+
+const cases: object[] = [];
+for (const [command, flags] of QUESTIONS)
+  for (const { key, names, group, takesValue, isPositional } of describeCommandFlags(
+    await loadCommand(command.split(" ")[0]),
+  )) {
+    const kind = getFlagPlaceholder(key);
+    if (takesValue && !isPositional && !EXEMPT_GROUPS.test(group) && !NO_NUMBERS.test(kind))
+      cases.push({ command, flags, flag: names[0], values: VALUES[key] ?? VALUES[kind] });
+  }
+
+test("every kind of value has its extremes", () => {
+  expect(cases.filter(({ values }) => !values).map(({ flag }) => flag)).toEqual([]);
+});
+
+test.each(sampleCases(12, cases))("$command $flag", async ({ command, flags, flag, values }) => {
+  const outcomes: Record<string, string>[] = [];
+  for (const value of values) {
+    const args = Object.entries({ ...flags, [flag]: value }).flatMap(([name, text]) => [`--${name}`, text]);
+    const { code, stdout, stderr } = await runHasim([...command.split(" "), ...args, "--json"], FILES);
+    if (code === 2) return expect(stderr).toContain("--");
+    const result = JSON.parse(stdout);
+    const warnings = [...result.warnings, ...(result.recommendation?.warnings ?? [])];
+    outcomes.push({ figures: describeFigures(result), said: stderr + warnings.map(({ text }) => text) });
+  }
+  if (outcomes[0].figures === outcomes[1].figures) expect(outcomes[0].said + outcomes[1].said).toContain(flag);
+});
