@@ -14,6 +14,7 @@ import { listEntries } from "../../kernel/collections.js";
 import { withField } from "../../scenario/commandLineOverrides.js";
 import type { ScenarioParseResult } from "../../scenario/parseScenario.js";
 import { buildDesignFromScenario, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import { withRoughPlatformTiming } from "../../study/platformFaultTiming.js";
 import type { RangeEnd, VariedDefault, VariedStatedValue } from "../../study/whatMattersMost/findWhatMattersMost.js";
 import type { ParsedValidScenario } from "../requests/resolveScenarioDesigns.js";
 
@@ -76,7 +77,15 @@ export const listTimeoutVariants = ({ scenario }: ScenarioWithDesign, parsed: Pa
       const changed = parsed.withDocument(withField(parsed.document, what.split("."), serializeDuration(time)));
       const changes = "scenario" in changed ? changed.scenario.platform?.changes : [];
       const used = serializeDuration(changes?.find((change) => change.name === name)?.used ?? time);
-      return { value: used, setWith: ["--set", `${name}=${used}`], build: () => buildDesignIfValid(changed) };
+      return {
+        value: used,
+        setWith: ["--set", `${name}=${used}`],
+        build: () => buildDesignIfValid(changed),
+        buildRough: () =>
+          buildDesignIfValid(
+            "scenario" in changed ? { ...changed, scenario: withRoughPlatformTiming(changed.scenario) } : changed,
+          ),
+      };
     };
     return { what, value, best: describeEnd(seconds / 2), worst: describeEnd(2 * seconds) };
   });

@@ -16,6 +16,8 @@ export interface RangeEnd {
   /** The arguments that also keep the spread of a time, on which an RTO or RPO depends. */
   readonly setWithSpread?: readonly string[];
   readonly build: VariantFactory;
+  /** Builds it from a small sample of the platform's protocol. */
+  readonly buildRough?: VariantFactory;
 }
 
 /** A default in use, with both ends of its range. */
@@ -99,9 +101,17 @@ function measureTarget(
 const isNotable = ({ seconds, limit }: MeasuredTarget, other: number): boolean =>
   Math.max(seconds / other, other / seconds) >= NOTABLE_FACTOR || seconds <= limit !== other <= limit;
 
+/** Selects the timeout that moves a figure most by a rough estimate, since each takes a new sample of the protocol. */
+function selectTimeout(target: MeasuredTarget, inputs: VariedInputs, end: "best" | "worst"): VariedDefault[] {
+  const effects = inputs
+    .listTimeouts()
+    .map((input) => ({ input, seconds: target.measureVariant(input[end].buildRough ?? input[end].build) }));
+  return effects.length === 0 ? [] : [(end === "best" ? minBy : maxBy)(effects, ({ seconds }) => seconds).input];
+}
+
 /** Finds the default that brings a met target closest to a miss. */
 function findGreatestRisk(target: MeasuredTarget, inputs: VariedInputs): WhatMattersMost | undefined {
-  const effects = [...inputs.defaults, ...inputs.listTimeouts()]
+  const effects = [...inputs.defaults, ...selectTimeout(target, inputs, "worst")]
     .map((input) => ({ input, end: input.worst, seconds: target.measureVariant(input.worst.build) }))
     .filter(({ seconds }) => seconds > target.seconds && isNotable(target, seconds));
   if (effects.length === 0) return undefined;
@@ -117,7 +127,7 @@ function findCauseOfMiss(target: MeasuredTarget, inputs: VariedInputs): WhatMatt
     return helpful.length > 0 ? minBy(helpful, ({ seconds }) => seconds) : undefined;
   };
   const assumed = findStrongest(
-    [...inputs.defaults, ...inputs.listTimeouts()].map((input) => ({
+    [...inputs.defaults, ...selectTimeout(target, inputs, "best")].map((input) => ({
       input,
       end: input.best,
       seconds: target.measureVariant(input.best.build),
