@@ -1,5 +1,4 @@
 import { findArchitecture } from "../architectures/registry.js";
-import { listRepairsNeedingCrew } from "../cluster/repair/repairsNeedingCrew.js";
 import { MECHANISM_SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
 import {
   compareBySourcePosition,
@@ -12,49 +11,22 @@ import {
 import { zodIssuesToFindings } from "../input/diagnostics/zodIssues.js";
 import { findPathToSkipAfterError, removeMalformedInputParts } from "../input/document/skipMalformedParts.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
-import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
-import { listLostPlaces } from "../objectives/siteLoss/siteLossTargets.js";
-import { buildClusterSpec, resolveDefaultDetectionTime } from "./buildClusterSpec.js";
+import { buildScenario, type StackContext } from "./buildScenario.js";
 import type { ScenarioOverrides } from "./commandLineOverrides.js";
 import { getValueAtPath } from "./commandLineOverrides.js";
 import { checkStatedDefaults, withOwnPresets } from "./defaultsSection.js";
-import { resolveDrillSpec } from "./drill/drillSection.js";
-import { resolveChaosExperimentSpec } from "./drill/experimentSpec.js";
-import { expandEnvironmentToSections } from "./environment/expandIntoSections.js";
-import { withGpuServerPrices, withServerPriceOf } from "./gpuJob/gpuServers.js";
 import { inferDesign, leavesDesignOpen } from "./impliedDesign.js";
 import { findCloudHosting, withCloudDefaults } from "./managed/cloudHosting.js";
 import { withDefaultZones } from "./managed/defaultZones.js";
 import { type NormalizedScenarioData, parseAndNormalizeScenario } from "./parseNormalizedDocument.js";
-import { resolvePlatformSection } from "./platformSection.js";
-import { resolveDataCosts } from "./prices/dataCosts.js";
-import { resolveMetricExpectation } from "./prices/expectedMetricSchema.js";
-import { withLicense } from "./prices/licensePrice.js";
-import { warnOfUnusedHostKeys, withHostPrices, withMachineSize } from "./prices/machinePrices.js";
-import {
-  findPriceListOfRepairContract,
-  getPriceListName,
-  isRentedByDefault,
-  resolvePriceList,
-  resolveRepairContract,
-} from "./prices/priceLists.js";
-import { resolveRepairPrices } from "./prices/repairPrices.js";
+import { warnOfUnusedHostKeys } from "./prices/machinePrices.js";
 import { redactSecretsInProblems } from "./redactSecretsInErrors.js";
 import type { Scenario } from "./resolvedScenarioTypes.js";
 import { type RawScenario, scenarioSchema } from "./schema.js";
 import type { SectionValidator } from "./sectionValidator.js";
-import {
-  checkScenarioSemantics,
-  countTotalNodes,
-  describeClusterSize,
-  listDefaultFailureModes,
-  resolveArchitectureName,
-  withDefaultServiceNodeCounts,
-} from "./semanticChecks.js";
-import { resolveSiteLoss } from "./siteLoss/resolveSiteLoss.js";
-import { resolveSlo } from "./sloSection.js";
+import { checkScenarioSemantics, withDefaultServiceNodeCounts } from "./semanticChecks.js";
 import { omitSpreadOverrides } from "./spreadOverFailureDomains.js";
-import { createStackResolver, type StackResolver } from "./stack/resolveStack.js";
+import { createStackResolver } from "./stack/resolveStack.js";
 import type { RawServiceStack } from "./stack/stackSchema.js";
 import { listStatedInputs, type StatedInputs } from "./statedInputs.js";
 import { listStatedValues, type StatedValue } from "./statedValues.js";
@@ -211,13 +183,6 @@ export function buildFromDocument(
 const withStackDefaults = (raw: RawScenario, hosting = findCloudHosting(raw)): RawScenario =>
   withDefaultServiceNodeCounts(withCloudDefaults(raw, hosting));
 
-/** What all variations of a scenario's stack have in common. */
-interface StackContext {
-  readonly resolve: StackResolver;
-  /** True if the stack or one of its upgrades has a managed service that runs in a region. */
-  readonly usesManagedServices: boolean;
-}
-
 /** Validates a document, returning the raw scenario (if well formed) and all findings. */
 function validateDocument(
   data: unknown,
@@ -321,97 +286,4 @@ function dedupeByLocation(problems: readonly Problem[]): Problem[] {
     return !seen.has(location) && seen.add(location);
   });
   return first.sort(compareBySourcePosition);
-}
-
-function buildScenario(raw: RawScenario, fileName: string, catalog: PresetCatalog, stack?: StackContext): Scenario {
-  const defaults = createPresetDefaultsTracker(catalog);
-  let contract = raw.repairContract;
-  // The repair contract and the price list imply each other: no technician comes to repair a rented machine.
-  const implied = contract === undefined ? undefined : findPriceListOfRepairContract(catalog, contract);
-  const rented = isRentedByDefault(raw) ? "cloud" : undefined;
-  const prices = raw.prices ?? implied ?? rented ?? defaults.word("prices", "operations.prices");
-  const list = getPriceListName(prices);
-  const getContract = () => (contract ??= defaults.word("repairContract", `operations.repairContract.${list}`));
-  const nodes = countTotalNodes(raw) ?? 1;
-  const isStateful = (raw.state ?? defaults.rawValue("operations.state")) !== "stateless";
-  const expansion = expandEnvironmentToSections(
-    raw,
-    { nodes, isStateful, isRented: list === "cloud", usesManagedServices: stack?.usesManagedServices },
-    catalog,
-  );
-  const { scope, modeledOutages, simulatedCauses } = expansion.environment;
-  const isModeled = scope !== "cluster";
-  const buildSpec = (withAdditions: boolean, from: PresetDefaultsTracker) =>
-    buildClusterSpec(withAdditions ? { ...raw, ...expansion.sections } : raw, nodes, {
-      defaults: from,
-      defaultModes: listDefaultFailureModes(catalog),
-      contract: getContract,
-      isRented: list === "cloud",
-    });
-  const spec = buildSpec(isModeled, defaults);
-  const otherSpec =
-    simulatedCauses.length > 0 ? buildSpec(!isModeled, createPresetDefaultsTracker(catalog)) : undefined;
-  /** A field is used if omitting it would make the model need its default. */
-  const isUsed = (field: "detection" | "repair") => {
-    const others = createPresetDefaultsTracker(catalog);
-    const contract = () => others.word("repairContract", `operations.repairContract.${list}`);
-    buildClusterSpec({ ...raw, [field]: undefined }, nodes, {
-      defaults: others,
-      defaultModes: listDefaultFailureModes(catalog),
-      contract,
-    });
-    // A repair time also replaces one that was measured for a failure mode.
-    const isReplaced = (what: string) =>
-      what.endsWith(`.${field}`) && defaults.assumptions.every((used) => used.what !== what);
-    return others.assumptions.some(({ what }) => what === field || (field === "repair" && isReplaced(what)));
-  };
-  // A default contract that supplies no repair time has no effect.
-  const hasOwnRepairTimes =
-    listRepairsNeedingCrew(spec).length > 0 && !defaults.assumptions.some(({ what }) => what === "repair");
-  const contractInEffect = hasOwnRepairTimes ? raw.repairContract : contract;
-  const given = withHostPrices(prices, raw.host, catalog);
-  const listed = withMachineSize(resolvePriceList(catalog, given), raw, given, catalog);
-  const priceList = raw.gpus === undefined ? listed : withGpuServerPrices(listed, given, catalog);
-  const forRepairs = raw.gpus === undefined ? given : withServerPriceOf(priceList, given);
-  return {
-    title: raw.title ?? fileName,
-    description: raw.description,
-    architecture: resolveArchitectureName(raw),
-    ...(raw.gpus !== undefined && { gpus: raw.gpus }),
-    spec: modeledOutages.length > 0 ? { ...spec, disruptions: [...(spec.disruptions ?? []), ...modeledOutages] } : spec,
-    environment: { ...expansion.environment, otherSpec },
-    seed: String(raw.seed ?? "1"),
-    horizon: raw.horizon ?? defaults.seconds("horizon", "operations.horizon"),
-    warmup: raw.warmup,
-    objectives: {
-      ...raw.objectives,
-      rtoFrom: raw.objectives?.rtoFrom ?? "disruption",
-      rtoAt: raw.objectives?.rtoAt ?? "clients",
-      compliance: raw.objectives?.compliance ?? defaults.fraction("objectives.compliance", "operations.compliance"),
-      ...(raw.needs?.survive && {
-        lostPlaces: listLostPlaces(raw.needs.survive, { ...raw.objectives, ...raw.needs.objectives }),
-      }),
-    },
-    siteLoss: resolveSiteLoss(raw, list === "cloud", catalog),
-    slo: resolveSlo(raw.slo, raw.objectives?.availability),
-    downtimeCost: raw.downtimeCost,
-    ...resolveDataCosts(raw, spec, defaults),
-    slaCredit: raw.slaCredit,
-    state: raw.state ?? (defaults.word("state", "operations.state") === "stateless" ? "stateless" : "stateful"),
-    contract: contractInEffect === undefined ? undefined : resolveRepairContract(catalog, contractInEffect, forRepairs),
-    repairPrices: resolveRepairPrices(catalog, contractInEffect, spec, forRepairs),
-    prices: withLicense(priceList, raw, defaults),
-    staffHours: raw.staffHours,
-    needs: raw.needs,
-    drill: resolveDrillSpec(raw, catalog, describeClusterSize(raw)),
-    platform: resolvePlatformSection(raw, catalog, describeClusterSize(raw)),
-    experiment: resolveChaosExperimentSpec(raw, () => resolveDefaultDetectionTime(raw, defaults)),
-    stack: raw.stack && stack?.resolve(raw.stack),
-    expect: (raw.expect ?? []).map(resolveMetricExpectation),
-    assumptions: [...defaults.assumptions, ...expansion.assumptions],
-    general: {
-      ...(raw.detection !== undefined && { detection: isUsed("detection") }),
-      ...(raw.repair !== undefined && { repair: isUsed("repair") }),
-    },
-  };
 }

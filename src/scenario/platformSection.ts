@@ -82,8 +82,15 @@ export function checkPlatformSection(
   const settings = fitSettingsToCluster(name, raw.settings ?? {}, size, catalog);
   const modes = listFailureModeNames(input, presetModes);
   const unknown = Object.keys(faults).filter((mode) => !modes.includes(mode));
+  const { faults: modeled, inPlace = [] } = getPlatform(name);
+  // A planned move has settings of its own.
+  const moves =
+    raw.settings !== undefined && size?.nodes !== 1 && modeled.includes("stop") && !inPlace.includes("stop");
+  const checked: FaultKind[] = moves ? [modeled[0]!, "stop"] : [modeled[0]!];
   return [
-    ...validatePlatformSettings({ name, settings }, getPlatform(name).faults[0]!, ["platform", "settings"], catalog),
+    ...checked.flatMap((fault) =>
+      validatePlatformSettings({ name, settings }, fault, ["platform", "settings"], catalog),
+    ),
     ...checkStalls(name, input),
     ...checkCoordinatorPlaces(input, () => resolvePlatformSettings(name, settings, catalog).settings, size),
     ...checkRingSize(name, size?.nodes),

@@ -93,6 +93,10 @@ describe("--set", () => {
     expect(wrong).toEqual([]);
   });
 
+  test("reports the settings of a planned move that contradict each other", () => {
+    expect(parseWith("platform: aurora", "orderedFrom", "15s").problems).toMatchObject([{ file: "--set" }]);
+  });
+
   test("is not named for a field that has a flag", () => {
     const fields = listScenarioFlagNames().flatMap((flag) =>
       Object.keys(catchInputProblems(() => readScenarioOverrides({ [flag]: "1s" }))),

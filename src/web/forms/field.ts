@@ -60,7 +60,10 @@ export function nameFields(message: string, fields: readonly Pick<Field, "name" 
   const findLabel = (flag: string) => fields.find(({ name }) => toFlag({ name }) === flag)?.label;
   const lacksField = (text: string) => (text.match(FLAG) ?? []).some((flag) => !findLabel(flag));
   return message
-    .replace(/, or convert the prices with prices: \{.*\}/, findLabel("--exchange") ? ", or fill in --exchange" : "")
+    .replace(
+      /, or convert the prices with --exchange-rate .*\}\)/,
+      findLabel("--exchange") ? ", or fill in --exchange" : "",
+    )
     .replace(/ \([^()]*\)/g, (remark) => (lacksField(remark) ? "" : remark))
     .replace(/[;.] (?:(?![;.] ).)*?(?=[;.] |\.?$)/g, (clause) => (lacksField(clause) ? "" : clause))
     .replace(/--columns (?:\w+=HEADER,?)+(?: \([^()]*\))?/g, "the lists under Columns")

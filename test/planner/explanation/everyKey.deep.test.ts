@@ -1,10 +1,13 @@
 // @module-tag deep
+
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { listUnusedPlanInputs } from "../../../src/planner/advice/explanation/unusedPlanInputs.js";
+import { exportCandidateScenario } from "../../../src/planner/designs/exportScenario.js";
 import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
 import { assessCandidate, computeCandidateCost } from "../../../src/planner/judgment/assessCandidate.js";
+import { listDroppedPlanInputs } from "../../../src/planner/request/droppedRequestValues.js";
 import { chooseExternalOutageSources } from "../../../src/planner/request/environment/assumedHostingEnvironment.js";
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { extractPlanRequirements } from "../../../src/planner/request/planRequirements.js";
@@ -32,6 +35,9 @@ nodeClasses: [{name: old, count: 1}]
 detection: 5h
 takeover: 5h
 failover: 5h
+restartTime: 5h
+startTime: 5h
+defaults: {operations.coverage: 10%}
 mtbf: 30d
 mttr: 90d
 stalls: {lasts: 1h, every: 30d}
@@ -117,6 +123,8 @@ needs.safeguards: {required: true}
 needs.survive: site
 needs.data.dailyChange: 90%
 needs.data.writePeak: 20
+needs.data.link: 1Mbit/s
+needs.data.reduction: 90%
 needs.sites.max: 2
 needs.sites.writeWithin: 1ms
 needs.sites.third: true
@@ -146,7 +154,10 @@ function evaluateAll(document: unknown) {
     const { metrics, feasible } = assessCandidate(evaluator, tested, requirements);
     return [tested.id, feasible, computeCandidateCost(tested, metrics, requirements).total.high];
   });
+  const designs = candidates.map((candidate) => () => exportCandidateScenario(context, candidate));
+  const dropped = () => listDroppedPlanInputs(context.request, designs, context.base, []);
   return {
+    dropped,
     figures: JSON.stringify(figures),
     unused: listUnusedPlanInputs(context, candidates, true).map(({ field }) => field),
   };
@@ -165,7 +176,8 @@ it.each(Object.entries(EXTREME))("%s changes the plan, is rejected, or is report
   const path = key.split(".");
   const result = evaluateAll(withKey(parse(REQUEST), path, value));
   if ("problems" in result) return;
-  const isReported = result.unused.some((field) => field.split(".").includes(path.at(-1)!));
+  const namesKey = (field) => field.split(".").includes(path.at(-1)!);
   const isSame = "figures" in baseline && result.figures === baseline.figures;
+  const isReported = result.unused.some(namesKey) || (isSame && result.dropped().some(({ field }) => namesKey(field)));
   expect({ isReported }).toEqual({ isReported: isSame });
 });

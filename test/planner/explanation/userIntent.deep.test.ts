@@ -38,7 +38,7 @@ describe("every given input is used", () => {
 
   it("the summary names an input that is not used", () => {
     const plan = planFor("data: {restoreRate: 1MB/s}", "backup: {restore: 3h}", "single");
-    expect(plan.warnings).toMatchObject([{ field: "needs.data.restoreRate" }]);
+    expect(plan.warnings).toMatchObject([{ field: "needs.data.restoreRate" }, { field: "backup.restore" }]);
     expect(formatPlanDetails(plan, { color: false, width: 160 })).toContain(plan.warnings![0]!.text);
   });
 });
