@@ -83,10 +83,12 @@ export function checkPlatformSection(
   const modes = listFailureModeNames(input, presetModes);
   const unknown = Object.keys(faults).filter((mode) => !modes.includes(mode));
   const { faults: modeled, inPlace = [] } = getPlatform(name);
-  // A planned move has settings of its own.
-  const moves =
-    raw.settings !== undefined && size?.nodes !== 1 && modeled.includes("stop") && !inPlace.includes("stop");
-  const checked: FaultKind[] = moves ? [modeled[0]!, "stop"] : [modeled[0]!];
+  // A lost host and a planned move have settings of their own.
+  const hasOwnFailover = raw.settings !== undefined && size?.nodes !== 1;
+  const checked = modeled.filter(
+    (fault, i) =>
+      i === 0 || (hasOwnFailover && (fault === "hostLoss" || (fault === "stop" && !inPlace.includes(fault)))),
+  );
   return [
     ...checked.flatMap((fault) =>
       validatePlatformSettings({ name, settings }, fault, ["platform", "settings"], catalog),

@@ -225,7 +225,7 @@ ${input.text.replace("99.9%", `${availability}%`)}`;
     [["--owned", "all", ...LOAD], "--owned: must be a number of nodes"],
     [["--load-unit", "/s", ...LOAD], "applies only to a file with a history of load"],
     [["--from", "soon"], "is not a date"],
-    [["--budget", "$5/y", ...LOAD], "--budget: unknown flag for hasim capacity (it belongs to hasim plan)"],
+    [["--max-nodes", "5", ...LOAD], "--max-nodes: unknown flag for hasim capacity (it belongs to hasim plan)"],
   ])("rejects %j and says what is needed", async (flags, sentence) => {
     const { code, stderr } = await runHasim(["capacity", ...flags]);
     expect(code).toBe(2);

@@ -109,9 +109,10 @@ describe("the forecast of a cluster", () => {
   });
 
   it("keeps the influential defaults next to warnings", () => {
-    const defaultsThatMatter = [{ what: "coverage", value: "97.5%", worst: "90%", factor: 3 }];
+    const alternative = { value: "90%", seconds: 300, setWith: ["--failover-success", "90%"] };
+    const whatMattersMost = { metric: "downtime", what: "coverage", value: "97.5%", seconds: 100, alternative };
     const warnings = [{ code: "long", text: "word ".repeat(20) }];
-    const text = formatRunAnswer({ ...atRisk, defaultsThatMatter, warnings }, STYLE);
+    const text = formatRunAnswer({ ...atRisk, whatMattersMost, warnings }, STYLE);
     expect(text).toMatch(/\[long\].*failover\s+success\s+rate/s);
   });
 

@@ -12,11 +12,18 @@ const CONDITIONAL = [
   /^needs\.(constraints|safeguards)\./,
   // They reach the simulation of an overload, whose result is the load at which it begins.
   /^requests\.(maxConnections|queueTimeout|warmup\.share|maxFails|connectRetries)$/,
+  // Where one node serves, it decides only whether that node is large enough.
+  /^service\.minimum$/,
   // Its description limits it to a single server.
   /mttrIsOutage$/,
+  // These differ only with another advertisement interval, and with hundreds of nodes.
+  /^(keepalived version|nomad nodes)$/,
 ];
 
-const FAULTS = ["dropped", "misreported"];
+const listFaults = (key: string) => [
+  "misreported",
+  ...(CONDITIONAL.some((pattern) => pattern.test(key)) ? [] : ["dropped"]),
+];
 
 test("every key has values to try", () => {
   expect([...SCHEMA_INPUTS, ...PLATFORM_INPUTS].filter(({ values }) => values.length < 2)).toEqual([]);
@@ -27,8 +34,7 @@ test.each(sampleCases(16, SCHEMA_INPUTS))("$key", ({ key, values }) => {
   const outcomes = listContexts(key).map((document, i) =>
     isForPlan && i === 0 ? tryInput(toPlanContext(document), key, values, "plan") : tryInput(document, key, values),
   );
-  const faults = CONDITIONAL.some((pattern) => pattern.test(key)) ? ["misreported"] : FAULTS;
-  expect(outcomes.filter((outcome) => faults.includes(outcome))).toEqual([]);
+  expect(outcomes.filter((outcome) => listFaults(key).includes(outcome))).toEqual([]);
 });
 
 const TIMES = ["detection", "failover", "restartTime", "startTime", "fencing.action", "mttr"];
@@ -39,6 +45,6 @@ const TIMES_ON_PLATFORMS = Object.keys(PLATFORM_REGISTRY).flatMap((platform) =>
 test.each([...sampleCases(19, TIMES_ON_PLATFORMS), ...sampleCases(37, PLATFORM_INPUTS, 5)])(
   "$key on $platform",
   ({ platform, key, values }) => {
-    expect(FAULTS).not.toContain(tryInput(createPlatformContext(platform), key, values));
+    expect(listFaults(`${platform} ${key}`)).not.toContain(tryInput(createPlatformContext(platform), key, values));
   },
 );

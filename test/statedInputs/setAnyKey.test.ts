@@ -93,7 +93,8 @@ describe("--set", () => {
     expect(wrong).toEqual([]);
   });
 
-  test("reports the settings of a planned move that contradict each other", () => {
+  test("reports the settings of a planned move or a lost host that contradict each other", () => {
+    expect(parseWith("platform: cloudnativepg", "gracePeriod", "1s").problems).toMatchObject([{ file: "--set" }]);
     expect(parseWith("platform: aurora", "orderedFrom", "15s").problems).toMatchObject([{ file: "--set" }]);
   });
 

@@ -17,7 +17,7 @@ import {
   warnOfUnusedInputs,
   withUncheckedTargets,
 } from "../../study/unusedInputs/findUnusedInputs.js";
-import { serializeWithoutEchoes } from "../../study/unusedInputs/leadToSameResult.js";
+import { haveSameFigures } from "../../study/unusedInputs/haveSameFigures.js";
 
 interface AdviceOutcome {
   readonly result: {
@@ -53,7 +53,7 @@ export function answerAndReportDroppedValues<Request extends RequestWithOverride
       const again = catchInputProblems(() =>
         answer(unwrapOrThrowInputError(resolveRequestKeys({ ...request, overrides }))),
       );
-      return "problems" in again ? undefined : serializeWithoutEchoes(again.result) === serializeWithoutEchoes(result);
+      return "problems" in again ? undefined : haveSameFigures(again.result, result);
     };
     return tryAlternatives(value, isSame) === "dropped";
   };

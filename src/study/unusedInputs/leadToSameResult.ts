@@ -16,28 +16,19 @@ import { findPartitionedCluster, type ServiceStackWithDesigns } from "../stack/c
 import { getPoolFailures, listWorkloadFailures } from "../stack/pools/poolAnalysis.js";
 import { listStackCosts } from "../stack/stackCost.js";
 import { buildWorkloadTrackers } from "../workload/workloadTrackers.js";
+import { haveSameFigures } from "./haveSameFigures.js";
 
 const WALKS = 48;
 
 /** A sample that is large enough to have outages to judge and to price. */
 const SHORT_RUN: SolverRunOptions = { ...DEFAULT_RUN_OPTIONS, method: "crude", maxEvents: 10_000, mttfEvents: 1 };
 
-/** The keys that repeat or describe the input, and so change with it whether it is used or not. */
-const ECHOES: ReadonlySet<string> = new Set([
-  ...["notes", "warnings", "assumptions", "defaultCounts", "notModelled", "understood", "settingChanges", "layout"],
-  ...["scenario", "otherSpec", "withPartitions", "definition", "asked", "runsTwice"],
-]);
-
-/** Writes a result, or a part of one, without what merely repeats the input. */
-export const serializeWithoutEchoes = (value: unknown): string =>
-  JSON.stringify(value, (key, inner) => (ECHOES.has(key) ? undefined : inner));
-
 /** Creates a comparison by one aspect. A scenario that is compared with many others is described once. */
 function compareBy<Subject extends object>(
   describe: (subject: Subject) => unknown,
 ): (a: Subject, b: Subject) => boolean {
-  const getText = memoize((subject: Subject) => serializeWithoutEchoes(describe(subject)), new WeakMap());
-  return (a, b) => getText(a) === getText(b);
+  const describeOnce = memoize(describe, new WeakMap());
+  return (a, b) => haveSameFigures(describeOnce(a), describeOnce(b));
 }
 
 const getWalks = memoize((model: Model) => memoize((walk: number) => hashRandomWalk(model, walk)), new WeakMap());
