@@ -42,7 +42,7 @@ describe("hasim export", () => {
     const { understood, spec } = JSON.parse(stdout);
     expect(understood).toBe("1 active + 1 standby");
     const takeover = { law: "exponential, mean 30s", coverage: 0.95, manual: "exponential, mean 1h" };
-    expect(spec.takeover).toEqual({ ...takeover, waitsForPerson: true });
+    expect(spec.takeover).toEqual({ ...takeover, stated: takeover.law, waitsForPerson: true });
   });
 
   it.concurrent("shows in its help and in the PRISM docs how to check every metric, at a precision that PRISM accepts", async () => {

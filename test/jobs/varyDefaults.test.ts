@@ -8,7 +8,12 @@ describe("the library varies the defaults", () => {
     const varied = solve(SERVER, {}, { varyDefaults: true });
     expect(varied.inputUncertainty).not.toBeNull();
     expect(varied.defaultsThatMatter).not.toEqual([]);
-    expect(solve(SERVER)).toEqual({ ...varied, inputUncertainty: null, defaultsThatMatter: [] });
+    expect(solve(SERVER)).toEqual({
+      ...varied,
+      inputUncertainty: null,
+      defaultsThatMatter: [],
+      whatMattersMost: undefined,
+    });
   });
 
   it("on worker threads too", { tags: "deep" }, async () => {

@@ -59,7 +59,7 @@ test("every kind of value has its extremes", () => {
   expect(cases.filter(({ values }) => !values).map(({ flag }) => flag)).toEqual([]);
 });
 
-test.each(sampleCases(12, cases))("$command $flag", async ({ command, flags, flag, values }) => {
+test.each(sampleCases(24, cases))("$command $flag", async ({ command, flags, flag, values }) => {
   const outcomes: Record<string, string>[] = [];
   for (const value of values) {
     const args = Object.entries({ ...flags, [flag]: value }).flatMap(([name, text]) => [`--${name}`, text]);

@@ -20,6 +20,14 @@ const CONDITIONAL = [
   /^(keepalived version|nomad nodes)$/,
 ];
 
+/** The keys that these scenarios reject with an error. Any other needs an entry in contexts.yaml that accepts it. */
+const REFUSED = [
+  // A stack supports only some keys of the blocks that it shares with a cluster.
+  /^stack\.(services\.a\.objectives|sites|pools\.p\.node)\./,
+  // These are valid only together with other values.
+  /\.(nodes|fails|window|quiet|downgrades|redundancyZones|takesDown|in\.z|0\.need)$|^replication\.loss|^stack\.pools\.p\.(hosts|size)\./,
+];
+
 const listFaults = (key: string) => [
   "misreported",
   ...(CONDITIONAL.some((pattern) => pattern.test(key)) ? [] : ["dropped"]),
@@ -29,12 +37,14 @@ test("every key has values to try", () => {
   expect([...SCHEMA_INPUTS, ...PLATFORM_INPUTS].filter(({ values }) => values.length < 2)).toEqual([]);
 });
 
-test.each(sampleCases(16, SCHEMA_INPUTS))("$key", ({ key, values }) => {
+test.each(sampleCases(32, SCHEMA_INPUTS))("$key", ({ key, values }) => {
   const isForPlan = /^needs\.(?!data\.)/.test(key);
   const outcomes = listContexts(key).map((document, i) =>
     isForPlan && i === 0 ? tryInput(toPlanContext(document), key, values, "plan") : tryInput(document, key, values),
   );
   expect(outcomes.filter((outcome) => listFaults(key).includes(outcome))).toEqual([]);
+  if (!REFUSED.some((pattern) => pattern.test(key)))
+    expect(outcomes.some((outcome) => outcome !== "refused")).toBe(true);
 });
 
 const TIMES = ["detection", "failover", "restartTime", "startTime", "fencing.action", "mttr"];
@@ -42,7 +52,7 @@ const TIMES_ON_PLATFORMS = Object.keys(PLATFORM_REGISTRY).flatMap((platform) =>
   TIMES.map((time) => ({ platform, key: `scenario.${time}`, values: ["2s", "30min"] })),
 );
 
-test.each([...sampleCases(19, TIMES_ON_PLATFORMS), ...sampleCases(37, PLATFORM_INPUTS, 5)])(
+test.each([...sampleCases(41, TIMES_ON_PLATFORMS), ...sampleCases(74, PLATFORM_INPUTS, 5)])(
   "$key on $platform",
   ({ platform, key, values }) => {
     expect(listFaults(`${platform} ${key}`)).not.toContain(tryInput(createPlatformContext(platform), key, values));

@@ -139,7 +139,9 @@ export function tryInput(document, key: string, values: readonly unknown[], comm
   const isNamed = warnings
     .flat()
     .some(({ field, text }) =>
-      field ? word.test(field) : word.test(text) && /no effect|cannot be evaluated/.test(text),
+      field
+        ? word.test(field) || text.startsWith(`--set ${key} `)
+        : word.test(text) && /no effect|cannot be evaluated/.test(text),
     );
   return isNamed || new Set(warnings.map((all) => JSON.stringify(all))).size > 1 ? "warned" : "dropped";
 }

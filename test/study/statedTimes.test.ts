@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { isClusterModel } from "../../src/cluster/clusterModel.js";
 import { describePoolFailures } from "../../src/cluster/stack/pools/poolFailures.js";
