@@ -1,5 +1,6 @@
 import type { ClusterDesign } from "../architectures/architecture.js";
 import { createArchitectureTraitsLookup } from "../architectures/registry.js";
+import { isClusterModel } from "../cluster/clusterModel.js";
 import { meanConcurrentRepairs } from "../cluster/repair/crewLoad.js";
 import type { ScenarioWarning, ScenarioWarningContext } from "../cluster/scenarioSection.js";
 import { MECHANISM_SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
@@ -15,6 +16,7 @@ import { explainUnmodeledDisruption } from "../objectives/formatRtoRpoCompliance
 import { getRecoveryTargetForDisruption, listRtoRpoTargets } from "../objectives/rtoRpoTargets.js";
 import { listModeledDisruptionClasses } from "../objectives/verdict.js";
 import { formatPlatformName } from "../platforms/productNames.js";
+import { NO_EFFECT_WARNING_CODE } from "../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
 import { formatAdjustedSetting } from "../platforms/shared/settings/validation.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { listAmbiguousInputWarnings } from "./ambiguousInputWarnings.js";
@@ -40,6 +42,7 @@ export const listPreEvaluationWarnings = (scenario: Scenario, design: ClusterDes
   ...warnOfManagedDatabaseAsCluster(scenario),
   ...warnOfRepairBacklog(scenario),
   ...warnOfUnusedSettings(scenario),
+  ...warnOfUnusedSwitchover(scenario, design),
   ...warnOfFailoverWithoutOutage(scenario, design),
   ...warnOfSlowDetection(scenario),
   ...warnOfUnjudgedClasses(scenario, design),
@@ -124,6 +127,13 @@ function warnOfUnusedSettings({ general, spec, platform }: Scenario): ScenarioWa
       },
     ];
   });
+}
+
+function warnOfUnusedSwitchover({ spec }: Scenario, { model }: ClusterDesign): ScenarioWarning[] {
+  const index = (spec.maintenance ?? []).findIndex(({ moves }) => moves);
+  if (index < 0 || !isClusterModel(model) || model.cluster.hasSpares) return [];
+  const text = "maintenance.moves has no effect, because there is no standby to switch over to";
+  return [{ code: NO_EFFECT_WARNING_CODE, text, field: `maintenance.${index}.moves` }];
 }
 
 function warnOfSlowDetection(scenario: Scenario): ScenarioWarning[] {

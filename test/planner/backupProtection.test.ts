@@ -20,8 +20,8 @@ const chooseSettings = (text: string, overrides = {}) =>
 
 const LONGER = "backups kept 60 d";
 const LOCKED = "an immutable copy kept 60 d";
-/** For 1 TB: 30 more days of 2% at $280, and the vault with a full copy and 60 days. */
-const [LONGER_PRICE, LOCKED_PRICE] = [168, 2400 + 2.2 * 280];
+/** For 1 TB: 30 more days of 5% at $280, and the vault with a full copy and 60 days. */
+const [LONGER_PRICE, LOCKED_PRICE] = [30 * 0.05 * 280, 2400 + (1 + 60 * 0.05) * 280];
 /** Longer retention leaves the 10% of attacks that destroy the backups. */
 const LOSSES_PER_YEAR = (0.1 * 365.25) / (3652.5 + 2);
 const BREAK_EVEN_VALUE = (LOCKED_PRICE - LONGER_PRICE) / LOSSES_PER_YEAR;
@@ -56,13 +56,13 @@ describe("a plan that buys an immutable copy", { tags: "deep" }, () => {
 
   it("says what it costs and avoids, and where that changes", () => {
     const { text, wouldChangeIf } = plan().backupProtection!;
-    expect(text).toMatch(/is worth its price.*costs \$2,848\/year more and avoids \$9,990\/year/);
+    expect(text).toMatch(/is worth its price.*costs \$3,100\/year more and avoids \$9,990\/year/);
     const find = (name: string) => wouldChangeIf.find(({ input }) => input === name)!.value;
     expect(find("immutablePrice")).toBeCloseTo(LONGER_PRICE + 1e6 * LOSSES_PER_YEAR, 3);
     expect(find("dataValue") / BREAK_EVEN_VALUE).toBeCloseTo(1, 2);
     expect(find("ransomware.every") / ((10 * 365.25 * 86400 * 1e6) / BREAK_EVEN_VALUE)).toBeCloseTo(1, 2);
     expect(formatPlanDetails(plan(), { width: 80, color: false })).toContain(
-      "If an immutable copy costs over $10,200/year",
+      "If an immutable copy costs over $10,400/year",
     );
   });
 

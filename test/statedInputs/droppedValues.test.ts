@@ -23,7 +23,7 @@ test.each([
   ["run fenced.yaml --arch active-passive", []],
   ["run --platform haproxy --set fencing.action=20m", ["fencing.action"]],
   ["run --arch n+1 --set recovery.declare=3m --set recovery.detect=1m", ["recovery"]],
-  ["run --arch single --crews 2 --set prices.witness=$9/y --server-price $9k", ["crews", "prices.witness"]],
+  ["run --arch single --crews 2 --set prices.witness=$9/y --server-price $9k", ["prices.witness", "crews"]],
   ["run --arch single --set storage.ceph.mtbf=1y --set site.rack.mtbf=1y", ["defaults.storage.ceph.life"]],
   ["run --arch active-active --set maintenance=[{kind:\tpatching,moves:\t5s}]", ["maintenance.0.moves"]],
   ["run stack.yaml", ["stack.services.db.restartTime"]],

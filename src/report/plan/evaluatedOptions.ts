@@ -4,6 +4,7 @@ import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
 import { formatCandidate } from "../../planner/designs/candidateNames.js";
 import type { CandidateIdentity, CandidateResult, ComparedOption, PlanResult } from "../../results/planResultSchema.js";
+import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
 
 type OptionFigures = Pick<
   ComparedOption,
@@ -47,6 +48,8 @@ export function findTwoSiteOption(plan: PlanResult): NamedOption | undefined {
   const { rows = [], targets = [] } = plan.comparison ?? {};
   const gap = plan.notCovered?.find((entry) => entry.class === "region");
   if (!gap?.design || rows.some(({ id }) => id === gap.design!.id)) return undefined;
+  // Its marks would claim what an inconclusive plan has not shown.
+  if (listUncheckedRequirements(plan).length > 0) return undefined;
   const { id, name, infrastructure, total, downtimePerYear, rto, serverFailure, disasterRecovery } = gap.design;
   const within = gap.extraCostPerYear === null && rto !== null ? ` within ${formatDuration(rto)}` : "";
   // It was chosen to meet every target, whatever the budget, and with a longer RTO if necessary.

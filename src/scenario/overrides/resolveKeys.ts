@@ -58,8 +58,9 @@ export function resolveOverrideKeys(
   const spellings = new Map<string, string>();
   const problems: Problem[] = [];
   const isPlain = (key: string): boolean =>
-    !SET_PREFIX.test(key) &&
-    (!key.includes(".") || findSchemasAtPath(scenarioSchema, splitOverridePath(key)).length > 0);
+    namesPartOfStack(document, key.replace(SET_PREFIX, "")) ||
+    (!SET_PREFIX.test(key) &&
+      (!key.includes(".") || findSchemasAtPath(scenarioSchema, splitOverridePath(key)).length > 0));
   let overrides = filterOverrides(given, isPlain);
   const named = Object.entries(given).filter(([key]) => !isPlain(key));
   if (named.length === 0) return { overrides, spellings, problems };
@@ -70,7 +71,7 @@ export function resolveOverrideKeys(
     const [name, text] = expandStatedMean(key.replace(SET_PREFIX, ""), typed, catalog);
     const { data } = applyScenarioOverrides(document, isStack ? {} : overrides);
     const setting = platform && findSetting(platform, name);
-    const isOwn = setting !== undefined || namesPartOfStack(document, name);
+    const isOwn = setting !== undefined;
     const path = isOwn ? undefined : findKeyOrDefault(name.replace(SCENARIO_PREFIX, ""), data, catalog);
     if (path === undefined) {
       const problem = !isOwn && SET_PREFIX.test(key) && explainUnknownKey(name, { platform, isStack }, catalog);

@@ -132,6 +132,13 @@ function explainUnusedRecoveryFields(scenario: Scenario, design: ClusterDesign):
   };
 }
 
+/** Explains the number of repair crews, if only one thing can be broken at a time. */
+function explainUnusedCrews({ spec }: Scenario): ReasonsForNoEffect {
+  const hasParts = spec.classes.some(({ modes }) => modes.some(({ parts }) => parts.count > 1));
+  const isAlone = spec.nodes === 1 && !hasParts && !spec.storage && !spec.sites;
+  return { crews: isAlone && "a single server needs one repair at a time" };
+}
+
 /** Lists the inputs of a cluster's scenario that cannot affect its result. */
 export function listUnusedClusterInputs(scenario: Scenario, design: ClusterDesign): UnusedInput[] {
   const { architecture, objectives, spec, statedInputs } = scenario;
@@ -140,6 +147,7 @@ export function listUnusedClusterInputs(scenario: Scenario, design: ClusterDesig
   const reasons: ReasonsForNoEffect = {
     ...explainUnusedLoadFields(scenario, statedInputs),
     ...explainUnusedFailoverFields(scenario, design),
+    ...explainUnusedCrews(scenario),
     ...explainUnusedRestoreFields(scenario, statedInputs),
     ...explainUnusedRecoveryFields(scenario, design),
     ...explainUnusedQualifiers([objectives], (spec.batch ?? spec.stream) !== undefined),

@@ -63,7 +63,6 @@ function findReason(key: string, scenario: Scenario): string | undefined {
   if (key.endsWith("detection") && platform)
     return `the settings of ${formatPlatformName(platform.name)} determine the detection time (see hasim models platforms.${platform.name})`;
   if (key === "fencing.action" || key === "fencing.delay") return "no failover of a server here waits for it";
-  if (/^maintenance\.\d+\.moves$/.test(key)) return "there is no standby to switch over to";
   if (key === "repair" && platform)
     return `${formatPlatformName(platform.name)} brings a server back in its own time. It only selects the price of support`;
   if (key === "failures.os.repair") return "no OS crash takes the default time (--mtbf replaces those crashes)";
