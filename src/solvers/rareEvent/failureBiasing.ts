@@ -1,3 +1,4 @@
+import { createLongTailSampler } from "./longTailSampler.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { LognormalDistribution } from "../../kernel/distributions/lognormal.js";
 import { exp, log, log1p } from "../../kernel/math/deterministicMath.js";
@@ -53,7 +54,7 @@ const FREQUENT_HAZARD = 0.5;
 /**
  * Importance sampling for branches, by forcing and balanced failure biasing. With a set probability another fault
  * occurs before the next long repair ends; long repairs are drawn half from their distribution and half from its
- * length-biased version; and rare outcomes of choices, such as a failed failover, are taken more often. The weight is
+ * length-biased version, or by `createLongTailSampler`; and rare outcomes of choices, such as a failed failover, are taken more often. The weight is
  * the likelihood ratio of the path so far. Timers that are short compared with an excursion are never biased.
  *
  * Windows that are short compared with an excursion are forced less. Otherwise a branch that passes one without a
@@ -148,6 +149,13 @@ export class FailureBiasing implements PathSamplingStrategy {
   delay({ distribution, mean }: PathTimer): number {
     if (!this.isActive || this.hasBiasedDelay || this.intensity < 1 || mean * LONG_ACTIVITY_RATIO < this.reach)
       return distribution.sample(this.stream);
+    const longTail = favorsTail(distribution) ? null : getLongTailSampler(distribution);
+    if (longTail !== null) {
+      const { seconds, ratio } = longTail(this.stream);
+      this.hasBiasedDelay = true;
+      this.multiplyRatio(ratio);
+      return seconds;
+    }
     const biased = this.biasedSampler(distribution);
     if (biased === null) return distribution.sample(this.stream);
     this.hasBiasedDelay = true;
@@ -356,6 +364,8 @@ export class FailureBiasing implements PathSamplingStrategy {
     clock.dueAt = Math.min(this.until, now + Math.max(0, reached - clock.ageAt(now)) / clock.speed);
   }
 }
+
+const getLongTailSampler = memoize(createLongTailSampler, new WeakMap());
 
 const favorsTail = (distribution: Distribution): distribution is LognormalDistribution =>
   (distribution as LognormalDistribution).favorsTail === true;

@@ -94,7 +94,7 @@ function mixSamplers(parts: readonly WeightedSampler[]): DurationSampler {
 }
 
 /** Draws an index in proportion to its weight, by bisection, since an empirical distribution has thousands. */
-function createIndexSampler(weights: readonly number[]): (stream: RandomStream) => number {
+export function createIndexSampler(weights: readonly number[]): (stream: RandomStream) => number {
   const cumulative = Float64Array.from(weights);
   const last = cumulative.length - 1;
   for (let i = 1; i <= last; i++) cumulative[i]! += cumulative[i - 1]!;
