@@ -61,6 +61,7 @@ import {
   measureInitialStateRewards,
   type SolverResultReader,
 } from "./solverResultReader.js";
+import { allowForUnseen, boundUnseenDowntime } from "./unseenOutages/unseenDowntime.js";
 import { estimateWorkloadMetrics } from "./workloadMetrics.js";
 
 /**
@@ -97,7 +98,7 @@ export function computeMonteCarloMetrics(
       ),
     dataLosses: (cause, index) =>
       countPerYear(sample, getDataLossCounts(sample, listDataLossKindIndices(cause, index)), level),
-    work: estimateWorkloadMetrics(sample, level),
+    work: estimateWorkloadMetrics(model, sample, level),
     dearer: estimateLongOutageSurcharge(sample, services, level),
     credits: estimateYearlySlaCredits(sample, services, level),
     yearlyCost: charges ? sample.durations.yearlyCost : null,
@@ -133,15 +134,14 @@ function createMonteCarloSource(
   const secondsIn = (name: string) => getRewardSecondsPerReplication(sample, name);
   const fraction = (totals: Float64Array, events = inferEventSumsFromTotals(totals, horizon), unseen = unseenOutage) =>
     downtimeConfidenceInterval(totals, horizon, events, level, unseen, 1);
+  const { system, perService } = boundUnseenDowntime(model, sample.replications * horizon, level);
   const rewardFraction = memoize((name: string) => {
-    if (name === "down") return fraction(secondsIn(name), getSystemOutageStats(sample));
+    if (name === "down") return allowForUnseen(fraction(secondsIn(name), getSystemOutageStats(sample)), system);
     // Averaged over all services: each one that is down adds its share.
-    if (name === "serviceDown")
-      return fraction(
-        secondsIn(name),
-        getServiceOutageStats(sample),
-        unseenHitsOneService ? unseenOutage / services : unseenOutage,
-      );
+    if (name === "serviceDown") {
+      const unseen = unseenHitsOneService ? unseenOutage / services : unseenOutage;
+      return allowForUnseen(fraction(secondsIn(name), getServiceOutageStats(sample), unseen), perService);
+    }
     return fraction(secondsIn(name));
   });
   const perYear = (totals: Float64Array) =>
@@ -165,10 +165,13 @@ function createMonteCarloSource(
     has: (name) => rewardNames.includes(name),
     share: (...names) =>
       names.length === 1 ? rewardFraction(names[0]!) : fraction(getRewardSecondsPerReplication(sample, ...names)),
-    served: () => complementEstimate(fraction(getUnservedDemandSeconds(sample))),
+    served: () => complementEstimate(allowForUnseen(fraction(getUnservedDemandSeconds(sample)), perService)),
     planned: () => (model.plans ? perYear(secondsIn("phase:planned")) : UNKNOWN_ESTIMATE),
     unplanned: () =>
-      scaleEstimate(model.plans ? fraction(getUnplannedDowntimeSeconds(sample)) : rewardFraction("down"), YEAR),
+      scaleEstimate(
+        model.plans ? allowForUnseen(fraction(getUnplannedDowntimeSeconds(sample)), system) : rewardFraction("down"),
+        YEAR,
+      ),
     secondsPerYear(name) {
       const totals = secondsIn(name);
       const events = inferEventSumsFromTotals(totals, services * horizon);
@@ -319,7 +322,7 @@ export function noteIfPrecisionNotReached(sample: MonteCarloSampleTable): string
 function unseenNote(unavailability: ConfidenceInterval, unseenOutage: number): string[] {
   if (unavailability.mean !== null) return [];
   return [
-    `No outage was observed. The upper bound on downtime is the highest plausible outage rate times ${formatDuration(unseenOutage)}, the longest MTTR in the model.`,
+    `No outage was observed. The upper bound on downtime is the highest plausible outage rate times ${formatDuration(unseenOutage)}, the longest MTTR in the model, or more if repairs have a long tail.`,
   ];
 }
 

@@ -47,6 +47,7 @@ import {
   measureInitialStateRewards,
   type SolverResultReader,
 } from "./solverResultReader.js";
+import { allowForUnseen, boundUnseenDowntime } from "./unseenOutages/unseenDowntime.js";
 
 /**
  * Computes a model's metrics from the weighted rows of rare-event simulation, each with Student's t over replications;
@@ -155,7 +156,11 @@ function createRareEventSource(
   const fraction = (totals: Float64Array) => capUpperBoundAtOne(estimateRate(totals, horizon, level, unseenOutage));
   const perYear = (totals: Float64Array) => scaleEstimate(estimateRate(totals, horizon, level, 1), YEAR);
   const missing = (name: string, whole: number) => secondsIn(name).map((x) => Math.max(0, whole * horizon - x));
-  const unavailability = fraction(secondsIn("down"));
+  const { system, perService } = boundUnseenDowntime(model, sample.replications * horizon, level, "rare-event");
+  const unseen: Readonly<Record<string, number>> = { down: system, serviceDown: perService };
+  const share = (...names: string[]): Estimate =>
+    allowForUnseen(fraction(getRewardSecondsPerReplication(sample, ...names)), unseen[names[0]!] ?? 0);
+  const unavailability = share("down");
   const mttf = sample.renews ? estimateMttf(sample, level) : null;
   const frequency = (event: CountedIncidentKind): Estimate => {
     if (event === "dataLosses") return perYear(getDataLossCounts(sample, STORAGE_DATA_LOSS_KINDS));
@@ -167,7 +172,7 @@ function createRareEventSource(
     services: getTotalAndRequiredServices(model),
     mission,
     has: (name) => rewardNames.includes(name),
-    share: (...names) => fraction(getRewardSecondsPerReplication(sample, ...names)),
+    share,
     served: () => complementEstimate(fraction(getUnservedDemandSeconds(sample))),
     planned: () => (model.plans ? scaleEstimate(fraction(secondsIn("phase:planned")), YEAR) : UNKNOWN_ESTIMATE),
     unplanned: () => scaleEstimate(model.plans ? fraction(getUnplannedDowntimeSeconds(sample)) : unavailability, YEAR),

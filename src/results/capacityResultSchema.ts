@@ -31,6 +31,7 @@ export const capacityPlanResultSchema = z.object({
     "At the last step and in the scope that decides, simulated or solved, without patching.",
   ),
   assessment: assessmentField.describe("Of purchase.hosts nodes at today's load, with patching."),
+  solver: runResultSchema.shape.solver.describe("The solver that gave the downtime in assessment."),
   outOfReach: z
     .object({
       nodesInZones: numberSchema

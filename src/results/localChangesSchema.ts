@@ -140,6 +140,10 @@ export const localChangesSchema = z.object({
   notCountedPerYear: numberSchema.describe(
     "Typical downtime per year from releases, configuration changes and other causes that the scenario leaves out.",
   ),
+  isSimulated: z
+    .literal(true)
+    .exactOptional()
+    .describe("Present if an availability target is judged on the simulated downtime of a cluster."),
 });
 
 /** The schema of `overall` in a plan that has both local changes and the recovery from a lost site. */

@@ -147,7 +147,7 @@ function simulateWorkAndCredits(
   const sample = simulateDesign(scenario, design, withSideRunBudget(options));
   const { services } = design.model;
   return {
-    work: estimateWorkloadMetrics(sample, options.level),
+    work: estimateWorkloadMetrics(design.model, sample, options.level),
     credits: estimateYearlySlaCredits(sample, services.count, options.level),
   };
 }

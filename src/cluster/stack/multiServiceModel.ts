@@ -47,7 +47,11 @@ export const avoidableDowntimeRewardNames = (service: number): readonly [string,
 /** The model of a stack of services, with the clocks of their shared failure domains. */
 export interface MultiServiceModel extends Model<StackWorld> {
   readonly sharedClocks: readonly CrossServiceDomainFailureClock[];
+  /** The models that it combines. */
+  readonly members: readonly Model[];
 }
+
+export const isMultiServiceModel = (model: Model): model is MultiServiceModel => "sharedClocks" in model;
 
 /**
  * Combines the models of several services into one world, each behaving as it would alone, and measures what users see.
@@ -147,6 +151,7 @@ export function buildMultiServiceModel(
     services: { count: 1, marked: false },
     renews: submodels.every(({ model }) => model.renews === true),
     gathers: submodels.some(({ model }) => model.gathers === true),
+    members: submodels.map(({ model }) => model),
     sharedClocks: shared.listClocks(submodels),
     newWorld(cells = new Int32Array(layout.size)) {
       const inner = submodels.map(({ model, firstCell }) =>

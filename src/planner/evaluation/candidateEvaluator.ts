@@ -141,7 +141,11 @@ export function createCandidateEvaluator(): CandidateEvaluator {
       return getOrCompute(workloads(candidate.design), outages, () => {
         // The environment's outages delay work too.
         const whole = outages ? buildModelWithExternalOutages(candidate, outages) : candidate;
-        return estimateWorkloadMetrics(new SimulatedYears(whole, "yearlyShare").sample(), PLAN_CONFIDENCE);
+        return estimateWorkloadMetrics(
+          whole.design.model,
+          new SimulatedYears(whole, "yearlyShare").sample(),
+          PLAN_CONFIDENCE,
+        );
       });
     },
     badYear(candidate) {

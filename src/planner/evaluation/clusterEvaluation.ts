@@ -1,5 +1,6 @@
 import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
 import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/workload/downtimeCostProfile.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { lazily, memoize } from "../../kernel/memoize.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { takeLowestEstimate } from "../../kernel/statistics/estimateArithmetic.js";
@@ -7,6 +8,7 @@ import { EpisodeRecoveries } from "../../metrics/episodeEstimates.js";
 import { computeEpisodeMetrics } from "../../metrics/fromEpisodes.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { boundUnseenDowntime } from "../../metrics/unseenOutages/unseenDowntime.js";
 import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
@@ -24,6 +26,8 @@ import { simulateRareEvents, solveExactChain } from "./solverTasks.js";
 
 /** A downtime whose confidence interval reaches this many times its estimate is worth a rare-event simulation. */
 const VAGUE_FACTOR = 1.5;
+/** So is one to which unseen outages may add this share. */
+const MAX_UNSEEN_SHARE = 0.25;
 
 /** Whether a solution lacks a metric that the cost of outages depends on. */
 const lacksCostMetrics = ({ work = {} }: ModelMetrics): boolean =>
@@ -96,7 +100,9 @@ export class ClusterEvaluation {
     );
     const { mean, low, high } = plain.perService.unavailability;
     const isSparse = observedTooFewOutages(plain);
-    const found = isSparse || (mean !== null && high > VAGUE_FACTOR * mean) ? simulateRareEvents(this.cluster) : null;
+    const unseen = boundUnseenDowntime(model, plain.simulatedYears * YEAR, PLAN_CONFIDENCE).perService;
+    const isVague = mean === null ? unseen >= high : high > VAGUE_FACTOR * mean || unseen > MAX_UNSEEN_SHARE * mean;
+    const found = isSparse || isVague ? simulateRareEvents(this.cluster) : null;
     if (!found) return plain;
     const rare = { ...solveEnclosingDomainOutages(model, found), work: plain.work ?? {} };
     const { unavailability } = rare.perService;

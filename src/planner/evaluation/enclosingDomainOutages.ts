@@ -9,6 +9,7 @@ import {
 } from "../../kernel/statistics/estimateArithmetic.js";
 import type { Model } from "../../kernel/stochasticModel.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { allowForUnseen, boundUnseenDowntime } from "../../metrics/unseenOutages/unseenDowntime.js";
 
 /**
  * Lists the share of time for which each failure domain around all nodes keeps the service down, by origin. Nothing can
@@ -44,9 +45,11 @@ export function solveEnclosingDomainOutages(model: Model, metrics: ModelMetrics)
   const total = sumDependentEstimates(Object.values(origins).filter(({ mean }) => mean !== null));
   const simulated = sumBy(Object.values(downtimeByPhase), ({ mean }) => mean ?? 0);
   const rescale = (phase: Estimate) => (simulated > 0 ? scaleEstimate(phase, total.mean! / simulated) : phase);
+  const solver = metrics.solver === "rare-event" ? "rare-event" : "monte-carlo";
+  const unseen = boundUnseenDowntime(model, metrics.simulatedYears * YEAR, perService.unavailability.level, solver);
   return {
     ...metrics,
-    perService: { ...perService, unavailability: scaleEstimate(total, 1 / seconds) },
+    perService: { ...perService, unavailability: allowForUnseen(scaleEstimate(total, 1 / seconds), unseen.perService) },
     downtimeByOrigin: origins,
     downtimeByPhase: Object.fromEntries(Object.entries(downtimeByPhase).map(([name, phase]) => [name, rescale(phase)])),
   };

@@ -49,24 +49,6 @@ const MIN_ENVIRONMENT_YEARS = 3_000;
 /** The length of a replication, a whole number of years. */
 const HORIZON = 10 * YEAR;
 
-/** An unavailability of a hundredth of five nines, which decides no target. */
-const NEGLIGIBLE_UNAVAILABILITY = 1e-7;
-
-/**
- * Returns the mean seconds for which the two least available failure domains are down at once; 0 if that is negligible.
- * Two sites that are each lost for a month in 50 years add 85s a year, in one outage per 15,000 years. Most samples lack
- * it, so their interval must allow for it until rare-event simulation has measured it.
- */
-function computeDomainOverlapDuration({ sites = [], nodes }: Scenario["spec"]): number {
-  const outages = sites.flatMap(({ first, end, fails }) =>
-    fails && end > first && end - first < nodes ? [fails] : [],
-  );
-  const share = ({ life, repair }: (typeof outages)[number]) => repair.mean / life.mean;
-  const [worst, next] = outages.sort((a, b) => share(b) - share(a));
-  if (!worst || !next || share(worst) * share(next) < NEGLIGIBLE_UNAVAILABILITY) return 0;
-  return 1 / (1 / worst.repair.mean + 1 / next.repair.mean);
-}
-
 function buildRunSpec(query: ScenarioWithDesign, purpose: SimulationPurpose): FixedRunSpec {
   const { design, scenario } = query;
   const hasOnlyRareIncidents = purpose === "rareIncidents";
@@ -79,7 +61,7 @@ function buildRunSpec(query: ScenarioWithDesign, purpose: SimulationPurpose): Fi
       ...buildMeasurementSpecWithWorkload(withoutRto(scenario), design),
       ...(hasOnlyRareIncidents && { charges: undefined }),
       horizon: HORIZON,
-      unseenOutage: Math.max(assumeUnobservedOutageDuration(query), computeDomainOverlapDuration(scenario.spec)),
+      unseenOutage: assumeUnobservedOutageDuration(query),
     },
     seed: scenario.seed,
     byYear: !hasOnlyRareIncidents,

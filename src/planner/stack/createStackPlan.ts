@@ -149,6 +149,9 @@ export function planStackChanges(
     ({ cost }) => cost,
     ({ loss, unavailability }) => (isPriced ? loss : unavailability),
   );
+  const isSimulated =
+    shown.targets.some(({ objective }) => objective === "availability") &&
+    planned.estimate.diagram.failures.some((failure) => failure.getSource().isSimulated);
   const plan: StackPlanResult = {
     formatVersion: "1.0",
     release: CURRENT_RELEASE,
@@ -190,6 +193,7 @@ export function planStackChanges(
     changes: ranked.map((single) => results.describeChange(single, best)),
     front: thinOut(front, MAX_FRONT_POINTS).map((set) => results.outline(set)),
     search: { isExhaustive: search.isExhaustive && isComplete, evaluated: outcomes.length },
+    ...(isSimulated && { isSimulated }),
     ...listStackPlanCaveats(
       request,
       planned.query,

@@ -38,6 +38,7 @@ import { listWarningCaveats } from "./warningCaveats.js";
 export function buildCapacityAnswer(result: CapacityPlanResult): Answer {
   const { assessment, purchase, outOfReach, spread, steps, capacityPerNode, zoneLoss, warnings = [] } = result;
   const sizes = purchase && !outOfReach ? buildQuotesOrSizes(result, purchase) : [];
+  const isSimulated = result.solver === "monte-carlo" || result.solver === "rare-event";
   const others = assessment.targets.filter((target) => target !== findAvailabilityTarget(assessment));
   return {
     conclusion: flattenAndDropFalsy(
@@ -57,7 +58,7 @@ export function buildCapacityAnswer(result: CapacityPlanResult): Answer {
       ...essential(zoneLoss?.launches ? describeZoneLossOptions(zoneLoss, result)[0] : undefined),
       ...optional(
         capacityPerNode !== undefined &&
-          `This holds if a node really serves ${formatNumber(capacityPerNode, 4)}/s. ${isQuotedPurchase(purchase) ? "Failure rates" : "Prices and failure rates"} are typical values.`,
+          `This holds if a node really serves ${formatNumber(capacityPerNode, 4)}/s. ${isQuotedPurchase(purchase) ? "Failure rates" : "Prices and failure rates"} are typical values${isSimulated ? ", and downtime is simulated" : ""}.`,
         LOAD_SHARING_EXPLANATIONS[spread],
         result.growth === 0 && "The load is assumed not to grow.",
       ),

@@ -176,6 +176,19 @@ function showsSiteLoss(plan: PlanResult): boolean {
   return site !== undefined && (site.target !== "" || isDecidedByRecovery(plan));
 }
 
+/** Names the options whose figures come from a simulation. */
+function describeSimulatedRows({ candidates }: PlanResult, rows: ReturnType<typeof selectMainRows>): string[] {
+  const simulated = rows.filter(({ option }) =>
+    candidates.some(({ id, fallback, method }) => id === option.id && fallback && method !== "exact"),
+  );
+  if (simulated.length === 0) return [];
+  return [
+    simulated.length === rows.length
+      ? "All are simulated."
+      : `Simulated: ${simulated.map(({ name }) => name).join("; ")}.`,
+  ];
+}
+
 function buildOptionsTable(plan: PlanResult): Section {
   const { currency, comparison } = plan;
   const withSite = showsSiteLoss(plan);
@@ -232,6 +245,7 @@ function buildOptionsTable(plan: PlanResult): Section {
     halves.length > 0 && describePercentile(comparison!.rows[0]!.disasterRecovery!.share),
     comparison!.rows.some(({ siteLossCost }) => siteLossCost) && "Totals include the expected cost of a disaster.",
     showsDowntime && plan.assessment && describeDowntimeBasis(plan.assessment),
+    describeSimulatedRows(plan, rows),
   );
   return [
     table([...targets, ...cells], {

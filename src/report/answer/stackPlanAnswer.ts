@@ -51,6 +51,7 @@ export function buildStackPlanAnswer(plan: StackPlanResult): Answer {
       ...optional(
         best?.wouldChangeIf[0]?.text,
         !plan.search.isExhaustive && "There are too many combinations to try them all, so a better one may exist.",
+        plan.isSimulated && "The downtime of some clusters is simulated.",
       ),
     ],
   };

@@ -1,4 +1,3 @@
-import { createLongTailSampler } from "./longTailSampler.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { LognormalDistribution } from "../../kernel/distributions/lognormal.js";
 import { exp, log, log1p } from "../../kernel/math/deterministicMath.js";
@@ -6,6 +5,7 @@ import { memoize } from "../../kernel/memoize.js";
 import type { RandomStream } from "../../kernel/random/randomStream.js";
 import { pickWeightedBranch } from "../simulation/pickWeightedBranch.js";
 import { createLengthBiasedSampler, type DurationSampler } from "./lengthBiasedSampler.js";
+import { createLongTailSampler } from "./longTailSampler.js";
 import { isRareOutcome, type PathSamplingStrategy } from "./pathSamplingInterface.js";
 import { createTimerList, type PathTimer } from "./pathTimer.js";
 import type { SplittableSamplePath } from "./splittableSamplePath.js";

@@ -1,5 +1,3 @@
-import { exponential } from "../../kernel/distributions/exponential.js";
-import type { HyperexponentialDistribution } from "../../kernel/distributions/hyperexponential.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { range, sumBy } from "../../kernel/collections.js";
 import type { SumDistribution } from "../../kernel/distributions/composite/convolution.js";
@@ -7,6 +5,8 @@ import type { MixtureDistribution } from "../../kernel/distributions/composite/m
 import type { ScaledDistribution } from "../../kernel/distributions/composite/scaled.js";
 import type { ShiftedDistribution } from "../../kernel/distributions/composite/shifted.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { exponential } from "../../kernel/distributions/exponential.js";
+import type { HyperexponentialDistribution } from "../../kernel/distributions/hyperexponential.js";
 import { exp, log, pow } from "../../kernel/math/deterministicMath.js";
 import type { RandomStream } from "../../kernel/random/randomStream.js";
 import { createIndexSampler, type DurationSampler } from "./lengthBiasedSampler.js";
@@ -65,7 +65,9 @@ function listStrata(distribution: Distribution): Stratum[] {
     case "mixture":
       return (distribution as MixtureDistribution).parts.flatMap((part) => weighStrata(part.distribution, part.weight));
     case "hyperexponential":
-      return (distribution as HyperexponentialDistribution).branches.flatMap(({ mean, weight }) => weighStrata(exponential({ mean }), weight));
+      return (distribution as HyperexponentialDistribution).branches.flatMap(({ mean, weight }) =>
+        weighStrata(exponential({ mean }), weight),
+      );
     case "shifted": {
       const { by, distribution: rest } = distribution as ShiftedDistribution;
       return transformStrata(rest, 1, { mean: by, sample: () => by });

@@ -14,6 +14,7 @@ import {
   type MonteCarloSample,
   type MonteCarloSampleRows,
 } from "../../metrics/monteCarloSample.js";
+import { boundUnseenDowntime } from "../../metrics/unseenOutages/unseenDowntime.js";
 import { enforceEventLimit, type SimulationProgressCallback } from "../../solvers/simulation/eventLimit.js";
 import type { MonteCarloRunner } from "../../solvers/simulation/monteCarloRunner.js";
 import {
@@ -144,7 +145,7 @@ export class SequentialMonteCarloRun {
     } else if (done >= MIN_REPLICATIONS && events + STARTUP_COST_EVENTS * done >= plan.maxEvents) {
       this.isComplete = true;
     } else if (done === this.nextCheck) {
-      this.isComplete ||= isPreciseEnough(this.totals, plan) && isRtoDecided(this.totals, plan);
+      this.isComplete ||= isPreciseEnough(this.model, this.totals, plan) && isRtoDecided(this.totals, plan);
       this.nextCheck = nextStopCheckReplicationCount(done);
     }
   }
@@ -178,7 +179,7 @@ export class SequentialMonteCarloRun {
         yearly: all[DurationHistogramKind.YEARLY]!,
         yearlyCost: all[DurationHistogramKind.YEARLY_COST]!,
       },
-      isTruncated: totals.replications === 0 || !isPreciseEnough(totals, plan),
+      isTruncated: totals.replications === 0 || !isPreciseEnough(this.model, totals, plan),
     };
   }
 
@@ -261,9 +262,12 @@ export function startEqualLengthMonteCarloRuns(
 /** A confidence interval needs at least two replications. */
 const MIN_REPLICATIONS = 2;
 
-function isPreciseEnough(sample: MonteCarloSampleRows, plan: MonteCarloStoppingRule): boolean {
+function isPreciseEnough(model: Model, sample: MonteCarloSampleRows, plan: MonteCarloStoppingRule): boolean {
   const events = getSystemOutageStats(sample);
+  const unseen = boundUnseenDowntime(model, sample.replications * sample.observation.horizon, plan.level);
   const estimate = estimateUnavailability(sample, plan.level);
+  // Unseen outages can only add downtime, so they may take the whole width of the requested interval.
+  if (unseen.system > 2 * plan.precision * (estimate.mean ?? 0)) return false;
   return isPrecisionReached(sample.replications, estimate, effectiveEventCount(events), { relative: plan.precision });
 }
 

@@ -3,6 +3,7 @@ import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
 import { effectiveEventCount } from "../../kernel/statistics/effectiveSampleSize.js";
 import type { Model } from "../../kernel/stochasticModel.js";
 import { getSystemOutageStats } from "../../metrics/monteCarloSample.js";
+import { boundUnseenDowntime } from "../../metrics/unseenOutages/unseenDowntime.js";
 import { generateMarkovChain, nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
 import { type RareEventPilotResult, runRareEventPilot } from "../../solvers/rareEvent/pilotRun.js";
 import { DEFAULT_RARE_EVENT_TUNING, type RareEventTuning } from "../../solvers/rareEvent/rareEventSimulator.js";
@@ -121,7 +122,7 @@ class PlainPilot {
   private readonly eventsPerSecond: number;
 
   constructor(
-    model: Model,
+    private readonly model: Model,
     private readonly observation: SimulationMeasurementSpec,
     seed: string,
     private readonly options: SolverRunOptions,
@@ -150,9 +151,16 @@ class PlainPilot {
       const isTooMuch = needed > options.maxEvents * (outages > MIN_OUTAGES ? 1 : spread);
       if (isTooMuch || outages * replications * BUDGET_MARGIN < MIN_OUTAGES * run.done) return null;
       if (outages > MIN_OUTAGES && needed * spread < options.maxEvents)
-        return { crudeEvents: needed, acceleratedEvents: null };
+        return this.mayMissDowntime() ? null : { crudeEvents: needed, acceleratedEvents: null };
     }
     return null;
+  }
+
+  /** Whether even the whole budget could miss outages that matter at the requested precision. */
+  private mayMissDowntime(): boolean {
+    const { maxEvents, level, precision } = this.options;
+    const { system } = boundUnseenDowntime(this.model, maxEvents / this.eventsPerSecond, level);
+    return system > precision * (this.run.unavailability ?? 0);
   }
 
   /** The pilot's replications, if they can serve as the first ones of the result. */

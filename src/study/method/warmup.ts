@@ -1,5 +1,6 @@
-import type { ClusterSpec, FailureModeSpec } from "../../cluster/clusterSpec.js";
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import { listEnclosingDomains, mapNodesToInnermostDomain } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { nodeLossRate } from "../../cluster/node/nodeLossRate.js";
 import { isHistoryDependentQuorum } from "../../cluster/quorum/quorumSpec.js";
 import { autoFailoverSuccessProbability } from "../../cluster/replication/replicationSection.js";
 import { MECHANISM_SCENARIO_SECTIONS } from "../../cluster/scenarioSectionRegistry.js";
@@ -112,19 +113,6 @@ function meanTimeBetweenMoves({ classes, sites = [], nodes, commonCause, disrupt
   }
   const [first = 0, second = first] = [...kinds.values()].sort((a, b) => a - b);
   return first + second > 0 ? 2 / (first + second) : 0;
-}
-
-/**
- * Returns the rate per second at which a failure mode takes a node down. Hot-swapped redundant components and
- * successful restarts lower it.
- */
-function nodeLossRate({ life, parts: { count, need, swap, nodeDown }, restarts = [] }: FailureModeSpec): number {
-  let rate = count / life.mean;
-  for (let failed = 1; failed <= count - need && nodeDown === undefined; failed++) {
-    const next = (count - failed) / life.mean;
-    rate *= next / (next + failed / swap.mean);
-  }
-  return restarts.reduce((left, { helps }) => left * (1 - helps), rate);
 }
 
 /**

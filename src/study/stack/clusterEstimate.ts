@@ -8,6 +8,7 @@ import { exactEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimat
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import { getSystemOutageStats } from "../../metrics/monteCarloSample.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { boundOverlapDowntime, boundUnseenDowntime } from "../../metrics/unseenOutages/unseenDowntime.js";
 import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
 import { DEFAULT_RARE_EVENT_TUNING } from "../../solvers/rareEvent/rareEventSimulator.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
@@ -22,6 +23,8 @@ const LEVEL = 0.95;
 const MAX_STATES = 600;
 /** The relative standard error at which a brief simulation suffices. */
 const ACCEPTED_ERROR = 0.07;
+/** The share that unseen outages may add to the downtime of a brief simulation that suffices. */
+const MAX_UNSEEN_SHARE = 0.25;
 
 /** The metrics of a cluster from its Markov chain or a brief simulation. */
 interface RoughMetrics {
@@ -32,7 +35,7 @@ interface RoughMetrics {
 
 /**
  * A chain that replaces distributions by others with the same mean hardly changes the downtime from single failures,
- * which a brief simulation confirms, but it can halve that from overlapping ones. A brief simulation alone is accurate
+ * which a brief simulation confirms, but it can lose most of that from overlapping ones. A brief simulation alone is accurate
  * only if it saw many outages of every length that matters.
  */
 const evaluateRoughly: (cluster: ScenarioWithDesign) => RoughMetrics = memoize((cluster): RoughMetrics => {
@@ -46,10 +49,19 @@ const evaluateRoughly: (cluster: ScenarioWithDesign) => RoughMetrics = memoize((
   const [observed, error, mean] = [sum / seconds, Math.sqrt(sumOfSquares) / seconds, metrics.unavailability.mean ?? 0];
   // A noisy sample is consistent with almost any mean, so it confirms one only if it is also close to it.
   const allowed = ACCEPTED_ERROR * mean + Math.min(2 * error, ACCEPTED_ERROR * mean);
+  const unseen = boundUnseenDowntime(model, seconds, LEVEL).system;
+  const overlaps = boundOverlapDowntime(model);
   const isAccurate =
-    mean > 0 && error <= (solved ? 2 : 1) * ACCEPTED_ERROR * mean && Math.abs(observed - mean) <= allowed;
+    mean > 0 &&
+    error <= (solved ? 2 : 1) * ACCEPTED_ERROR * mean &&
+    Math.abs(observed - mean) <= allowed &&
+    (solved ? Math.min(unseen, overlaps) : unseen) <= MAX_UNSEEN_SHARE * mean;
+  const sampledMargin = Math.max(0, observed - mean + error + Math.max(error, unseen));
   // The upper bound of a simulation allows for a long outage that it did not observe.
-  return { metrics, doubt: isAccurate ? 0 : solved ? mean : metrics.unavailability.high - mean };
+  const doubt = isAccurate ? 0 : solved ? Math.max(mean, overlaps) : metrics.unavailability.high - mean;
+  const margin = solved ? Math.min(sampledMargin, overlaps) : doubt || sampledMargin;
+  const unavailability = { ...metrics.unavailability, high: Math.min(1, mean + margin), level: LEVEL };
+  return { metrics: { ...metrics, unavailability }, doubt };
 }, new WeakMap());
 
 /** A first rare-event sample, a fifth of the smallest full one. */
@@ -128,8 +140,10 @@ export function estimateClusterFailures(cluster: ScenarioWithDesign, tolerance: 
       })),
     ];
     let kinds: OutageKind[] | undefined;
+    const { high, level } = metrics.unavailability;
     return {
-      unavailability: exactEstimate(down + added - down * added),
+      unavailability: { ...exactEstimate(down + added - down * added), high: high + added - high * added, level },
+      isSimulated: metrics.method !== "exact",
       outagesPerYear: exactEstimate(total),
       degraded: exactEstimate((metrics.degraded.mean ?? 0) * (1 - added)),
       listKinds: () => (kinds ??= listKinds()),

@@ -36,7 +36,13 @@ export function judgeFaultTree(condition: FaultTreeCondition, stated: Objectives
   const objectives = { covers: scenario.objectives.covers, ...stated };
   const { share, perYear } = diagram.getMeans(of.down);
   const degraded = objectives.degraded === undefined ? 0 : (diagram.degraded(of).mean ?? 0);
-  const steady = createStackSteadyStateMetrics(exactEstimate(share), exactEstimate(perYear), exactEstimate(degraded));
+  // A pass must allow for the errors of the clusters' figures.
+  const bounded = objectives.availability === undefined ? exactEstimate(share) : diagram.timeShare(of.down);
+  const steady = createStackSteadyStateMetrics(
+    { ...bounded, mean: share, low: share },
+    exactEstimate(perYear),
+    exactEstimate(degraded),
+  );
   const metrics = { ...steady, mttf: null, outageDuration: null, longestInTenYears: null, inputs: stack.members };
   const rtoLoss = objectives.rto === undefined ? undefined : judgeRtoAfterSiteLoss(query, of.down.service);
   const listRows = (rto: RtoResult | null): ObjectiveRow[] =>

@@ -5,6 +5,7 @@ import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInter
 import { complementEstimate, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { timeFractionConfidenceInterval } from "../../kernel/statistics/proportions/timeFractionInterval.js";
 import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { allowForUnseen } from "../../metrics/unseenOutages/unseenDowntime.js";
 import type { ServiceHours } from "../../objectives/availability.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -34,8 +35,8 @@ export function createServiceHoursTracker(hours: ServiceHours): WorkloadTracker 
   let row: Float64Array = new Float64Array(0);
   let [at, start, end] = [0, 0, 0];
   const share = serviceHoursShare(hours);
-  const down = ({ column, horizon, level }: WorkloadTrackerSums): ConfidenceInterval =>
-    timeFractionConfidenceInterval(column(0), horizon * share, level);
+  const down = ({ column, horizon, level, unseenDowntime = 0 }: WorkloadTrackerSums): ConfidenceInterval =>
+    allowForUnseen(timeFractionConfidenceInterval(column(0), horizon * share, level), unseenDowntime);
   return {
     width: 1,
     isOpen: false,

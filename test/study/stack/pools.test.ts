@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import { DAY, HOUR, MINUTE, YEAR } from "../../../src/input/units/timeConstants.js";
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
+import { solveMachineRepair } from "../../../src/kernel/math/machineRepair.js";
 import { countMinimumHosts } from "../../../src/scenario/stack/resolvePools.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { createStackEstimator } from "../../../src/study/stack/estimateStack.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
-import { solveMachineRepair } from "../../../src/study/stack/pools/machineRepair.js";
 import { parseStackQuery } from "./parseStack.js";
 
 const stack = (pool: string, services: string, rest = "") =>

@@ -45,6 +45,8 @@ export interface WorkloadTrackerSums {
   readonly horizon: number;
   /** The confidence level for intervals. */
   readonly level: number;
+  /** The unavailability of a service from outages that the sample may lack. Default: 0. */
+  readonly unseenDowntime?: number;
   /** Returns one of the tracker's columns, with a value per replication. */
   column(index: number): Float64Array;
 }

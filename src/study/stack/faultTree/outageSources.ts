@@ -10,6 +10,8 @@ export interface OutageSource {
   readonly outagesPerYear: Estimate;
   /** True if it takes members from clusters that may survive it. */
   readonly isMemberLoss?: boolean;
+  /** True if a quick estimate has taken its figures from a simulation. */
+  readonly isSimulated?: boolean;
   /** Identifies the approximation whose error its interval states. Sources that share one err together. */
   readonly approximation?: object;
   /** Describes its outages. This may take a simulation, so it is called only if their lengths matter. */

@@ -6,8 +6,8 @@ import {
 } from "../../../cluster/stack/pools/poolFailures.js";
 import { maxBy, sumBy } from "../../../kernel/collections.js";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
+import { listBinomialProbabilities, solveMachineRepair } from "../../../kernel/math/machineRepair.js";
 import { memoize } from "../../../kernel/memoize.js";
-import { listBinomialProbabilities, solveMachineRepair } from "./machineRepair.js";
 import { listRestartTimes, mixRestartTimes, type RestartTime } from "./restartTimes.js";
 
 /** The failure modes of a host that need a crew, or those that do not, taken together. */

@@ -1,8 +1,8 @@
 import { countReplicasByHost, getPoolScheduler } from "../../../cluster/stack/pools/homePlacement.js";
 import { groupBy, range, sum, sumBy } from "../../../kernel/collections.js";
+import { listBinomialProbabilities } from "../../../kernel/math/machineRepair.js";
 import { averageShortage, listWorkloadClasses } from "./capacityShortage.js";
 import { groupHostFailures } from "./hostsDown.js";
-import { listBinomialProbabilities } from "./machineRepair.js";
 import type { PoolAnalysis } from "./poolAnalysis.js";
 
 /** A share of time, and how often per second it begins. */

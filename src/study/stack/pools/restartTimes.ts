@@ -4,8 +4,8 @@ import { sumDistributions } from "../../../kernel/distributions/composite/convol
 import { scaleDistribution } from "../../../kernel/distributions/composite/scaled.js";
 import { shiftDistribution } from "../../../kernel/distributions/composite/shifted.js";
 import type { Distribution } from "../../../kernel/distributions/distribution.js";
+import { listQuadraturePoints } from "../../../kernel/math/machineRepair.js";
 import { getOutageLengths } from "../faultTree/outageLengths.js";
-import { listQuadraturePoints } from "./machineRepair.js";
 
 /** The outage of a replica whose host is lost, if there is room for it elsewhere. */
 export interface RestartTime {

@@ -1,11 +1,11 @@
-import { range, sum, sumBy } from "../../../kernel/collections.js";
-import type { MixtureDistribution } from "../../../kernel/distributions/composite/mixture.js";
-import type { Distribution } from "../../../kernel/distributions/distribution.js";
-import { bisect } from "../../../kernel/math/bisection.js";
-import { exp, expm1, log1p } from "../../../kernel/math/deterministicMath.js";
+import { range, sum, sumBy } from "../collections.js";
+import type { MixtureDistribution } from "../distributions/composite/mixture.js";
+import type { Distribution } from "../distributions/distribution.js";
+import { bisect } from "./bisection.js";
+import { exp, expm1, log1p } from "./deterministicMath.js";
 
 /** A duration that takes each of several values with some probability. */
-type Quadrature = readonly { readonly probability: number; readonly seconds: number }[];
+export type Quadrature = readonly { readonly probability: number; readonly seconds: number }[];
 
 /** The trapezoidal rule over ln H(X), as the cumulative hazard H(X) is standard exponential. */
 const LOG_HAZARDS = range(72).map((step) => step / 4 - 14);
@@ -41,13 +41,23 @@ const HUGE = 1e100;
  * @param rate the failures per second of a machine that is up.
  */
 export function solveMachineRepair(machines: number, rate: number, repair: Distribution, crews: number): number[] {
-  const { mean } = repair;
+  const isQueued = crews < machines && rate * repair.mean > 0;
+  return solveRepairQueue(machines, rate, isQueued ? listQuadraturePoints(repair) : [], crews, repair.mean);
+}
+
+/** Solves the machine repair problem for a repair time that is given by weighted values. */
+export function solveRepairQueue(
+  machines: number,
+  rate: number,
+  points: Quadrature,
+  crews: number,
+  mean: number = sumBy(points, ({ probability, seconds }) => probability * seconds),
+): number[] {
   if (rate * mean === 0) return [1];
   const servers = Math.min(crews, machines);
   let down = [1];
   /** Per level n: the rate at which failures take the count from n to n + 1, from the periods that began so far. */
   let crossings: Float64Array = new Float64Array(machines + 1);
-  const points = servers < machines ? listQuadraturePoints(repair) : [];
   const later = points.map(({ probability, seconds }) => ({ probability, seconds: seconds / servers }));
   for (let n = 1; n <= machines; n++) {
     const entries = down[n - 1]! * rate * (machines - n + 1);

@@ -1,0 +1,91 @@
+// @module-tag deep
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { capacity, compare, plan, planStack, simulate, stack } from "../../src/index.js";
+import { YEAR } from "../../src/input/units/timeConstants.js";
+import { ClusterEvaluation } from "../../src/planner/evaluation/clusterEvaluation.js";
+import { buildPlanAnswer } from "../../src/report/answer/planAnswer.js";
+import type { Assessment } from "../../src/results/assessmentSchema.js";
+import { buildDesignFromScenario, type ScenarioWithDesign } from "../../src/study/evaluateDesign.js";
+import { selectCount } from "../releaseRun.js";
+import { parseValidScenario } from "../scenario/fixtures.js";
+import {
+  computeExactDowntime,
+  KNOWN_QUEUES,
+  type RepairQueue,
+  randomRepairQueue,
+  solveRepairQueue,
+  writeQueueInputs,
+  writeQueueScenario,
+} from "../solvers/episodes/repairQueueOracle.js";
+
+const sampleQueues = (numRuns: number, seed: number) => fc.sample(randomRepairQueue, { numRuns, seed });
+
+/** An availability that the exact downtime misses by a quarter. */
+const missedTarget = (downtime: number) => ({ availability: `${(100 * (1 - downtime / 1.25 / YEAR)).toFixed(10)}%` });
+
+const getVerdict = ({ assessment }: { assessment: Assessment }) => assessment.targets[0]!.verdict;
+
+test.each([...KNOWN_QUEUES.slice(0, 2), ...sampleQueues(selectCount(6, 30), 1)])(
+  "the planner's fallback finds the exact downtime of queue %#",
+  (queue: RepairQueue) => {
+    const cluster = buildDesignFromScenario(parseValidScenario(writeQueueScenario(queue))) as ScenarioWithDesign;
+    const { low, high } = new ClusterEvaluation(cluster, { refusal: "size" }).simulate().perService.unavailability;
+    const exact = computeExactDowntime(queue) / YEAR;
+    expect(low).toBeLessThan(exact);
+    expect(high).toBeGreaterThan(exact);
+    expect(high).toBeLessThan(2 * exact);
+  },
+);
+
+test("no short plain simulation passes a target that the exact downtime misses", () => {
+  for (const [i, queue] of sampleQueues(selectCount(45, 300), 2).entries()) {
+    const scenario = {
+      ...parse(writeQueueScenario(queue)),
+      seed: i,
+      objectives: missedTarget(computeExactDowntime(queue)),
+    };
+    const result = simulate(scenario, {}, { method: "crude", replications: [10, 100, 1000][i % 3]!, mttfEvents: 1 });
+    expect(getVerdict(result), JSON.stringify(queue)).not.toBe("met");
+  }
+});
+
+test.each([KNOWN_QUEUES[1]!, ...sampleQueues(selectCount(2, 12), 3)])(
+  "no job passes a target that queue %# misses",
+  (queue: RepairQueue) => {
+    const objectives = missedTarget(computeExactDowntime(queue));
+    const { environment, ...cluster } = parse(writeQueueScenario(queue));
+    const alone = { ...cluster, environment, objectives };
+    const stacked = { environment, objectives, stack: { services: { db: cluster } } };
+    const quick = { maxEvents: 200_000, mttfEvents: 1 };
+    const plain = { ...quick, method: "crude", replications: 1000 } as const;
+    const results = [
+      simulate(alone, {}, quick),
+      compare([alone, { ...alone, nodes: queue.nodes + 1 }], {}, plain).results[0]!,
+      stack(stacked, {}, quick),
+      stack(stacked, {}, plain),
+    ];
+    expect(results.map(getVerdict)).not.toContain("met");
+    const { today } = planStack({ ...stacked, needs: { constraints: { architectures: ["single"] } } });
+    expect(today.targets[0]!.unmet).toBeDefined();
+  },
+);
+
+test("capacity buys enough nodes for the repair queue", () => {
+  const queue = KNOWN_QUEUES[1]!;
+  const downtime = (nodes: number) => YEAR * solveRepairQueue({ ...queue, nodes })[nodes]!;
+  const needs = { objectives: missedTarget(downtime(4)), services: [{ demand: "10/s", capacityPerNode: "100/s" }] };
+  const { node, mttr, crews, state, environment } = parse(writeQueueInputs(queue));
+  expect(capacity({ node, mttr, crews, state, environment, needs }).steps[0]!.nodes).toBeGreaterThan(4);
+});
+
+test("a plan for aging nodes rejects what long repairs rule out, and says that it simulated", () => {
+  const result = plan({
+    ...parse(writeQueueInputs(KNOWN_QUEUES[0]!)),
+    node: { failures: { box: { mtbf: { weibull: { mean: "3y", shape: 1.01 } } } } },
+    needs: { objectives: { availability: "99.999%" }, constraints: { architectures: ["active-passive"], maxNodes: 3 } },
+  });
+  expect(result.recommendation).toBeNull();
+  expect(JSON.stringify(buildPlanAnswer(result).tables)).toMatch(/simulated/i);
+});
