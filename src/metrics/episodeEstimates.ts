@@ -22,8 +22,11 @@ import { PLANNED_OUTAGE } from "../solvers/episodes/stepEnumerator.js";
 import type { SimulationMeasurementSpec } from "../solvers/simulation/observers/measurementSpec.js";
 import { DISRUPTION_CLASS_COUNT, ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
 
-/** The least relative error of a figure, since two resolutions can agree by chance. */
-const MIN_ERROR = 0.01;
+/**
+ * The relative error that two resolutions may share, times the ratio of their points: 1% for the first two, and 2% for
+ * the last two, which are closer.
+ */
+const SHARED_ERROR = 0.04;
 
 /** The relative difference below which two designs tie. Similar designs share their points, and so much of their error. */
 export const EPISODE_TOLERANCE = 0.005;
@@ -38,7 +41,8 @@ export function estimateFromEpisodes(
   leftOut = 0,
 ): Estimate {
   const mean = read(fine);
-  const error = Math.abs(mean - read(coarse)) + MIN_ERROR * mean;
+  const shared = (SHARED_ERROR * coarse.points) / fine.points + (fine.overlapError / fine.unavailability || 0);
+  const error = Math.abs(mean - read(coarse)) + shared * mean;
   return { mean, low: Math.max(0, mean - error), high: mean + error + leftOut, level: 1 };
 }
 

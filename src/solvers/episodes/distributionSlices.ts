@@ -1,102 +1,147 @@
-import { minBy, sum } from "../../kernel/collections.js";
+import { sumBy } from "../../kernel/collections.js";
 import type { SumDistribution } from "../../kernel/distributions/composite/convolution.js";
-import type { MixtureComponent, MixtureDistribution } from "../../kernel/distributions/composite/mixture.js";
+import type { MixtureDistribution } from "../../kernel/distributions/composite/mixture.js";
 import type { ScaledDistribution } from "../../kernel/distributions/composite/scaled.js";
 import type { ShiftedDistribution } from "../../kernel/distributions/composite/shifted.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
-import { log1p } from "../../kernel/math/deterministicMath.js";
-import { BoundedCache, getOrCompute, memoize } from "../../kernel/memoize.js";
+import type { EmpiricalDistribution } from "../../kernel/distributions/empirical.js";
+import { log } from "../../kernel/math/deterministicMath.js";
+import { BoundedCache, getOrCompute, lazily, memoize } from "../../kernel/memoize.js";
+import { IndexSorter } from "./indexSorter.js";
+import { MAX_SLICES } from "./lattice.js";
+import type { Band } from "./ranking.js";
+import { ENTRY_SIZE, ENTRY_VALUE, ENTRY_WEIGHT, Ranking } from "./ranking.js";
 
-/** The most equally likely slices into which a distribution is cut. */
-export const MAX_SLICES = 2048;
+/** Durations and their probabilities, which add up to 1. */
+interface Atoms {
+  readonly seconds: readonly number[];
+  readonly weights: readonly number[];
+}
+
+/** In the tail, each atom takes this share of the probability that is left, down to `LEAST_PROBABILITY`. */
+const TAIL_STEP = 1 / 8;
+const LEAST_PROBABILITY = 1e-13;
+
+/** The weights of a continuous distribution's atoms, and the cumulative hazard at the median of each. */
+const getGrid = lazily(() => {
+  const weights: number[] = [];
+  const hazards: number[] = [];
+  for (let left = 1; left > 0; ) {
+    const weight = left < LEAST_PROBABILITY ? left : Math.min(1 / MAX_SLICES, TAIL_STEP * left);
+    weights.push(weight);
+    hazards.push(-log(left - weight / 2));
+    left -= weight;
+  }
+  return { weights, hazards };
+});
 
 /** Pairs the slices of two terms like a Fibonacci lattice: the odd number nearest to `MAX_SLICES` / golden ratio. */
 const PAIRING_STRIDE = 1265;
 
-const tabulate = (at: (slice: number) => number): Float64Array => new Float64Array(MAX_SLICES).map((_, i) => at(i));
+/** Adds a narrower term to a wider one. Only the wider keeps its tail beyond the last slice. */
+function listAtomsOfSum({ terms }: SumDistribution): Atoms {
+  const [wide, narrow] = [...terms].sort((a, b) => b.variance - a.variance).map(sliceDistribution);
+  const added = narrow.getMeans(MAX_SLICES, null);
+  const { entries } = wide.ranking;
+  const seconds: number[] = [];
+  const weights: number[] = [];
+  for (let entry = 0, slice = 0, room = 1 / MAX_SLICES; entry < entries.length; entry += ENTRY_SIZE)
+    for (let left = entries[entry + ENTRY_WEIGHT]; left > 0; ) {
+      const weight = Math.min(left, room);
+      seconds.push(entries[entry + ENTRY_VALUE] + added[(slice * PAIRING_STRIDE) % MAX_SLICES]);
+      weights.push(weight);
+      left -= weight;
+      room -= weight;
+      if (room > 0) continue;
+      slice++;
+      room = 1 / MAX_SLICES;
+    }
+  return { seconds, weights };
+}
 
-const getFinestSlices = (distribution: Distribution): Float64Array => getSliceMeans(distribution).subarray(MAX_SLICES);
+function transform(distribution: Distribution, change: (seconds: number) => number): Atoms {
+  const { seconds, weights } = sliceDistribution(distribution).atoms;
+  return { seconds: seconds.map(change), weights };
+}
 
-/** Lists the median of each slice. Composite distributions are built from their parts, since inverting them is slow. */
-function listQuantiles(distribution: Distribution): Float64Array {
+/** Discretizes a distribution, and keeps its mean. A composite one is built from its parts, since inverting it is slow. */
+function listAtoms(distribution: Distribution): Atoms {
+  if (distribution.variance === 0) return { seconds: [distribution.mean], weights: [1] };
   switch (distribution.kind) {
     case "shifted": {
       const { by, distribution: unshifted } = distribution as ShiftedDistribution;
-      return getFinestSlices(unshifted).map((seconds) => seconds + by);
+      return transform(unshifted, (seconds) => seconds + by);
     }
     case "stretched": {
       const { factor, unscaled } = distribution as ScaledDistribution;
-      return getFinestSlices(unscaled).map((seconds) => seconds * factor);
+      return transform(unscaled, (seconds) => seconds * factor);
     }
-    case "sum": {
-      const [first, second] = (distribution as SumDistribution).terms.map(getFinestSlices);
-      return tabulate((i) => first[i] + second[(i * PAIRING_STRIDE) % MAX_SLICES]).sort();
+    case "sum":
+      return listAtomsOfSum(distribution as SumDistribution);
+    case "empirical": {
+      const { values } = distribution as EmpiricalDistribution;
+      return { seconds: values, weights: values.map(() => 1 / values.length) };
     }
     case "hyperexponential":
     case "mixture":
-      return mergeQuantiles((distribution as MixtureDistribution).parts);
-    default:
-      return tabulate((i) => distribution.inverseHazard(-log1p(-(i + 0.5) / MAX_SLICES)));
+      return (distribution as MixtureDistribution).parts.reduce<Atoms>(
+        (all, { weight, distribution: part }) => {
+          const { seconds, weights } = sliceDistribution(part).atoms;
+          return {
+            seconds: all.seconds.concat(seconds),
+            weights: all.weights.concat(weights.map((share) => share * weight)),
+          };
+        },
+        { seconds: [], weights: [] },
+      );
+    default: {
+      const { weights, hazards } = getGrid();
+      const medians = hazards.map((hazard) => distribution.inverseHazard(hazard));
+      const correction = distribution.mean / sumBy(medians, (seconds, i) => seconds * weights[i]);
+      return { seconds: medians.map((seconds) => seconds * correction), weights };
+    }
   }
 }
 
-function mergeQuantiles(parts: readonly MixtureComponent[]): Float64Array {
-  const queues = parts.map(({ weight, distribution }) => ({ weight, slices: getFinestSlices(distribution), next: 0 }));
-  let [passed, seconds] = [0, 0];
-  return tabulate((i) => {
-    while (passed < i + 0.5) {
-      const shortest = minBy(queues, ({ slices, next }) =>
-        next < MAX_SLICES ? slices[next] : Number.POSITIVE_INFINITY,
-      );
-      seconds = shortest.slices[shortest.next++];
-      passed += shortest.weight;
-    }
-    return seconds;
-  });
-}
+const sorter = new IndexSorter();
 
-function computeSliceMeans(distribution: Distribution): Float64Array {
-  const means = new Float64Array(2 * MAX_SLICES).fill(distribution.mean);
-  if (distribution.variance === 0) return means;
-  const finest = listQuantiles(distribution);
-  // Medians fall short of a long tail, so the last slice takes what the mean lacks.
-  const last = MAX_SLICES - 1;
-  finest[last] = Math.max(finest[last - 1], finest[last] + distribution.mean * MAX_SLICES - sum(finest));
-  means.set(finest, MAX_SLICES);
-  for (let i = last; i > 0; i--) means[i] = (means[2 * i] + means[2 * i + 1]) / 2;
-  return means;
+/** A distribution as a ranking, which remembers the slices of its bands. */
+class SlicedDistribution {
+  readonly atoms: Atoms;
+  readonly ranking: Ranking;
+  private readonly means = new Map<number, Float64Array>();
+
+  constructor(distribution: Distribution) {
+    this.atoms = listAtoms(distribution);
+    const { seconds, weights } = this.atoms;
+    sorter.reserveKeys(seconds.length).set(seconds);
+    const order = sorter.sort(seconds.length);
+    const entries = new Float64Array(seconds.length * ENTRY_SIZE);
+    for (let i = 0; i < seconds.length; i++) {
+      entries[i * ENTRY_SIZE + ENTRY_VALUE] = seconds[order[i]];
+      entries[i * ENTRY_SIZE + ENTRY_WEIGHT] = weights[order[i]];
+    }
+    this.ranking = new Ranking(entries, 0, entries.length, distribution.mean);
+  }
+
+  /** Returns the conditional means of the equally likely slices of a band, or of the whole distribution. */
+  getMeans(count: number, within: Band | null): Float64Array {
+    const band = within ?? this.ranking.whole;
+    const key = within ? (band.begin * this.ranking.entries.length + band.end) * MAX_SLICES + count : count;
+    let means = this.means.get(key);
+    if (!means) {
+      means = this.ranking.slice(band, count).means.slice(0, count);
+      this.means.set(key, means);
+    }
+    return means;
+  }
 }
 
 /** By parameters, because each design of a plan has its own copies of the same distributions. */
-const meansByParameters = new BoundedCache<Float64Array>();
+const slicedByParameters = new BoundedCache<SlicedDistribution>();
 
-/**
- * Returns the conditional means of a distribution's equally likely slices. For any power of two n up to `MAX_SLICES`,
- * the mean of slice i of n is at index n + i.
- */
-export const getSliceMeans: (distribution: Distribution) => Float64Array = memoize(
+export const sliceDistribution: (distribution: Distribution) => SlicedDistribution = memoize(
   (distribution: Distribution) =>
-    getOrCompute(meansByParameters, JSON.stringify(distribution), () => computeSliceMeans(distribution)),
+    getOrCompute(slicedByParameters, JSON.stringify(distribution), () => new SlicedDistribution(distribution)),
   new WeakMap(),
 );
-
-/** The spread within a last slice: its least value, its mean and the mean of its squares. */
-export interface SliceSpread {
-  readonly least: number;
-  readonly mean: number;
-  readonly meanSquare: number;
-}
-
-const spreadsByCount = memoize((_: Float64Array): SliceSpread[] => [], new WeakMap());
-
-/** Returns the spread within the last of `count` slices, which holds what the variance of the others lacks. */
-export function getLastSliceSpread(distribution: Distribution, count: number): SliceSpread {
-  const means = getSliceMeans(distribution);
-  const spreads = spreadsByCount(means);
-  if (spreads[count]) return spreads[count];
-  const end = 2 * MAX_SLICES - MAX_SLICES / count;
-  let squares = distribution.variance + distribution.mean * distribution.mean;
-  for (let i = MAX_SLICES; i < end; i++) squares -= (means[i] * means[i]) / MAX_SLICES;
-  spreads[count] = { least: count > 1 ? means[end - 1] : 0, mean: means[2 * count - 1], meanSquare: count * squares };
-  return spreads[count];
-}

@@ -28,7 +28,7 @@ export interface FigureScales {
   readonly eventRates: ArrayLike<number>;
 }
 
-/** The flows that wait to enter a state. */
+/** The flows that wait to enter a state. A visit takes them all; what still waits at the end is left out. */
 interface Arrivals {
   readonly state: EpisodeState;
   /** Roughly the seconds until the state is healthy again. */
@@ -71,6 +71,15 @@ function hasCloseRace({ timers, shortest }: EpisodeState): boolean {
   return contenders > 1;
 }
 
+/**
+ * The relative error of the time until the first of several lasting timers fires, by their number. Two resolutions share
+ * much of it. The values are about the largest errors against the closed form for parallel repairs.
+ */
+const OVERLAP_ERRORS = [0, 0, 0.01, 0.05, 0.15];
+
+const getOverlapError = ({ timers, lasting }: EpisodeState): number =>
+  lasting.length < timers.length ? 0 : OVERLAP_ERRORS[Math.min(lasting.length, OVERLAP_ERRORS.length - 1)];
+
 const listDurationsByKind = (): WeightedDurations[] => range(PLANNED_OUTAGE + 1).map(() => new WeightedDurations());
 
 /** Returns the rate of all incidents of the class that an incident kind belongs to. */
@@ -81,7 +90,11 @@ export function sumIncidentRateOfClass(eventRates: ArrayLike<number>, kind: numb
   return rate;
 }
 
-/** Follows the episodes that begin in one healthy state, until each is healthy again or too unlikely to matter. */
+/**
+ * Follows the episodes that begin in one healthy state, until each is healthy again or too unlikely to matter. No flow is
+ * lost: `rate` is the sum of `endRates` and `leftOutRate`, apart from the rare ends kept from a coarser expansion.
+ * README.md in this folder explains the weights.
+ */
 export class EpisodeExpansion {
   /** The share of time with each reward vector. */
   readonly timeShares = new Map<Float64Array, number>();
@@ -95,6 +108,8 @@ export class EpisodeExpansion {
   /** The rate of the flows that were left out, and the share of time that they could take. */
   leftOutRate = 0;
   leftOutShare = 0;
+  /** The error of the unavailability that is allowed for overlapping timers. */
+  overlapError = 0;
   /** How often a state was visited, which is proportional to the time that the expansion takes. */
   visits = 0;
   /** The rate of outages that follow another in the same episode. */
@@ -208,10 +223,11 @@ export class EpisodeExpansion {
     // However brief a race is, its winner may decide whether a long outage follows.
     const isRace = hasCloseRace(state);
     const weight = stake + this.getIncidentShare(state, rate) + (isRace ? RACE_WEIGHT * firstOrder : 0);
-    const { points } = this.resolution;
+    const { points, tolerance } = this.resolution;
     const least = isRace ? Math.sqrt(points) / 2 : MIN_POINTS;
     const count = Math.max(least, points * Math.sqrt(Math.min(1, weight)));
-    this.leave(new PointCloud(state, flows, rate, count), firstOrder / rate);
+    const budget = { points: count, downtimeScale: this.downtimeScale, tolerance };
+    this.leave(new PointCloud(state, flows, rate, budget), firstOrder / rate);
   }
 
   /** Counts the time that a cloud spends in its state, and sends it on through every exit. */
@@ -219,7 +235,9 @@ export class EpisodeExpansion {
     const { state, timeShare } = cloud;
     this.clouds.push(cloud);
     this.timeShares.set(state.rewards, (this.timeShares.get(state.rewards) ?? 0) + timeShare);
-    this.unavailability += timeShare * state.rewards[SERVICE_DOWN_SHARE_REWARD_INDEX];
+    const unavailability = timeShare * state.rewards[SERVICE_DOWN_SHARE_REWARD_INDEX];
+    this.unavailability += unavailability;
+    this.overlapError += unavailability * getOverlapError(state);
     this.endingRates = withRoom(this.endingRates, state.outages.length);
     for (let k = 0; k < state.timers.length; k++) {
       const rate = cloud.getTimerRate(k);

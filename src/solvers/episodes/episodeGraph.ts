@@ -31,12 +31,17 @@ export interface FailureClock extends Exit {
 /**
  * A world with its pending activities and open outages. A point in it has these coordinates: the remaining time of each
  * timer, and for each outage the negated seconds since it began and since it was declared. All fall as time passes.
+ *
+ * Equal worlds, up to the names of interchangeable members, are one object. A state does not depend on the resolution,
+ * and never changes except that its exits learn their transitions.
  */
 export interface EpisodeState {
   readonly index: number;
   /** The world's cells, followed by the clocks. */
   readonly packed: Int32Array;
   readonly timers: readonly Timer[];
+  /** The timers whose tails are resolved, by falling variance: the one that varies most, and those that come near it. */
+  readonly lasting: readonly number[];
   readonly failureClocks: readonly FailureClock[];
   readonly failureRate: number;
   readonly outages: readonly OpenOutage[];
@@ -52,7 +57,10 @@ export interface EpisodeState {
 /** In `Transition.sources`: the coordinate belongs to a timer that starts, or to an age that begins at 0. */
 export const NEW_COORDINATE = -1;
 
-/** One outcome of an activity. */
+/**
+ * One outcome of an activity. The probabilities of an exit's transitions add up to 1, and do not depend on the
+ * coordinates, since a handler sees only the world.
+ */
 export interface Transition {
   readonly probability: number;
   readonly to: EpisodeState;
@@ -69,6 +77,17 @@ export interface Transition {
 /** A further failure tends to fall into a long repair, so the time left can exceed the mean (the inspection paradox). */
 const estimateTimeLeft = (mean: number, variance: number): number =>
   variance > mean * mean ? (mean + variance / mean) / 2 : mean;
+
+/** A lasting timer has at least this share of the largest variance in its state: a tenth of the standard deviation. */
+const LASTING_VARIANCE_SHARE = 0.01;
+
+function listLastingTimers(timers: readonly Timer[]): number[] {
+  let least = 0;
+  for (const { variance } of timers) least = Math.max(least, LASTING_VARIANCE_SHARE * variance);
+  const lasting: number[] = [];
+  for (let k = 0; k < timers.length; k++) if (timers[k].variance > 0 && timers[k].variance >= least) lasting.push(k);
+  return lasting.length > 1 ? lasting.sort((a, b) => timers[b].variance - timers[a].variance) : lasting;
+}
 
 /** The states that a model passes through after failures. It grows on demand, since few of them matter. */
 export class EpisodeGraph {
@@ -209,6 +228,7 @@ export class EpisodeGraph {
       index,
       packed,
       timers,
+      lasting: listLastingTimers(timers),
       failureClocks,
       failureRate,
       outages,

@@ -1,4 +1,5 @@
-import { MAX_SLICES } from "./distributionSlices.js";
+/** The most equally likely slices into which a distribution is cut. */
+export const MAX_SLICES = 2048;
 
 /**
  * The generating vector of a rank-1 lattice for each power of two of points. Component by component, each stride

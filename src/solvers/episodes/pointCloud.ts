@@ -1,7 +1,6 @@
 import { expm1, log1p } from "../../kernel/math/deterministicMath.js";
 import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
-import type { SliceSpread } from "./distributionSlices.js";
-import { getLastSliceSpread, getSliceMeans } from "./distributionSlices.js";
+import { sliceDistribution } from "./distributionSlices.js";
 import type { WeightedDurations } from "./durationTable.js";
 import type { EpisodeState, Transition } from "./episodeGraph.js";
 import { NEW_COORDINATE } from "./episodeGraph.js";
@@ -9,11 +8,21 @@ import { EpisodeRefusalError } from "./episodeRefusal.js";
 import { IndexSorter } from "./indexSorter.js";
 import { getSlice, getStride, toSliceCount } from "./lattice.js";
 import { NumberArena } from "./numberArena.js";
+import { ENTRY_POINT, ENTRY_SIZE, ENTRY_VALUE, ENTRY_WEIGHT, Ranking } from "./ranking.js";
+import {
+  combineTimesLeft,
+  findStartedLastingTimer,
+  getRankingUnit,
+  listLeadingCoordinates,
+  type PointBudget,
+  type Stratum,
+  stratifyTail,
+} from "./strata.js";
 
 /** Stands for a failure in place of the index of a timer. */
 export const BY_FAILURE = -1;
 
-/** The part of a cloud that takes one transition. */
+/** The part of a cloud that takes one transition. Its rate is positive, so some point takes its exit. */
 export interface Flow {
   readonly cloud: PointCloud;
   /** The timer that fires, or `BY_FAILURE`. */
@@ -23,28 +32,12 @@ export interface Flow {
   readonly rate: number;
 }
 
-/** The points that take one exit, in the order of the mean value with which one coordinate leaves. */
-interface Ranking {
-  readonly exit: number;
-  readonly coordinate: number;
-  /** The offsets of its first and last entries in the arena. */
-  readonly first: number;
-  readonly last: number;
-}
-
 /** A point in the arena: its weight, its first timer, the wait for that, the chance of a failure before, its coordinates. */
 const WEIGHT = 0;
 const FIRST_TIMER = 1;
 const WAIT = 2;
 const FAILURE_CHANCE = 3;
 const COORDINATES = 4;
-
-/** An entry of a ranking: a point's offset and value, and the sums of weights and weighted values up to and with it. */
-const POINT = 0;
-const VALUE = 1;
-const WEIGHT_SUM = 2;
-const VALUE_SUM = 3;
-const ENTRY_SIZE = 4;
 
 /** Below this, four terms of the series for 1 − exp(−x) and for log(1 − x) give six digits. */
 const SMALL_HAZARD = 0.04;
@@ -58,12 +51,21 @@ const toHazard = (chance: number): number =>
 /** Timers that are due within this many seconds of each other differ only by rounding. */
 const TIE = 1e-9;
 
+/** The fractional parts of its multiples fill the unit interval evenly. */
+const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
+
+/** The strata of the current expansion so far. */
+let strataCount = 0;
 const arena = new NumberArena();
+const rankingArena = new NumberArena();
 const sorter = new IndexSorter();
 
 /**
  * Weighted points that stand for the joint distribution of a state's timers and ages on entry, and what becomes of each:
  * its first timer fires, unless a failure comes sooner. Failures are integrated exactly.
+ *
+ * The weights are rates per second, and add up to `rate`. So do the rates of its exits: those of its timers, and
+ * `timeShare` times the state's failure rate. Its points never change, and are valid until the next `start`.
  */
 export class PointCloud {
   /** The share of all time that is spent here. */
@@ -80,33 +82,34 @@ export class PointCloud {
   private readonly begin: number;
   private end: number;
   private readonly size: number;
-  private readonly rankings: Ranking[] = [];
+  private readonly rankings: { exit: number; coordinates: readonly number[]; ranking: Ranking }[] = [];
 
   /** Returns the single point of a healthy state that is entered at this rate. All earlier clouds become invalid. */
   static start(state: EpisodeState, rate: number): PointCloud {
     arena.clear();
-    return new PointCloud(state, [], rate, 1);
+    rankingArena.clear();
+    strataCount = 0;
+    return new PointCloud(state, [], rate, null);
   }
 
   /**
    * Merges the flows into a state. Each gets points in proportion to its rate, and at least one.
    * @param rate that of all flows.
+   * @param budget null for a healthy state, which has no flows.
    */
   constructor(
     readonly state: EpisodeState,
     readonly flows: readonly Flow[],
     readonly rate: number,
-    points: number,
+    budget: PointBudget | null,
   ) {
-    let capacity = 1;
-    for (const flow of flows) capacity += toSliceCount((flow.rate / rate) * points) + 1;
     this.size = COORDINATES + state.width;
     this.timerRates = arena.take(state.timers.length);
-    this.begin = this.end = arena.take(capacity * this.size);
-    if (flows.length > 0) this.merge(flows, rate, points);
+    this.begin = this.end = arena.take(0);
+    if (budget) this.merge(budget);
     else {
+      this.end = arena.take(this.size) + this.size;
       arena.numbers[this.begin + WEIGHT] = rate;
-      this.end += this.size;
     }
     this.timeShare = this.race();
     this.downtimeAhead = this.timeShare * state.rewards[SERVICE_DOWN_SHARE_REWARD_INDEX];
@@ -126,15 +129,10 @@ export class PointCloud {
     }
   }
 
-  private merge(flows: readonly Flow[], rate: number, points: number): void {
-    const tailed = findLongTailedTimer(this.state);
-    let largest = flows[0];
-    for (const flow of flows) {
-      const count = toSliceCount((flow.rate / rate) * points);
-      this.addPoints(flow, count);
-      this.resample(flow, count);
-      this.end += count * this.size;
-      if (tailed >= 0) this.splitTail(flow, count, tailed);
+  private merge(budget: PointBudget): void {
+    let largest = this.flows[0];
+    for (const flow of this.flows) {
+      this.addFlow(flow, budget);
       if (flow.rate > largest.rate) largest = flow;
     }
     for (const source of largest.cloud.startOrder) {
@@ -181,55 +179,87 @@ export class PointCloud {
     return timeShare;
   }
 
-  private getRanking(exit: number, coordinate: number): Ranking {
-    for (const known of this.rankings) if (known.exit === exit && known.coordinate === coordinate) return known;
-    const ranking = this.rank(exit, coordinate);
-    this.rankings.push(ranking);
+  /** Returns the mean time left, or the mean age, with which a point takes an exit. */
+  private getLeavingValue(point: number, exit: number, coordinate: number): number {
+    const { timers } = this.state;
+    const speed = coordinate < timers.length ? timers[coordinate].speed : 1;
+    return Math.abs(arena.numbers[point + COORDINATES + coordinate] - speed * this.getMeanWait(point, exit));
+  }
+
+  /** Returns the value by which a point is ranked. */
+  private getRankValue(point: number, exit: number, coordinates: readonly number[]): number {
+    let shortest = this.getLeavingValue(point, exit, coordinates[0]);
+    if (coordinates.length === 1) return shortest;
+    let longest = shortest;
+    for (let i = 1; i < coordinates.length; i++) {
+      const left = this.getLeavingValue(point, exit, coordinates[i]);
+      shortest = Math.min(shortest, left);
+      longest = Math.max(longest, left);
+    }
+    return combineTimesLeft(shortest, longest);
+  }
+
+  private getRanking(exit: number, coordinates: readonly number[]): Ranking {
+    for (const known of this.rankings)
+      if (known.exit === exit && areEqual(known.coordinates, coordinates)) return known.ranking;
+    const ranking = this.rank(exit, coordinates);
+    this.rankings.push({ exit, coordinates, ranking });
     return ranking;
   }
 
-  private rank(exit: number, coordinate: number): Ranking {
-    const {
-      begin,
-      size,
-      state: { timers },
-    } = this;
+  /** Ranks the points that take an exit. */
+  private rank(exit: number, coordinates: readonly number[]): Ranking {
+    const { begin, size } = this;
     const count = ((this.end - begin) / size) | 0;
-    const speed = coordinate < timers.length ? timers[coordinate].speed : 1;
-    const first = arena.take(count * ENTRY_SIZE);
-    const { numbers } = arena;
+    const first = rankingArena.take(count * ENTRY_SIZE);
+    const entries = rankingArena.numbers;
     const keys = sorter.reserveKeys(count);
-    for (let i = 0, point = begin; i < count; i++, point += size)
-      keys[i] = Math.abs(numbers[point + COORDINATES + coordinate] - speed * this.getMeanWait(point, exit));
+    for (let i = 0; i < count; i++) keys[i] = this.getRankValue(begin + i * size, exit, coordinates);
     const order = sorter.sort(count);
-    let last = first - ENTRY_SIZE;
-    let weightSum = 0;
-    let valueSum = 0;
+    let entry = first;
     for (let i = 0; i < count; i++) {
       const point = begin + order[i] * size;
       const weight = getExitWeight(point, exit);
       if (weight === 0) continue;
-      weightSum += weight;
-      valueSum += weight * keys[order[i]];
-      last += ENTRY_SIZE;
-      numbers[last + POINT] = point;
-      numbers[last + VALUE] = keys[order[i]];
-      numbers[last + WEIGHT_SUM] = weightSum;
-      numbers[last + VALUE_SUM] = valueSum;
+      entries[entry + ENTRY_POINT] = point;
+      entries[entry + ENTRY_VALUE] = keys[order[i]];
+      entries[entry + ENTRY_WEIGHT] = weight;
+      entry += ENTRY_SIZE;
     }
-    return { exit, coordinate, first, last };
+    return new Ranking(entries, first, entry, getRankingUnit(this.state, coordinates));
+  }
+
+  /** Adds the points of a flow, stratum by stratum. */
+  private addFlow(flow: Flow, budget: PointBudget): void {
+    const { timers, lasting } = this.state;
+    const { cloud: from, exit, transition, rate } = flow;
+    const leading = listLeadingCoordinates(transition);
+    const sources: number[] = [];
+    for (const k of leading) sources.push(transition.sources[k]);
+    const ranking = leading.length > 0 ? from.getRanking(exit, sources) : null;
+    const started = findStartedLastingTimer(transition);
+    const count = toSliceCount((rate / this.rate) * budget.points);
+    let strata: Stratum[] = [{ rate, count, continued: null, started: null }];
+    if (ranking && lasting.includes(leading[0])) strata = stratifyTail(strata, "continued", ranking, budget);
+    if (started !== undefined)
+      strata = stratifyTail(strata, "started", sliceDistribution(timers[started].distribution).ranking, budget);
+    for (const stratum of strata) {
+      arena.take(stratum.count * this.size);
+      this.addPoints(flow, stratum, started);
+      if (ranking) this.resample(flow, stratum, ranking, leading);
+      this.end += stratum.count * this.size;
+      strataCount++;
+    }
   }
 
   /**
-   * Writes the weights and the new coordinates of a flow's points. A timer that starts gets the means of all its slices,
-   * in an order that is independent of other coordinates.
+   * Writes the weights and the new coordinates of a stratum's points. A timer that starts gets the means of all its
+   * slices, in an order that is independent of other coordinates.
    */
-  private addPoints({ cloud: from, exit, rate, transition: { sources } }: Flow, count: number): void {
-    const {
-      end,
-      size,
-      state: { timers },
-    } = this;
+  private addPoints({ cloud: from, exit, transition: { sources } }: Flow, stratum: Stratum, started?: number): void {
+    const { end, size } = this;
+    const { timers } = this.state;
+    const { rate, count } = stratum;
     const { numbers } = arena;
     let dimension = from.dimensions + (exit === BY_FAILURE && from.state.width > 0 ? 1 : 0);
     for (let j = 0; j < count; j++) {
@@ -238,83 +268,55 @@ export class PointCloud {
     }
     for (let k = 0; k < timers.length; k++) {
       if (sources[k] !== NEW_COORDINATE) continue;
-      const means = getSliceMeans(timers[k].distribution);
+      const means = sliceDistribution(timers[k].distribution).getMeans(count, k === started ? stratum.started : null);
       const stride = getStride(count, dimension);
       if (timers[k].variance > 0) dimension++;
-      for (let j = 0; j < count; j++)
-        numbers[end + j * size + COORDINATES + k] = means[count + getSlice(j, stride, count)];
+      for (let j = 0; j < count; j++) numbers[end + j * size + COORDINATES + k] = means[getSlice(j, stride, count)];
     }
     this.dimensions = Math.max(this.dimensions, dimension);
   }
 
   /**
-   * Continues one point from each of `count` equally likely strata of a flow. The strata follow the running timer that
-   * varies most, which is scaled to its mean in the stratum, so that a long tail is neither lost nor doubled.
+   * Continues the median point of each slice of a stratum. Its leading timers are scaled to the mean of the slice, so that
+   * no time is lost or gained.
    */
-  private resample(flow: Flow, count: number): void {
-    const { cloud: from, exit, transition } = flow;
-    const leading = findLeadingCoordinate(transition);
-    if (leading < 0) return;
-    const { first, last } = from.getRanking(exit, transition.sources[leading]);
-    const {
-      end,
-      size,
-      state: { timers },
-    } = this;
+  private resample(flow: Flow, { count, continued }: Stratum, ranking: Ranking, leading: readonly number[]): void {
+    const { cloud: from, exit } = flow;
+    const { end, size } = this;
+    const { timers, lasting } = this.state;
     const { numbers } = arena;
-    const isScaled = leading < timers.length && timers[leading].variance > 0;
-    const stratum = numbers[last + WEIGHT_SUM] / count;
+    const { entries } = ranking;
+    const band = continued ?? ranking.whole;
+    const { means, medians } = ranking.slice(band, count);
+    const isScaled = leading[0] < timers.length && timers[leading[0]].variance > 0;
+    // Overlapping timers have many strata of one point. If each failed halfway, their overlap would be too long.
+    const isOverlap = lasting.length > 1;
+    const shift = isOverlap ? (strataCount * GOLDEN_RATIO) % 1 : 0.5;
     const stride = getStride(count, from.dimensions);
-    let entry = first;
-    let before = 0;
     let sampled = 0;
     for (let j = 0, into = end; j < count; j++, into += size) {
-      while (entry < last && numbers[entry + WEIGHT_SUM] < (j + 0.5) * stratum) entry += ENTRY_SIZE;
-      const point = numbers[entry + POINT] | 0;
+      const point = entries[medians[j] + ENTRY_POINT] | 0;
       const wait =
         exit === BY_FAILURE
-          ? toHazard(((getSlice(j, stride, count) + 0.5) / count) * numbers[point + FAILURE_CHANCE]) /
+          ? toHazard(((getSlice(j, stride, count) + shift) / count) * numbers[point + FAILURE_CHANCE]) /
             from.state.failureRate
           : numbers[point + WAIT];
       copyCoordinates(flow, point, into, wait);
       if (!isScaled) continue;
-      const value = numbers[entry + VALUE];
-      while (entry < last && numbers[entry + WEIGHT_SUM] < (j + 1) * stratum) entry += ENTRY_SIZE;
-      const upTo =
-        numbers[entry + VALUE_SUM] - (numbers[entry + WEIGHT_SUM] - (j + 1) * stratum) * numbers[entry + VALUE];
-      if (value > TIE) numbers[into + COORDINATES + leading] *= (upTo - before) / (stratum * value);
-      before = upTo;
-      sampled += numbers[into + COORDINATES + leading];
+      const value = entries[medians[j] + ENTRY_VALUE];
+      if (value > TIE)
+        for (let i = 0; i < leading.length; i++) numbers[into + COORDINATES + leading[i]] *= means[j] / value;
+      sampled += numbers[into + COORDINATES + leading[0]];
     }
+    if (exit !== BY_FAILURE || isOverlap || !(sampled > 0)) return;
     // A few points cannot pair every remaining time with every moment of failure, so their mean is corrected.
-    if (exit === BY_FAILURE && sampled > 0)
-      for (let j = 0; j < count; j++) numbers[end + j * size + COORDINATES + leading] *= before / (stratum * sampled);
-  }
-
-  /**
-   * Splits the point with a flow's longest timer in two, with the mean and the variance of the slice that it stands for.
-   * Downtime from a second failure grows with the square of a repair time, most of which can lie in that slice.
-   */
-  private splitTail({ cloud: from, exit, transition: { sources } }: Flow, count: number, timer: number): void {
-    const isNew = sources[timer] === NEW_COORDINATE;
-    const { least, mean, meanSquare } = isNew
-      ? getLastSliceSpread(this.state.timers[timer].distribution, count)
-      : measureLastStratum(from.getRanking(exit, sources[timer]), count);
-    const below = Math.min(0.5, 1 - least / mean);
-    const above = (meanSquare / (mean * mean) - 1) / below;
-    if (!(below > MIN_SPREAD && above > MIN_SPREAD && Number.isFinite(above))) return;
-    const { end: added, size } = this;
-    const { numbers } = arena;
-    let longest = added - size;
-    while (isNew && numbers[longest + COORDINATES + timer] !== mean) longest -= size;
-    for (let k = COORDINATES; k < size; k++) numbers[added + k] = numbers[longest + k];
-    numbers[longest + COORDINATES + timer] *= 1 - below;
-    numbers[added + COORDINATES + timer] *= 1 + above;
-    numbers[added + WEIGHT] = (numbers[longest + WEIGHT] * below) / (below + above);
-    numbers[longest + WEIGHT] -= numbers[added + WEIGHT];
-    this.end += size;
+    const correction = (count * band.valueSum) / (band.weight * sampled);
+    for (let j = 0; j < count; j++) numbers[end + j * size + COORDINATES + leading[0]] *= correction;
   }
 }
+
+const areEqual = (a: readonly number[], b: readonly number[]): boolean =>
+  a.length === b.length && a.every((value, i) => value === b[i]);
 
 function getExitWeight(point: number, exit: number): number {
   const { numbers } = arena;
@@ -332,46 +334,4 @@ function copyCoordinates({ cloud, transition: { sources } }: Flow, point: number
     numbers[into + COORDINATES + k] =
       numbers[point + COORDINATES + source] - (source < timers.length ? wait * timers[source].speed : wait);
   }
-}
-
-function measureLastStratum({ first, last }: Ranking, count: number): SliceSpread {
-  const { numbers } = arena;
-  const stratum = numbers[last + WEIGHT_SUM] / count;
-  const start = numbers[last + WEIGHT_SUM] - stratum;
-  let least = 0;
-  let mean = 0;
-  let meanSquare = 0;
-  for (let entry = last; entry >= first && numbers[entry + WEIGHT_SUM] > start; entry -= ENTRY_SIZE) {
-    const before = entry > first ? numbers[entry - ENTRY_SIZE + WEIGHT_SUM] : 0;
-    const share = (numbers[entry + WEIGHT_SUM] - Math.max(start, before)) / stratum;
-    least = numbers[entry + VALUE];
-    mean += share * least;
-    meanSquare += share * least * least;
-  }
-  return { least, mean, meanSquare };
-}
-
-/** A slice whose values differ by less than this share is not split. */
-const MIN_SPREAD = 1e-3;
-
-/** Returns the timer with the largest variance if its coefficient of variation is over 0.7, and otherwise −1. */
-function findLongTailedTimer({ timers }: EpisodeState): number {
-  if (timers.length === 0) return -1;
-  let widest = 0;
-  for (let k = 1; k < timers.length; k++) if (timers[k].variance > timers[widest].variance) widest = k;
-  const { mean, variance } = timers[widest];
-  return variance > (mean * mean) / 2 ? widest : -1;
-}
-
-/** Finds the continued timer with the largest variance, or else the oldest outage, or else any timer; −1 if all are new. */
-function findLeadingCoordinate({ to: { timers }, sources }: Transition): number {
-  let leading = -1;
-  let most = -1;
-  for (let k = 0; k < sources.length; k++) {
-    const variance = k < timers.length ? timers[k].variance : Number.MIN_VALUE;
-    if (sources[k] === NEW_COORDINATE || variance <= most) continue;
-    leading = k;
-    most = variance;
-  }
-  return leading;
 }

@@ -4,7 +4,6 @@ import type { Model } from "../../kernel/stochasticModel.js";
 import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import { solveByGthElimination } from "../markov/steadyState/gthElimination.js";
 import { ReplicationResultColumn } from "../simulation/observers/measurementSpec.js";
-import { MAX_SLICES } from "./distributionSlices.js";
 import type { DurationTable } from "./durationTable.js";
 import { buildDurationTable } from "./durationTable.js";
 import type { FigureScales, Resolution } from "./episodeExpansion.js";
@@ -13,6 +12,7 @@ import type { EpisodeState } from "./episodeGraph.js";
 import { EpisodeGraph } from "./episodeGraph.js";
 import type { EpisodeRefusal } from "./episodeRefusal.js";
 import { EpisodeRefusalError } from "./episodeRefusal.js";
+import { MAX_SLICES } from "./lattice.js";
 import { PLANNED_OUTAGE } from "./stepEnumerator.js";
 
 /** The steady state of a model at one resolution, as plain data. Rates are per second. */
@@ -32,6 +32,8 @@ export interface EpisodeFigures extends FigureScales {
   readonly leftOutRate: number;
   readonly leftOutEpisodes: number;
   readonly leftOutShare: number;
+  /** The error of the unavailability from overlapping repairs, which the difference of two resolutions does not show. */
+  readonly overlapError: number;
 }
 
 /** A model's figures at two resolutions, whose difference shows their error. */
@@ -50,7 +52,7 @@ const RESOLUTIONS = [
   { points: MAX_SLICES, tolerance: 2e-5, maxWork: 5e6 },
 ] as const;
 
-/** The largest relative error of the downtime that is accepted, and the largest that another resolution could cure. */
+/** The largest relative error of the downtime that is accepted, and the most left out that another resolution could cure. */
 const MAX_ERROR = 0.05;
 const MAX_CURABLE_ERROR = 0.5;
 
@@ -70,7 +72,7 @@ export function solveEpisodes(model: Model): EpisodeSolution | { readonly refusa
       const error = Math.abs(fine.unavailability - coarse.unavailability) + fine.leftOutShare;
       const scale = Math.max(fine.unavailability, NEGLIGIBLE_ERROR / MAX_ERROR);
       if (error <= MAX_ERROR * scale) return solution;
-      if (error > MAX_CURABLE_ERROR * scale) break;
+      if (fine.leftOutShare > MAX_CURABLE_ERROR * scale) break;
     }
     return { refusal: "precision" };
   } catch (error) {
@@ -193,6 +195,7 @@ function combineExpansions(
     leftOutRate: total(({ leftOutRate }) => leftOutRate),
     leftOutEpisodes: total(({ leftOutRate }) => leftOutRate) / total(({ rate }) => rate),
     leftOutShare: total(({ leftOutShare }) => leftOutShare),
+    overlapError: total(({ overlapError }) => overlapError),
   };
 }
 

@@ -1,8 +1,19 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { DAY, YEAR } from "../../../src/input/units/timeConstants.js";
+import { sum, sumBy } from "../../../src/kernel/collections.js";
+import { convolve } from "../../../src/kernel/distributions/composite/convolution.js";
+import { mixture } from "../../../src/kernel/distributions/composite/mixture.js";
+import { empirical } from "../../../src/kernel/distributions/empirical.js";
+import { lognormal } from "../../../src/kernel/distributions/lognormal.js";
+import { sliceDistribution } from "../../../src/solvers/episodes/distributionSlices.js";
+import { EpisodeExpansion } from "../../../src/solvers/episodes/episodeExpansion.js";
+import { EpisodeGraph } from "../../../src/solvers/episodes/episodeGraph.js";
 import { IndexSorter } from "../../../src/solvers/episodes/indexSorter.js";
 import { type EpisodeSolution, solveEpisodes } from "../../../src/solvers/episodes/solveEpisodes.js";
+import { ReplicationResultColumn } from "../../../src/solvers/simulation/observers/measurementSpec.js";
 import { buildCluster, listDisagreements, readEpisodeFigures, simulateLong } from "./longSimulations.js";
+import { writeQueueScenario } from "./repairQueueOracle.js";
 
 const buildPair = (mttr: string, failover: string, mtbf = "{exponential: 1y}") =>
   buildCluster(`architecture: active-passive
@@ -36,6 +47,48 @@ describe("the episode solver", () => {
     const first = solveEpisodes(model);
     solveEpisodes(buildPair("{exponential: 9d}", "{exponential: 1h}").design.model);
     expect(solveEpisodes(model)).toEqual(first);
+  });
+
+  it("gives the downtime of the worked episode in its notes", () => {
+    const { model } = buildCluster(writeQueueScenario({ nodes: 2, mtbf: YEAR, repair: { fixed: DAY } }))!.design;
+    expect(YEAR * (solveEpisodes(model) as EpisodeSolution).fine.unavailability).toBeCloseTo(305.6, 1);
+  });
+
+  it("loses no flow", () => {
+    const graph = new EpisodeGraph(buildPair("{lognormal: {mean: 2d, sigma: 2}}", "{exponential: 1min}").design.model);
+    const scales = { unavailability: 0, eventRates: new Float64Array(ReplicationResultColumn.REWARDS) };
+    const { rate, endRates, leftOutRate } = new EpisodeExpansion(
+      graph,
+      graph.first,
+      graph.first.failureRate,
+      { points: 256, tolerance: 2e-3 },
+      scales,
+    );
+    expect((sum([...endRates.values()]) + leftOutRate) / rate).toBeCloseTo(1, 12);
+  });
+
+  it("keeps the mean and the variance of a long tail, also within other distributions", () => {
+    const [long, short] = [lognormal({ mean: DAY, sigma: 2 }), lognormal({ mean: 3600, sigma: 1 })];
+    const rarelyLong = mixture({
+      parts: [
+        { weight: 1, distribution: short },
+        { weight: 1e-5, distribution: long },
+      ],
+    });
+    for (const distribution of [
+      long,
+      rarelyLong,
+      convolve(long, short),
+      convolve(rarelyLong, lognormal({ mean: 60, sigma: 1 })),
+      empirical({ values: [1, 2, DAY] }),
+    ]) {
+      const { seconds, weights } = sliceDistribution(distribution).atoms;
+      expect(sumBy(seconds, (t, i) => weights[i] * t) / distribution.mean).toBeCloseTo(1, 9);
+      expect(sumBy(seconds, (t, i) => weights[i] * (t - distribution.mean) ** 2) / distribution.variance).toBeCloseTo(
+        1,
+        2,
+      );
+    }
   });
 
   it("refuses components that age", () => {
