@@ -19,14 +19,15 @@ export const readSentShare = ({ needs }: Pick<DataFields, "needs">): number => 1
 export const readStatedLinkSpeed = ({ needs }: Pick<DataFields, "needs">): number | undefined =>
   needs?.data?.link && 8 * needs.data.link;
 
-const findMostLost = memoize(
-  (pattern: WritePattern) => memoize((capacity: number) => findLinkBacklog(pattern, capacity)?.mostLost ?? 0),
+const findLongestLag = memoize(
+  (pattern: WritePattern) =>
+    memoize((capacity: number) => Math.max(0, ...(findLinkBacklog(pattern, capacity)?.lags ?? []))),
   new WeakMap(),
 );
 
-/** Returns the seconds of writes that wait at the end of their peak, if the link is slower than that. */
+/** Returns the greatest age of the newest data that has crossed a link, while later writes wait for it. */
 export const findBacklog = ({ averageBitsPerSecond, utilization }: LinkLoad, speed: number): number =>
-  findMostLost(utilization.pattern)(speed / averageBitsPerSecond);
+  findLongestLag(utilization.pattern)(speed / averageBitsPerSecond);
 
 /** Whether the changes pile up without end. */
 export const isSaturated = ({ averageBitsPerSecond }: LinkLoad, speed: number): boolean =>

@@ -69,15 +69,14 @@ export function findMostWrites(pattern: WritePattern, window: number): number {
 export interface LinkBacklog {
   /** The age of the oldest write that waits, at each minute of the day. */
   readonly lags: readonly number[];
-  /** The longest stretch of writes that waits at any moment. */
-  readonly mostLost: number;
 }
 
 const MINUTES_PER_DAY = DAY / MINUTE;
 
 /**
  * Follows the writes that wait for a link, as a fluid queue. With writes at rate r for b seconds over a link of c < r, the
- * last b·(1 − c/r) seconds of them wait at the end. Returns undefined if the link carries the peak.
+ * last b·(1 − c/r) seconds of them wait at the end, and the very last arrives b·(r/c − 1) seconds late. Returns undefined
+ * if the link carries the peak.
  * @param capacity the speed of the link as a multiple of the average writes; above 1.
  */
 export function findLinkBacklog(pattern: WritePattern, capacity: number): LinkBacklog | undefined {
@@ -87,18 +86,16 @@ export function findLinkBacklog(pattern: WritePattern, capacity: number): LinkBa
   const ofSeason = MONTH * (1 - capacity / speed);
   const written = range(2 * MINUTES_PER_DAY + 1).map((minute) => sumWritesUntil(pattern, minute * MINUTE));
   const lags: number[] = [];
-  let [sent, oldest, mostLost] = [0, 0, 0];
+  let [sent, oldest] = [0, 0];
   for (let minute = 1; minute < written.length; minute++) {
     sent = Math.min(written[minute]!, sent + speed * MINUTE);
     while (oldest < minute && written[oldest + 1]! <= sent) oldest++;
     // The first day only leaves its queue to the second.
     if (minute <= MINUTES_PER_DAY) continue;
     const sentPart = oldest < minute ? (sent - written[oldest]!) / (written[oldest + 1]! - written[oldest]!) : 0;
-    const lag = ofSeason + (minute - oldest - sentPart) * MINUTE;
-    lags.push(lag);
-    if (written[minute]! > written[minute - 1]!) mostLost = Math.max(mostLost, lag);
+    lags.push(ofSeason + (minute - oldest - sentPart) * MINUTE);
   }
-  return { lags, mostLost };
+  return { lags };
 }
 
 /** How writes may use a link. */

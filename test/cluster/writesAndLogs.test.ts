@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { findLinkBacklog, findMostWrites } from "../../src/cluster/writePattern.js";
+import { findBacklog } from "../../src/cluster/linkLoad.js";
+import { concentrateWrites, findLinkBacklog, findMostWrites } from "../../src/cluster/writePattern.js";
 import { DAY, HOUR, MINUTE } from "../../src/input/units/timeConstants.js";
 import { chooseCandidate } from "../planner/planHelpers.js";
 import { listVms, planSite } from "../planner/recovery/recoveryHelpers.js";
@@ -37,20 +38,25 @@ describe("the lag that was measured behind a link that is 46% full", () => {
     expect(findLag({ replication: { ...queue, link: "150Mbit/s" } }).mean).toBeLessThan(1);
   });
 
-  test("is what a whole site loses at closing time", async () => {
+  test("is computed for closing time", () => {
+    const { lags } = findLinkBacklog(concentrateWrites(3), 100 / 46.3);
+    expect(findError(lags[8 * 60 - 1], MEASURED.lostAtClosing)).toBeLessThan(0.15);
+  });
+
+  test("grows until the last write has arrived, which is what a whole site can lose", async () => {
     const findLoss = async (link: string, more = {}) => {
       const overrides = { "recovery.strategy": "pilot-light", ...more };
       const plan = await planSite(listVms([["db", "1", 10]]).replace("Tier", "Notes"), undefined, overrides, { link });
       return plan.disasterRecovery.tiers[0].dataLoss;
     };
     const slow = await findLoss("100Mbit/s");
-    expect(findError(slow, MEASURED.lostAtClosing)).toBeLessThan(0.15);
+    expect(findError(slow, (0.463 * 24 - 8) * HOUR)).toBeLessThan(0.05);
     expect(await findLoss("100Mbit/s", { "needs.data.writePeak": "1" })).toBe(await findLoss("150Mbit/s"));
   });
 });
 
 describe("a pattern of writes", () => {
-  test("at rate r for b hours over a link of c leaves b(1 - c/r) hours waiting", () => {
+  test("at rate r for b hours over a link of c leaves b(1 - c/r) hours waiting, the last for b(r/c - 1)", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 1, max: 99 }), (hours, percent) => {
         const rate = 24 / hours;
@@ -61,7 +67,11 @@ describe("a pattern of writes", () => {
           { seconds: DAY - hours * HOUR, rate: 0 },
           { seconds: (hours * HOUR) / 2, rate },
         ];
-        expect(findLinkBacklog(pattern, capacity).mostLost).toBeCloseTo(hours * HOUR * (1 - capacity / rate), 3);
+        const { lags } = findLinkBacklog(pattern, capacity);
+        expect(lags[hours * 30 - 1]).toBeCloseTo(hours * HOUR * (1 - capacity / rate), 3);
+        // The last write waits longest. The queue is followed minute by minute.
+        const age = findBacklog({ averageBitsPerSecond: 1, sentBytes: 0, utilization: { max: 1, pattern } }, capacity);
+        expect(Math.abs(age - hours * HOUR * (rate / capacity - 1))).toBeLessThanOrEqual(60);
       }),
       { seed: 1, numRuns: 15 },
     );

@@ -74,7 +74,7 @@ export function planRecovery(subject: SiteLossSubject, lostPlace: LostPlace): Pl
   };
 }
 
-/** Returns the lag of a replica at the moment when most writes wait for its link. */
+/** Returns the lag of a replica at the moment when it is furthest behind on its link. */
 export const addLinkDelay = (lag: Distribution, delay: number | null | undefined): Distribution =>
   delay ? shiftDistribution({ by: delay, distribution: lag }) : lag;
 
