@@ -60,6 +60,7 @@ function findReason(key: string, scenario: Scenario): string | undefined {
     return "no data goes to another site (see --survive)";
   if (key === "needs.data.dailyChange" && scenario.needs?.data?.writeRate) return "the write rate sizes the link";
   if (stack) return undefined;
+  if (key === "needs.data.restoreRate") return "no modeled failure needs a restore from backup";
   if (key.endsWith("detection") && platform)
     return `the settings of ${formatPlatformName(platform.name)} determine the detection time (see hasim models platforms.${platform.name})`;
   if (key === "fencing.action" || key === "fencing.delay") return "no failover of a server here waits for it";

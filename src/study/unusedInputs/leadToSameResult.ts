@@ -82,7 +82,10 @@ const getResultComparison = memoize((base: ScenarioWithDesign) => {
       ...(scenario.environment.scope === "cluster" && { otherSpec: undefined }),
     };
     const result = buildRunResult({ ...scenario, environment }, design, measurement, SHORT_RUN);
-    return [result, result.warnings.map(({ code }) => code)];
+    // The restore rate is reported even if nothing is restored.
+    const recovery = result.disasterRecovery;
+    const disasterRecovery = { ...recovery, data: recovery?.data?.size };
+    return [{ ...result, disasterRecovery }, result.warnings.map(({ code }) => code)];
   });
 }, new WeakMap());
 
