@@ -204,6 +204,8 @@ export function explainNodeCount(result: CapacityPlanResult, namesFlag = true): 
   const growth = forGrowth ? ` Another ${forGrowth}.` : "";
   if (spares === 0) return `${load} There is no spare, so a failure or a reboot of any node is felt by users.${growth}`;
   if (spread === "own") return `${load} Each needs a cluster of ${formatNodes(nodes / serving)} for failover.${growth}`;
+  if (purchase?.basis === "waived" && nodes > need)
+    return `${load} The smallest ${result.architecture} cluster for that has ${formatNodes(nodes)}.${growth}`;
   const survivesZone = withoutZone !== null && nodes >= withoutZone;
   const lost = nodes - need;
   const cover = survivesZone

@@ -41,7 +41,10 @@ export interface EvaluatedSize extends ScenarioWithDesign {
   readonly changes: RawScenarioFields;
   /** The share of time in its result that the patching of nodes adds. */
   readonly patching?: number;
-  readonly result: Pick<RunResult, "perService" | "objectives" | "assessment" | "cost" | "rto" | "downtimeByPhase">;
+  readonly result: Pick<
+    RunResult,
+    "perService" | "objectives" | "assessment" | "cost" | "rto" | "downtimeByPhase" | "solver"
+  >;
 }
 
 /** Lists the causes of the environment that an evaluation has simulated. */

@@ -138,7 +138,7 @@ export function planCapacity(
   const result: CapacityPlanResult = {
     formatVersion: "1.0",
     scenario: base.title,
-    architecture: getCapacityPlanArchitectureName(context),
+    architecture: steps.at(-1)!.nodes === 1 ? now.scenario.architecture : getCapacityPlanArchitectureName(context),
     spread: sizes.spread,
     availability,
     unavailability: estimateSizeInScope(
@@ -149,6 +149,7 @@ export function planCapacity(
       assessSize(context, now, scope, isShared ? { ...load, demand: curve.now } : undefined, chosen.rule.spares > 0),
       affordable?.verdict,
     ),
+    ...(now.result.solver && { solver: now.result.solver }),
     ...(unmetScope && {
       outOfReach: {
         nodesInZones:

@@ -32,12 +32,12 @@ const RUN_OPTIONS = { ...DEFAULT_RUN_OPTIONS, maxEvents: 200_000, mttfEvents: 1_
 const unavailabilityTask = registerTaskFunction(
   "size",
   ({ scenario, design }: ScenarioWithDesign): EvaluatedSize["result"] => {
-    const { perService, objectives, assessment, cost, rto, downtimeByPhase } = evaluateDesign(
+    const { perService, objectives, assessment, cost, rto, downtimeByPhase, solver } = evaluateDesign(
       scenario,
       design,
       RUN_OPTIONS,
     );
-    return { perService, objectives, assessment, cost, rto, downtimeByPhase };
+    return { perService, objectives, assessment, cost, rto, downtimeByPhase, ...(solver && { solver }) };
   },
 );
 
@@ -97,6 +97,10 @@ export function createDesignSizingModel(
   const architecture = getCapacityPlanArchitectureName(context);
   const spread = findLoadSharingMode(context, architecture);
   if (typeof spread === "object") return { problems: [spread] };
+  // The default design takes two nodes. Unless it was asked for, one node is a single server.
+  const mayBeSingle =
+    context.document.architecture === undefined &&
+    (context.needs.constraints?.architectures?.includes(DEFAULT_ARCHITECTURE.name) ?? true);
   const build = (need: number, requested: number): SizingResult => {
     // A pool has at least one spare.
     const spares = spread === "pooled" ? Math.max(1, requested) : requested;
@@ -107,7 +111,13 @@ export function createDesignSizingModel(
     const isPlaced = zones !== undefined && spread !== "own";
     const { data } = spreadOverFailureDomains(unplaced, isPlaced ? { zones: `${zones}` } : {}, context.request.catalog);
     const { prices: _, ...placed } = data as RawScenarioFields;
-    const changes = { architecture, service, ...omitUndefined(placed) };
+    const isAlone = nodes === 1 && !isPlaced && mayBeSingle;
+    const pair = isAlone ? build(1, 1) : undefined;
+    const design =
+      pair && "scenario" in pair
+        ? { architecture: DEFAULT_ARCHITECTURE.name, state: pair.scenario.state, service: undefined }
+        : { architecture, service };
+    const changes = { ...design, ...omitUndefined(placed) };
     const result = resolveVariant(context, changes);
     return "problems" in result ? result : { ...result, copies, changes };
   };
