@@ -51,11 +51,13 @@ export const listPrunedCandidateNotes = (pruned: number): string[] =>
  * was specified.
  */
 export function describeNodeCountSearchLimit(
-  { request, base }: ParsedPlanRequest,
+  { request, base, needs }: ParsedPlanRequest,
   candidates: readonly PlanCandidate[],
 ): string | null {
   const max = Math.max(0, ...candidates.map(({ scenario }) => scenario.spec.nodes));
   if (request.overrides?.nodes !== undefined || max < 2) return null;
+  if (needs.constraints?.maxNodes !== undefined)
+    return `The search stopped at ${max} nodes; needs.constraints.maxNodes allows ${needs.constraints.maxNodes} in all.`;
   const { crews } = base.spec;
   const repaired =
     crews < max ? ` and wait for ${crews === 1 ? "the only technician" : `one of ${crews} technicians`}` : "";

@@ -121,8 +121,10 @@ function formatObstacle(
 ): string {
   const total = candidateSet.candidates.length;
   const worst = [...excludes].sort((a, b) => b.candidates - a.candidates)[0];
+  // The floor is that of the allowed designs. One that a constraint excludes may get below it.
+  const isFloorBeaten = relaxations.some(({ objective }) => !excludes.some((one) => one.objective === objective));
   const floor =
-    worst?.objective === "availability" && worst.candidates === total
+    worst?.objective === "availability" && worst.candidates === total && !isFloorBeaten
       ? (explainExternalDowntimeFloor(candidateSet, requirements) ??
         explainDowntimeFloor(expandPracticeVariants(candidateSet)))
       : "";
@@ -145,7 +147,7 @@ function explainDowntimeFloor({ candidates, evaluator }: CandidatesWithEvaluator
   const max = origins.reduce((worst, next) => (next.down > worst.down ? next : worst), { name: "", down: 0 });
   const share = max.down / origins.reduce((sum, { down }) => sum + down, Number.MIN_VALUE);
   if (share < 0.5 || modes.includes(max.name)) return "";
-  return `Even for the best option, ${formatPercent(share, 2)} of the downtime has one cause that more nodes do not reduce: ${camelCaseToWords(max.name)}.`;
+  return `Even for the best option, ${formatPercent(share, 2)} of the downtime has one cause: ${camelCaseToWords(max.name)}.`;
 }
 
 /** Says in a sentence how many candidates one objective excludes: "The RTO alone rules out 7 options." */
