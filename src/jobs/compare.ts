@@ -1,6 +1,7 @@
 // Compares designs: `hasim compare`, the library's `compare` and `compareStacks`, and the page's Compare tab.
 
 import { catchInputProblems, createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
+import { measureServerFailure } from "../planner/advice/recovery/serverFailure.js";
 import { meetsTargets } from "../results/assessmentSchema.js";
 import type { StackComparisonResult } from "../results/comparisonResultSchema.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
@@ -84,7 +85,12 @@ export function compareJob(
   const evaluate = keepSamples ? createCachingEvaluator(needsBadYears) : evaluateClusters;
   const compared = compareDesigns(contenders, solver, work, evaluate);
   const results = reportDroppedValues(contenders, compared.results);
-  const result = { formatVersion: "1.0", ...withRecommendation({ ...compared, results }) };
+  const purchases = compared.purchases.map((purchase) => {
+    const [query, { recovery }] = [contenders[purchase.design]!, purchase];
+    const serverFailure = recovery && isCluster(query) && measureServerFailure(query);
+    return serverFailure ? { ...purchase, recovery: { ...recovery, serverFailure } } : purchase;
+  });
+  const result = { formatVersion: "1.0", ...withRecommendation({ ...compared, results, purchases }) };
   const areTargetsMet = result.results.every(({ assessment }) => meetsTargets(assessment));
   return { kind: "comparison", result, areTargetsMet };
 }

@@ -9,6 +9,7 @@ import { defaultCountsField } from "./assumptionSchemas.js";
 import { comparedStackResultSchema } from "./comparableResult.js";
 import { disasterRecoverySchema } from "./disasterRecoverySchema.js";
 import { runResultSchema } from "./runResult.js";
+import { serverFailureSchema } from "./serverFailureSchema.js";
 
 const stateSchema = z.enum(["stateful", "stateless"]);
 
@@ -23,6 +24,7 @@ const recoverySchema = z.object({
     .nullable()
     .exactOptional()
     .describe("The same for the loss of the first site. Present if the nodes are in several sites."),
+  serverFailure: serverFailureSchema.exactOptional(),
   serverDataLoss: numberSchema
     .nullable()
     .exactOptional()
@@ -47,8 +49,11 @@ export const comparisonResultSchema = z.object({
     .nullable()
     .exactOptional()
     .describe(
-      "The design to take, by its name in purchases: the cheapest that meets its targets. Without targets, the one with the lowest total cost or, if downtime has no price, the cheapest that fails over. Of equally cheap designs, the one with less downtime. Null if none qualifies, or their costs do not compare. Absent before 0.6.0.",
+      "The design to take, by its name in purchases: the cheapest that meets its targets. Without targets, the one with the lowest total cost or, if downtime has no price, the cheapest that fails over. In both cases, a more expensive design must measurably reduce downtime. Of equally cheap designs, the one with less downtime. Null if none qualifies, or their costs do not compare. Absent before 0.6.0.",
     ),
+  passedOver: stringSchema
+    .exactOptional()
+    .describe("The design that would be recommended if it measurably reduced downtime for its higher price."),
   defaultCounts: defaultCountsField,
   differences: z
     .array(
@@ -99,6 +104,12 @@ export const comparisonResultSchema = z.object({
           .exactOptional()
           .describe("The nodes that must be up to carry its load, over all copies. Absent for a stack."),
         recovery: recoverySchema.exactOptional().describe("Its failover time and data loss. Absent for a stack."),
+        sharedCause: z
+          .object({ cause: stringSchema, share: numberSchema })
+          .exactOptional()
+          .describe(
+            "If failures of single nodes cause less than half of its downtime: the largest other key of downtimeByOrigin, and its share.",
+          ),
         limits: limitsSchema
           .exactOptional()
           .describe("What its availability target, its RTO for a server and its strictest RPO allow, in seconds."),

@@ -1,7 +1,7 @@
 // The designs of a comparison as rows, with their names and the costs by which they are ranked.
 
 import { findArchitecture } from "../architectures/registry.js";
-import type { DesignWithClusterCount, StackComparisonResult } from "./comparisonResultSchema.js";
+import type { DesignRecovery, DesignWithClusterCount, StackComparisonResult } from "./comparisonResultSchema.js";
 import type { NamedRunResult } from "./namedRunResults.js";
 import { formatDesignName, toNamedRunResults } from "./namedRunResults.js";
 
@@ -47,6 +47,10 @@ export const areDowntimesPriced = (designs: readonly ComparedDesign[]): boolean 
 
 export const hasFailover = ({ architecture }: ComparedDesign): boolean =>
   findArchitecture(architecture)?.strategy.startsWith("ha") ?? false;
+
+/** Returns the time of "A server fails". A training job, or a result of an earlier release, has only that of a drill. */
+export const getServerRecoveryTime = ({ serverFailure, failoverTime }: DesignRecovery): number | null =>
+  serverFailure ? serverFailure.recoveryTime : failoverTime;
 
 export const hasTargets = (designs: readonly ComparedDesign[]): boolean =>
   designs.some(({ objectives }) => objectives.length > 0);

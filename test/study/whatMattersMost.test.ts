@@ -111,7 +111,7 @@ describe("what matters most", { tags: "deep" }, () => {
 describe("a default screen", { tags: "deep" }, () => {
   it("says why an option of a plan misses a target that its cell seems to meet", async () =>
     expect(unwrap(await print("plan --rto node=15m,application=5s --prices cloud"))).toMatch(
-      /✗ [\dms ]+\* .*\* .*RTO of 5s for application failures is met in/,
+      /\ds; others ✗\* .*\* .*pplication failures take \d+s, over the RTO of 5s/,
     ));
 
   it("has the nines and the data loss of the main job, in under 110 words", async () => {

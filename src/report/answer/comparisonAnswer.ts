@@ -7,6 +7,7 @@ import type { ComparedDesign } from "../../results/comparisonRows.js";
 import {
   areDowntimesPriced,
   findRecommended,
+  hasTargets,
   listComparedDesigns,
   listNamedResults,
 } from "../../results/comparisonRows.js";
@@ -34,7 +35,7 @@ import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js
 import { type Block, type Inline, muted, paragraph } from "../format/document.js";
 import { capitalize, formatTargetName } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
-import { describePercentile, describeRecoveryOutcome } from "../format/recoveryPhrases.js";
+import { describePercentile, describeRecoveryOutcome, describeYearlyRecovery } from "../format/recoveryPhrases.js";
 import { buildColumnTable } from "../format/tableColumns.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { buildSloSections } from "../sloSections.js";
@@ -67,7 +68,7 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
           areDowntimesPriced(designs) &&
           "Your downtime cost is taken as that of all services together.",
       ),
-      ...essential(!comparison.unit.state && describeUnequalCapacity(designs)),
+      ...essential(comparison.unit.state ? contrastWithPlan(designs) : describeUnequalCapacity(designs)),
       // The table says which designs have no backup, or lose writes.
       ...listWarningCaveats(
         warnings.filter(({ code }) => !(hasRecovery && ["no-copy", "async-loses"].includes(code))),
@@ -110,7 +111,9 @@ function buildLegend(designs: readonly ComparedDesign[]): Block[] {
   const server = designs.every(({ purchase }) => purchase.recovery);
   const shares = server ? unique(designs.map(({ purchase }) => purchase.recovery!.share)) : [];
   return [
-    ...(server ? [describePercentile(...shares)] : []),
+    ...(server
+      ? [describeYearlyRecovery(designs[0]!.purchase.recovery!.serverFailure) ?? describePercentile(...shares)]
+      : []),
     ...explainHiddenMisses(designs, { server, site: designs.some(preparesForSiteLoss) }),
   ].map((text) => paragraph(muted(text), { indent: 2, hang: 2 }));
 }
@@ -126,6 +129,17 @@ function formatVerdict(design: ComparedDesign): Inline {
     design.objectives.filter(({ verdict }) => verdict === worst).map(({ name }) => formatTargetName(name)),
   );
   return [markVerdict(worst), worst === "met" ? "" : ` ${listSome(names, MAX_NAMED_TARGETS)}`];
+}
+
+/** Says why `plan` may choose or price otherwise, if it could be asked the same question. */
+function contrastWithPlan(designs: readonly ComparedDesign[]): string | undefined {
+  const isPriced = areDowntimesPriced(designs);
+  if (!hasTargets(designs) && !isPriced) return undefined;
+  const { assessment, purchase } = designs[0]!;
+  const weighsDowntime = isPriced || purchase.limits?.downtimePerYear !== undefined;
+  return weighsDowntime && assessment.scope === "cluster" && assessment.environment !== "none"
+    ? "plan differs: it counts site outages, adds safeguards and tunes each design."
+    : "plan differs: it adds safeguards such as backups, and tunes storage and support.";
 }
 
 /** Says what a lost site does to designs that are not meant to outlast it. */

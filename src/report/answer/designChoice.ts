@@ -14,6 +14,7 @@ import { findLowestDowntimeResult, getOverallVerdict, getServiceDowntime } from 
 import { relateDowntime } from "../../results/relateDowntime.js";
 import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { describeCostRatio, describeDowntimeAndCost, describeTargets } from "../comparison/conclusion.js";
+import { formatCauseLabel, formatWholePercent } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { qualifyPass } from "./downtimeByScope.js";
 
@@ -28,14 +29,33 @@ export function describeChoice(comparison: StackComparisonResult, choice: Compar
     (design) => getOverallVerdict(design) === "undecided" && (!getCost || getCost(design) < getCost(choice)),
   );
   const { services } = comparison.unit;
+  const passedOver = others.find(({ name }) => name === comparison.passedOver);
+  const reason = passedOver ? explainPassingOver(comparison, choice, passedOver) : explainChoice(designs, others);
   return flattenAndDropFalsy(
-    `Take ${choice.name}: ${services > 1 ? `for ${formatInteger(services)} services, ` : ""}${explainChoice(designs, others)}${qualifyPass(choice.assessment, nameOwnFailures([choice.source]))}.`,
-    choice.purchase.recovery?.serverDataLoss === null && "It has no backup, so a failed disk loses all its data.",
+    `Take ${choice.name}: ${services > 1 ? `for ${formatInteger(services)} services, ` : ""}${reason}${qualifyPass(choice.assessment, nameOwnFailures([choice.source]))}.`,
+    choice.purchase.recovery?.serverDataLoss === null &&
+      `${passedOver ? choice.name : "It"} has no backup, so a failed disk loses all its data.`,
+    passedOver && describeSharedCause(passedOver),
     open.length > 0
       ? `${joinWithAnd(open.map(({ name }) => name))} may be enough, but the result is inconclusive.`
-      : describeRival(comparison, choice, others),
+      : describeRival(
+          comparison,
+          choice,
+          others.filter((design) => design !== passedOver),
+        ),
   );
 }
+
+function explainPassingOver(comparison: StackComparisonResult, choice: ComparedDesign, other: ComparedDesign): string {
+  const [own, theirs] = [choice, other].map(({ purchase }) => purchase.cost.infrastructure);
+  return theirs > own
+    ? `${other.name} costs ${describeCostRatio(theirs, own)} to run, and ${relateDowntime(comparison, other, choice) === "more" ? "is down longer" : "does not measurably cut downtime"}`
+    : `it measurably cuts downtime, and ${other.name} does not`;
+}
+
+const describeSharedCause = ({ name, purchase: { sharedCause } }: ComparedDesign): string | undefined =>
+  sharedCause &&
+  `In ${name}, ${formatWholePercent(sharedCause.share)} of the downtime has a cause that its servers share: ${formatCauseLabel(sharedCause.cause)}.`;
 
 function explainChoice(designs: readonly ComparedDesign[], others: readonly ComparedDesign[]): string {
   const targets = designs.some(({ objectives }) => objectives.length > 1) ? "the targets" : "the target";
@@ -62,7 +82,14 @@ function describeRival(
   const isDearer = getCost(rival) > getCost(choice);
   if (relation === "less")
     return `${rival.name} cuts downtime from ${own} to ${theirs} a year, ${isDearer ? "but" : "and"} ${cost}.`;
-  if (relation === "more")
-    return `${rival.name} ${cost}, ${isDearer ? "and" : "but"} is down ${theirs} a year instead of ${own}.`;
-  return `${rival.name} ${cost}, ${relation === "matches" ? "for about the same downtime" : "with no significant difference in downtime"}.`;
+  const contrast =
+    relation === "more"
+      ? `${isDearer ? "and" : "but"} is down ${theirs} a year instead of ${own}`
+      : relation === "matches"
+        ? "for about the same downtime"
+        : "with no significant difference in downtime";
+  const addsServers = rival.purchase.nodes > choice.purchase.nodes && comparison.passedOver === undefined;
+  return flattenAndDropFalsy(`${rival.name} ${cost}, ${contrast}.`, addsServers && describeSharedCause(rival)).join(
+    " ",
+  );
 }

@@ -4,7 +4,7 @@ import { unique } from "../../kernel/collections.js";
 import { log } from "../../kernel/math/deterministicMath.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
-import { listComparedDesigns } from "../../results/comparisonRows.js";
+import { getServerRecoveryTime, listComparedDesigns } from "../../results/comparisonRows.js";
 import { getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
 import { describeResultCauses } from "../assessment/countedCauses.js";
 import { formatEstimatedAnnualCost, preparesForSiteLoss } from "../comparison/comparedDesigns.js";
@@ -76,9 +76,12 @@ const PANELS: readonly Panel[] = [
     objective: "rto",
     getFigure({ purchase: { recovery, limits } }, withSite) {
       if (!recovery) return undefined;
-      const { failoverTime, siteFailoverTime, disasterRecovery } = recovery;
+      const { siteFailoverTime, disasterRecovery } = recovery;
       const ofSite = siteFailoverTime === undefined && withSite ? disasterRecovery?.recoveryTime : siteFailoverTime;
-      return { ...buildFigure(failoverTime, ofSite, formatFailoverTime), limit: limits?.failoverTime };
+      return {
+        ...buildFigure(getServerRecoveryTime(recovery), ofSite, formatFailoverTime),
+        limit: limits?.failoverTime,
+      };
     },
   },
   {

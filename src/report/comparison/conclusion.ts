@@ -107,7 +107,12 @@ export function describeDowntimeAndCost(
   const isCheaperThan = (named: ComparedDesign) => getCost !== undefined && getCost(cheapest) < getCost(named);
   // Of two designs, the sentence that contrasts them already says which is cheaper.
   const comesFirst = designs.length > 2 && isCheaperThan(subject);
-  const title = isPriced ? "has the lowest total cost" : "is the cheapest design with failover";
+  const title =
+    comparison.passedOver !== undefined && !hasTargets(designs)
+      ? "is recommended"
+      : isPriced
+        ? "has the lowest total cost"
+        : "is the cheapest design with failover";
   const [first, ...rest] = flattenAndDropFalsy(
     comesFirst && `${cheapest.name} ${title}.`,
     comesFirst &&

@@ -1,6 +1,7 @@
 import { groupBy } from "../../kernel/collections.js";
 import type { ObjectiveRow } from "../../objectives/objectiveResultSchemas.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
+import { getServerRecoveryTime } from "../../results/comparisonRows.js";
 import { formatTargetName } from "../format/labels.js";
 import { showsMiss } from "../format/recoveryPhrases.js";
 import { nameByLostPlace } from "../format/verdictBlocks.js";
@@ -16,8 +17,9 @@ function isEvident({ name, lostPlace }: ObjectiveRow, { purchase }: ComparedDesi
   if (name === "availability") return true;
   if (!recovery || !shown.server) return false;
   if (lostPlace) return shown.site && lostPlace === recovery.disasterRecovery?.lostPlace;
-  const { failoverTime, serverDataLoss = 0 } = recovery;
-  if (name === "rto" || name === "rto node") return showsMiss(failoverTime, limits?.failoverTime ?? null);
+  const { serverDataLoss = 0 } = recovery;
+  if (name === "rto" || name === "rto node")
+    return showsMiss(getServerRecoveryTime(recovery), limits?.failoverTime ?? null);
   return name === "rpo" && showsMiss(serverDataLoss, limits?.dataLoss ?? null);
 }
 

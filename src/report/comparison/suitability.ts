@@ -8,9 +8,14 @@ import { formatPercent } from "../../input/units/fraction.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { CostOrder, DesignRecovery, StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
-import { listComparedDesigns } from "../../results/comparisonRows.js";
+import { getServerRecoveryTime, listComparedDesigns } from "../../results/comparisonRows.js";
 import { paragraph, type Section, table, titledSection } from "../format/document.js";
-import { formatRecovery, SERVER_FAILURE_TITLE, titleSiteLoss } from "../format/recoveryPhrases.js";
+import {
+  describeYearlyRecovery,
+  formatRecovery,
+  SERVER_FAILURE_TITLE,
+  titleSiteLoss,
+} from "../format/recoveryPhrases.js";
 import { buildColumnTable, createNameColumn, type TableColumn } from "../format/tableColumns.js";
 import { formatFailoverTime, formatWorstDataLoss } from "./recoveryLabels.js";
 
@@ -63,10 +68,12 @@ export function listRecoveryColumnsOfDesigns(
   // A result that an earlier release stored has only the time of a failover between sites.
   const formatSiteLoss = ({ disasterRecovery, siteFailoverTime }: DesignRecovery): string =>
     disasterRecovery ? formatRecovery(disasterRecovery) : formatFailoverTime(siteFailoverTime);
-  const formatServerLoss = ({ failoverTime, serverDataLoss = 0 }: DesignRecovery): string =>
-    serverDataLoss === null
-      ? `${formatFailoverTime(failoverTime)}, no backup`
-      : formatRecovery({ recoveryTime: failoverTime, dataLoss: serverDataLoss });
+  const formatServerLoss = (recovery: DesignRecovery): string => {
+    const [recoveryTime, { serverDataLoss: dataLoss = 0 }] = [getServerRecoveryTime(recovery), recovery];
+    return dataLoss === null
+      ? `${formatFailoverTime(recoveryTime)}, no backup`
+      : formatRecovery({ recoveryTime, dataLoss });
+  };
   const siteColumn: TableColumn<ComparedDesign> = [
     titleSiteLoss(places.length > 1 ? "site" : places[0]!),
     ({ purchase }) => formatSiteLoss(purchase.recovery!),
@@ -121,7 +128,10 @@ export function explainRecovery(designs: readonly ComparedDesign[]): string | un
     shares.map((one) => formatPercent(one)),
     "or",
   );
-  return `Times are until full service in ${share} of incidents, by repair or restore if there is no spare.`;
+  return (
+    describeYearlyRecovery(designs[0]!.purchase.recovery?.serverFailure) ??
+    `Times are until full service in ${share} of incidents, by repair or restore if there is no spare.`
+  );
 }
 
 type Workload = CostOrder["workloads"][number];

@@ -3,8 +3,9 @@
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { formatDataSize, formatLinkSpeed } from "../../input/format/numbers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
-import { formatPercentile } from "../../input/units/fraction.js";
+import { formatPercent, formatPercentile } from "../../input/units/fraction.js";
 import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
+import type { ServerFailure } from "../../results/serverFailureSchema.js";
 
 /** The time and the data that one kind of incident takes, in seconds. Null if the service or its data does not return. */
 interface RecoveryFigures {
@@ -21,6 +22,12 @@ export const titleSiteLoss = (place: LostPlace): string =>
 /** Says which percentile the times in a table are. */
 export const describePercentile = (...shares: number[]): string =>
   `Recovery times are ${shares.map(formatPercentile).join(" or ")}.`;
+
+/** Says what the time for a failed server means if the RTO is judged by years; otherwise undefined. */
+export const describeYearlyRecovery = (failure: ServerFailure | undefined): string | undefined =>
+  failure?.shareOfYears === undefined
+    ? undefined
+    : `In ${formatPercent(failure.shareOfYears)} of years, no failed server takes longer than shown.`;
 
 /** Whether a reader can see that a time, as a table rounds it, misses its limit. A time of null never ends. */
 export const showsMiss = (seconds: number | null, limit: number | null): boolean =>
@@ -74,6 +81,11 @@ export function describeRecoveryLink({ link, data, strategy }: DisasterRecovery)
 /** Says what becomes of the service and its data: "back in 2h 30m, loses 1s", "all data is lost". */
 export const describeRecoveryOutcome = (recovery: RecoveryFigures, share?: number): string =>
   `${recovery.dataLoss === null || recovery.recoveryTime === null ? "" : "back in "}${formatRecovery(recovery, share)}`;
+
+/** Says how long a failed server takes: "back in 50s (p90)". */
+export const describeServerRecovery = ({ recoveryTime, share, shareOfYears }: ServerFailure): string =>
+  describeRecoveryOutcome({ recoveryTime, dataLoss: 0 }, share) +
+  (shareOfYears === undefined ? "" : ` (the longest in ${formatPercent(shareOfYears)} of years)`);
 
 /** Says in sentences what happens when the site is lost. */
 export function describeSiteLoss(recovery: DisasterRecovery): string {

@@ -39,8 +39,14 @@ const formatLimits = ({ rto, rpo }: RecoveryTargets["siteLoss"]): string =>
 const missesOtherwise = (half: Half | undefined, { rto, rpo }: RecoveryTargets["serverFailure"]): boolean =>
   half?.verdict === "missed" && !showsMiss(half.recoveryTime, rto) && !showsMiss(half.dataLoss, rpo);
 
+const isWithin = (seconds: number | null, limit: number | null): boolean =>
+  seconds !== null && seconds <= (limit ?? seconds);
+
+/** Formats a recovery with its verdict. A miss that other failures cause is marked apart from these figures. */
 function formatHalf(half: Half | undefined, limits: RecoveryTargets["serverFailure"]): Inline {
   if (!half) return muted("–");
+  if (half.verdict === "missed" && isWithin(half.recoveryTime, limits.rto) && isWithin(half.dataLoss, limits.rpo))
+    return [`${formatRecovery(half)}; others `, markVerdict("missed"), "*"];
   const text = `${formatRecovery(half)}${missesOtherwise(half, limits) ? "*" : ""}`;
   return half.verdict ? [markVerdict(half.verdict), ` ${text}`] : text;
 }

@@ -37,6 +37,7 @@ import {
 import { findDesignLimits, measureDesignRecovery } from "./designRecovery.js";
 import type { ComparedEvaluation } from "./evaluateClusters.js";
 import { evaluateClusters } from "./evaluateClusters.js";
+import { findSharedCause } from "./sharedCause.js";
 
 /**
  * Compares each design with the first: clusters per service, and stacks end to end. Clusters simulated by plain Monte
@@ -97,10 +98,12 @@ export function compareDesigns(
       if (!isCluster(query) || "services" in result)
         return { ...evaluateIdenticalClusters(count, rows, outages), limits };
       const recovery = !count.alternative && measureDesignRecovery(query, result);
+      const sharedCause = findSharedCause(query.scenario, result);
       return {
         ...evaluateIdenticalClusters(count, rows, outages, sumCostSharedByCopies(query)),
         neededNodes: count.copies * countNeededNodes(query.design.model),
         ...(recovery && { recovery }),
+        ...(sharedCause && { sharedCause }),
         limits,
       };
     }),

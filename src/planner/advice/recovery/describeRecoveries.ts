@@ -1,19 +1,19 @@
-import type { DisruptionClass } from "../../../cluster/disruption/disruptionClass.js";
+import { formatDuration, formatRoughDuration } from "../../../input/units/duration.js";
 import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchemas.js";
 import { getRecoveryTargetForDisruption } from "../../../objectives/rtoRpoTargets.js";
+import { findShortestRto } from "../../../objectives/shortestRto.js";
 import { explainSiteLossVerdict } from "../../../objectives/siteLoss/judgeSiteLoss.js";
 import { listSiteLossTargets, withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
 import { combineVerdicts, listModeledDisruptionClasses } from "../../../objectives/verdict.js";
 import type { OptionRecoveries, RecoveryTargets } from "../../../results/planRecoverySchemas.js";
 import { findServerDataLoss } from "../../../study/serverDataLoss.js";
-import { getRecoveryShare } from "../../../study/siteLoss/assessSiteLoss.js";
 import { summarizeDisasterRecovery } from "../../../study/siteLoss/summarizeRecovery.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
 import { assessCandidate } from "../../judgment/assessCandidate.js";
 import { listSiteLossVerdicts } from "../../judgment/siteLossJudgment.js";
 import { type PlanRequirements, withOnlyObjective } from "../../request/planRequirements.js";
-import { findThresholdByBisection } from "../../search/candidateSet.js";
+import { describeServerFailure } from "./serverFailure.js";
 
 /** Describes both halves of an option: what happens when a server fails, and when the site is lost. */
 export function describeRecoveries(
@@ -23,11 +23,14 @@ export function describeRecoveries(
 ): OptionRecoveries {
   const afterLoss = (["rto", "rpo"] as const).flatMap((name) => listSiteLossVerdicts(candidate, name, requirements));
   const miss = afterLoss.find(({ isMet }) => !isMet);
+  const server = describeServerFailure(candidate, requirements.objectives.rto, (time, compliance) =>
+    evaluator.rtoCompliance(candidate, time, compliance),
+  );
   return {
     serverFailure: {
-      recoveryTime: findServerRecoveryTime(evaluator, candidate),
+      ...server,
       dataLoss: findServerDataLoss(candidate),
-      ...judgeClusterFailures(evaluator, candidate, requirements),
+      ...judgeClusterFailures(evaluator, candidate, requirements, server.recoveryTime),
     },
     disasterRecovery: {
       ...summarizeDisasterRecovery(candidate),
@@ -37,29 +40,34 @@ export function describeRecoveries(
   };
 }
 
-/** The classes of disruption in which one server stops. */
-const SERVER_CLASSES: readonly DisruptionClass[] = ["application", "node"];
-
-/** Finds the time within which the required share of a server's crashes, and of its hardware failures, are over. */
-function findServerRecoveryTime(evaluator: CandidateEvaluator, candidate: PlanCandidate): number | null {
-  const share = getRecoveryShare(candidate.scenario);
-  const classes = listModeledDisruptionClasses(candidate.design.model).filter((of) => SERVER_CLASSES.includes(of));
-  const isEnough = (seconds: number): boolean =>
-    classes.every((of) => {
-      const { mean, high } = evaluator.rtoCompliance(candidate, { of, seconds }, share);
-      // A simulation has no mean if all recoveries were on time, or none.
-      return (mean ?? Number(high === 1)) >= share;
-    });
-  return findThresholdByBisection(isEnough, MIN_RECOVERY_TIME)?.at ?? null;
+/** Names a class of failures other than a node's that takes longer than its RTO; undefined if there is none. */
+function explainSlowClass(
+  evaluator: CandidateEvaluator,
+  candidate: PlanCandidate,
+  { objectives: { rto } }: PlanRequirements,
+): string | undefined {
+  const {
+    scenario,
+    design: { model },
+  } = candidate;
+  for (const of of listModeledDisruptionClasses(model)) {
+    const limit = getRecoveryTargetForDisruption(rto, of);
+    if (limit === undefined || of === "node") continue;
+    const seconds = findShortestRto(model, [of], scenario.objectives, (time, compliance) =>
+      evaluator.rtoCompliance(candidate, time, compliance),
+    );
+    if (seconds !== null && seconds > limit)
+      return `${of} failures take ${formatRoughDuration(seconds)}, over the RTO of ${formatDuration(limit)}`;
+  }
+  return undefined;
 }
-
-const MIN_RECOVERY_TIME = 0.1;
 
 /** Judges the RTO and RPO for the cluster's own failures. The verdict is null if there is neither. */
 function judgeClusterFailures(
   evaluator: CandidateEvaluator,
   candidate: PlanCandidate,
   requirements: PlanRequirements,
+  recoveryTime: number | null,
 ): Pick<OptionRecoveries["serverFailure"], "verdict" | "missReason"> {
   const local = { ...requirements, objectives: withoutSiteLoss(requirements.objectives), dataLossCost: undefined };
   const assessments = (["rto", "rpo"] as const)
@@ -69,7 +77,12 @@ function judgeClusterFailures(
     ({ feasible, unclear }): ObjectiveVerdict => (feasible ? "met" : unclear ? "undecided" : "missed"),
   );
   const miss = assessments.flatMap(({ misses }) => misses).find(({ unclear }) => !unclear);
-  return { verdict: verdicts.length === 0 ? null : combineVerdicts(verdicts), ...(miss && { missReason: miss.text }) };
+  const isOtherClassLate =
+    miss?.objective === "rto" &&
+    recoveryTime !== null &&
+    recoveryTime <= (getRecoveryTargetForDisruption(local.objectives.rto, "node") ?? recoveryTime);
+  const missReason = (isOtherClassLate && explainSlowClass(evaluator, candidate, local)) || miss?.text;
+  return { verdict: verdicts.length === 0 ? null : combineVerdicts(verdicts), ...(missReason && { missReason }) };
 }
 
 /** Returns the RTO and RPO for a failed server, and for the widest loss that the targets cover. */
