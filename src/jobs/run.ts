@@ -2,6 +2,8 @@
 
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { currentTaskPool } from "../kernel/tasks/taskPool.js";
+import { getRecoveryTargetForDisruption } from "../objectives/rtoRpoTargets.js";
+import { measureServerFailure } from "../planner/advice/recovery/serverFailure.js";
 import { meetsTargets } from "../results/assessmentSchema.js";
 import type { RunResult } from "../results/runResult.js";
 import type { StackResult } from "../results/serviceStackResult.js";
@@ -10,7 +12,7 @@ import { isCluster } from "../study/compare/comparedScenario.js";
 import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
 import { evaluateDesign } from "../study/evaluateDesign.js";
 import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
-import { withShareOfRemainingTime } from "../study/method/solverRunOptions.js";
+import { isOutOfTime, withShareOfRemainingTime } from "../study/method/solverRunOptions.js";
 import { analyzeInputUncertainty } from "../study/presetUncertaintyAnalysis.js";
 import { addSloAssessment, addStackSloAssessment } from "../study/slo/addSloMetricsToResult.js";
 import type { ServiceStackWithDesigns } from "../study/stack/clusterDesignsAndDomains.js";
@@ -33,7 +35,7 @@ export interface RunRequest<Subject extends ComparedScenario = ComparedScenario>
 interface RunJobOptions {
   /** Also evaluates a cluster with its defaults at the ends of their ranges. The library does so only on request. */
   readonly varyDefaults?: boolean | undefined;
-  /** Leaves out the SLO, which the page's first estimates do not show. */
+  /** Leaves out the SLO and the time for a failed server, which the page's first estimates do not show. */
   readonly skipSlo?: boolean;
 }
 
@@ -84,8 +86,11 @@ function runCluster(
   // With --shard, the evaluation ends the command once it has divided its runs. If it had too few to divide, this does.
   currentTaskPool.runShard?.([]);
   const evaluated = reportDroppedValues([subject], [measured])[0]!;
+  const hasServerRto = getRecoveryTargetForDisruption(subject.scenario.objectives.rto, "node") !== undefined;
+  const serverFailure = !skipSlo && hasServerRto && !isOutOfTime(solver) && measureServerFailure(subject);
   const result = {
     ...(assessesSlo ? addSloAssessment(evaluated, subject, leaveTimeIf(varyDefaults)) : evaluated),
+    ...(serverFailure && { serverFailure }),
     ...(variants && analyzeInputUncertainty(variants, evaluated, solver)),
   };
   return { kind: "result", result, areTargetsMet: meetsTargets(result.assessment) };

@@ -21,6 +21,7 @@ import { disasterRecoverySchema, siteLossCostField } from "./disasterRecoverySch
 import { gpuJobSchema } from "./gpuJobSchema.js";
 import { modelVsHistorySchema } from "./outageHistoryFitResult.js";
 import { productionDowntimeForecastSchema } from "./productionForecastSchema.js";
+import { serverFailureSchema } from "./serverFailureSchema.js";
 import { sloResultSchema } from "./sloResultSchema.js";
 import { whatMattersMostSchema } from "./whatMattersMostSchema.js";
 
@@ -125,6 +126,9 @@ export const runResultSchema = z
     ...leadingMetrics,
     rto: rtoResultSchema.nullable(),
     rpo: rpoResultSchema.nullable(),
+    serverFailure: serverFailureSchema
+      .exactOptional()
+      .describe("From run, with an RTO for nodes: the time that compare and plan show too."),
     dataThreats: dataThreatsSchema.exactOptional(),
     promise: z
       .object({ rto95: numberSchema.nullable(), rto99: numberSchema.nullable() })

@@ -14,7 +14,7 @@ import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js
 import { type Inline, table } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
-import { describeRecoveryOutcome } from "../format/recoveryPhrases.js";
+import { describeRecoveryOutcome, describeServerRecovery, SERVER_FAILURE_TITLE } from "../format/recoveryPhrases.js";
 import { describeSloVerdict, findEnclosure } from "../run/conclusion.js";
 import { describeWorstDataLoss, losesNoData } from "../run/dataLossPhrases.js";
 import { describeTotalDataLossRisk } from "../run/dataThreatsText.js";
@@ -146,6 +146,7 @@ function listFactRows(result: RunResult): FactRow[] {
       namePlannedDowntime(result),
       isInformativeEstimate(planned) && `${POINT_FORMATTERS.secondsPerYear(planned)} of planned downtime`,
     ],
+    [SERVER_FAILURE_TITLE, result.serverFailure && describeServerRecovery(result.serverFailure)],
     ["Failed requests", describeFailedRequests(result)],
     ["Data loss", describeWorstDataLoss(result)],
     ...(recovery

@@ -5,16 +5,15 @@ import {
   type DisruptionClass,
   disruptionClassIndex,
 } from "../../cluster/disruption/disruptionClass.js";
-import { YEAR } from "../../input/units/timeConstants.js";
-import { bisect, geometricMean } from "../../kernel/math/bisection.js";
 import { memoize } from "../../kernel/memoize.js";
 import { EpisodeRecoveries } from "../../metrics/episodeEstimates.js";
-import { computeClientReroutingCompliance } from "../../objectives/reroutingRtoCompliance.js";
+import { findShortestRto } from "../../objectives/shortestRto.js";
 import { sketchRecoveries } from "../../solvers/episodes/solveEpisodes.js";
 import { measureFailoverTime, measureSiteFailoverTime } from "../compare/designRecovery.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
 import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "../forecast/removeEnvironmentOutages.js";
 import { hasLargeStateVector } from "../method/stateSpaceSize.js";
+import { recallOrSolveEpisodes } from "../recentEpisodes.js";
 
 /**
  * Creates a function that estimates the shortest RTO that a variant of a scenario meets, or returns null. It follows
@@ -26,34 +25,35 @@ export function createRecoveryTimeEstimator(
   of: DisruptionClass | undefined,
 ): (query: ScenarioWithDesign) => number | null {
   if (hasLargeStateVector(baseline.design.model)) return () => null;
-  const solve = memoize((query: ScenarioWithDesign) => solveRecoveryTime(query, of), new WeakMap());
-  return (query) => (solve(baseline) === null ? drillRecoveryTime(query, of) : solve(query));
+  const sketch = memoize((query: ScenarioWithDesign) => solveRecoveryTime(query, of, sketchRecoveries), new WeakMap());
+  // The baseline's time is shown beside its verdict, so it is solved as fully as in a plan.
+  const solveFully = memoize(
+    (query: ScenarioWithDesign) => solveRecoveryTime(query, of, recallOrSolveEpisodes) ?? sketch(query),
+  );
+  return (query) => {
+    if (sketch(baseline) === null) return drillRecoveryTime(query, of);
+    return sketch(query) === sketch(baseline) ? solveFully(baseline) : sketch(query);
+  };
 }
 
-const SHORTEST_TIME = 0.001;
-/** Enough for a precision of 0.04% between a millisecond and a year. */
-const BISECTION_STEPS = 16;
-
-function solveRecoveryTime({ scenario, design }: ScenarioWithDesign, of: DisruptionClass | undefined): number | null {
+function solveRecoveryTime(
+  { scenario, design }: ScenarioWithDesign,
+  of: DisruptionClass | undefined,
+  solve: typeof sketchRecoveries | typeof recallOrSolveEpisodes,
+): number | null {
   const { architecture, objectives } = scenario;
-  const { compliance, rtoFrom } = objectives;
   const { model } = rtoAndRpoExcludeEnvironment(scenario)
     ? buildClusterDesign(architecture, withoutHostingEnvironment(scenario).spec)
     : design;
-  const solution = sketchRecoveries(model);
-  if (!solution) return null;
-  const recoveries = new EpisodeRecoveries(solution, model.services.count, rtoFrom);
-  const classes = (of ? [of] : DISRUPTION_CLASSES).map(disruptionClassIndex);
-  const isMet = (seconds: number): boolean =>
-    typeof compliance === "number"
-      ? classes.every((one) => (recoveries.estimateCompliance([one], () => seconds)?.mean ?? 1) >= compliance) &&
-        computeClientReroutingCompliance(model, { ...(of && { of }), seconds }, objectives).every(
-          ({ onTime }) => onTime >= compliance,
-        )
-      : recoveries.estimateViolations(classes, () => seconds).yearWithout.mean! >= compliance.years;
-  if (isMet(SHORTEST_TIME)) return 0;
-  if (!isMet(YEAR)) return null;
-  return bisect([SHORTEST_TIME, YEAR], isMet, { midpoint: geometricMean, maxSteps: BISECTION_STEPS }).high;
+  const solution = solve(model);
+  if (!solution || "refusal" in solution) return null;
+  const recoveries = new EpisodeRecoveries(solution, model.services.count, objectives.rtoFrom);
+  return findShortestRto(model, of ? [of] : DISRUPTION_CLASSES, objectives, (time, compliance) => {
+    const classes = [disruptionClassIndex(time.of)];
+    return typeof compliance === "number"
+      ? recoveries.estimateCompliance(classes, () => time.seconds)
+      : recoveries.estimateViolations(classes, () => time.seconds).yearWithout;
+  });
 }
 
 /** Variants share their random numbers, so few trials rank them. */
