@@ -72,6 +72,14 @@ test.each([KNOWN_QUEUES[1]!, ...sampleQueues(selectCount(2, 12), 3)])(
   },
 );
 
+test("a plain simulation of a pool allows for the wait for its last host", () => {
+  const queue = KNOWN_QUEUES[0]!;
+  const { environment, state: _, ...host } = parse(writeQueueInputs(queue));
+  const pooled = { pools: { p: { hosts: queue.nodes, ...host } }, services: { app: { pool: "p" } } };
+  const { unavailability } = stack({ environment, stack: pooled }, {}, { method: "crude", replications: 300 });
+  expect(unavailability.high).toBeGreaterThan(computeExactDowntime(queue) / YEAR);
+});
+
 test("capacity buys enough nodes for the repair queue", () => {
   const queue = KNOWN_QUEUES[1]!;
   const downtime = (nodes: number) => YEAR * solveRepairQueue({ ...queue, nodes })[nodes]!;

@@ -10,6 +10,27 @@ export interface PredictedOutages {
   readonly serviceShare: number;
 }
 
+export const scaleRates = (outages: readonly PredictedOutages[], factor: number): PredictedOutages[] =>
+  outages.map((outage) => ({ ...outage, perSecond: factor * outage.perSecond }));
+
+/** Doubles the rate of overlaps, for aging, several crews, cascades and whatever else their closed forms simplify. */
+export const withOverlapMargin = (outages: readonly PredictedOutages[]): PredictedOutages[] => scaleRates(outages, 2);
+
+/** E[X²]/E[X]² of an exponential distribution, with room for the error of quadrature. */
+const MAX_NARROW_MOMENT = 2.1;
+
+/**
+ * Gives the outages of one cause their mean length if they vary no more than exponential ones. The usual confidence
+ * interval covers such a tail, so counting it again would make that too wide.
+ */
+export function mergeIfNarrow(outages: PredictedOutages[]): PredictedOutages[] {
+  const perSecond = sumBy(outages, (one) => one.perSecond);
+  const down = sumBy(outages, (one) => one.perSecond * one.seconds);
+  const squares = sumBy(outages, (one) => one.perSecond * one.seconds * one.seconds);
+  const isNarrow = squares * perSecond < MAX_NARROW_MOMENT * down * down;
+  return isNarrow ? [{ ...outages[0]!, perSecond, seconds: down / perSecond }] : outages;
+}
+
 /** Identical machines that fail and wait for crews. */
 export interface RepairQueue {
   readonly machines: number;
@@ -71,9 +92,11 @@ export function predictOverlappingRepairs(queue: RepairQueue): PredictedOutages[
     return { weight: probability * reached, seconds: seconds * Math.max(reached, 2 / (further + 2)) };
   });
   const total = sumBy(outages, ({ weight, seconds }) => weight * seconds);
-  return outages
-    .filter(({ weight, seconds }) => weight * seconds > 0)
-    .map(({ weight, seconds }) => ({ perSecond: (unavailability * weight) / total, seconds, serviceShare }));
+  return mergeIfNarrow(
+    outages
+      .filter(({ weight, seconds }) => weight * seconds > 0)
+      .map(({ weight, seconds }) => ({ perSecond: (unavailability * weight) / total, seconds, serviceShare })),
+  );
 }
 
 /** Returns the time until the first of one new repair and `busy` − 1 running ones ends, rounded up to a repair time. */

@@ -14,15 +14,19 @@ import {
   solveMachineRepair,
 } from "../../kernel/math/machineRepair.js";
 import { memoize } from "../../kernel/memoize.js";
-import { type PredictedOutages, predictOverlappingRepairs, type RepairQueue } from "./overlappingRepairs.js";
+import {
+  mergeIfNarrow,
+  type PredictedOutages,
+  predictOverlappingRepairs,
+  type RepairQueue,
+  scaleRates,
+  withOverlapMargin,
+} from "./overlappingRepairs.js";
 
 /*
  * Closed forms for the long outages of a cluster. They only size the allowance for what a sample may lack, and never
  * become a result, so they simplify toward more downtime.
  */
-
-/** The margin on the rate of overlaps, for aging, several crews, cascades and whatever else their closed forms simplify. */
-const OVERLAP_MARGIN = 2;
 
 /** One failure mode, as it takes the average node out of service. */
 interface NodeLoss {
@@ -38,12 +42,9 @@ const getPoints = memoize(
 );
 
 const toOutages = (rate: number, lengths: Quadrature, serviceShare = 1): PredictedOutages[] =>
-  lengths.map(({ probability, seconds }) => ({ perSecond: rate * probability, seconds, serviceShare }));
+  mergeIfNarrow(lengths.map(({ probability, seconds }) => ({ perSecond: rate * probability, seconds, serviceShare })));
 
 const lasting = (seconds: number): Quadrature => [{ probability: 1, seconds }];
-
-const scaleRates = (outages: readonly PredictedOutages[], factor: number): PredictedOutages[] =>
-  outages.map((outage) => ({ ...outage, perSecond: factor * outage.perSecond }));
 
 /** Predicts the outages in which a service waits for the repair of a single node. */
 export function predictSingleRepairOutages(cluster: CompiledCluster): PredictedOutages[] {
@@ -64,7 +65,7 @@ export function predictOverlapOutages(cluster: CompiledCluster): PredictedOutage
     ...predictWitnessOverlaps(cluster),
     ...predictStorageLosses(cluster.config),
   ];
-  return scaleRates(overlaps, OVERLAP_MARGIN);
+  return withOverlapMargin(overlaps);
 }
 
 /** Counts the nodes that may be down at peak load without an outage, given capacity and quorum. */

@@ -1,6 +1,7 @@
 import { isClusterModel } from "../../cluster/clusterModel.js";
 import type { CompiledCluster } from "../../cluster/compiledCluster.js";
 import { isMultiServiceModel } from "../../cluster/stack/multiServiceModel.js";
+import { isPoolModel, type PoolModel } from "../../cluster/stack/pools/poolModel.js";
 import { sumBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInterval.js";
@@ -13,6 +14,7 @@ import {
   predictSharedCauses,
   predictSingleRepairOutages,
 } from "./predictClusterOutages.js";
+import { predictPoolOutages } from "./predictPoolOutages.js";
 
 /** The unavailability that a sample may lack: of the whole system, and of the average service. */
 export interface UnseenDowntime {
@@ -20,13 +22,16 @@ export interface UnseenDowntime {
   readonly perService: number;
 }
 
-/** Lists a model's outages, longest first. A stack is taken to need all its clusters. */
+/** Lists a model's outages, longest first. A stack is taken to need all its clusters and pools. */
 function createOutageLister(
   predict: (cluster: CompiledCluster) => PredictedOutages[],
+  predictPool: (pool: PoolModel) => PredictedOutages[] = () => [],
 ): (model: Model) => readonly PredictedOutages[] {
   const list = memoize((model: Model): readonly PredictedOutages[] => {
     const members = isMultiServiceModel(model) ? model.members : [];
-    return (isClusterModel(model) ? predict(model.cluster) : members.flatMap(list))
+    return (
+      isClusterModel(model) ? predict(model.cluster) : isPoolModel(model) ? predictPool(model) : members.flatMap(list)
+    )
       .filter(({ perSecond, seconds }) => perSecond > 0 && Number.isFinite(perSecond * seconds))
       .sort((a, b) => b.seconds - a.seconds);
   }, new WeakMap());
@@ -42,12 +47,15 @@ export const boundOverlapDowntime = (model: Model): number =>
 
 /** The outages that each kind of simulation samples only at their natural rate. */
 const UNFORCED_OUTAGES = {
-  "monte-carlo": createOutageLister((cluster) => [
-    ...predictSingleRepairOutages(cluster),
-    ...getOverlapOutages(cluster),
-    ...predictFailedFailovers(cluster),
-    ...predictSharedCauses(cluster),
-  ]),
+  "monte-carlo": createOutageLister(
+    (cluster) => [
+      ...predictSingleRepairOutages(cluster),
+      ...getOverlapOutages(cluster),
+      ...predictFailedFailovers(cluster),
+      ...predictSharedCauses(cluster),
+    ],
+    predictPoolOutages,
+  ),
   "rare-event": createOutageLister(predictSingleRepairOutages),
 };
 

@@ -1,6 +1,6 @@
 import { range, sumBy, unique } from "../../../kernel/collections.js";
 import { exponential } from "../../../kernel/distributions/exponential.js";
-import type { ActivityOrChoiceKind } from "../../../kernel/stochasticModel.js";
+import type { ActivityOrChoiceKind, Model } from "../../../kernel/stochasticModel.js";
 import { createWorldStateLayout, getStateFieldView } from "../../../kernel/worldStateLayout.js";
 import type { FailureDomainList } from "../../failureDomains/failureDomainSpec.js";
 import type { ServiceGroupModel } from "../concatenateServiceModels.js";
@@ -27,6 +27,14 @@ const ACTIVITIES: readonly ActivityOrChoiceKind[] = [
   { name: "replicaRestarted", group: REPLICA, reaction: true },
 ];
 
+/** The model of a pool, with what it was built from. */
+export interface PoolModel extends ServiceGroupModel<PoolWorld> {
+  readonly pool: HostPool;
+  readonly failures: PoolFailures;
+}
+
+export const isPoolModel = (model: Model): model is PoolModel => "pool" in model;
+
 /**
  * Builds the model of a pool and the services on it.
  * @param byWorkload the failures with each workload's own restart settings. Equal ones share one object.
@@ -42,7 +50,7 @@ export function buildPoolModel(
   members: readonly number[],
   domains: FailureDomainList,
   observed?: number,
-): ServiceGroupModel<PoolWorld> {
+): PoolModel {
   const scheduler = getPoolScheduler(pool);
   const replicas = scheduler.home.length;
   const profiles = unique([failures, ...byWorkload]);
@@ -77,6 +85,8 @@ export function buildPoolModel(
   const rotations = alike.map(() => 1 / alike.length);
   const isContiguous = members.length === pool.workloads.length && members.at(-1)! - members[0]! === members.length - 1;
   return {
+    pool,
+    failures,
     layout,
     activities: ACTIVITIES,
     choices: [
