@@ -2,6 +2,7 @@ import { z } from "zod";
 import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 import { verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { disasterRecoverySchema } from "./disasterRecoverySchema.js";
+import { serverFailureSchema } from "./serverFailureSchema.js";
 
 const verdict = verdictSchema.nullable().describe("On the RTO and RPO together; null if neither covers it.");
 
@@ -10,9 +11,7 @@ const missReason = stringSchema.exactOptional().describe("Why the verdict is mis
 const optionRecoveries = z.object({
   serverFailure: z
     .object({
-      recoveryTime: numberSchema
-        .nullable()
-        .describe("Seconds within which the required share of crashes and of hardware failures are over."),
+      ...serverFailureSchema.shape,
       dataLoss: numberSchema.nullable().describe("Seconds of writes that are lost with a server; null if all are."),
       verdict,
       missReason,

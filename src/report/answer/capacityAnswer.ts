@@ -2,6 +2,7 @@ import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { USUAL_SPREAD_DOMAIN_COUNT } from "../../planner/designs/choices/nodePlacement.js";
 import type { CapacityPlanResult } from "../../results/capacityResultSchema.js";
 import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
@@ -53,6 +54,7 @@ export function buildCapacityAnswer(result: CapacityPlanResult): Answer {
     caveats: [
       ...essential(purchase ? describeLaterOrders(purchase) : steps.length > 1 && formatCapacityHeadline(result)),
       ...describeWiderScope(assessment).filter(({ isEssential }) => isEssential),
+      ...essential(!outOfReach && contrastWithPlan(result)),
       ...listWarningCaveats(warnings),
       ...essential(result.notes.filter((note) => !warnings.some(({ text }) => text === note))),
       ...essential(zoneLoss?.launches ? describeZoneLossOptions(zoneLoss, result)[0] : undefined),
@@ -67,6 +69,27 @@ export function buildCapacityAnswer(result: CapacityPlanResult): Answer {
 }
 
 export const formatCapacityAnswer = createAnswerFormatter(buildCapacityAnswer);
+
+/** Names a smaller size that only the rule of a spare, or the downtime for patching, excludes. `plan` has neither. */
+function contrastWithPlan({
+  purchase,
+  spread,
+  headroom,
+  availability,
+  zoneLoss,
+  growth,
+}: CapacityPlanResult): string | undefined {
+  if (!purchase || spread !== "shared" || zoneLoss || growth > 0) return undefined;
+  const getUnplanned = (size: PurchaseSize): number => size.downtimePerYear - (size.maintenanceDowntimePerYear ?? 0);
+  const getTotal = (size: PurchaseSize): number =>
+    size.costPerYear + (size.downtimeCostPerYear ?? 0) * (getUnplanned(size) / size.downtimePerYear || 0);
+  const size = purchase.sizes.find(({ spares }) => spares === 0);
+  // Under a limit on utilization, a plan too keeps headroom wherever nodes share the load.
+  if (!size || (size.hosts > 1 && headroom) || purchase.basis === "ceiling") return undefined;
+  if (getUnplanned(size) > (1 - availability) * YEAR || getTotal(size) >= getTotal(getChosenSize(purchase)))
+    return undefined;
+  return `plan may take ${formatCountWithNoun(size.hosts, "node")}: it requires no spare, and counts no patching.`;
+}
 
 const isQuotedPurchase = (purchase: PurchasePlan | undefined): boolean =>
   purchase?.billOfMaterials.some(({ item }) => item === purchase.model) ?? false;
@@ -99,7 +122,7 @@ function describeOrder({ purchase, steps, assessment }: CapacityPlanResult): str
   if (!purchase || purchase.isRented) return `${need}: ${yearly}.`;
   const [first] = purchase.orders;
   if (first?.arrivesAfter !== 0) return `${need}, and own ${formatInteger(purchase.ownedHosts)}: buy nothing now.`;
-  const what = purchase.ownedHosts > 0 ? `${formatInteger(first.hosts)} more` : "them";
+  const what = purchase.ownedHosts > 0 ? `${formatInteger(first.hosts)} more` : first.hosts === 1 ? "it" : "them";
   const model = purchase.quotes.length > 1 ? ` ("${formatQuoteName(purchase.model, purchase.vendor)}")` : "";
   if (first.cost === 0) return `${need}: ${yearly}.`;
   const price = isQuoted ? formatMoneyAmount(first.cost, currency) : `about ${formatRoughMoney(first.cost, currency)}`;

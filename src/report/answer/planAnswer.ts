@@ -10,7 +10,7 @@ import { formatOperatingPractices } from "../../planner/request/environment/oper
 import type { PlanResult } from "../../results/planResultSchema.js";
 import type { Span } from "../format/document.js";
 import { type Inline, muted, paragraph, type Section, table } from "../format/document.js";
-import { describePercentile, describeRecoveryOutcome } from "../format/recoveryPhrases.js";
+import { describePercentile, describeRecoveryOutcome, describeYearlyRecovery } from "../format/recoveryPhrases.js";
 import { describeUncheckedRequirements } from "../format/uncheckedRequirements.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { describeOfferedOptions } from "../plan/alternativesText.js";
@@ -242,7 +242,9 @@ function buildOptionsTable(plan: PlanResult): Section {
   const legend = flattenAndDropFalsy(
     rows.some(({ verdicts }) => verdicts.includes("undecided")) && "? is inconclusive.",
     explainOtherMisses(plan, rows, unquantified),
-    halves.length > 0 && describePercentile(comparison!.rows[0]!.disasterRecovery!.share),
+    halves.length > 0 &&
+      (describeYearlyRecovery(comparison!.rows[0]!.serverFailure) ??
+        describePercentile(comparison!.rows[0]!.disasterRecovery!.share)),
     comparison!.rows.some(({ siteLossCost }) => siteLossCost) && "Totals include the expected cost of a disaster.",
     showsDowntime && plan.assessment && describeDowntimeBasis(plan.assessment),
     describeSimulatedRows(plan, rows),
