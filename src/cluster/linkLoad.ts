@@ -20,8 +20,7 @@ export const readStatedLinkSpeed = ({ needs }: Pick<DataFields, "needs">): numbe
   needs?.data?.link && 8 * needs.data.link;
 
 const findLongestLag = memoize(
-  (pattern: WritePattern) =>
-    memoize((capacity: number) => Math.max(0, ...(findLinkBacklog(pattern, capacity)?.lags ?? []))),
+  (pattern: WritePattern) => memoize((capacity: number) => findLinkBacklog(pattern, capacity)?.longestLag ?? 0),
   new WeakMap(),
 );
 

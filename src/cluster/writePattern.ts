@@ -69,6 +69,8 @@ export function findMostWrites(pattern: WritePattern, window: number): number {
 export interface LinkBacklog {
   /** The age of the oldest write that waits, at each minute of the day. */
   readonly lags: readonly number[];
+  /** The longest that any write waits. */
+  readonly longestLag: number;
 }
 
 const MINUTES_PER_DAY = DAY / MINUTE;
@@ -86,7 +88,7 @@ export function findLinkBacklog(pattern: WritePattern, capacity: number): LinkBa
   const ofSeason = MONTH * (1 - capacity / speed);
   const written = range(2 * MINUTES_PER_DAY + 1).map((minute) => sumWritesUntil(pattern, minute * MINUTE));
   const lags: number[] = [];
-  let [sent, oldest] = [0, 0];
+  let [sent, oldest, longestQueue] = [0, 0, 0];
   for (let minute = 1; minute < written.length; minute++) {
     sent = Math.min(written[minute]!, sent + speed * MINUTE);
     while (oldest < minute && written[oldest + 1]! <= sent) oldest++;
@@ -94,8 +96,9 @@ export function findLinkBacklog(pattern: WritePattern, capacity: number): LinkBa
     if (minute <= MINUTES_PER_DAY) continue;
     const sentPart = oldest < minute ? (sent - written[oldest]!) / (written[oldest + 1]! - written[oldest]!) : 0;
     lags.push(ofSeason + (minute - oldest - sentPart) * MINUTE);
+    longestQueue = Math.max(longestQueue, written[minute]! - sent);
   }
-  return { lags };
+  return { lags, longestLag: ofSeason + longestQueue / speed };
 }
 
 /** How writes may use a link. */

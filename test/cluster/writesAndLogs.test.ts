@@ -1,6 +1,5 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { findBacklog } from "../../src/cluster/linkLoad.js";
 import { concentrateWrites, findLinkBacklog, findMostWrites } from "../../src/cluster/writePattern.js";
 import { DAY, HOUR, MINUTE } from "../../src/input/units/timeConstants.js";
 import { chooseCandidate } from "../planner/planHelpers.js";
@@ -67,11 +66,9 @@ describe("a pattern of writes", () => {
           { seconds: DAY - hours * HOUR, rate: 0 },
           { seconds: (hours * HOUR) / 2, rate },
         ];
-        const { lags } = findLinkBacklog(pattern, capacity);
+        const { lags, longestLag } = findLinkBacklog(pattern, capacity);
         expect(lags[hours * 30 - 1]).toBeCloseTo(hours * HOUR * (1 - capacity / rate), 3);
-        // The last write waits longest. The queue is followed minute by minute.
-        const age = findBacklog({ averageBitsPerSecond: 1, sentBytes: 0, utilization: { max: 1, pattern } }, capacity);
-        expect(Math.abs(age - hours * HOUR * (rate / capacity - 1))).toBeLessThanOrEqual(60);
+        expect(longestLag).toBeCloseTo(hours * HOUR * (rate / capacity - 1), 3);
       }),
       { seed: 1, numRuns: 15 },
     );

@@ -149,10 +149,10 @@ describe("the link of one cluster", () => {
   const DATA = "--data-size 20TB --rpo 15m";
   const PILOT = `run --arch single --recovery-strategy pilot-light --survive site ${DATA}`;
 
-  it("loses what waits at the end of the peak", async () => {
+  it("loses as much as the last write of the peak waits", async () => {
     const { code, disasterRecovery } = await ask(`${PILOT} --link 200Mbit/s`);
     expect(code).toBe(1);
-    expect(disasterRecovery.dataLoss).toBeCloseTo(1 + 8 * 3600 * (1 - 200e6 / (3 * AVERAGE)), 0);
+    expect(disasterRecovery.dataLoss).toBeCloseTo(1 + 8 * 3600 * ((3 * AVERAGE) / 200e6 - 1), 0);
   });
 
   it.each([
