@@ -15,6 +15,8 @@ import { PLANNED_OUTAGE } from "./stepEnumerator.js";
 export interface Resolution {
   /** The number of points in a state that matters most. */
   readonly points: number;
+  /** The least number of points in an octave of a tail that could hold all of the downtime. */
+  readonly octavePoints: number;
   /** A flow is left out if it could cause less than this share of the downtime, and of the incidents of its kind. */
   readonly tolerance: number;
   /** True if only the downtime is wanted, so that no outage needs to be measured. */
@@ -31,8 +33,9 @@ export interface FigureScales {
 /** The flows that wait to enter a state. A visit takes them all; what still waits at the end is left out. */
 interface Arrivals {
   readonly state: EpisodeState;
-  /** Roughly the seconds until the state is healthy again. */
-  readonly reach: number;
+  /** Roughly the seconds until the state is healthy again: as its distributions suggest, and for these flows. */
+  readonly usualReach: number;
+  reach: number;
   flows: Flow[];
   rate: number;
   /** The probability of getting here after a single failure, summed over the failures. */
@@ -79,6 +82,12 @@ const OVERLAP_ERRORS = [0, 0, 0.01, 0.05, 0.15];
 
 const getOverlapError = ({ timers, lasting }: EpisodeState): number =>
   lasting.length < timers.length ? 0 : OVERLAP_ERRORS[Math.min(lasting.length, OVERLAP_ERRORS.length - 1)];
+
+/** A service that is still up needs another failure, and so is seldom down for more than this share of a long repair. */
+const TAIL_DOWN_SHARE = 1 / 4;
+
+const estimateTailReach = (cloud: PointCloud, exit: number): number =>
+  cloud.getTimeLeft(exit) * (cloud.state.outages.length > 0 ? 1 : TAIL_DOWN_SHARE);
 
 const listDurationsByKind = (): WeightedDurations[] => range(PLANNED_OUTAGE + 1).map(() => new WeightedDurations());
 
@@ -223,10 +232,10 @@ export class EpisodeExpansion {
     // However brief a race is, its winner may decide whether a long outage follows.
     const isRace = hasCloseRace(state);
     const weight = stake + this.getIncidentShare(state, rate) + (isRace ? RACE_WEIGHT * firstOrder : 0);
-    const { points, tolerance } = this.resolution;
+    const { points, octavePoints, tolerance } = this.resolution;
     const least = isRace ? Math.sqrt(points) / 2 : MIN_POINTS;
     const count = Math.max(least, points * Math.sqrt(Math.min(1, weight)));
-    const budget = { points: count, downtimeScale: this.downtimeScale, tolerance };
+    const budget = { points: count, octavePoints, downtimeScale: this.downtimeScale, tolerance };
     this.leave(new PointCloud(state, flows, rate, budget), firstOrder / rate);
   }
 
@@ -242,17 +251,18 @@ export class EpisodeExpansion {
     for (let k = 0; k < state.timers.length; k++) {
       const rate = cloud.getTimerRate(k);
       if (rate === 0) continue;
-      this.send(cloud, k, state.timers[k], rate, firstOrderPerRate * rate);
+      this.send(cloud, k, state.timers[k], rate, firstOrderPerRate * rate, estimateTailReach(cloud, k));
       this.recordEndedOutages(cloud, k, rate);
     }
-    const ownReach = this.arrivals.get(state)?.reach ?? 0;
+    const tailReach = estimateTailReach(cloud, BY_FAILURE);
+    const ownReach = Math.max(tailReach, this.arrivals.get(state)?.usualReach ?? 0);
     for (const clock of state.failureClocks) {
       const rate = timeShare * clock.rate;
       const modeReach = this.reachByMode.get(clock.mode);
       const reach = Math.max(ownReach, modeReach ?? YEAR);
       if (state.width > 0 && !this.matters(state, rate, reach, 0)) this.leaveOut(state, rate, reach);
       else {
-        const found = this.send(cloud, BY_FAILURE, clock, rate, state.width > 0 ? 0 : 1);
+        const found = this.send(cloud, BY_FAILURE, clock, rate, state.width > 0 ? 0 : 1, tailReach);
         if (state.width === 0 || modeReach === undefined)
           this.reachByMode.set(clock.mode, Math.max(modeReach ?? 0, found));
       }
@@ -274,7 +284,14 @@ export class EpisodeExpansion {
   }
 
   /** Sends a cloud through the transitions of one activity, and returns the mean reach of where they lead. */
-  private send(cloud: PointCloud, exit: number, activity: Exit, exitRate: number, firstOrder: number): number {
+  private send(
+    cloud: PointCloud,
+    exit: number,
+    activity: Exit,
+    exitRate: number,
+    firstOrder: number,
+    tailReach: number,
+  ): number {
     let reach = 0;
     for (const transition of this.graph.getTransitions(cloud.state, activity)) {
       const { to, probability } = transition;
@@ -283,18 +300,19 @@ export class EpisodeExpansion {
       for (const column of transition.events) this.eventRates[column] += flow.rate;
       for (const outage of transition.ended) this.endingRates[outage] += flow.rate;
       if (to.width === 0) this.endRates.set(to, (this.endRates.get(to) ?? 0) + flow.rate);
-      else reach += probability * this.arrive(flow, firstOrder * probability).reach;
+      else reach += probability * this.arrive(flow, firstOrder * probability, tailReach).usualReach;
     }
     return reach;
   }
 
-  private arrive(flow: Flow, firstOrder: number): Arrivals {
+  private arrive(flow: Flow, firstOrder: number, tailReach: number): Arrivals {
     const state = flow.transition.to;
     let arrivals = this.arrivals.get(state);
     if (!arrivals) {
       arrivals = {
         state,
-        reach: this.estimateReach(state, 1),
+        usualReach: this.estimateReach(state, 1),
+        reach: 0,
         flows: [],
         rate: 0,
         firstOrder: 0,
@@ -305,6 +323,7 @@ export class EpisodeExpansion {
     }
     arrivals.flows.push(flow);
     arrivals.rate += flow.rate;
+    arrivals.reach += (Math.max(arrivals.usualReach, tailReach) - arrivals.reach) * (flow.rate / arrivals.rate);
     arrivals.firstOrder += firstOrder;
     arrivals.afterOutage += flow.rate * (flow.transition.ended.length > 0 ? 1 : this.afterOutage);
     if (!arrivals.isQueued && this.matters(state, arrivals.rate, arrivals.reach, arrivals.firstOrder)) {

@@ -51,6 +51,9 @@ const toHazard = (chance: number): number =>
 /** Timers that are due within this many seconds of each other differ only by rounding. */
 const TIE = 1e-9;
 
+/** The points of one expansion may take 64 MB. */
+const MAX_NUMBERS = 8e6;
+
 /** The fractional parts of its multiples fill the unit interval evenly. */
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 
@@ -118,6 +121,21 @@ export class PointCloud {
   /** Returns the rate at which a timer ends the visit. */
   getTimerRate(timer: number): number {
     return arena.numbers[this.timerRates + timer];
+  }
+
+  /** Returns the mean time that the most variable timer has left at an exit. After several failures it can far exceed its mean. */
+  getTimeLeft(exit: number): number {
+    const { lasting } = this.state;
+    if (lasting.length === 0 || lasting[0] === exit) return 0;
+    let weightSum = 0;
+    let valueSum = 0;
+    for (let point = this.begin; point < this.end; point += this.size) {
+      const weight = getExitWeight(point, exit);
+      if (weight === 0) continue;
+      weightSum += weight;
+      valueSum += weight * this.getLeavingValue(point, exit, lasting[0]);
+    }
+    return valueSum / weightSum || 0;
   }
 
   /** Adds the values that an age has at an exit to a list of durations, for a share of what takes that exit. */
@@ -244,7 +262,7 @@ export class PointCloud {
     if (started !== undefined)
       strata = stratifyTail(strata, "started", sliceDistribution(timers[started].distribution).ranking, budget);
     for (const stratum of strata) {
-      arena.take(stratum.count * this.size);
+      if (arena.take(stratum.count * this.size) > MAX_NUMBERS) throw new EpisodeRefusalError("size");
       this.addPoints(flow, stratum, started);
       if (ranking) this.resample(flow, stratum, ranking, leading);
       this.end += stratum.count * this.size;

@@ -47,9 +47,9 @@ export interface EpisodeSolution {
 
 /** Each resolution, with the size to which the graph may grow (`EpisodeGraph.work`). */
 const RESOLUTIONS = [
-  { points: 256, tolerance: 2e-3, maxWork: 1e6 },
-  { points: 1024, tolerance: 2e-4, maxWork: 3e6 },
-  { points: MAX_SLICES, tolerance: 2e-5, maxWork: 5e6 },
+  { points: 256, octavePoints: 1, tolerance: 2e-3, maxWork: 1e6 },
+  { points: 1024, octavePoints: 8, tolerance: 2e-4, maxWork: 3e6 },
+  { points: MAX_SLICES, octavePoints: 32, tolerance: 2e-5, maxWork: 5e6 },
 ] as const;
 
 /** The largest relative error of the downtime that is accepted, and the most left out that another resolution could cure. */

@@ -7,6 +7,8 @@ import type { Band, Ranking } from "./ranking.js";
 export interface PointBudget {
   /** The points of all flows together, before their tails get more. */
   readonly points: number;
+  /** What an important octave gets even in a small flow. With too few, a tail shrinks each time that it is resampled. */
+  readonly octavePoints: number;
   /** The unavailability with which a tail is compared. */
   readonly downtimeScale: number;
   /** A tail is not split further if it lasts for less than this share of the downtime. */
@@ -38,7 +40,7 @@ export function stratifyTail(
   strata: readonly Stratum[],
   by: "continued" | "started",
   ranking: Ranking,
-  { downtimeScale, tolerance }: PointBudget,
+  { octavePoints, downtimeScale, tolerance }: PointBudget,
 ): Stratum[] {
   const { weight } = ranking.whole;
   const parts: Stratum[] = [];
@@ -48,7 +50,7 @@ export function stratifyTail(
       const stake = Math.min(1, (rate * band.valueSum) / weight / downtimeScale);
       parts.push({
         rate: rate * share,
-        count: toSliceCount(count * Math.max(share, OCTAVE_SHARE * Math.sqrt(stake))),
+        count: toSliceCount(Math.max(count * share, Math.max(octavePoints, count * OCTAVE_SHARE) * Math.sqrt(stake))),
         continued: by === "continued" ? band : continued,
         started: by === "started" ? band : started,
       });

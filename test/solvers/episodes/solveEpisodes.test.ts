@@ -61,7 +61,7 @@ describe("the episode solver", () => {
       graph,
       graph.first,
       graph.first.failureRate,
-      { points: 256, tolerance: 2e-3 },
+      { points: 256, octavePoints: 1, tolerance: 2e-3 },
       scales,
     );
     expect((sum([...endRates.values()]) + leftOutRate) / rate).toBeCloseTo(1, 12);
