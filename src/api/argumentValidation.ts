@@ -241,7 +241,7 @@ export function resolveRunOptions(
 export interface SimulateOptions extends Partial<SolverRunOptions> {
   /**
    * Also evaluates the cluster with its defaults at the ends of their ranges, as the command does. That fills
-   * `inputUncertainty` and `defaultsThatMatter`, and takes about a dozen more short runs. Default: false.
+   * `inputUncertainty`, `downtimeRange` and `defaultsThatMatter`, and takes about a dozen more short runs. Default: false.
    */
   readonly varyDefaults?: boolean | undefined;
 }

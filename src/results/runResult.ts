@@ -180,7 +180,19 @@ export const runResultSchema = z
           ),
         }),
       )
-      .describe("The defaults in use, ranked by their effect on downtime, largest first."),
+      .describe(
+        "The defaults in use, ranked by their effect on downtime, largest first. One whose effect is not known to within 20% is left out.",
+      ),
+    downtimeRange: z
+      .object({
+        low: numberSchema,
+        high: numberSchema,
+        level: numberSchema.describe("The share of the results that lie between low and high."),
+      })
+      .exactOptional()
+      .describe(
+        "Seconds of downtime per service and year, in the scope that decides, if the defaults are drawn from their ranges, independently and on a log scale. Absent if they were not varied, make no difference, or could not all be measured.",
+      ),
     whatMattersMost: whatMattersMostSchema.exactOptional(),
     cost,
     assessment: assessmentField,

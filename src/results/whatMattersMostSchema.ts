@@ -24,7 +24,9 @@ export const whatMattersMostSchema = z
         setWith: z.array(stringSchema).describe("The command-line arguments that set this value."),
       })
       .exactOptional()
-      .describe("The result with another value of a default. Absent for a stated value."),
+      .describe(
+        "The result with another value of a default. Absent for a stated value, or if the change in downtime is not known to within 20%.",
+      ),
     failure: z
       .object({ chance: numberSchema, secondsWithout: numberSchema.describe("The result if it never fails.") })
       .exactOptional()

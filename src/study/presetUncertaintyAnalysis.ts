@@ -1,49 +1,38 @@
-import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import { memoize } from "../kernel/memoize.js";
-import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
-import { meanConfidenceInterval } from "../kernel/statistics/means/meanInterval.js";
-import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../kernel/stochasticModel.js";
-import { computeExactMetrics } from "../metrics/fromMarkovChain.js";
-import type { MonteCarloSampleTable, RareEventSample } from "../metrics/monteCarloSample.js";
-import type { DefaultAffectingDowntime, RunResult } from "../results/runResult.js";
-import { estimateUnavailabilityFromEpisodes } from "../solvers/episodes/solveEpisodes.js";
-import { nullIfTooManyStates } from "../solvers/markov/stateSpace/generateChain.js";
-import type { RareEventPilotResult } from "../solvers/rareEvent/pilotRun.js";
-import { ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
+import { YEAR } from "../input/units/timeConstants.js";
+import { maxBy, unique } from "../kernel/collections.js";
+import type { RunResult } from "../results/runResult.js";
 import type { ScenarioWithDesign } from "./evaluateDesign.js";
-import { simulateDesign } from "./measureDesign.js";
-import { buildMeasurementSpec } from "./method/buildMeasurementSpec.js";
-import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "./method/rareEventRun.js";
 import { isOutOfTime, type SolverRunOptions } from "./method/solverRunOptions.js";
-import { estimateMinChainStates, hasLargeStateVector } from "./method/stateSpaceSize.js";
-import { computeDefaultWarmup } from "./method/warmup.js";
-import { findWhatMattersMost, type VariedInputs } from "./whatMattersMost/findWhatMattersMost.js";
-
-/**
- * The largest chain to solve, as states times cells per world. These solve instantly; larger ones would be slow, since
- * a dozen are needed.
- */
-const MAX_CELLS = 20_000;
-/**
- * The relative precision of each run. A short run is enough, because presets are uncertain by factors, not by percent.
- */
-const PRECISION = 0.15;
-const CONFIDENCE_LEVEL = 0.9;
-/** The relative precision that a short plain simulation reaches when outages are frequent. */
-const ROUGH_PRECISION = 0.5;
-/** The approximate number of activities that one fault causes. */
-const EVENTS_PER_FAULT = 3;
+import { hasLargeStateVector } from "./method/stateSpaceSize.js";
+import {
+  createDowntimeProbe,
+  type DowntimeComparison,
+  type DowntimeProbe,
+  isWorthRefining,
+} from "./sensitivity/downtimeProbe.js";
+import { estimateFactorRange, predictExtremeFactor, RANGE_LEVEL } from "./sensitivity/downtimeRange.js";
+import { isReportable, isSimulated } from "./sensitivity/downtimeReadings.js";
+import type { PresetEffects, Severities } from "./sensitivity/presetResponse.js";
+import { findWhatMattersMost, type VariantFactory, type VariedInputs } from "./whatMattersMost/findWhatMattersMost.js";
 
 /** A default, and the query with that default at the unfavorable end of its range. */
 interface WorstCasePreset {
   readonly what: string;
   readonly value: string;
   readonly worst: string;
-  /** Builds the query on demand: with thousands of nodes, a dozen models take a lot of memory. */
-  readonly build: QueryFactory;
+  /**
+   * Builds the query on demand: with thousands of nodes, a dozen models take a lot of memory. Defaults from one preset share
+   * this function.
+   */
+  readonly build: VariantFactory;
 }
 
-type QueryFactory = () => ScenarioWithDesign;
+/** The range of a preset in use. `buildWorst` is the `build` of its worst cases. */
+export interface PresetRange {
+  readonly severities: Severities;
+  readonly buildBest: VariantFactory;
+  readonly buildWorst: VariantFactory;
+}
 
 /**
  * A query with its variations: all presets used at their favorable end, all at their unfavorable end, and one
@@ -54,250 +43,152 @@ export interface PresetRangeVariants {
   /** Null if the query uses no preset with a known range. */
   readonly extremes: { readonly good: ScenarioWithDesign; readonly bad: ScenarioWithDesign } | null;
   readonly worstCases: readonly WorstCasePreset[];
+  readonly ranges?: readonly PresetRange[];
   /** Without these, only the downtime is analyzed. */
   readonly inputs?: VariedInputs;
 }
 
-/** The number of activities to simulate per variation. Each is more informative in a rare-event simulation. */
-const EVENT_BUDGET = { plain: 16_000, accelerated: 8_000 } as const;
-/**
- * The replication counts at which a rare-event simulation checks its budget. At the first, it checks whether the
- * cluster is ever fully healthy.
- */
-const CHECKPOINTS = [2, 5, 10, 20, 40] as const;
-/** A default that changes the downtime by less than this factor is not reported. */
+/** Defaults that change the downtime by less than this factor are not reported. */
 const NEGLIGIBLE_FACTOR = 1.05;
-/** A larger factor from a short plain simulation may be due to one rare, long outage, and needs confirmation. */
-const SUSPICIOUS_FACTOR = 4;
-/** The index of the only variation that should lower the downtime. */
-const FAVORABLE = 1;
-/** The index of the first variation of a single default, after the baseline and the two extremes. */
-const FIRST_SINGLE_DEFAULT = 3;
+/** The number of defaults that may be measured again, more closely. */
+const MAX_REFINED = 3;
+/** The favorable ends are measured if extrapolation overstates the downtime with all of them by this factor. */
+const MAX_EXTRAPOLATION_ERROR = 1.5;
 
-/** The estimated unavailability of one variation, with its lower confidence bound. */
-interface DownEstimate {
-  readonly down: number;
-  readonly atLeast: number;
-}
+type DowntimeAnalysis = Pick<RunResult, "inputUncertainty" | "defaultsThatMatter" | "downtimeRange" | "notes">;
 
-const exactEstimate = (down: number): DownEstimate => ({ down, atLeast: down });
-const ZERO = exactEstimate(0);
+/** The effect of each variant that was tried; undefined for one that the stated values rule out. */
+type Effects = Map<VariantFactory, DowntimeComparison | undefined>;
 
 /** Analyzes how a result's downtime depends on the presets, and finds the input that decides its verdict. */
 export function analyzeInputUncertainty(
   variants: PresetRangeVariants,
   result: RunResult,
   given: SolverRunOptions,
-): Pick<RunResult, "inputUncertainty" | "defaultsThatMatter" | "whatMattersMost" | "notes"> {
+): DowntimeAnalysis & Pick<RunResult, "whatMattersMost"> {
   const { baseline, inputs } = variants;
   // Ignore the time limit except for the widest models: this takes a second or two, and a replay without a limit must
   // give the same result.
   const options = hasLargeStateVector(baseline.design.model) ? given : { ...given, goOn: undefined, left: undefined };
-  const downtime = analyzeDowntime(variants, result, options);
-  const whatMattersMost = inputs && findWhatMattersMost(baseline, inputs, { ...result, ...downtime }, options);
+  const { leader, ...downtime } = analyzeDowntime(variants, result, options);
+  const whatMattersMost = inputs && findWhatMattersMost(baseline, inputs, { ...result, ...downtime }, options, leader);
   return { ...downtime, ...(whatMattersMost && { whatMattersMost }) };
 }
 
 /**
- * Analyzes how the uncertainty of the presets affects the downtime.
- * The range is the reported unavailability per service, scaled by the factors by which it changes when all presets are
- * at one end of their ranges or the other. That is unlikely, so it is not a confidence interval. It is null if there is
- * no estimate to scale or both ends are equal.
- * A one-at-a-time sensitivity analysis then finds the defaults that raise downtime most, to show which to look up
- * first.
- * All variations use one method: a Markov solution with exponential approximations if the chains are small, otherwise
- * short simulations of the result's kind with common random numbers. A result from episodes is varied by episodes.
+ * Measures the downtime with all presets at either end of their ranges, and with each alone at its unfavorable end. The
+ * factors scale the reported downtime. `leader` is the default that raises it most, even if its factor is too rough to report.
  */
 function analyzeDowntime(
-  { baseline, extremes, worstCases }: PresetRangeVariants,
-  { method, solver, perService, notes }: Pick<RunResult, "method" | "solver" | "perService" | "notes">,
+  { baseline, extremes, worstCases, ranges = [] }: PresetRangeVariants,
+  result: RunResult,
   options: SolverRunOptions,
-): Pick<RunResult, "inputUncertainty" | "defaultsThatMatter" | "notes"> {
-  if (extremes === null) return { inputUncertainty: null, defaultsThatMatter: [], notes };
-  const builders: readonly QueryFactory[] = [
-    () => baseline,
-    () => extremes.good,
-    () => extremes.bad,
-    ...worstCases.map(({ build }) => build),
-  ];
-  const reported = perService.unavailability.mean;
-  const simulated = () =>
-    method === "accelerated" && reported !== null
-      ? [exactEstimate(reported), ...simulateRareEvents(baseline, builders.slice(1), options)]
-      : simulateAllPlain(builders, options);
-  const [base = ZERO, good, bad, ...varied] =
-    solver === "episodes" ? expandAll(builders, reported ?? 0, options) : (solveAll(builders, options) ?? simulated());
+): DowntimeAnalysis & { leader?: string | undefined } {
+  const listNotes = (done: number): RunResult["notes"] =>
+    done < worstCases.length && isOutOfTime(options)
+      ? [...result.notes, formatTimeoutNote(done, worstCases.length)]
+      : result.notes;
+  const probe = extremes && !isOutOfTime(options) && createDowntimeProbe(baseline, result, options);
+  if (!probe) return { inputUncertainty: null, defaultsThatMatter: [], notes: listNotes(0) };
+
+  const reported = result.perService.unavailability.mean;
+  const [good, bad] = measureEffects(probe, [() => extremes.good, () => extremes.bad], options).values();
+  const effects = measureEffects(
+    probe,
+    probe.isRepresentative ? unique(worstCases.map(({ build }) => build)) : [],
+    options,
+  );
+  for (const [build, effect] of refineLargestEffects(probe, effects, options)) effects.set(build, effect);
+  const rises = worstCases
+    .flatMap(({ build, ...names }) => {
+      const { factor, noise = 0 } = effects.get(build) ?? {};
+      return factor && factor.value > Math.max(NEGLIGIBLE_FACTOR, 1 + noise) ? { names, factor, noise } : [];
+    })
+    .sort((a, b) => b.factor.value - a.factor.value);
+  const presets = reported && good && bad && completeEffects(probe, ranges, effects, [good, bad], options);
+  const downtimeRange = presets && computeDowntimeRange(probe, presets, reported);
   return {
-    inputUncertainty: good && bad ? computeSpread(base.down, [good.down, bad.down], reported) : null,
-    defaultsThatMatter: rankInfluentialDefaults(worstCases, base.down, varied),
-    notes: varied.length < worstCases.length ? [...notes, formatTimeoutNote(varied.length, worstCases.length)] : notes,
+    inputUncertainty: good && bad ? computeSpread(good.factor.value, bad.factor.value, reported) : null,
+    defaultsThatMatter: rises.flatMap(({ names, factor }) =>
+      isReportable(factor) ? { ...names, factor: factor.value } : [],
+    ),
+    ...(downtimeRange && { downtimeRange }),
+    notes: listNotes(worstCases.filter(({ build }) => effects.has(build)).length),
+    leader:
+      rises[0] && maxBy(rises, ({ factor, noise }) => factor.value - (isReportable(factor) ? 0 : noise)).names.what,
   };
 }
 
 const formatTimeoutNote = (done: number, total: number): string =>
   `The time limit was reached after the sensitivity analysis had varied ${done} of ${total} defaults. Raise --max-time to vary them all.`;
 
-/** Maps over items until the time limit is reached. */
-function mapWithinTimeLimit<One, Found>(
-  items: readonly One[],
-  options: SolverRunOptions,
-  find: (item: One) => Found,
-): Found[] {
-  const results: Found[] = [];
-  for (const item of items) {
-    if (isOutOfTime(options)) break;
-    const next = find(item);
-    // Discard a result that the time limit cut short.
-    if (isOutOfTime(options)) break;
-    results.push(next);
-  }
-  return results;
-}
-
-function computeSpread(base: number, [good, bad]: readonly [number, number], reported: number | null) {
-  if (reported === null || base === 0 || (good === base && bad === base)) return null;
-  const around = [good, bad, base].map((unavailability) => (unavailability / base) * reported);
-  return { low: Math.min(...around), high: Math.min(1, Math.max(...around)) };
-}
-
-function rankInfluentialDefaults(
-  worstCases: readonly WorstCasePreset[],
-  base: number,
-  varied: readonly DownEstimate[],
-): DefaultAffectingDowntime[] {
-  if (base === 0) return [];
-  return worstCases
-    .slice(0, varied.length)
-    .map(({ what, value, worst }, i) => ({ what, value, worst, factor: varied[i]!.down / base }))
-    .filter((_, i) => varied[i]!.atLeast > NEGLIGIBLE_FACTOR * base)
-    .sort((a, b) => b.factor - a.factor);
-}
-
-/** Expands the episodes of every variation, and simulates those that do not suit the method. */
-const expandAll = (builders: readonly QueryFactory[], reported: number, options: SolverRunOptions): DownEstimate[] =>
-  mapWithinTimeLimit([...builders.entries()], options, ([index, build]) => {
-    const query = build();
-    const unavailability = estimateUnavailabilityFromEpisodes(query.design.model, index === FAVORABLE ? 0 : reported);
-    if (unavailability !== null) return exactEstimate(unavailability);
-    return index === 0 ? exactEstimate(reported) : (simulateRareEvents(query, [() => query], options)[0] ?? ZERO);
-  });
-
-/** Solves the chain of every variation; null if any is too large. */
-function solveAll(builders: readonly QueryFactory[], options: SolverRunOptions): DownEstimate[] | null {
-  const estimates: DownEstimate[] = [];
+/** Measures variants until the time limit is reached. */
+function measureEffects(probe: DowntimeProbe, builders: readonly VariantFactory[], options: SolverRunOptions): Effects {
+  const effects: Effects = new Map();
   for (const build of builders) {
     if (isOutOfTime(options)) break;
-    const unavailability = solveOne(build());
-    if (unavailability === null) return null;
-    estimates.push(exactEstimate(unavailability));
+    const variant = build();
+    const effect = variant && probe.compare(variant);
+    // Discard a result that the time limit cut short.
+    if (effect === null || isOutOfTime(options)) break;
+    effects.set(build, effect);
   }
-  return estimates;
+  return effects;
 }
 
-function solveOne({ design: { model } }: ScenarioWithDesign): number | null {
-  const maxStates = Math.floor(MAX_CELLS / model.layout.size);
-  if (maxStates < estimateMinChainStates(model)) return null;
-  return nullIfTooManyStates(
-    () => computeExactMetrics(model, 0, { maxStates, insight: false }).perService.unavailability.mean ?? 0,
-  );
+/** Measures more closely the largest effects that are nearly precise enough to report. */
+function refineLargestEffects(probe: DowntimeProbe, effects: Effects, options: SolverRunOptions): Effects {
+  const builders = [...effects]
+    .flatMap(([build, effect]) => (effect && isWorthRefining(effect) ? { build, ...effect.factor } : []))
+    .sort((a, b) => b.value - a.value)
+    .slice(0, MAX_REFINED)
+    .filter((factor) => factor.value > NEGLIGIBLE_FACTOR && !isReportable(factor))
+    .map(({ build }) => build);
+  const longer = builders.length > 0 && !isOutOfTime(options) && probe.getLonger();
+  return longer ? measureEffects(longer, builders, options) : new Map();
 }
 
-/**
- * Simulates the baseline, the two extremes and the single defaults, in this order. A suspiciously large effect of one
- * default is measured again with another seed, and the new factor replaces it if that is less than half as large.
- */
-function simulateAllPlain(builders: readonly QueryFactory[], options: SolverRunOptions): DownEstimate[] {
-  const simulateAgain = memoize((build: QueryFactory): number => {
-    const { scenario, design } = build();
-    return simulatePlain({ scenario: { ...scenario, seed: `${scenario.seed}/confirmation` }, design }, options).down;
-  });
-  let base = 0;
-  return mapWithinTimeLimit([...builders.entries()], options, ([index, build]) => {
-    const estimate = simulatePlain(build(), options);
-    if (index === 0) base = estimate.down;
-    if (index < FIRST_SINGLE_DEFAULT || base === 0 || estimate.down <= SUSPICIOUS_FACTOR * base) return estimate;
-    const confirmed = (base * simulateAgain(build)) / simulateAgain(builders[0]!);
-    return 2 * confirmed < estimate.down ? exactEstimate(confirmed) : estimate;
-  });
+function computeSpread(good: number, bad: number, reported: number | null): RunResult["inputUncertainty"] {
+  if (reported === null || (good === 1 && bad === 1)) return null;
+  return { low: reported * Math.min(1, good, bad), high: Math.min(1, reported * Math.max(1, good, bad)) };
 }
 
 /**
- * Estimates unavailability with a short plain simulation; common random numbers make up for the few replications. If
- * two replications would exceed the budget, it runs a single one of that length, since starting many nodes is work too.
+ * Adds the favorable ends that cannot be extrapolated from the unfavorable ones. Returns undefined unless every preset has
+ * an effect with a known error, since a range without one of them would be too narrow.
  */
-function simulatePlain({ scenario, design }: ScenarioWithDesign, options: SolverRunOptions): DownEstimate {
-  const allowed = EVENT_BUDGET.plain / (EVENTS_PER_FAULT * faultsPerSecond(scenario.spec));
-  const horizon = Math.min(scenario.horizon, allowed);
-  // With hundreds of nodes, waiting for work to settle on its long-run nodes would be most of the run. What is left of
-  // the initial placement is the same in all variations.
-  const warmup = scenario.warmup ?? computeDefaultWarmup(scenario.spec, allowed);
-  const replications = 2 * horizon > allowed ? 1 : "auto";
-  const shortRun = {
-    ...options,
-    // Several replications are short, and must not depend on the time left.
-    ...(replications === 1 ? {} : { left: undefined, goOn: undefined }),
-    length: undefined,
-    precision: PRECISION,
-    replications,
-    maxEvents: EVENT_BUDGET.plain,
-    progress: undefined,
-    isUntimed: true,
-  } as const;
-  const sample = simulateDesign({ ...scenario, horizon, warmup }, design, shortRun);
-  return exactEstimate(estimateUnavailability(sample).mean ?? 0);
-}
-
-/** Returns the total rate of independent node faults. The higher it is, the less simulated time is needed. */
-const faultsPerSecond = ({ classes }: ClusterSpec): number =>
-  classes.reduce((sum, { count, modes }) => sum + count * nodeFaultRate(modes), 0);
-
-const nodeFaultRate = (modes: ClusterSpec["classes"][number]["modes"]): number =>
-  modes.reduce((sum, { life, parts }) => sum + parts.count / life.mean, 0);
-
-/**
- * Estimates each variation by rare-event simulation, where common random numbers do not apply. The baseline's pilot
- * serves all, since they are similar. A variation that is rarely fully healthy uses plain Monte Carlo instead.
- */
-function simulateRareEvents(
-  baseline: ScenarioWithDesign,
-  builders: readonly QueryFactory[],
+function completeEffects(
+  probe: DowntimeProbe,
+  ranges: readonly PresetRange[],
+  worst: Effects,
+  [good, bad]: readonly DowntimeComparison[],
   options: SolverRunOptions,
-): DownEstimate[] {
-  const begin = ({ scenario, design }: ScenarioWithDesign, pilot?: RareEventPilotResult) =>
-    new ImportanceSamplingRun(design.model, buildMeasurementSpec(scenario), scenario.seed, undefined, pilot);
-  const { pilot } = begin(baseline);
-  return mapWithinTimeLimit(builders, options, (build) => {
-    const query = build();
-    const run = begin(query, pilot);
-    let estimate = ZERO;
-    for (const replications of CHECKPOINTS) {
-      const sample = run.runUntil({
-        replications,
-        precision: PRECISION,
-        maxEvents: Number.POSITIVE_INFINITY,
-        level: CONFIDENCE_LEVEL,
-      });
-      const isFirst = replications === CHECKPOINTS[0];
-      if ("refused" in sample || (isFirst && isFrequent(sample))) return simulatePlain(query, options);
-      const { mean, low } = estimateUnavailability(sample);
-      estimate = { down: mean ?? 0, atLeast: low };
-      if (!isFirst && sample.events >= EVENT_BUDGET.accelerated) break;
-    }
-    return estimate;
-  });
+): PresetEffects[] | undefined {
+  const isKnown = (effects: Effects, build: VariantFactory): boolean =>
+    effects.has(build) && Number.isFinite(effects.get(build)?.factor.error ?? 0);
+  if (ranges.length === 0 || !ranges.every(({ buildWorst }) => isKnown(worst, buildWorst))) return undefined;
+  const presets = ranges.map((one) => ({ ...one, worst: worst.get(one.buildWorst) }));
+  // The noise hides too much if the effects explain less than half of the rise with all of them, on a log scale.
+  if (isSimulated(probe.base.method) && predictExtremeFactor(probe.base, presets, 1) < Math.sqrt(bad.factor.value))
+    return undefined;
+  const isOff =
+    predictExtremeFactor(probe.base, presets, 0) > MAX_EXTRAPOLATION_ERROR * (good.factor.value + good.factor.error);
+  const builders = presets
+    .filter(
+      ({ severities: ends, worst }) => ends.best < ends.assumed && (isOff || !worst || ends.worst === ends.assumed),
+    )
+    .map(({ buildBest }) => buildBest);
+  const best = measureEffects(probe, builders, options);
+  if (!builders.every((build) => isKnown(best, build))) return undefined;
+  return presets.map((one) => ({ ...one, best: best.get(one.buildBest) }));
 }
 
-/** Checks whether the cluster is so rarely fully healthy that plain Monte Carlo is as precise with less work. */
-const isFrequent = (sample: RareEventSample): boolean =>
-  sample.events > EVENT_BUDGET.accelerated &&
-  predictMonteCarloEventsNeeded(sample, sample.eventsPerSecond, ROUGH_PRECISION) < EVENT_BUDGET.plain;
-
-function estimateUnavailability(sample: MonteCarloSampleTable): ConfidenceInterval {
-  const { horizon } = sample.observation;
-  return meanConfidenceInterval(
-    sample
-      .column(ReplicationResultColumn.REWARDS + SERVICE_DOWN_SHARE_REWARD_INDEX)
-      .map((seconds) => seconds / horizon),
-    CONFIDENCE_LEVEL,
-  );
+function computeDowntimeRange(
+  { base }: DowntimeProbe,
+  presets: readonly PresetEffects[],
+  reported: number,
+): RunResult["downtimeRange"] {
+  const { low, high } = estimateFactorRange(base, presets);
+  if (!(high > NEGLIGIBLE_FACTOR * low)) return undefined;
+  return { low: low * reported * YEAR, high: Math.min(1, high * reported) * YEAR, level: RANGE_LEVEL };
 }

@@ -12,6 +12,7 @@ describe("the library varies the defaults", () => {
       ...varied,
       inputUncertainty: null,
       defaultsThatMatter: [],
+      downtimeRange: undefined,
       whatMattersMost: undefined,
     });
   });

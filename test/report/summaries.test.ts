@@ -161,13 +161,13 @@ sites: [${region("eu")}, ${region("us")}]`,
     );
   });
 
-  it("names the influential defaults in words, with their effect rounded to one digit", () => {
+  it("names the influential defaults in words, with their effect rounded to two digits", () => {
     const defaultsThatMatter = [
       { what: "coverage", value: "97.5%", worst: "90%", factor: 3.437 },
       { what: "failures.os.life", value: "1 year", worst: "6 months", factor: 1.43 },
     ];
     expect(formatRunResultDetails({ ...simulatedResult, defaultsThatMatter }, PLAIN)).toMatch(
-      /failover success rate +97\.5%; if 90%, downtime triples\n +OS MTBF +1 year; if 6 months, downtime rises 40%/,
+      /failover success rate +97\.5%; if 90%, downtime is 3\.4 times as high\n +OS MTBF +1 year; if 6 months, downtime rises 43%/,
     );
   });
 

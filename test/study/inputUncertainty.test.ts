@@ -102,13 +102,12 @@ describe("input uncertainty", () => {
   });
 });
 
-it("does not blame a default for one rare outage: halving an MTBF at most quadruples the downtime", async () => {
-  // With this seed, the first run with half the MTBF of the OS has 27 times the downtime.
+it("reports no factor and no range from simulations that are too short for the outages that count", async () => {
+  // Rare network outages cause over 90% of the downtime. Without them, a slower restart would seem to triple it.
   const args = "run racks.yaml --method monte-carlo --runs 2 --seed 1 --json".split(" ");
   const { stdout } = await runHasim(args, { "racks.yaml": rackClusterScenario(100) });
-  const factors = Object.fromEntries(JSON.parse(stdout).defaultsThatMatter.map(({ what, factor }) => [what, factor]));
-  expect(factors["failures.os.life"] ?? 1).toBeLessThan(4);
-  expect(factors["failures.application.repair"]).toBeGreaterThan(2);
+  expect(JSON.parse(stdout).defaultsThatMatter).toEqual([]);
+  expect(JSON.parse(stdout).downtimeRange).toBeUndefined();
 });
 
 it("lists the default for latent standby failures for spares, but not for quorum members, which monitor each other", () => {

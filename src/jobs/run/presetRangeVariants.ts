@@ -6,10 +6,11 @@ import { overridePreset, type PresetCatalog } from "../../input/presets/catalog.
 import { summarizePresetValue } from "../../input/presets/summarizePresetValue.js";
 import { listArgumentsForDefault } from "../../scenario/argumentsForDefault.js";
 import { listDefaultsUsedByDesign, type ScenarioWithDesign } from "../../study/evaluateDesign.js";
-import type { PresetRangeVariants } from "../../study/presetUncertaintyAnalysis.js";
+import type { PresetRange, PresetRangeVariants } from "../../study/presetUncertaintyAnalysis.js";
 import type { RangeEnd, VariedDefault } from "../../study/whatMattersMost/findWhatMattersMost.js";
 import { type ParsedValidScenario, resolveDesignOrThrow } from "../requests/resolveScenarioDesigns.js";
 import { buildDesignIfValid, listStatedValueVariants, listTimeoutVariants } from "./documentVariants.js";
+import { readSeverities } from "./presetSeverities.js";
 
 /** Creates variants of a query with its presets at the ends of their ranges, all together and each alone. */
 export function createPresetRangeVariants(
@@ -46,15 +47,24 @@ export function createPresetRangeVariants(
     };
   };
   const defaults = uncertain.map(vary);
+  const ranges = new Map(
+    uncertain.flatMap(({ preset: id }, i): [string, PresetRange][] => {
+      const preset = catalog.presets.get(id);
+      if (!preset) return [];
+      const severities = readSeverities(preset);
+      return [[id, { severities, buildBest: defaults[i].best.build, buildWorst: defaults[i].worst.build }]];
+    }),
+  );
   return {
     baseline: query,
     extremes: uncertain.length === 0 ? null : { good: withPresets(ends.best), bad: withPresets(ends.worst) },
-    worstCases: defaults.map(({ what, value, worst }) => ({
+    worstCases: defaults.map(({ what, value, worst }, i) => ({
       what,
       value,
       worst: worst.value,
-      build: () => worst.build() ?? query,
+      build: ranges.get(uncertain[i].preset)?.buildWorst ?? worst.build,
     })),
+    ranges: [...ranges.values()],
     inputs: {
       defaults,
       listTimeouts: () => listTimeoutVariants(query, parsed),

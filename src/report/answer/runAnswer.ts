@@ -19,6 +19,7 @@ import { describeSloVerdict, findEnclosure } from "../run/conclusion.js";
 import { describeWorstDataLoss, losesNoData } from "../run/dataLossPhrases.js";
 import { describeTotalDataLossRisk } from "../run/dataThreatsText.js";
 import { describeGpuSpares } from "../run/gpuJobPhrases.js";
+import { describeDowntimeRange } from "../run/influentialDefaults.js";
 import { buildHistorySections, describeFailedRequests } from "../run/keyFacts.js";
 import { describeModeledDesign } from "../run/objectiveVerdictText.js";
 import { namePlannedDowntime } from "../run/plannedDowntime.js";
@@ -44,6 +45,7 @@ import { listWarningCaveats } from "./warningCaveats.js";
 /** Builds the answer of `run` and `solve` for one cluster. */
 export function buildRunAnswer(result: RunResult): Answer {
   const { scenario, assessment } = result;
+  const showsDowntime = !isJob(result) || findAvailabilityTarget(assessment) !== undefined;
   return {
     title: selectTitle(scenario),
     verdict: labelVerdict(assessment),
@@ -55,9 +57,7 @@ export function buildRunAnswer(result: RunResult): Answer {
       assessment.targets.length === 0 && !isJob(result) && describeOutageLengths(result),
     ),
     tables: [
-      isJob(result) && !findAvailabilityTarget(assessment)
-        ? []
-        : [buildCausesTable(assessment, nameClusterFailures(result), describePlacement(result))],
+      showsDowntime ? [buildCausesTable(assessment, nameClusterFailures(result), describePlacement(result))] : [],
       [table(listFactRows(result))],
       buildStorageGroupsSection(result),
       ...buildSloSections(result),
@@ -67,7 +67,7 @@ export function buildRunAnswer(result: RunResult): Answer {
       ...essential(describeTotalDataLossRisk(result.dataThreats)),
       ...describeWiderScope(assessment).filter(({ isEssential }) => isEssential),
       ...listWarningCaveats(dropWarningsCoveredByForecast(result)),
-      ...describeDefaults(result),
+      ...describeDefaults(result, showsDowntime ? describeDowntimeRange(result) : undefined),
     ],
   };
 }
@@ -160,18 +160,24 @@ function listFactRows(result: RunResult): FactRow[] {
   ];
 }
 
-/** Names the input that matters most, and says that the result rests on defaults. */
-export function describeDefaults({
-  assumptions,
-  assessment,
-  whatMattersMost: found,
-}: Pick<RunResult, "assumptions" | "assessment" | "whatMattersMost">): Caveat[] {
-  const typical = describeEstimatedDefaults(assumptions) && TYPICAL_VALUES;
-  if (!found) return optional(typical);
+/** Names the input that matters most, and gives the range that the defaults leave, or else says that there are some. */
+export function describeDefaults(
+  {
+    assumptions,
+    assessment,
+    whatMattersMost: found,
+  }: Pick<RunResult, "assumptions" | "assessment" | "whatMattersMost">,
+  range?: string,
+): Caveat[] {
+  const typical = !range && describeEstimatedDefaults(assumptions) && TYPICAL_VALUES;
+  if (!found) return [...essential(range), ...optional(typical)];
   const text = flattenAndDropFalsy(assessment.targets.length === 0 && typical, describeWhatMattersMost(found)).join(
     " ",
   );
-  return [{ text, isEssential: assessment.targets.length > 0, setWith: found.alternative?.setWith }];
+  return [
+    ...essential(range),
+    { text, isEssential: assessment.targets.length > 0, setWith: found.alternative?.setWith },
+  ];
 }
 
 export const TYPICAL_VALUES = "Unstated rates and prices are typical values.";

@@ -17,6 +17,7 @@ import { getHeadlineVerdict, listRunConclusions } from "../run/conclusion.js";
 import { describeAnnualCost } from "../run/costText.js";
 import { describeWorstDataLoss } from "../run/dataLossPhrases.js";
 import { buildRunAppendixSections } from "../run/detailsText.js";
+import { describeDowntimeRange } from "../run/influentialDefaults.js";
 import { describeOutages } from "../run/keyFacts.js";
 import { buildTargetsSection, describeModeledDesign } from "../run/objectiveVerdictText.js";
 import { describeWhatMattersMost } from "../run/whatMattersMostText.js";
@@ -67,7 +68,13 @@ export function buildRunResultReport(result: RunResult): ReportDocument {
       ...buildReportScopeTable(result),
       ...buildReportTargets(result),
       chart(mainChart),
-      ...buildResultLimits(result, result.whatMattersMost ? [describeWhatMattersMost(result.whatMattersMost)] : []),
+      ...buildResultLimits(
+        result,
+        flattenAndDropFalsy(
+          describeDowntimeRange(result),
+          result.whatMattersMost && describeWhatMattersMost(result.whatMattersMost),
+        ),
+      ),
     ],
     appendices: [
       printedAppendix("Design and outages", buildCountedNote(result), [design]),

@@ -27,6 +27,7 @@ export function describeWhatMattersMost(found: WhatMattersMost): string {
     const [, effect] = describeInfluentialDefault({ what, value: found.value, worst: alternative.value, factor });
     return `What matters most: ${name} (assumed: ${effect}).`;
   }
+  if (!alternative && !found.isStated) return `What matters most: ${name} (assumed: ${value}).`;
   const { target, figure, per } = METRIC_WORDS[metric];
   const opening = `What matters most for ${target}${lostPlace ? ` (${lostPlace})` : ""}:`;
   const describe = (time: number): string =>

@@ -7,7 +7,7 @@ import { isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.j
 import { listMeasurableTargets, type MeasurableTarget } from "./measurableTargets.js";
 
 /** Builds a scenario with one input changed; undefined if that makes it invalid. */
-type VariantFactory = () => ScenarioWithDesign | undefined;
+export type VariantFactory = () => ScenarioWithDesign | undefined;
 
 /** One end of a default's plausible range. */
 export interface RangeEnd {
@@ -61,12 +61,14 @@ const ESTIMATE_ERROR = 0.05;
 /**
  * Finds the input that decides a verdict, by a one-at-a-time sensitivity analysis. It looks at the target that is missed
  * by the largest factor, or else at the closest one, or else at the downtime. Undefined if no single input decides.
+ * @param leader the default that raises the downtime most.
  */
 export function findWhatMattersMost(
   baseline: ScenarioWithDesign,
   inputs: VariedInputs,
   result: RunResult,
   options: SolverRunOptions,
+  leader: string | undefined,
 ): WhatMattersMost | undefined {
   const isMet = meetsTargets(result.assessment);
   const candidates = listMeasurableTargets(baseline, result).filter(({ subject }) => subject.isMet === isMet);
@@ -81,7 +83,7 @@ export function findWhatMattersMost(
   }
   const hasDowntimeTarget = candidates.some(({ subject }) => subject.metric === "downtime");
   if (!isMet && !hasDowntimeTarget) return undefined;
-  return describeDowntimeDefault(result, inputs, hasDowntimeTarget ? isMet : null);
+  return describeDowntimeDefault(result, inputs, leader, hasDowntimeTarget ? isMet : null);
 }
 
 function measureTarget(
@@ -149,7 +151,8 @@ interface DefaultEffect {
   readonly seconds: number;
 }
 
-function describeDefault(target: MeasuredTarget, { input, end, seconds }: DefaultEffect): WhatMattersMost {
+function describeDefault(target: MeasuredTarget, { input, end, seconds: rough }: DefaultEffect): WhatMattersMost {
+  const seconds = target.confirm ? target.confirm(end.build()!) : rough;
   const isPercentile = target.subject.metric === "rto" || target.subject.metric === "rpo";
   const failure = target.subject.metric === "rto" && input.failure;
   return {
@@ -158,7 +161,9 @@ function describeDefault(target: MeasuredTarget, { input, end, seconds }: Defaul
     what: input.what,
     value: input.value,
     isStated: false,
-    alternative: { value: end.value, seconds, setWith: (isPercentile && end.setWithSpread) || end.setWith },
+    ...(seconds !== null && {
+      alternative: { value: end.value, seconds, setWith: (isPercentile && end.setWithSpread) || end.setWith },
+    }),
     ...(failure && {
       failure: { chance: failure.chance, secondsWithout: target.measureVariant(failure.buildWithout) },
     }),
@@ -167,14 +172,16 @@ function describeDefault(target: MeasuredTarget, { input, end, seconds }: Defaul
 
 /** Describes the default that raises the downtime most, which the result has already found. */
 function describeDowntimeDefault(
-  { defaultsThatMatter: [first], assessment }: RunResult,
+  { defaultsThatMatter, assessment }: RunResult,
   { defaults }: VariedInputs,
+  leader: string | undefined,
   isMet: boolean | null,
 ): WhatMattersMost | undefined {
-  if (!first) return undefined;
-  const { what, value, worst } = defaults.find(({ what, value }) => what === first.what && value === first.value)!;
+  if (leader === undefined) return undefined;
+  const { what, value, worst } = defaults.find(({ what }) => what === leader)!;
   const seconds = assessment.downtimePerYear[assessment.scope];
   if (seconds === 0) return undefined;
-  const alternative = { value: worst.value, seconds: seconds * first.factor, setWith: worst.setWith };
-  return { metric: "downtime", isMet, seconds, what, value, isStated: false, alternative };
+  const effect = defaultsThatMatter.find((one) => one.what === what);
+  const alternative = effect && { value: worst.value, seconds: seconds * effect.factor, setWith: worst.setWith };
+  return { metric: "downtime", isMet, seconds, what, value, isStated: false, ...(alternative && { alternative }) };
 }

@@ -14,6 +14,8 @@ import type { WhatMattersMost } from "../../results/whatMattersMostSchema.js";
 import { estimateUnavailabilityFromEpisodes, sketchRecoveries } from "../../solvers/episodes/solveEpisodes.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
 import { hasLargeStateVector } from "../method/stateSpaceSize.js";
+import { estimateFactor, isReportable } from "../sensitivity/downtimeReadings.js";
+import { readEpisodes } from "../sensitivity/solvedReadings.js";
 import { assessSiteLoss, getRecoveryShare } from "../siteLoss/assessSiteLoss.js";
 import { computeLostWorkDistribution } from "../workload/checkpoints/lostWork.js";
 import { createRecoveryTimeEstimator } from "./estimateRecoveryTime.js";
@@ -26,6 +28,8 @@ export interface MeasurableTarget {
   readonly subject: Pick<WhatMattersMost, "metric" | "class" | "lostPlace" | "isMet" | "share">;
   readonly limit: number;
   readonly measure: Measure;
+  /** Present if `measure` only ranks inputs. Gives the figure to report, or null if it is too rough. */
+  readonly confirm?: Measure;
 }
 
 /** Lists a scenario's targets for recovery time, data loss, downtime and degraded time. */
@@ -92,6 +96,11 @@ function listYearlyTargets(baseline: ScenarioWithDesign, { assessment, degraded 
         subject: { metric: "downtime", isMet },
         limit: (1 - objectives.availability!) * YEAR,
         measure: scaleToReported(estimate, baseline, downtime),
+        confirm: (query) => {
+          const [base, varied] = [baseline, query].map(({ design }) => readEpisodes(design.model));
+          const factor = base && varied && estimateFactor(base, varied);
+          return factor && isReportable(factor) ? downtime * factor.value : null;
+        },
       };
     }
     if (name !== "degraded") return [];

@@ -1,0 +1,50 @@
+import { sumBy } from "../../kernel/collections.js";
+import { type Model, SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
+import { computeExactMetrics } from "../../metrics/fromMarkovChain.js";
+import { solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
+import { nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
+import { estimateMinChainStates, hasLargeStateVector } from "../method/stateSpaceSize.js";
+import type { DowntimeReadings, Readings } from "./downtimeReadings.js";
+
+/** The largest chain to solve, as states times cells per world. Larger ones would be slow, since a dozen are needed. */
+const MAX_CELLS = 20_000;
+
+/** Reads the downtime from a model's Markov chain, by origin and by phase. Null if the chain is too large. */
+export function readMarkovChain(model: Model): DowntimeReadings | null {
+  const maxStates = Math.floor(MAX_CELLS / model.layout.size);
+  if (maxStates < estimateMinChainStates(model)) return null;
+  const metrics = nullIfTooManyStates(() => computeExactMetrics(model, 0, { maxStates, insight: false }));
+  if (!metrics) return null;
+  const total = metrics.perService.unavailability.mean ?? 0;
+  const breakdowns = [metrics.downtimeByOrigin, metrics.downtimeByPhase].map((causes) => {
+    const all = sumBy(Object.values(causes), ({ mean }) => mean ?? 0);
+    return new Map(Object.entries(causes).map(([cause, { mean }]) => [cause, [mean ? (total * mean) / all : 0]]));
+  });
+  return { method: "markov", total: [total], breakdowns };
+}
+
+/**
+ * The part of the time of unfollowed episodes that is allowed for as downtime. This is a heuristic: usually it is a few
+ * percent, and where it is more, the two tolerances give different readings.
+ */
+const LEFT_OUT_DOWN_SHARE = 0.25;
+
+/** Reads the downtime from failure episodes, for each combination of origin and phase. Null if they do not apply. */
+export function readEpisodes(model: Model): DowntimeReadings | null {
+  if (hasLargeStateVector(model)) return null;
+  const solution = solveEpisodes(model);
+  if ("refusal" in solution) return null;
+  const { fine, coarse } = solution;
+  if (fine.unavailability === 0 && fine.leftOutShare > 0) return null;
+  const causes = new Map<string, Readings>();
+  for (const { rewards, share } of fine.occupancy) {
+    const cause = model.causes.filter((_, i) => rewards[model.levels.length + i] > 0).join();
+    causes.set(cause, [(causes.get(cause)?.[0] ?? 0) + share * rewards[SERVICE_DOWN_SHARE_REWARD_INDEX]]);
+  }
+  const total = [
+    fine.unavailability,
+    coarse.unavailability,
+    fine.unavailability + LEFT_OUT_DOWN_SHARE * fine.leftOutShare,
+  ];
+  return { method: "episodes", total, hiddenError: fine.overlapError, breakdowns: [causes] };
+}
