@@ -241,3 +241,12 @@ function unlessRefused(solve: () => EpisodeSolution): EpisodeSolution | null {
     throw error;
   }
 }
+
+/** Solves for the downtime alone at two given resolutions, without checking its error. Null if the model does not suit the method. */
+export const sketchDowntime = (model: Model, coarse: Resolution, fine: Resolution): EpisodeSolution | null =>
+  unlessRefused(() => {
+    const graph = new EpisodeGraph(model);
+    graph.maxWork = RESOLUTIONS[0].maxWork;
+    const first = solveAtResolution(graph, { ...coarse, skipDurations: true }, undefined);
+    return toSolution(graph, solveAtResolution(graph, { ...fine, skipDurations: true }, first).figures, first.figures);
+  });

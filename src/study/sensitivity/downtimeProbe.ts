@@ -49,7 +49,7 @@ export function createDowntimeProbe(
 ): DowntimeProbe | null {
   const readers: DowntimeReader[] = [
     ({ design }) => (result.solver === "markov" ? readMarkovChain(design.model) : null),
-    ({ design }) => readEpisodes(design.model),
+    createEpisodeReader(baseline, effort),
     ...(result.method === "crude" ? [] : [createRareEventReader(baseline, effort)]),
     createMonteCarloReader(baseline, effort, limit),
   ];
@@ -72,6 +72,23 @@ export function createDowntimeProbe(
     };
   }
   return null;
+}
+
+/** The quick resolution is used if the scenario's errors with it stay within these shares of the downtime. */
+const MAX_QUICK_ERROR = { shown: 0.02, hidden: 0.005 } as const;
+
+function createEpisodeReader(baseline: ScenarioWithDesign, effort: number): DowntimeReader {
+  const choose = lazily(() => {
+    const quick = readEpisodes(baseline.design.model, "quick");
+    const { value, error } = summarizeReadings("episodes", quick?.total ?? []);
+    const isEnough =
+      quick && error < MAX_QUICK_ERROR.shown * value && quick.hiddenError! < MAX_QUICK_ERROR.hidden * value;
+    return { quick: isEnough ? quick : null };
+  });
+  return (variant) => {
+    const quick = effort === 1 && choose().quick;
+    return quick && variant === baseline ? quick : readEpisodes(variant.design.model, quick ? "quick" : "full");
+  };
 }
 
 function compareWith(

@@ -1,7 +1,7 @@
 import { sumBy } from "../../kernel/collections.js";
 import { type Model, SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import { computeExactMetrics } from "../../metrics/fromMarkovChain.js";
-import { solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
+import { sketchDowntime } from "../../solvers/episodes/solveEpisodes.js";
 import { nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
 import { estimateMinChainStates, hasLargeStateVector } from "../method/stateSpaceSize.js";
 import type { DowntimeReadings, Readings } from "./downtimeReadings.js";
@@ -23,6 +23,18 @@ export function readMarkovChain(model: Model): DowntimeReadings | null {
   return { method: "markov", total: [total], breakdowns };
 }
 
+/** Pairs of resolutions. The quick one suffices where single failures cause nearly all of the downtime. */
+const RESOLUTIONS = {
+  quick: [
+    { points: 64, octavePoints: 1, tolerance: 4e-2 },
+    { points: 256, octavePoints: 2, tolerance: 4e-3 },
+  ],
+  full: [
+    { points: 256, octavePoints: 1, tolerance: 2e-3 },
+    { points: 1024, octavePoints: 8, tolerance: 2e-4 },
+  ],
+} as const;
+
 /**
  * The part of the time of unfollowed episodes that is allowed for as downtime. This is a heuristic: usually it is a few
  * percent, and where it is more, the two tolerances give different readings.
@@ -30,10 +42,11 @@ export function readMarkovChain(model: Model): DowntimeReadings | null {
 const LEFT_OUT_DOWN_SHARE = 0.25;
 
 /** Reads the downtime from failure episodes, for each combination of origin and phase. Null if they do not apply. */
-export function readEpisodes(model: Model): DowntimeReadings | null {
+export function readEpisodes(model: Model, resolution: keyof typeof RESOLUTIONS = "full"): DowntimeReadings | null {
   if (hasLargeStateVector(model)) return null;
-  const solution = solveEpisodes(model);
-  if ("refusal" in solution) return null;
+  const [first, second] = RESOLUTIONS[resolution];
+  const solution = sketchDowntime(model, first, second);
+  if (!solution) return null;
   const { fine, coarse } = solution;
   if (fine.unavailability === 0 && fine.leftOutShare > 0) return null;
   const causes = new Map<string, Readings>();
