@@ -50,8 +50,14 @@ const RESULT_1_4 = {
   version: "1.4",
   adds: `${WITH_WARNING_FIELD.adds}, the solver of a cluster, the gpuJob of a cluster, disasterRecovery, cost.siteLoss, objectives.lostPlace`,
 };
-const WITH_APPROXIMATION = { since: "0.6.0", adds: "approximation, whatMattersMost, disasterRecovery.slowLink" };
-const WITH_RECOMMENDED = { ...WITH_APPROXIMATION, adds: `${WITH_APPROXIMATION.adds}, recommended, purchases.name` };
+const WITH_APPROXIMATION = {
+  since: "0.6.0",
+  adds: "approximation, whatMattersMost, disasterRecovery.slowLink, the downtimeRange and serverFailure of a cluster",
+};
+const WITH_RECOMMENDED = {
+  ...WITH_APPROXIMATION,
+  adds: `${WITH_APPROXIMATION.adds}, recommended, passedOver, and in purchases name, sharedCause and recovery.serverFailure`,
+};
 const WITH_BUDGET = { since: "0.6.0", adds: "budget" };
 const RESULT_1_5 = { ...WITH_APPROXIMATION, version: "1.5" };
 const SINCE_0_3_0 = [
@@ -149,7 +155,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.5",
       since: "0.6.0",
-      adds: "cheaperWithRisk, writeLatency and purchases.size in recommendation, setWith in its decisive assumptions, missReasons and missReason in comparison.rows, disasterRecovery.slowLink",
+      adds: "cheaperWithRisk, writeLatency and purchases.size in recommendation, setWith in its decisive assumptions, missReasons and missReason in comparison.rows, disasterRecovery.slowLink, the share and shareOfYears of a serverFailure",
     },
   ],
   "stack-plan": [
@@ -160,7 +166,11 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       version: "1.2",
       adds: `${WITH_WARNING_FIELD.adds}, targets.unmet.lostPlace, disasterRecovery`,
     },
-    { version: "1.3", since: "0.6.0", adds: "overall, and in disasterRecovery ifRunTwice and tiers.runsTwice" },
+    {
+      version: "1.3",
+      since: "0.6.0",
+      adds: "overall, isSimulated, and in disasterRecovery ifRunTwice and tiers.runsTwice",
+    },
   ],
   "recovery-plan": [
     { ...INITIAL_VERSION, since: "0.5.0" },
@@ -190,7 +200,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { version: "1.1", since: "0.3.0", adds: "capacityPerNode, minimumServed" },
     { ...WITH_ASSESSMENT, version: "1.2", adds: `${WITH_ASSESSMENT.adds}, outOfReach, headroom, purchase` },
     { ...WITH_WARNINGS, version: "1.3", adds: `${WITH_WARNINGS.adds}, steps.minimumNodes, ${PURCHASE_KEYS_0_5_0}` },
-    { ...WITH_BUDGET, version: "1.4" },
+    { ...WITH_BUDGET, version: "1.4", adds: `${WITH_BUDGET.adds}, solver` },
   ],
   "pool-capacity": [
     { ...INITIAL_VERSION, since: "0.3.0" },
