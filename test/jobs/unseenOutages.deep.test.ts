@@ -72,6 +72,25 @@ test.each([KNOWN_QUEUES[1]!, ...sampleQueues(selectCount(2, 12), 3)])(
   },
 );
 
+test("rare-event simulation finds a back order that starts together with a failover, for any seed", () => {
+  const mixture = [
+    { weight: 99, distribution: "4h" },
+    { weight: 1, distribution: "180d" },
+  ];
+  // One repair in a hundred takes half a year, in which the other server's hardware may fail too.
+  const overlaps = 0.01 * (180 / 365.25 / 34.5) ** 2 * YEAR;
+  for (const seed of [1, 2, 3]) {
+    const { downtimeByOrigin } = simulate(
+      { architecture: "active-passive", mttr: { mixture }, seed },
+      {},
+      { method: "accelerated", replications: 170 },
+    );
+    const { low, mean, high } = downtimeByOrigin.hardware!;
+    expect(Math.abs(mean! - overlaps)).toBeLessThan(high - low);
+    expect(high - low).toBeLessThan(overlaps / 2);
+  }
+});
+
 test("a plain simulation of a pool allows for the wait for its last host", () => {
   const queue = KNOWN_QUEUES[0]!;
   const { environment, state: _, ...host } = parse(writeQueueInputs(queue));

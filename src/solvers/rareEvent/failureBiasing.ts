@@ -97,10 +97,10 @@ export class FailureBiasing implements PathSamplingStrategy {
   private end = 0;
   private changes = -1;
   /**
-   * Whether the current event has drawn a length-biased delay. One is enough; many at once, as after a common cause,
-   * would only add variance.
+   * The mean of the longest delay that the current event has drawn with a bias; 0 if none. Many at once, as after a
+   * common cause, would only add variance. But a failover must not take the place of a long-tailed repair that starts with it.
    */
-  private hasBiasedDelay = false;
+  private biasedMean = 0;
   /** The current strength of the bias, from 0 to 1. */
   private intensity = 1;
   /** Number of choices with a rare outcome that the branch has encountered. */
@@ -136,7 +136,7 @@ export class FailureBiasing implements PathSamplingStrategy {
     this.logRatio = 0;
     this.planned = 0;
     this.changes = -1;
-    this.hasBiasedDelay = false;
+    this.biasedMean = 0;
     this.intensity = 1;
     this.choices = 0;
     const { path } = this;
@@ -147,18 +147,18 @@ export class FailureBiasing implements PathSamplingStrategy {
   }
 
   delay({ distribution, mean }: PathTimer): number {
-    if (!this.isActive || this.hasBiasedDelay || this.intensity < 1 || mean * LONG_ACTIVITY_RATIO < this.reach)
+    if (!this.isActive || mean <= this.biasedMean || this.intensity < 1 || mean * LONG_ACTIVITY_RATIO < this.reach)
       return distribution.sample(this.stream);
     const longTail = favorsTail(distribution) ? null : getLongTailSampler(distribution);
     if (longTail !== null) {
       const { seconds, ratio } = longTail(this.stream);
-      this.hasBiasedDelay = true;
+      this.biasedMean = mean;
       this.multiplyRatio(ratio);
       return seconds;
     }
     const biased = this.biasedSampler(distribution);
-    if (biased === null) return distribution.sample(this.stream);
-    this.hasBiasedDelay = true;
+    if (biased === null || (this.biasedMean > 0 && !favorsTail(distribution))) return distribution.sample(this.stream);
+    this.biasedMean = mean;
     if (favorsTail(distribution)) return this.sampleHeavyTail(distribution);
     const seconds = this.stream.uniform() < 0.5 ? distribution.sample(this.stream) : biased(this.stream);
     this.multiplyRatio(1 / (0.5 + (0.5 * seconds) / mean));
@@ -217,7 +217,7 @@ export class FailureBiasing implements PathSamplingStrategy {
 
   /** Updates the likelihood ratio to the current time, just before the timer `next` fires (null for none). */
   updateRatio(next: PathTimer | null): void {
-    this.hasBiasedDelay = false;
+    this.biasedMean = 0;
     const { clocks, planned, forced, force } = this;
     if (planned === 0) return;
     const { now } = this.path;
