@@ -32,6 +32,11 @@ export const capacityPlanResultSchema = z.object({
   ),
   assessment: assessmentField.describe("Of purchase.hosts nodes at today's load, with patching."),
   solver: runResultSchema.shape.solver.describe("The solver that gave the downtime in assessment."),
+  nodesWithoutSpare: numberSchema
+    .exactOptional()
+    .describe(
+      "A cheaper size that meets the target if no spare is required and patching is not counted, as in a plan.",
+    ),
   outOfReach: z
     .object({
       nodesInZones: numberSchema

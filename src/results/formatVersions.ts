@@ -200,7 +200,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { version: "1.1", since: "0.3.0", adds: "capacityPerNode, minimumServed" },
     { ...WITH_ASSESSMENT, version: "1.2", adds: `${WITH_ASSESSMENT.adds}, outOfReach, headroom, purchase` },
     { ...WITH_WARNINGS, version: "1.3", adds: `${WITH_WARNINGS.adds}, steps.minimumNodes, ${PURCHASE_KEYS_0_5_0}` },
-    { ...WITH_BUDGET, version: "1.4", adds: `${WITH_BUDGET.adds}, solver` },
+    { ...WITH_BUDGET, version: "1.4", adds: `${WITH_BUDGET.adds}, solver, nodesWithoutSpare` },
   ],
   "pool-capacity": [
     { ...INITIAL_VERSION, since: "0.3.0" },

@@ -250,7 +250,7 @@ function mergeWithExact(
  * Simulates replications of a design. It continues from `started` unless workload trackers are needed, which those
  * replications lack.
  */
-export function simulateDesign(
+function simulateDesign(
   scenario: Scenario,
   design: ClusterDesign,
   options: SolverRunOptions,

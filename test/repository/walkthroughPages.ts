@@ -56,7 +56,7 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
     constants: ["$25k a year to spend", "120 VMs", "60 storage groups", "after 3 hours, its dependents after 14"],
   },
   "docs/guides/capacity.md": { codes: [0, 0, 0, 0], constants: ["100% keeps no headroom"] },
-  "docs/guides/compare.md": { codes: [0, 0, 0], constants: ["90% of server losses"] },
+  "docs/guides/compare.md": { codes: [0, 0, 0] },
   "docs/guides/drill.md": {
     codes: [0, 0],
     constants: [

@@ -2,7 +2,6 @@ import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
-import { YEAR } from "../../input/units/timeConstants.js";
 import { USUAL_SPREAD_DOMAIN_COUNT } from "../../planner/designs/choices/nodePlacement.js";
 import type { CapacityPlanResult } from "../../results/capacityResultSchema.js";
 import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
@@ -54,7 +53,7 @@ export function buildCapacityAnswer(result: CapacityPlanResult): Answer {
     caveats: [
       ...essential(purchase ? describeLaterOrders(purchase) : steps.length > 1 && formatCapacityHeadline(result)),
       ...describeWiderScope(assessment).filter(({ isEssential }) => isEssential),
-      ...essential(!outOfReach && contrastWithPlan(result)),
+      ...essential(contrastWithPlan(result)),
       ...listWarningCaveats(warnings),
       ...essential(result.notes.filter((note) => !warnings.some(({ text }) => text === note))),
       ...essential(zoneLoss?.launches ? describeZoneLossOptions(zoneLoss, result)[0] : undefined),
@@ -70,26 +69,9 @@ export function buildCapacityAnswer(result: CapacityPlanResult): Answer {
 
 export const formatCapacityAnswer = createAnswerFormatter(buildCapacityAnswer);
 
-/** Names a smaller size that only the rule of a spare, or the downtime for patching, excludes. `plan` has neither. */
-function contrastWithPlan({
-  purchase,
-  spread,
-  headroom,
-  availability,
-  zoneLoss,
-  growth,
-}: CapacityPlanResult): string | undefined {
-  if (!purchase || spread !== "shared" || zoneLoss || growth > 0) return undefined;
-  const getUnplanned = (size: PurchaseSize): number => size.downtimePerYear - (size.maintenanceDowntimePerYear ?? 0);
-  const getTotal = (size: PurchaseSize): number =>
-    size.costPerYear + (size.downtimeCostPerYear ?? 0) * (getUnplanned(size) / size.downtimePerYear || 0);
-  const size = purchase.sizes.find(({ spares }) => spares === 0);
-  // Under a limit on utilization, a plan too keeps headroom wherever nodes share the load.
-  if (!size || (size.hosts > 1 && headroom) || purchase.basis === "ceiling") return undefined;
-  if (getUnplanned(size) > (1 - availability) * YEAR || getTotal(size) >= getTotal(getChosenSize(purchase)))
-    return undefined;
-  return `plan may take ${formatCountWithNoun(size.hosts, "node")}: it requires no spare, and counts no patching.`;
-}
+const contrastWithPlan = ({ nodesWithoutSpare: nodes }: CapacityPlanResult): string | false =>
+  nodes !== undefined &&
+  `plan may take ${formatCountWithNoun(nodes, "node")}: it requires no spare, and counts no patching.`;
 
 const isQuotedPurchase = (purchase: PurchasePlan | undefined): boolean =>
   purchase?.billOfMaterials.some(({ item }) => item === purchase.model) ?? false;
@@ -130,7 +112,7 @@ function describeOrder({ purchase, steps, assessment }: CapacityPlanResult): str
 }
 
 /** Names what keeps every size from meeting the target, and what would. */
-function explainUnreachableTarget({ outOfReach, assessment, availability }: CapacityPlanResult): string[] {
+function explainUnreachableTarget({ outOfReach, assessment, availability, steps }: CapacityPlanResult): string[] {
   const { scope, causes, downtimePerYear } = assessment;
   const counted = causes.filter((cause) => isWithinScope(cause.scope, scope));
   const { phase, nodesInZones } = outOfReach!;
@@ -141,7 +123,7 @@ function explainUnreachableTarget({ outOfReach, assessment, availability }: Capa
       : `The time for ${formatPhaseLabel(phase)} after a failure rules out`;
   const downtime = formatRoughDuration(phase === undefined ? downtimePerYear[scope] : downtimePerYear.cluster);
   return flattenAndDropFalsy(
-    `${cause} ${formatPercent(availability)} with any number of nodes: expect ${downtime} of downtime a year, where it allows ${formatAllowedDowntime(availability)}.`,
+    `${cause} ${formatPercent(availability)} with any number of nodes: expect ${downtime} of downtime a year${phase === undefined ? "" : ` with ${formatInteger(steps[0]!.nodes)}`}, where it allows ${formatAllowedDowntime(availability)}.`,
     nodesInZones !== null &&
       `${formatCountWithNoun(nodesInZones, "node")} in ${USUAL_SPREAD_DOMAIN_COUNT} zones would meet it (--zones ${USUAL_SPREAD_DOMAIN_COUNT}).`,
   );

@@ -41,7 +41,13 @@ import { markVerdict } from "../format/verdictBlocks.js";
 import { buildSloSections } from "../sloSections.js";
 import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
 import { describeChoice } from "./designChoice.js";
-import { describeDowntimeBasis, describeWiderScope, listWiderScopes, nameAddedOutages } from "./downtimeByScope.js";
+import {
+  describeDowntimeBasis,
+  describeWiderScope,
+  isJudgedOnSimulatedDowntime,
+  listWiderScopes,
+  nameAddedOutages,
+} from "./downtimeByScope.js";
 import { TYPICAL_VALUES } from "./runAnswer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
 
@@ -114,8 +120,16 @@ function buildLegend(designs: readonly ComparedDesign[]): Block[] {
     ...(server
       ? [describeYearlyRecovery(designs[0]!.purchase.recovery!.serverFailure) ?? describePercentile(...shares)]
       : []),
+    ...describeSimulatedDesigns(designs),
     ...explainHiddenMisses(designs, { server, site: designs.some(preparesForSiteLoss) }),
   ].map((text) => paragraph(muted(text), { indent: 2, hang: 2 }));
+}
+
+/** Names the designs whose availability target is judged on a simulation. */
+function describeSimulatedDesigns(designs: readonly ComparedDesign[]): string[] {
+  const names = designs.filter(isJudgedOnSimulatedDowntime).map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [`Downtime is simulated${names.length < designs.length ? ` for ${names.join(", ")}` : ""}.`];
 }
 
 /** The most targets that a cell names. */

@@ -35,7 +35,7 @@ export function describeChoice(comparison: StackComparisonResult, choice: Compar
     `Take ${choice.name}: ${services > 1 ? `for ${formatInteger(services)} services, ` : ""}${reason}${qualifyPass(choice.assessment, nameOwnFailures([choice.source]))}.`,
     choice.purchase.recovery?.serverDataLoss === null &&
       `${passedOver ? choice.name : "It"} has no backup, so a failed disk loses all its data.`,
-    passedOver && describeSharedCause(passedOver),
+    passedOver ? describeSharedCause(passedOver) : showsOwnSharedCause(choice) && describeSharedCause(choice),
     open.length > 0
       ? `${joinWithAnd(open.map(({ name }) => name))} may be enough, but the result is inconclusive.`
       : describeRival(
@@ -52,6 +52,10 @@ function explainPassingOver(comparison: StackComparisonResult, choice: ComparedD
     ? `${other.name} costs ${describeCostRatio(theirs, own)} to run, and ${relateDowntime(comparison, other, choice) === "more" ? "is down longer" : "does not measurably cut downtime"}`
     : `it measurably cuts downtime, and ${other.name} does not`;
 }
+
+/** In a wider scope, the answer says anyway what all designs share. */
+const showsOwnSharedCause = (choice: ComparedDesign): boolean =>
+  hasFailover(choice) && choice.assessment.scope === "cluster" && choice.purchase.sharedCause !== undefined;
 
 const describeSharedCause = ({ name, purchase: { sharedCause } }: ComparedDesign): string | undefined =>
   sharedCause &&
@@ -88,7 +92,8 @@ function describeRival(
       : relation === "matches"
         ? "for about the same downtime"
         : "with no significant difference in downtime";
-  const addsServers = rival.purchase.nodes > choice.purchase.nodes && comparison.passedOver === undefined;
+  const addsServers =
+    rival.purchase.nodes > choice.purchase.nodes && comparison.passedOver === undefined && !showsOwnSharedCause(choice);
   return flattenAndDropFalsy(`${rival.name} ${cost}, ${contrast}.`, addsServers && describeSharedCause(rival)).join(
     " ",
   );

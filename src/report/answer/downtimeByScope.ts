@@ -101,6 +101,11 @@ export function describeWiderScope(assessment: Assessment, subject?: string): Ca
 export const findAvailabilityTarget = ({ targets }: Assessment): AssessedTarget | undefined =>
   targets.find(({ name, service }) => name === "availability" && service === undefined);
 
+export const isJudgedOnSimulatedDowntime = (result: {
+  readonly method: string;
+  readonly assessment: Assessment;
+}): boolean => result.method !== "exact" && findAvailabilityTarget(result.assessment) !== undefined;
+
 /**
  * Builds the table of the downtime with more and more causes. An arrow marks the row that decides.
  * @param own what the first row counts, such as "server failures".

@@ -34,6 +34,7 @@ import {
   findAvailabilityTarget,
   findWidestCountedScope,
   formatExpectedDowntime,
+  isJudgedOnSimulatedDowntime,
   labelVerdict,
   nameAddedOutages,
   qualifyPass,
@@ -68,6 +69,7 @@ export function buildRunAnswer(result: RunResult): Answer {
       ...describeWiderScope(assessment).filter(({ isEssential }) => isEssential),
       ...listWarningCaveats(dropWarningsCoveredByForecast(result)),
       ...describeDefaults(result, showsDowntime ? describeDowntimeRange(result) : undefined),
+      ...optional(isJudgedOnSimulatedDowntime(result) && "Downtime is simulated."),
     ],
   };
 }
@@ -146,7 +148,11 @@ function listFactRows(result: RunResult): FactRow[] {
       namePlannedDowntime(result),
       isInformativeEstimate(planned) && `${POINT_FORMATTERS.secondsPerYear(planned)} of planned downtime`,
     ],
-    [SERVER_FAILURE_TITLE, result.serverFailure && describeServerRecovery(result.serverFailure)],
+    [
+      SERVER_FAILURE_TITLE,
+      result.serverFailure &&
+        describeServerRecovery(result.serverFailure) + (result.rto?.verdict === "undecided" ? ", uncertain" : ""),
+    ],
     ["Failed requests", describeFailedRequests(result)],
     ["Data loss", describeWorstDataLoss(result)],
     ...(recovery

@@ -26,6 +26,7 @@ import { exportSize } from "./exportSize.js";
 import { createLoadSubject } from "./loadSubject.js";
 import { priceNodes } from "./nodePrices.js";
 import { findRequiredSizes, flagProblem, sizeInZones } from "./requiredSizes.js";
+import { findSizeWithoutSpare } from "./sizeWithoutSpare.js";
 import {
   type DesignSizingModel,
   getCapacityPlanArchitectureName,
@@ -185,8 +186,9 @@ export function planCapacity(
       ...(purchase.models[0]?.price ? [] : listDefaultPricesOfDesign(now.scenario, now.design)),
     ]),
   };
+  const nodesWithoutSpare = findSizeWithoutSpare(result);
   return {
-    result,
+    result: { ...result, ...(nodesWithoutSpare && { nodesWithoutSpare }) },
     document: exportSize(context, now, isShared ? 1 : subject.locate(hosts)[0], scope),
   };
 }
