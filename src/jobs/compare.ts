@@ -17,7 +17,7 @@ import { withRecommendation } from "../study/compare/recommendDesign.js";
 import type { DesignFromOverridesFn, SizedDesigns, WorkloadRequest } from "../study/compare/sizeForEqualWorkload.js";
 import { sizeForEqualWorkload } from "../study/compare/sizeForEqualWorkload.js";
 import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
-import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
+import { isOutOfTime, type SolverRunOptions } from "../study/method/solverRunOptions.js";
 import { reportDroppedValues } from "../study/unusedInputs/reportDroppedValues.js";
 import type { JobOutcome } from "./jobOutcome.js";
 
@@ -87,7 +87,7 @@ export function compareJob(
   const results = reportDroppedValues(contenders, compared.results);
   const purchases = compared.purchases.map((purchase) => {
     const [query, { recovery }] = [contenders[purchase.design]!, purchase];
-    const serverFailure = recovery && isCluster(query) && measureServerFailure(query);
+    const serverFailure = recovery && isCluster(query) && !isOutOfTime(solver) && measureServerFailure(query);
     return serverFailure ? { ...purchase, recovery: { ...recovery, serverFailure } } : purchase;
   });
   const result = { formatVersion: "1.0", ...withRecommendation({ ...compared, results, purchases }) };

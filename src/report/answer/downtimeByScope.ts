@@ -101,10 +101,21 @@ export function describeWiderScope(assessment: Assessment, subject?: string): Ca
 export const findAvailabilityTarget = ({ targets }: Assessment): AssessedTarget | undefined =>
   targets.find(({ name, service }) => name === "availability" && service === undefined);
 
-export const isJudgedOnSimulatedDowntime = (result: {
+/** Whether a simulated downtime decides the verdict: it has a target, and no other target is missed. */
+export function isJudgedOnSimulatedDowntime({
+  method,
+  assessment,
+}: {
   readonly method: string;
   readonly assessment: Assessment;
-}): boolean => result.method !== "exact" && findAvailabilityTarget(result.assessment) !== undefined;
+}): boolean {
+  const target = findAvailabilityTarget(assessment);
+  return (
+    method !== "exact" &&
+    target !== undefined &&
+    assessment.targets.every((other) => other === target || other.verdict !== "missed")
+  );
+}
 
 /**
  * Builds the table of the downtime with more and more causes. An arrow marks the row that decides.

@@ -36,7 +36,7 @@ const formatRangeEnd = (seconds: number): string =>
 export function describeDowntimeRange({ downtimeRange }: Pick<RunResult, "downtimeRange">): string | undefined {
   if (!downtimeRange) return undefined;
   const [low, high] = [downtimeRange.low, downtimeRange.high].map(formatRangeEnd);
-  return `Downtime with plausible defaults: ${low === high ? low : `${low} to ${high}`} a year (${formatPercent(downtimeRange.level)} range).`;
+  return `Downtime/yr with plausible defaults: ${low === high ? low : `${low} to ${high}`} (${formatPercent(downtimeRange.level)} range).`;
 }
 
 /** Describes a default and its effect: "application restart time" and "10s; if 1m, downtime triples". */

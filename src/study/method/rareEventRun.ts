@@ -65,7 +65,10 @@ const MAX_TERM_SHARE = 0.05;
 const HALVES_SIGMAS = 3;
 
 /** When to stop. The seed belongs to the run. */
-type StoppingPlan = Omit<MonteCarloStoppingRule, "seed">;
+interface StoppingPlan extends Omit<MonteCarloStoppingRule, "seed"> {
+  /** True for a short side run, whose replications are neither sent to workers nor expected in shards. */
+  readonly isLocal?: boolean;
+}
 
 /**
  * A rare-event (importance sampling) run of one model that resumes when more replications are requested, so that the
@@ -106,7 +109,7 @@ export class ImportanceSamplingRun {
     const state = this.state && canContinue(this.state, plan) ? this.state : this.begin();
     state.plan = plan;
     const { simulator, rows, blocks } = state;
-    blocks.until = wanted ?? Number.POSITIVE_INFINITY;
+    blocks.until = plan.isLocal ? 0 : (wanted ?? Number.POSITIVE_INFINITY);
     const eventsPerSecond = pilot.eventsPerExcursion / pilot.meanCycle;
     const first = Math.min(MIN_REPLICATIONS, wanted ?? MIN_REPLICATIONS);
     let frequent: string[] = [];

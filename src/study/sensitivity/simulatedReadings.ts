@@ -75,7 +75,7 @@ export function createRareEventReader(baseline: ScenarioWithDesign, effort: numb
     // The error of the baseline is part of every factor.
     const weight = variant === baseline ? MAX_OVERRUN : 1;
     const replications = weight * effort * Math.min(REPLICATIONS, Math.max(MIN_REPLICATIONS, Math.ceil(affordable)));
-    const sample = run.runUntil({ ...DEFAULT_RUN_OPTIONS, replications });
+    const sample = run.runUntil({ ...DEFAULT_RUN_OPTIONS, replications, isLocal: true });
     return "refused" in sample ? null : toReadings("rare-event", variant.design.model, sample);
   };
 }
