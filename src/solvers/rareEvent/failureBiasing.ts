@@ -101,6 +101,8 @@ export class FailureBiasing implements PathSamplingStrategy {
    * common cause, would only add variance. But a failover must not take the place of a long-tailed repair that starts with it.
    */
   private biasedMean = 0;
+  /** The mean seconds between faults of the rarest kind that the branch has had. */
+  private faultGap = 0;
   /** The current strength of the bias, from 0 to 1. */
   private intensity = 1;
   /** Number of choices with a rare outcome that the branch has encountered. */
@@ -139,6 +141,7 @@ export class FailureBiasing implements PathSamplingStrategy {
     this.biasedMean = 0;
     this.intensity = 1;
     this.choices = 0;
+    this.faultGap = 0;
     const { path } = this;
     for (let i = 0; i < path.runningCount; i++) {
       const clock = path.running[i]!;
@@ -146,10 +149,12 @@ export class FailureBiasing implements PathSamplingStrategy {
     }
   }
 
-  delay({ distribution, mean }: PathTimer): number {
+  delay(timer: PathTimer): number {
+    const { distribution, mean } = timer;
     if (!this.isActive || mean <= this.biasedMean || this.intensity < 1 || mean * LONG_ACTIVITY_RATIO < this.reach)
       return distribution.sample(this.stream);
-    const longTail = favorsTail(distribution) ? null : getLongTailSampler(distribution);
+    const longTail =
+      favorsTail(distribution) || this.hasRunningTwin(timer) ? null : getLongTailSampler(distribution)(this.faultGap);
     if (longTail !== null) {
       const { seconds, ratio } = longTail(this.stream);
       this.biasedMean = mean;
@@ -177,6 +182,14 @@ export class FailureBiasing implements PathSamplingStrategy {
     const relative = seconds / distribution.mean;
     this.multiplyRatio(1 / (0.15 + 0.1 * relative + (0.75 * relative * relative) / shift));
     return seconds;
+  }
+
+  /** An overlap ends with the first of two parallel repairs, so the far tail of the second adds nothing. */
+  private hasRunningTwin(timer: PathTimer): boolean {
+    const { delays, delayCount } = this.path;
+    for (let i = 0; i < delayCount; i++)
+      if (delays[i] !== timer && delays[i]!.distribution === timer.distribution) return true;
+    return false;
   }
 
   private multiplyRatio(ratio: number): void {
@@ -218,6 +231,7 @@ export class FailureBiasing implements PathSamplingStrategy {
   /** Updates the likelihood ratio to the current time, just before the timer `next` fires (null for none). */
   updateRatio(next: PathTimer | null): void {
     this.biasedMean = 0;
+    if (next?.isClock) this.faultGap = Math.max(this.faultGap, next.mean / next.count);
     const { clocks, planned, forced, force } = this;
     if (planned === 0) return;
     const { now } = this.path;
@@ -365,7 +379,10 @@ export class FailureBiasing implements PathSamplingStrategy {
   }
 }
 
-const getLongTailSampler = memoize(createLongTailSampler, new WeakMap());
+const getLongTailSampler = memoize(
+  (distribution: Distribution) => memoize((faultGap: number) => createLongTailSampler(distribution, faultGap)),
+  new WeakMap(),
+);
 
 const favorsTail = (distribution: Distribution): distribution is LognormalDistribution =>
   (distribution as LognormalDistribution).favorsTail === true;

@@ -27,8 +27,8 @@ const STRATA = 24;
 /** The share of the draws that are weighted by each power of the duration, from 0 on. */
 const SHARE_BY_POWER = [0.3, 0.1, 0.2, 0.2, 0.1, 0.1] as const;
 
-/** During a longer repair further faults are likely anyway, so its downtime grows only linearly. */
-const SATURATION = YEAR;
+/** During a repair of this many gaps between faults, or of a year, further faults are likely anyway. Its downtime then grows linearly. */
+const SATURATING_GAPS = 4;
 
 /** A tail is long if E[X⁴]/E[X]⁴ exceeds this. It is 24 for an exponential, and 403 for a lognormal with sigma 1. */
 const LONG_TAIL_MOMENT = 420;
@@ -37,16 +37,18 @@ const LONG_TAIL_MOMENT = 420;
  * Returns an importance sampler for a repair time with a long tail; null for other distributions. If an outage needs k
  * more faults during a repair of length x, its downtime grows with x^(k + 1), and nearly all of it comes from repairs that
  * even length-biased sampling seldom draws. Since k is unknown, strata are drawn from a mixture over the powers of x.
+ * @param faultGap the mean seconds between such faults in the cluster.
  */
-export function createLongTailSampler(distribution: Distribution): LongTailSampler | null {
+export function createLongTailSampler(distribution: Distribution, faultGap: number): LongTailSampler | null {
   const { mean } = distribution;
   if (!(mean > 0 && mean < Number.POSITIVE_INFINITY)) return null;
   const strata = listStrata(distribution);
   const average = (f: (seconds: number) => number): number =>
     sumBy(strata, ({ probability, seconds }) => probability * f(seconds));
   if (!(average((seconds) => pow(seconds / mean, 4)) > LONG_TAIL_MOMENT)) return null;
+  const saturation = Math.min(YEAR, SATURATING_GAPS * faultGap);
   const weigh = (seconds: number, power: number): number =>
-    power === 0 ? 1 : seconds && seconds * pow(Math.min(1, seconds / SATURATION), power - 1);
+    power === 0 ? 1 : seconds && seconds * pow(Math.min(1, seconds / saturation), power - 1);
   const totals = SHARE_BY_POWER.map((_, power) => average((seconds) => weigh(seconds, power)));
   const boosts = strata.map(({ seconds }) =>
     sumBy(SHARE_BY_POWER, (share, power) => (share * weigh(seconds, power)) / totals[power]!),
