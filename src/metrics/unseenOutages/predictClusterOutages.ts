@@ -76,7 +76,10 @@ function countToleratedNodes({ config, nodes, neededSlots, membership }: Compile
   const spare = config.recovery ? nodes - 2 * needed + 1 : nodes - needed;
   const quorum = membership?.config.quorum;
   const needsVotes = quorum && quorum.policy !== "none" && quorum.policy !== "dynamic" && quorum.whenLost !== "ignore";
-  const voters = needsVotes ? Math.floor((membership.total - membership.quorumVotes) / membership.maxVotes) : nodes;
+  const voters =
+    needsVotes && !quorum.votequorum?.twoNode
+      ? Math.floor((membership.total - membership.quorumVotes) / membership.maxVotes)
+      : nodes;
   return Math.max(0, Math.min(spare, voters));
 }
 

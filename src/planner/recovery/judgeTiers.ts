@@ -52,8 +52,12 @@ export function judgeTiers(
       return alone(0).back.isWithin(rto) ? "dependency" : "steps";
     };
     const findLoss = (): Obstacle => {
-      const unlimited = findTierDataLoss(link, tier, strategy, Number.POSITIVE_INFINITY).dataLoss!;
-      return dataLoss === null || unlimited <= rpo! ? "link" : isRestored ? "backup" : "lag";
+      const meetsRpo = (by: typeof strategy, at: number): boolean =>
+        (findTierDataLoss(link, tier, by, at).dataLoss ?? Number.POSITIVE_INFINITY) <= rpo!;
+      // Behind a slow link, a backup may be chosen only because a replica would lag even more.
+      const tried = isRestored && link.stated !== undefined ? ([strategy, "pilot-light"] as const) : [strategy];
+      const isLinkTooSlow = tried.some((by) => meetsRpo(by, Number.POSITIVE_INFINITY) && !meetsRpo(by, speed));
+      return dataLoss === null || isLinkTooSlow ? "link" : isRestored ? "backup" : "lag";
     };
     const missed = flattenAndDropFalsy<Obstacle>(
       !back.isWithin(rto) && findLateness(),

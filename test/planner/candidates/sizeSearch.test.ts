@@ -1,6 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { plan } from "../../../src/index.js";
+import { EPISODE_TOLERANCE } from "../../../src/metrics/episodeEstimates.js";
 import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { repairQueueUnavailability } from "../../../src/planner/designs/kOutOfN.js";
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
@@ -51,7 +52,8 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
       { length: 30 },
       (_, spares) => spares * SPARE + perYear * moreThan(spares, 16 + spares, 0.2),
     );
-    return totals.indexOf(Math.min(...totals));
+    // Totals within the solver's tolerance tie, and a tie goes to the lower price.
+    return totals.findIndex((total) => total <= (1 + EPISODE_TOLERANCE) * Math.min(...totals));
   };
 
   it("are added while the next one pays off, and a run prices lost work as the plan does", () => {

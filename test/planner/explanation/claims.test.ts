@@ -26,7 +26,7 @@ describe("statements about the candidates that lost", () => {
     for (const [rto, nodes] of [
       ["55s", 2],
       ["56.2s", 2],
-      ["57s", 3],
+      ["56.9s", 3],
       ["60s", 2],
       ["60s", 3],
     ] as const) {

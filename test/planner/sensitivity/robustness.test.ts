@@ -51,7 +51,7 @@ describe.each([
   },
   {
     kind: "a repair time that matters only if failures overlap",
-    request: { needs: { ...pair.needs, objectives: { rto: "4h", compliance: "99%" } } },
+    request: { needs: { ...pair.needs, objectives: { rto: "4h", compliance: "99.3%" } } },
     preset: "witness.cloud.repair",
     margin: 0.3,
   },
