@@ -50,7 +50,7 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
   const bestAt = (perYear: number): number => {
     const totals = Array.from(
       { length: 30 },
-      (_, spares) => spares * SPARE + perYear * moreThan(spares, 16 + spares, 0.2),
+      (_, spares) => (16 + spares) * SPARE + perYear * moreThan(spares, 16 + spares, 0.2),
     );
     // Totals within the solver's tolerance tie, and a tie goes to the lower price.
     return totals.findIndex((total) => total <= (1 + EPISODE_TOLERANCE) * Math.min(...totals));

@@ -6,8 +6,8 @@ import { cachedPlan } from "../planHelpers.js";
 
 const MINUTE =
   "needs: {downtimeCost: $200/min, constraints: {repairContracts: [next-business-day, four-hour], architectures: [backup-and-restore, active-passive], maxNodes: 2, settings: false}}";
-const at = (rto: string, nodes = 2) =>
-  cachedPlan(MINUTE.replace("maxNodes: 2", `maxNodes: ${nodes}`), { "objectives.rto": rto });
+const at = (rto: string, nodes = 2, more = {}) =>
+  cachedPlan(MINUTE.replace("maxNodes: 2", `maxNodes: ${nodes}`), { "objectives.rto": rto, ...more });
 const formatDetails = (plan: ReturnType<typeof cachedPlan>) => formatPlanDetails(plan, { color: false, width: 100 });
 
 describe("statements about the candidates that lost", () => {
@@ -23,14 +23,16 @@ describe("statements about the candidates that lost", () => {
     tags: "deep",
   }, () => {
     const seen = new Set<string>();
-    for (const [rto, nodes] of [
+    for (const [rto, nodes, more] of [
       ["55s", 2],
       ["56.2s", 2],
-      ["56.9s", 3],
+      ["57s", 3],
+      // With frequent failures, the repair contracts differ enough for only some to be inconclusive.
+      ["57.6s", 3, { mtbf: "0.5y" }],
       ["60s", 2],
       ["60s", 3],
     ] as const) {
-      const { candidates, recommendation } = at(rto, nodes);
+      const { candidates, recommendation } = at(rto, nodes, more);
       for (const { unclear, feasible, why, rto: verdict } of candidates) {
         expect(unclear).toBe(!feasible && verdict === "undecided");
         expect(why.some((text) => text.includes("inconclusive"))).toBe(unclear);
