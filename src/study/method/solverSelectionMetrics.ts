@@ -158,6 +158,8 @@ class PlainPilot {
 
   /** Whether even the whole budget could miss outages that matter at the requested precision. */
   private mayMissDowntime(): boolean {
+    // Rare-event simulation is too slow for the widest models. Their upper bound still allows for such outages.
+    if (hasLargeStateVector(this.model)) return false;
     const { maxEvents, level, precision } = this.options;
     const { system } = boundUnseenDowntime(this.model, maxEvents / this.eventsPerSecond, level);
     return system > precision * (this.run.unavailability ?? 0);

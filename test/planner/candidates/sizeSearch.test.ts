@@ -45,8 +45,8 @@ node: {failures: {gpu: {life: 400d, repair: {exponential: 100d}, crew: false}}}
 checkpoints: {takes: 1s, restart: 1s}
 prices: {like: own-hardware, server: $300k}
 needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [spare-on-shelf]}}`;
-  /** A server amortized over five years, with its power, rack space and one staff hour. */
-  const SPARE = 61_660;
+  /** A server amortized over five years, with its support, power, rack space and staff. */
+  const SPARE = 92_860;
   const bestAt = (perYear: number): number => {
     const totals = Array.from(
       { length: 30 },
