@@ -2,7 +2,7 @@
 
 import { createInputError, type InputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { explainMapOmission, mapDecisions } from "../planner/advice/map/decisionMap.js";
-import { chooseRecommendation, explainPlan } from "../planner/clusterPlan.js";
+import { chooseRecommendation, explainPlan, explainPlanBriefly } from "../planner/clusterPlan.js";
 import { judgeLocalChanges } from "../planner/recovery/planBothHalves.js";
 import { findPlaceToRecover, statesPlaceToSurvive } from "../planner/recovery/recoverySelection.js";
 import { isStackPlanRequest } from "../planner/request/planRequest.js";
@@ -10,6 +10,7 @@ import { resolveRequestKeys } from "../planner/request/resolveRequestKeys.js";
 import { createPlanProblem } from "../planner/search/planProblem.js";
 import { createStackPlan } from "../planner/stack/createStackPlan.js";
 import type { PlanResult } from "../results/planResultSchema.js";
+import type { PlanSummary, SummarizedPlan } from "../results/planSummary.js";
 import type { RecoveryPlanResult } from "../results/recoveryPlanResultSchema.js";
 import type { StackPlanResult } from "../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../results/unusedInputWarnings.js";
@@ -86,11 +87,26 @@ function planCluster({ scenario }: PlanJobRequest, { progress, map, cache }: Pla
   if (omission) throw createMapError(omission);
   const choice = unwrapOrThrowInputError(chooseRecommendation(scenario, progress, cache));
   const result: PlanResult = { ...explainPlan(choice, progress), ...(map && mapDecisions(choice, progress)) };
-  const { recommendation } = result;
-  const isInconclusive =
-    recommendation?.closeCall?.verdict === "undecided" || listUncheckedRequirements(result).length > 0;
-  return { kind: "plan", result, areTargetsMet: recommendation !== null && !isInconclusive };
+  return { kind: "plan", result, areTargetsMet: meetsTargets(result) };
 }
+
+/**
+ * Plans a cluster as `planJob` does, but computes only what the default screen shows.
+ * @throws InputError
+ */
+export function summarizePlanJob(
+  given: PlanInputs["scenario"],
+  { progress, cache }: Omit<PlanJobOptions, "map"> = {},
+): SummarizedPlan & Pick<PlanOutcome, "areTargetsMet"> {
+  const scenario = unwrapOrThrowInputError(resolveRequestKeys(given));
+  const plan = explainPlanBriefly(unwrapOrThrowInputError(chooseRecommendation(scenario, progress, cache)), progress);
+  return { ...plan, areTargetsMet: meetsTargets(plan.summary) };
+}
+
+const meetsTargets = (plan: PlanSummary): boolean =>
+  plan.recommendation !== null &&
+  plan.recommendation.closeCall?.verdict !== "undecided" &&
+  listUncheckedRequirements(plan).length === 0;
 
 function planStack(request: PlanJobRequest, { progress, map }: PlanJobOptions): PlanOutcome {
   if (map === "required") throw createMapError("it compares the designs of a single cluster, and this is a stack");

@@ -2,7 +2,10 @@ import { writeFileSync } from "node:fs";
 import { escapeControlCharsDeep, escapeJsonControlChars } from "../../input/diagnostics/escapeControlChars.js";
 import { extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { renderStagedAnswer, type StagedAnswer } from "../../report/answer/stagedAnswer.js";
 import type { TerminalStyle } from "../../report/format/renderDocument.js";
+import { printDiagnostic } from "../terminal/printDiagnostic.js";
+import { clearProgressLine } from "../terminal/progressLine.js";
 import { detectTerminalStyle } from "../terminal/terminalStyle.js";
 
 /** A function that writes an output file, or a falsy value if the file was not requested. */
@@ -37,6 +40,28 @@ export async function writeFilesAndPrint(writes: readonly OptionalFileWriter[], 
 }
 
 /**
+ * Prints an answer part by part, each as soon as it is known.
+ * @throws whatever a later part throws, after saying that the answer is incomplete.
+ */
+export function printStagedAnswer({ format }: Readonly<Record<string, unknown>>, answer: StagedAnswer): void {
+  try {
+    for (const part of renderStagedAnswer(answer, detectOutputStyle(format))) {
+      clearProgressLine();
+      process.stdout.write(part);
+    }
+  } catch (error) {
+    clearProgressLine();
+    printDiagnostic("hasim: the answer above is incomplete, because its caveats could not be computed");
+    throw error;
+  }
+}
+
+const detectOutputStyle = (format: unknown): TerminalStyle => ({
+  ...detectTerminalStyle(),
+  markdown: format === "markdown",
+});
+
+/**
  * Formats a result as JSON if `--json` is given, otherwise as text or Markdown. Control characters are escaped, so that user input
  * cannot control the terminal.
  */
@@ -50,5 +75,5 @@ export function formatCommandOutput<T>(
   const jsonFd = process.env.HASIM_JSON_FD;
   if (jsonFd) writeFileSync(Number(jsonFd), toJson(result));
   if (json) return escapeJsonControlChars(toJson(result));
-  return toText(escapeControlCharsDeep(result), { ...detectTerminalStyle(), markdown: format === "markdown" });
+  return toText(escapeControlCharsDeep(result), detectOutputStyle(format));
 }

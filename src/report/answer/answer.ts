@@ -29,6 +29,9 @@ export interface Answer {
   readonly caveats: readonly Caveat[];
 }
 
+/** An answer up to the end of its tables. */
+export type AnswerOpening = Omit<Answer, "caveats">;
+
 /** Returns a title that is worth a line. A single word only repeats the name of a file or of a design. */
 export const selectTitle = (title: string): string | undefined => (title.includes(" ") ? title : undefined);
 
@@ -65,27 +68,34 @@ export function selectCaveats(caveats: readonly Caveat[]): Caveat[] {
   return caveats.filter((caveat) => shown.includes(caveat));
 }
 
+/** Whether `selectCaveats` could select another optional caveat after these. */
+export const hasRoomAfter = (caveats: readonly Caveat[]): boolean =>
+  caveats.every(({ isEssential }) => isEssential) || sumBy(caveats, countLines) < MAX_CAVEAT_LINES;
+
 const formatCaveat = ({ text, warningCode }: Caveat): Inline =>
   warningCode === undefined ? text : [{ text: "Warning:", tone: "warning" }, ` ${text} `, muted(`[${warningCode}]`)];
 
 /** Lays out an answer: the conclusion, the table, the caveats, and where to find more. */
-export function layOutAnswer({ title, verdict, conclusion: [first, ...rest], tables, caveats }: Answer): Section[] {
-  return [
-    [
-      ...(title ? [paragraph(muted(title))] : []),
-      headline(verdict ? [{ ...verdict, text: `${verdict.text}:` }, ` ${first}`] : first!),
-      ...rest.map((text) => paragraph(text)),
-    ],
-    ...tables,
-    [
-      ...selectCaveats(caveats).flatMap((caveat) => [
-        paragraph(formatCaveat(caveat), { hang: 2 }),
-        ...buildHowToSet(caveat.setWith),
-      ]),
-      paragraph([muted("More: "), code("--details")]),
-    ],
-  ];
-}
+export const layOutAnswer = (answer: Answer): Section[] => [
+  ...layOutOpening(answer),
+  [...selectCaveats(answer.caveats).flatMap(layOutCaveat), POINTER_TO_DETAILS],
+];
+
+export const layOutOpening = ({ title, verdict, conclusion: [first, ...rest], tables }: AnswerOpening): Section[] => [
+  [
+    ...(title ? [paragraph(muted(title))] : []),
+    headline(verdict ? [{ ...verdict, text: `${verdict.text}:` }, ` ${first}`] : first!),
+    ...rest.map((text) => paragraph(text)),
+  ],
+  ...tables,
+];
+
+export const layOutCaveat = (caveat: Caveat): Section => [
+  paragraph(formatCaveat(caveat), { hang: 2 }),
+  ...buildHowToSet(caveat.setWith),
+];
+
+export const POINTER_TO_DETAILS = paragraph([muted("More: "), code("--details")]);
 
 /** Turns a function that builds the answer to a result into one that renders it. */
 export const createAnswerFormatter = <T>(build: (result: T) => Answer): ((result: T, style: TerminalStyle) => string) =>

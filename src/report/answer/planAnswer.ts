@@ -1,3 +1,4 @@
+import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
 import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatDataSize, formatInteger, formatLinkSpeed, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
@@ -7,25 +8,28 @@ import { describeClusterThenRecovery } from "../../planner/designs/candidateName
 import { WITNESS_LABELS } from "../../planner/designs/safeguards/summarizeDataSafeguards.js";
 import { describeFeature, getFeatures } from "../../planner/designs/settingLabels.js";
 import { formatOperatingPractices } from "../../planner/request/environment/operatingPractices.js";
+import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
+import type { DataSizeBreakEven } from "../../results/planRecoverySchemas.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
+import type { DecisiveAssumption } from "../../results/planRobustnessSchema.js";
+import { type PlanSummary, type SummarizedPlan, toSummarizedPlan } from "../../results/planSummary.js";
 import type { Span } from "../format/document.js";
 import { type Inline, muted, paragraph, type Section, table } from "../format/document.js";
 import { describePercentile, describeRecoveryOutcome, describeYearlyRecovery } from "../format/recoveryPhrases.js";
 import { describeUncheckedRequirements } from "../format/uncheckedRequirements.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { describeOfferedOptions } from "../plan/alternativesText.js";
-import { computeBusinessCase, describeBusinessCase } from "../plan/businessCase.js";
+import { computeScheduledBusinessCase, describeBusinessCase } from "../plan/businessCase.js";
 import { isDecidedByRecovery, selectMainRows } from "../plan/comparisonTable.js";
 import {
   describeDecision,
   describeTies,
   findRecommendedResult,
-  listDecisionChanges,
   locateRecommendedDesign,
   UNCOVERED_RISKS_TITLE,
 } from "../plan/decision.js";
 import type { JudgedOption } from "../plan/evaluatedOptions.js";
-import { findTwoSiteOption } from "../plan/evaluatedOptions.js";
+import { findTodayId } from "../plan/evaluatedOptions.js";
 import { adviseThorough, describeInconclusive } from "../plan/inconclusiveText.js";
 import { formatTotalAnnualCost, isDowntimePriced } from "../plan/planCosts.js";
 import { describeIgnoredDesign, listInputWarnings, listRelaxationsWithFlags } from "../plan/planText.js";
@@ -42,34 +46,50 @@ import { describeTotalDataLossRisk } from "../run/dataThreatsText.js";
 import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
 import { describeDowntimeBasis, describeWiderScope } from "./downtimeByScope.js";
 import { TYPICAL_VALUES } from "./runAnswer.js";
+import { completeAnswer, type StagedAnswer } from "./stagedAnswer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
 
 /** Builds the answer of `plan` for one service. */
-export function buildPlanAnswer(plan: PlanResult): Answer {
+export const buildPlanAnswer = (plan: PlanResult): Answer => completeAnswer(stagePlanAnswer(toSummarizedPlan(plan)));
+
+/** Builds the same answer from a summary. It looks up only what it shows, and escapes control characters in all that it reads. */
+export function stagePlanAnswer({ summary, lookups }: SummarizedPlan): StagedAnswer {
+  const plan = escapeControlCharsDeep(summary);
+  const lookUp = <Found>(find: () => Found): Found => escapeControlCharsDeep(find());
   const { recommendation, obstacle, backupProtection } = plan;
   const [relaxation, ...otherRelaxations] = listRelaxationsWithFlags(plan);
-  const business = computeBusinessCase(plan);
-  return {
+  const business =
+    findTodayId(plan) !== undefined && computeScheduledBusinessCase(plan, lookups.findPurchaseSchedule() ?? null);
+  const cover = showsSiteLoss(plan) ? lookUp(lookups.findSiteLossCover) : undefined;
+  const opening = {
     conclusion: flattenAndDropFalsy(
       describeUncheckedRequirements(plan),
       recommendation
         ? [describeRecommendedDesign(plan), describeCost(plan)]
         : [describeDecision(plan), obstacle?.text ?? ""].join(" ").trim(),
-      business?.baseline === "today" && describeBusinessCase({ ...business, extraCost: subtractShownCosts(plan) }),
+      business && describeBusinessCase({ ...business, extraCost: subtractShownCosts(plan) }),
       backupProtection?.text,
       relaxation && `The nearest way out: ${relaxation.charAt(0).toLowerCase()}${relaxation.slice(1)}`,
     ),
-    tables: [buildOptionsTable(plan)],
-    caveats: [
-      ...essential(describeInconclusive(plan, adviseThorough(plan)), describeOfferedOptions(plan, true)),
+    tables: [buildOptionsTable(plan, cover)],
+  };
+  return {
+    opening,
+    listFirstCaveats: () => [
+      ...essential(describeInconclusive(plan, lookUp(lookups.findNearMissMeasure), adviseThorough(plan))),
+      ...essential(describeOfferedOptions(plan, true)),
       ...describeDataRisks(plan),
       ...essential(recommendation?.writeLatency?.text, recommendation?.cheaperWithRisk?.text),
       ...(plan.assessment ? describeWiderScope(plan.assessment).filter(({ isEssential }) => isEssential) : []),
       ...essential(describeIgnoredDesign(plan)),
       ...listWarningCaveats([...listDesignWarnings(plan), ...listInputWarnings(plan)]),
       ...optional(otherRelaxations.map((text) => `Or: ${text}`)),
-      ...describeDecisiveDefaults(plan),
-      ...optional(listDecisionChanges(plan, 1), describeTies(plan), TYPICAL_VALUES),
+    ],
+    laterCaveats: [
+      () => describeDecisiveDefault(lookUp(lookups.findFirstDecisiveDefault)),
+      () => describeDecisiveDataSize(plan, lookUp(lookups.findDataSizeBreakEvens)),
+      () => optional((backupProtection?.wouldChangeIf[0] ?? lookUp(lookups.findFirstBreakEven))?.text),
+      () => optional(describeTies(plan), TYPICAL_VALUES),
     ],
   };
 }
@@ -77,7 +97,7 @@ export function buildPlanAnswer(plan: PlanResult): Answer {
 export const formatPlanAnswer = createAnswerFormatter(buildPlanAnswer);
 
 /** Lists the recommendation's warnings, without the one that the sentence about its lossy failovers repeats. */
-const listDesignWarnings = (plan: PlanResult) =>
+const listDesignWarnings = (plan: PlanSummary) =>
   (plan.recommendation?.warnings ?? []).filter(({ code }) => code !== "async-loses" || !describeLossyFailovers(plan));
 
 const OPENINGS = {
@@ -90,7 +110,7 @@ const OPENINGS = {
 /** The repair contract that goes without saying. */
 const USUAL_CONTRACT = "next-business-day";
 
-function describeRecommendedDesign(plan: PlanResult): string {
+function describeRecommendedDesign(plan: PlanSummary): string {
   const { strategy, candidate, disasterRecovery } = plan.recommendation!;
   const own = { ...candidate, practices: [] };
   const name = describeClusterThenRecovery(own, { ...own, features: [], repairContract: USUAL_CONTRACT });
@@ -103,7 +123,7 @@ function describeRecommendedDesign(plan: PlanResult): string {
   return `${OPENINGS[isInOneSite ? "ha" : strategy]} ${design}.`;
 }
 
-function describeCost(plan: PlanResult): string {
+function describeCost(plan: PlanSummary): string {
   const { safeguards, disasterRecovery: recovery, candidate } = plan.recommendation!;
   const own = findRecommendedResult(plan)!;
   // The sentence before has named these.
@@ -124,26 +144,24 @@ function describeCost(plan: PlanResult): string {
 }
 
 /** Returns what the recommendation costs beyond the current setup, as a reader would subtract it. */
-const subtractShownCosts = (plan: PlanResult): number =>
+const subtractShownCosts = (plan: PlanSummary): number =>
   roundEstimatedCost(findRecommendedResult(plan)!.infrastructure) -
   roundEstimatedCost(findBaselineRow(plan)!.infrastructure);
 
-/** Names the defaults that could change the advice, with how to set them. */
-function describeDecisiveDefaults(plan: PlanResult): Caveat[] {
-  const { robustness, disasterRecovery } = plan.recommendation ?? {};
-  const sizes = (disasterRecovery?.dataSizeBreakEvens?.length ? describeAssumedDataSize(plan) : []).map((text) => ({
+/** Names the default that comes closest to changing the advice, with how to set it. */
+const describeDecisiveDefault = (found: DecisiveAssumption | undefined): Caveat[] =>
+  found ? [{ text: found.text, setWith: found.setWith, isEssential: false }] : [];
+
+/** Names the assumed size of the data, if another would change the advice. */
+const describeDecisiveDataSize = (plan: PlanSummary, points: readonly DataSizeBreakEven[] = []): Caveat[] =>
+  (points.length > 0 ? describeAssumedDataSize(plan, points) : []).map((text) => ({
     text,
-    setWith: ["--data-size", formatDataSize(findAssumedDataSize(plan)!).replace(" ", "")],
-  }));
-  return [...(robustness?.decisive.slice(0, 1) ?? []), ...sizes].map(({ text, setWith }) => ({
-    text,
-    setWith,
+    setWith: ["--data-size", formatDataSize(findAssumedDataSize(plan)).replace(" ", "")],
     isEssential: false,
   }));
-}
 
 /** Says how the recommendation can lose data, and what its targets do not cover. */
-function describeDataRisks(plan: PlanResult): Caveat[] {
+function describeDataRisks(plan: PlanSummary): Caveat[] {
   const { recommendation, notCovered = [], backupProtection } = plan;
   const recovery = recommendation?.disasterRecovery;
   const isExposed = recovery && !recovery.isRequired && !showsSiteLoss(plan) && recovery.dataLoss !== 0;
@@ -165,19 +183,19 @@ function describeDataRisks(plan: PlanResult): Caveat[] {
 const MAX_OPTIONS = 4;
 
 /** Lists the columns for the targets other than the RTO, the RPO and the availability, which have their own. */
-const listOtherTargets = ({ comparison }: PlanResult) =>
+const listOtherTargets = ({ comparison }: PlanSummary) =>
   (comparison?.targets ?? []).filter(
     ({ objective }) => !["availability", ...(comparison?.recoveryTargets ? ["rto", "rpo"] : [])].includes(objective),
   );
 
 /** Whether the table has a column for a lost site: if a target covers that, or if there is room. */
-function showsSiteLoss(plan: PlanResult): boolean {
+function showsSiteLoss(plan: PlanSummary): boolean {
   const [, site] = listRecoveryColumns(plan);
   return site !== undefined && (site.target !== "" || isDecidedByRecovery(plan));
 }
 
 /** Names the options whose figures come from a simulation. */
-function describeSimulatedRows({ candidates }: PlanResult, rows: ReturnType<typeof selectMainRows>): string[] {
+function describeSimulatedRows({ candidates }: PlanSummary, rows: ReturnType<typeof selectMainRows>): string[] {
   const simulated = rows.filter(({ option }) =>
     candidates.some(({ id, fallback, method }) => id === option.id && fallback && method !== "exact"),
   );
@@ -189,11 +207,13 @@ function describeSimulatedRows({ candidates }: PlanResult, rows: ReturnType<type
   ];
 }
 
-function buildOptionsTable(plan: PlanResult): Section {
-  const { currency, comparison } = plan;
+/** @param cover what would cover the loss of the site. It gets a row. */
+function buildOptionsTable(plan: PlanSummary, cover: UncoveredDisruption | undefined): Section {
+  const { currency, comparison, notCovered = [] } = plan;
   const withSite = showsSiteLoss(plan);
-  const twoSites = findTwoSiteOption(plan);
-  const rows = selectMainRows(plan, MAX_OPTIONS).filter(({ option }) => withSite || option.id !== twoSites?.id);
+  // Without that row, the caveat on the loss of the site takes its room.
+  const isInCaveat = !withSite && notCovered.some((gap) => gap.class === "region");
+  const rows = selectMainRows({ ...plan, notCovered: cover ? [cover] : [] }, MAX_OPTIONS - Number(isInCaveat));
   if (rows.length === 0) return [];
   const isPriced = rows.some(({ option }) => isDowntimePriced(option));
   const availability = comparison!.targets.find(({ objective }) => objective === "availability");

@@ -12,6 +12,7 @@ import type {
   OfferedPlanOption,
   PlanResult,
 } from "../../results/planResultSchema.js";
+import type { OfferedOptionSummary, PlanSummary } from "../../results/planSummary.js";
 import type { Estimate } from "../../results/runResult.js";
 import { type Inline, list, type Section, table, titledSection } from "../format/document.js";
 import {
@@ -37,7 +38,7 @@ const KIND_LABELS: Readonly<Record<OfferedOptionReason, string>> = {
  * Describes in sentences the options for a budget or a current setup, and what else the recommendation is best at.
  * @param isBrief leaves out what a table of the options already shows about the current setup.
  */
-export function describeOfferedOptions(plan: PlanResult, isBrief: boolean): string[] {
+export function describeOfferedOptions(plan: PlanSummary, isBrief: boolean): string[] {
   const { options, todayUnfit } = plan;
   const omitted = isBrief ? ["cheapest", "today"] : ["cheapest"];
   return [
@@ -61,7 +62,7 @@ export const describePlanAlternatives = (plan: PlanResult, isBrief = false): str
   ...describeCurrentSetupCaveats(plan),
 ];
 
-const findToday = ({ options }: PlanResult): OfferedPlanOption | undefined =>
+const findToday = <Plan extends PlanSummary>({ options }: Plan): Plan["options"][number] | undefined =>
   options.find(({ is }) => is.includes("today"));
 
 /** Explains why a plan can fail a single server on an RTO that `run` finds it to meet. */
@@ -81,7 +82,7 @@ export function describeAssumedSafeguards(plan: PlanResult): string {
   return safeguards && `The plan assumes that the current setup has ${contract}${safeguards}.`;
 }
 
-function describeOption(option: OfferedPlanOption, plan: PlanResult): string {
+function describeOption(option: OfferedOptionSummary, plan: PlanSummary): string {
   const { is, changes, practices, feasible, unclear, why } = option;
   const names = joinWithAnd(is.flatMap((kind) => (kind === "cheapest" ? [] : `the ${KIND_LABELS[kind]}`)));
   const safeguards = formatAddedDataSafeguards(option.safeguards);

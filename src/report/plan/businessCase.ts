@@ -4,7 +4,13 @@ import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
-import type { BillOfMaterialsItem, ComparedOption, PlanResult } from "../../results/planResultSchema.js";
+import type {
+  BillOfMaterialsItem,
+  ComparedOption,
+  PlanResult,
+  PurchaseSchedule,
+} from "../../results/planResultSchema.js";
+import type { PlanSummary } from "../../results/planSummary.js";
 import type { KeyFigure } from "../html/reportDocument.js";
 import { findTodayId } from "./evaluatedOptions.js";
 import { countToBuy, isDowntimePriced, roundTotalAnnualCost } from "./planCosts.js";
@@ -26,7 +32,14 @@ export interface BusinessCase {
 }
 
 /** Sets a plan's recommendation against the current setup, or else no redundancy; undefined if they are the same. */
-export function computeBusinessCase(plan: PlanResult): BusinessCase | undefined {
+export const computeBusinessCase = (plan: PlanResult): BusinessCase | undefined =>
+  computeScheduledBusinessCase(plan, plan.recommendation?.growing ?? null);
+
+/** Does the same for a summary. Nodes that `growing` buys later are not paid for up front. */
+export function computeScheduledBusinessCase(
+  plan: PlanSummary,
+  growing: PurchaseSchedule | null,
+): BusinessCase | undefined {
   const { recommendation, comparison, currency } = plan;
   const own = comparison?.rows.find(({ id }) => id === recommendation?.candidate.id);
   const baseline = findBaselineRow(plan);
@@ -34,7 +47,7 @@ export function computeBusinessCase(plan: PlanResult): BusinessCase | undefined 
   const kept = (baseline.nodes * baseline.copies) / (own.nodes * own.copies);
   // The nodes of the baseline are no extra purchase, whether they are owned or would have to be bought.
   const countExtra = (item: BillOfMaterialsItem): number =>
-    countToBuy(recommendation, { ...item, owned: item.owned ?? (item.perNode ? kept * item.quantity : 0) }, 0);
+    countToBuy({ growing }, { ...item, owned: item.owned ?? (item.perNode ? kept * item.quantity : 0) }, 0);
   return {
     baseline: baseline.id === findTodayId(plan) ? "today" : "no redundancy",
     currency,

@@ -7,6 +7,7 @@ import { formatCandidate } from "../../planner/designs/candidateNames.js";
 import { type DesignFeature, isBackupProtection, isPlacement } from "../../planner/designs/choices/designFeature.js";
 import { describeRepairContract, getFeatures, subtractFeatures } from "../../planner/designs/settingLabels.js";
 import type { CandidateIdentity, ComparedOption, PlanResult } from "../../results/planResultSchema.js";
+import type { PlanSummary } from "../../results/planSummary.js";
 import { type Inline, muted, paragraph, type Section, table } from "../format/document.js";
 import { capitalize, formatWholePercent } from "../format/labels.js";
 import { markVerdict } from "../format/verdictBlocks.js";
@@ -27,7 +28,7 @@ export interface ComparisonRow {
 }
 
 /** Lists the recommendation and its main alternatives, by strategy and then by price. */
-export function listComparisonRows(plan: PlanResult): ComparisonRow[] {
+export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
   const { comparison, recommendation, currency } = plan;
   const today = findTodayId(plan);
   const spread = recommendation && getFeatures(recommendation.candidate).find((feature) => feature.kind === "spread");
@@ -82,7 +83,7 @@ function listDistinctiveFeatures(option: ComparedOption, rows: readonly Compared
 }
 
 /** Returns the option whose repair contract the names of all rows leave out. */
-const findReference = ({ recommendation, comparison }: PlanResult): CandidateIdentity | undefined =>
+const findReference = ({ recommendation, comparison }: PlanSummary): CandidateIdentity | undefined =>
   recommendation?.candidate ?? comparison?.rows.at(-1);
 
 /** Says in sentences what the names and numbers of the rows leave out. */
@@ -128,7 +129,7 @@ export function explainSharedOutages(shown: readonly ComparisonRow[]): string[] 
 const NOT_EVALUATED = "–";
 
 /** Selects at most `max` rows, unless more are the recommendation, a near miss, the current setup or the best of a strategy. */
-export function selectMainRows(plan: PlanResult, max: number): ComparisonRow[] {
+export function selectMainRows(plan: PlanSummary, max: number): ComparisonRow[] {
   const all = listComparisonRows(plan).filter(({ option }) => !option.isBaselineOnly);
   const today = all.find(({ option }) => option.id === findTodayId(plan))?.option;
   const isMain = ({ option, isRecommended }: ComparisonRow): boolean =>
@@ -161,7 +162,7 @@ export function listVerdictColumns(plan: PlanResult): OptionColumn<JudgedOption>
 }
 
 /** Whether a plan's only targets are an RTO and an RPO, so that its yearly downtime decides nothing. */
-export const isDecidedByRecovery = ({ comparison }: PlanResult): boolean =>
+export const isDecidedByRecovery = ({ comparison }: PlanSummary): boolean =>
   comparison?.recoveryTargets !== undefined &&
   !comparison.rows.some(isDowntimePriced) &&
   comparison.targets.length > 0 &&

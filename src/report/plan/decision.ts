@@ -1,5 +1,6 @@
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { getFeatures } from "../../planner/designs/settingLabels.js";
+import type { PlanSummary } from "../../results/planSummary.js";
 // The content of a decision, for the terminal, the HTML report and the web page alike.
 
 import { formatPointEstimate } from "../../input/format/estimates.js";
@@ -10,7 +11,7 @@ import { describeExclusionCount } from "../../planner/advice/sensitivity/explain
 import { describeAlternative, describeCandidate } from "../../planner/designs/candidateNames.js";
 import { describeHostingEnvironment } from "../../planner/designs/environment/reportHostingEnvironment.js";
 import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
-import type { BreakEvenPoint, CandidateResult, PlanResult } from "../../results/planResultSchema.js";
+import type { BreakEvenPoint, PlanResult } from "../../results/planResultSchema.js";
 import { capitalize, formatCauseLabel } from "../format/labels.js";
 
 /** The name of each strategy. */
@@ -22,11 +23,13 @@ const STRATEGY_LABELS = {
 } as const;
 
 /** Returns the result of the recommended candidate; undefined if there is no recommendation. */
-export const findRecommendedResult = ({ recommendation, candidates }: PlanResult): CandidateResult | undefined =>
-  candidates.find(({ id }) => id === recommendation?.candidate.id);
+export const findRecommendedResult = <Plan extends PlanSummary>({
+  recommendation,
+  candidates,
+}: Plan): Plan["candidates"][number] | undefined => candidates.find(({ id }) => id === recommendation?.candidate.id);
 
 /** Adds to the name of the recommended design where it runs, and a witness that it needs elsewhere. */
-export function locateRecommendedDesign(plan: PlanResult, name: string): string {
+export function locateRecommendedDesign(plan: PlanSummary, name: string): string {
   const recommendation = plan.recommendation!;
   const { candidate } = recommendation;
   // With the scenario's own repair times, no contract says that the machines are rented.
@@ -39,7 +42,7 @@ export function locateRecommendedDesign(plan: PlanResult, name: string): string 
 }
 
 /** States the decision in one sentence: what is recommended, or that no option meets the requirements. */
-export function describeDecision(plan: PlanResult): string {
+export function describeDecision(plan: PlanSummary): string {
   const { recommendation, candidates } = plan;
   if (!recommendation)
     return `No option ${candidates.some(({ unclear }) => unclear) ? "is known to meet" : "meets"} the requirements.`;
@@ -52,7 +55,7 @@ export function describeDecision(plan: PlanResult): string {
 }
 
 /** Names an option that is as good as the recommendation, and what would break the tie; empty if there is none. */
-export function describeTies(plan: PlanResult): string[] {
+export function describeTies(plan: PlanSummary): string[] {
   const { recommendation, candidates, currency } = plan;
   const own = findRecommendedResult(plan);
   const [other, ...more] = candidates.filter(({ id }) => recommendation?.ties.includes(id));

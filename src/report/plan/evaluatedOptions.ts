@@ -4,6 +4,7 @@ import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
 import { formatCandidate } from "../../planner/designs/candidateNames.js";
 import type { CandidateIdentity, CandidateResult, ComparedOption, PlanResult } from "../../results/planResultSchema.js";
+import type { PlanSummary } from "../../results/planSummary.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
 
 type OptionFigures = Pick<
@@ -44,7 +45,7 @@ export const nameCandidate = ({ recommendation }: PlanResult, candidate: Candida
   formatCandidate(candidate, recommendation ? { ...recommendation.candidate, repairContract: null } : undefined);
 
 /** Finds the design that would also cover the loss of a site, unless the comparison already has it. */
-export function findTwoSiteOption(plan: PlanResult): NamedOption | undefined {
+export function findTwoSiteOption(plan: PlanSummary): NamedOption | undefined {
   const { rows = [], targets = [] } = plan.comparison ?? {};
   const gap = plan.notCovered?.find((entry) => entry.class === "region");
   if (!gap?.design || rows.some(({ id }) => id === gap.design!.id)) return undefined;
@@ -76,7 +77,7 @@ export function findTwoSiteOption(plan: PlanResult): NamedOption | undefined {
 }
 
 /** Returns the id of the current setup; undefined if the plan does not know it. */
-export const findTodayId = ({ options }: Pick<PlanResult, "options">): string | undefined =>
+export const findTodayId = ({ options }: Pick<PlanSummary, "options">): string | undefined =>
   options.find(({ is }) => is.includes("today"))?.id;
 
 /**

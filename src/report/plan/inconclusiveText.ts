@@ -2,16 +2,16 @@ import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { describeAlternative, describeCandidate } from "../../planner/designs/candidateNames.js";
 import { toSentence } from "../../planner/judgment/sentences.js";
-import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
+import type { CandidateSummary, PlanSummary } from "../../results/planSummary.js";
 import { findRecommendedResult } from "./decision.js";
 import { roundTotalAnnualCost } from "./planCosts.js";
 
 /** Finds the option that would be recommended if it were known to meet the targets. */
-export function findCheaperInconclusive(plan: PlanResult): CandidateResult | undefined {
+export function findCheaperInconclusive(plan: PlanSummary): CandidateSummary | undefined {
   const own = findRecommendedResult(plan);
-  const cost = ({ total }: CandidateResult): number => total.mean ?? total.high;
+  const cost = ({ total }: CandidateSummary): number => total.mean ?? total.high;
   // An option that buys as much is cheaper only if its downtime costs less beyond sampling error.
-  const isCheaper = (a: CandidateResult, b: CandidateResult): boolean =>
+  const isCheaper = (a: CandidateSummary, b: CandidateSummary): boolean =>
     cost(a) < cost(b) && (a.infrastructure < b.infrastructure || a.total.high < b.total.low);
   return plan.candidates
     .filter((candidate) => candidate.unclear && (!own || isCheaper(candidate, own)))
@@ -20,11 +20,16 @@ export function findCheaperInconclusive(plan: PlanResult): CandidateResult | und
 
 /**
  * Says whether a cheaper option may be enough and why, and then how closely the recommendation meets its targets.
+ * @param measure how to settle a near miss.
  * @param advice further sentences on how to settle the cheaper option.
  */
-export function describeInconclusive(plan: PlanResult, advice: readonly string[] = []): string[] {
+export function describeInconclusive(
+  plan: PlanSummary,
+  measure: string | undefined,
+  advice: readonly string[] = [],
+): string[] {
   const { closeCall, crossCheck } = plan.recommendation ?? {};
-  const cheaper = describeCheaperOption(plan);
+  const cheaper = describeCheaperOption(plan, measure);
   return flattenAndDropFalsy(
     cheaper && [cheaper, ...advice].join(" "),
     closeCall?.text,
@@ -32,9 +37,9 @@ export function describeInconclusive(plan: PlanResult, advice: readonly string[]
   );
 }
 
-function describeCheaperOption(plan: PlanResult): string | undefined {
+function describeCheaperOption(plan: PlanSummary, measure: string | undefined): string | undefined {
   const nearMiss = plan.recommendation?.nearMiss;
-  if (nearMiss) return `${nearMiss.text} ${nearMiss.measure}`;
+  if (nearMiss) return `${nearMiss.text} ${measure}`;
   const [open, own] = [findCheaperInconclusive(plan), findRecommendedResult(plan)];
   if (!open) return undefined;
   const why = toSentence(open.fewObservations ?? open.why[0] ?? "the result is inconclusive");
@@ -48,7 +53,7 @@ function describeCheaperOption(plan: PlanResult): string | undefined {
  * Advises `--thorough` if it can settle that option. It simulates for longer, which does not narrow a solved
  * availability and cannot make up for missing measurements.
  */
-export function adviseThorough(plan: PlanResult): string[] {
+export function adviseThorough(plan: PlanSummary): string[] {
   const open = findCheaperInconclusive(plan);
   const isThorough = (plan.asked.needs as { thorough?: boolean } | undefined)?.thorough;
   const isSampled =

@@ -87,14 +87,14 @@ export function describeAnnualCost(option: PricedOption, currency: string): stri
 }
 
 /** Returns the fraction of the per-node purchases that is needed within this many seconds. */
-function getShareOfNodesNeeded({ growing }: Recommendation, seconds: number): number {
+function getShareOfNodesNeeded({ growing }: Pick<Recommendation, "growing">, seconds: number): number {
   const steps = growing?.steps ?? [];
   return (steps.findLast(({ after }) => after <= seconds)?.nodes ?? 1) / (steps.at(-1)?.nodes ?? 1);
 }
 
 /** Returns how many of an item must be bought within this many seconds, besides those that the user owns. */
 export const countToBuy = (
-  recommendation: Recommendation,
+  recommendation: Pick<Recommendation, "growing">,
   { quantity, perNode, owned = 0 }: BillOfMaterialsItem,
   seconds: number,
 ): number => Math.max(0, quantity * (perNode ? getShareOfNodesNeeded(recommendation, seconds) : 1) - owned);

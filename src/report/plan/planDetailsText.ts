@@ -73,7 +73,10 @@ export function buildReasonSections(plan: PlanResult): Section[] {
     titledSection(UNCOVERED_RISKS_TITLE, list(notCovered.map(({ text }) => text))),
     titledSection(
       "The recommendation assumes",
-      list([...describeAssumedDataSize(plan), ...(recommendation?.takesForGranted ?? [])]),
+      list([
+        ...describeAssumedDataSize(plan, plan.recommendation?.disasterRecovery?.dataSizeBreakEvens),
+        ...(recommendation?.takesForGranted ?? []),
+      ]),
     ),
   ];
 }

@@ -79,7 +79,10 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
         describeUncheckedRequirements(plan),
         describeDecision(plan),
         [
-          ...[...describeInconclusive(plan), ...explainDecision(plan)].slice(0, MAX_REASONS),
+          ...[...describeInconclusive(plan, plan.recommendation?.nearMiss?.measure), ...explainDecision(plan)].slice(
+            0,
+            MAX_REASONS,
+          ),
           ...describeAdviceLimit(assessment, "The recommended design"),
         ].join(" "),
       ),

@@ -2,6 +2,7 @@ import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
+import type { PlanSummary } from "../../results/planSummary.js";
 import { buildScopeTable } from "../assessment/assessmentText.js";
 import { fail, headline, list, muted, paragraph, type Section, titledSection } from "../format/document.js";
 import { buildUncheckedRequirementsSection, listOtherWarnings } from "../format/uncheckedRequirements.js";
@@ -27,7 +28,7 @@ export function buildDecisionSection(plan: PlanResult): Section {
     headline(own ? decision : fail(decision)),
     ...toParagraphs(
       flattenAndDropFalsy(
-        describeInconclusive(plan, adviseThorough(plan)),
+        describeInconclusive(plan, plan.recommendation?.nearMiss?.measure, adviseThorough(plan)),
         plan.obstacle?.text,
         own && `Cost: ${describeAnnualCost(own, plan.currency)}.`,
         business?.baseline === "today" && describeBusinessCase(business),
@@ -41,7 +42,7 @@ export function buildDecisionSection(plan: PlanResult): Section {
 }
 
 /** Lists the ways to meet the requirements of an infeasible plan, with the flag for a waiver. */
-export function listRelaxationsWithFlags({ obstacle }: PlanResult): string[] {
+export function listRelaxationsWithFlags({ obstacle }: PlanSummary): string[] {
   const texts = describeConstraintRelaxations(obstacle);
   return texts.map((text, i) =>
     obstacle?.waiver && i === texts.length - 1 ? `${text} Use --waive ${obstacle.waiver.safeguard}.` : text,
@@ -88,7 +89,7 @@ export function describeUncoveredRisks({ notCovered = [], currency }: PlanResult
 const DECIDED_KEYS = ["architecture", "nodes"];
 
 /** Says that the plan has ignored the design in its scenario, unless it compares that as the current setup. */
-export function describeIgnoredDesign(plan: PlanResult): string[] {
+export function describeIgnoredDesign(plan: PlanSummary): string[] {
   const warnings = listOtherWarnings(plan);
   const decided = DECIDED_KEYS.filter((key) => warnings.some(({ field }) => field === key));
   const hasToday = plan.todayUnfit !== null || plan.options.some(({ is }) => is.includes("today"));
@@ -97,7 +98,7 @@ export function describeIgnoredDesign(plan: PlanResult): string[] {
 }
 
 /** Lists the warnings about the other inputs that had no effect. */
-export const listInputWarnings = (plan: PlanResult): ScenarioWarning[] =>
+export const listInputWarnings = (plan: PlanSummary): ScenarioWarning[] =>
   listOtherWarnings(plan).filter(({ field }) => !DECIDED_KEYS.includes(field!));
 
 /** Says how many options were compared, and how many of the defaults are estimates. It has no final period. */

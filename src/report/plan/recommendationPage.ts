@@ -66,7 +66,7 @@ export function buildRecommendationPage(
 /** Lists the conditions on which the recommendation relies, and then those of a second site that it does not include. */
 export const listPlanConditions = (plan: PlanResult): string[] =>
   flattenAndDropFalsy(
-    describeAssumedDataSize(plan),
+    describeAssumedDataSize(plan, plan.recommendation?.disasterRecovery?.dataSizeBreakEvens),
     plan.recommendation?.takesForGranted,
     plan.notCovered
       ?.find((gap) => gap.class === "region")

@@ -5,8 +5,9 @@ import { formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy } from "../../kernel/collections.js";
 import { SEARCHED_SIZE_FACTORS } from "../../planner/advice/recovery/dataSizeBreakEvens.js";
-import type { OptionRecoveries, RecoveryTargets } from "../../results/planRecoverySchemas.js";
+import type { DataSizeBreakEven, OptionRecoveries, RecoveryTargets } from "../../results/planRecoverySchemas.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
+import type { PlanSummary } from "../../results/planSummary.js";
 import { type Inline, muted } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import {
@@ -56,7 +57,7 @@ function formatHalf(half: Half | undefined, limits: RecoveryTargets["serverFailu
  * @param unquantified the objectives whose cells have a mark and no figure.
  */
 export function explainOtherMisses(
-  { comparison }: PlanResult,
+  { comparison }: PlanSummary,
   rows: readonly { readonly name: string; readonly option: JudgedOption }[],
   unquantified: readonly string[] = [],
 ): string[] {
@@ -80,7 +81,7 @@ export function explainOtherMisses(
  * Lists the columns for a failed server and for a lost site, which hold the verdicts on the RTO and RPO. There are none
  * for a job, or in a plan that an earlier release saved.
  */
-export function listRecoveryColumns({ comparison }: PlanResult): OptionColumn<Partial<OptionRecoveries>>[] {
+export function listRecoveryColumns({ comparison }: PlanSummary): OptionColumn<Partial<OptionRecoveries>>[] {
   const { recoveryTargets, rows = [] } = comparison ?? {};
   const lostPlace = rows[0]?.disasterRecovery?.lostPlace;
   if (!recoveryTargets || !lostPlace) return [];
@@ -99,7 +100,7 @@ export function listRecoveryColumns({ comparison }: PlanResult): OptionColumn<Pa
 }
 
 /** Says how often the recommendation fails over to another site by itself and loses data; undefined if it does not. */
-export function describeLossyFailovers({ recommendation }: PlanResult): string | undefined {
+export function describeLossyFailovers({ recommendation }: PlanSummary): string | undefined {
   const { lossyFailoversPerYear: lossy, dataLoss, share } = recommendation?.disasterRecovery ?? {};
   if (lossy === undefined) return undefined;
   const often =
@@ -119,18 +120,18 @@ export function describeRecommendedRecovery(plan: PlanResult): string[] {
   );
 }
 
-/** Returns the bytes per service that a plan has assumed; undefined if they are stated, or do not matter. */
-export function findAssumedDataSize({ recommendation, services }: PlanResult): number | undefined {
-  const { data, dataSizeBreakEvens } = recommendation?.disasterRecovery ?? {};
-  return data && dataSizeBreakEvens && (data.size * recommendation!.candidate.copies) / services;
-}
+/** Returns the bytes per service that a plan's recommendation holds. */
+export const findAssumedDataSize = ({ recommendation, services }: PlanSummary): number =>
+  (recommendation!.disasterRecovery!.data!.size * recommendation!.candidate.copies) / services;
 
-/** Names the size of data that a plan has assumed, and the sizes at which its advice changes; empty if none matters. */
-export function describeAssumedDataSize(plan: PlanResult): string[] {
-  const { recommendation, services } = plan;
+/**
+ * Names the size of data that a plan has assumed, and the sizes at which its advice changes.
+ * @param points undefined if the size is stated, or does not matter.
+ */
+export function describeAssumedDataSize(plan: PlanSummary, points: readonly DataSizeBreakEven[] | undefined): string[] {
+  if (!points) return [];
+  const { services } = plan;
   const size = findAssumedDataSize(plan);
-  if (size === undefined) return [];
-  const points = recommendation!.disasterRecovery!.dataSizeBreakEvens!;
   const [least, most] = SEARCHED_SIZE_FACTORS.map((factor) => formatDataSize(factor * size));
   const changes = points.map(({ text }) => text).join(" ") || `The advice holds from ${least} to ${most}.`;
   return [`Assumed: ${formatDataSize(size)} of data${services > 1 ? " per service" : ""}. ${changes}`];

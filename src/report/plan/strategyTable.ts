@@ -1,6 +1,7 @@
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { ComparedOption, PlanResult } from "../../results/planResultSchema.js";
+import type { PlanSummary } from "../../results/planSummary.js";
 import { formatScopeDowntime } from "../assessment/assessmentText.js";
 import { describePlanCauses, nameCountedCauses, SERVER_FAILURES } from "../assessment/countedCauses.js";
 import { heading, type Inline, muted, paragraph, type Section, strong, table, toSpans } from "../format/document.js";
@@ -32,7 +33,7 @@ export type StrategyRow = ComparisonRow & { readonly label: string };
 const MIN_ROWS = 3;
 
 /** Finds what doing nothing means: the current setup, or else the option without redundancy or new practices. */
-export function findBaselineRow(plan: PlanResult): ComparedOption | undefined {
+export function findBaselineRow(plan: PlanSummary): ComparedOption | undefined {
   const today = findTodayId(plan);
   return plan.comparison?.rows.find(({ id, strategy, practices }) =>
     today === undefined ? strategy === "none" && !practices?.length : id === today,

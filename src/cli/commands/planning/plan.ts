@@ -7,11 +7,11 @@ import {
   unwrapOrThrowInputError,
 } from "../../../input/diagnostics/inputError.js";
 import { formatInteger } from "../../../input/format/numbers.js";
-import { choosePlanKind, planJob } from "../../../jobs/plan.js";
+import { choosePlanKind, planJob, summarizePlanJob } from "../../../jobs/plan.js";
 import { sumBy } from "../../../kernel/collections.js";
 import { isStackPlanRequest, type PlanRequest, parsePlanRequest } from "../../../planner/request/planRequest.js";
 import { type AnyPlanResult, isStackPlan, parseSavedPlan, serializePlan } from "../../../planner/request/savedPlan.js";
-import { formatPlanAnswer } from "../../../report/answer/planAnswer.js";
+import { formatPlanAnswer, stagePlanAnswer } from "../../../report/answer/planAnswer.js";
 import { formatStackPlanAnswer } from "../../../report/answer/stackPlanAnswer.js";
 import type { TerminalStyle } from "../../../report/format/renderDocument.js";
 import { formatBillOfMaterials } from "../../../report/plan/billOfMaterialsText.js";
@@ -47,7 +47,12 @@ import { warnOfUnusedFlags } from "../../flags/unusedFlags.js";
 import { readInputText } from "../../inputFiles.js";
 import { writeFileAtomically } from "../../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
-import { formatCommandOutput, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
+import {
+  attemptAllFileWrites,
+  formatCommandOutput,
+  printStagedAnswer,
+  writeFilesAndPrint,
+} from "../../outputs/writeFilesAndPrint.js";
 import { printScenarioInputWarnings } from "../../scenarioLoading.js";
 import { toExitCode } from "../../terminal/exitCodes.js";
 import { printWarning } from "../../terminal/inputWarnings.js";
@@ -169,6 +174,8 @@ export async function handler(flags: Flags, tables: CommandTables): Promise<numb
       String(flags.diff),
       `holds a plan for ${isStack ? "a single cluster, but this is a stack" : "a stack, but this is a single cluster"}; save one for this scenario with --save`,
     );
+  const needsAll = RESULT_FLAGS.some((name) => flags[name]) || process.env.HASIM_JSON_FD !== undefined;
+  if (!isStack && !needsAll) return printPlanAnswer(flags, scenario, out);
   const formats: PlanFormats<AnyPlanResult> = isStack ? STACK_FORMATS : CLUSTER_FORMATS;
   const map = visuals.chart?.name === "map" ? "required" : visuals.report ? "ifPossible" : undefined;
   const outcome = planJob({ ...request, kind }, { progress: createProgressLine("candidates"), map });
@@ -187,6 +194,23 @@ export async function handler(flags: Flags, tables: CommandTables): Promise<numb
     () => format(formats, plan),
   );
   return toExitCode(outcome);
+}
+
+/** The flags whose output needs the whole result, as the JSON for `hasim mcp` does. */
+const RESULT_FLAGS = ["json", "details", "buy", "diff", "save", "chart", "report"];
+
+/** Prints the default screen of a cluster's plan, and computes nothing else. */
+async function printPlanAnswer(flags: Flags, scenario: PlanRequest, out: string | undefined): Promise<number> {
+  const plan = summarizePlanJob(scenario, { progress: createProgressLine("candidates") });
+  const answer = stagePlanAnswer(plan);
+  clearProgressLine();
+  if (!plan.summary.recommendation) printScenarioInputWarnings(scenario.text, scenario.fileName, scenario.overrides);
+  try {
+    await attemptAllFileWrites([out && (() => writeRecommendedScenario(out, formatRecommendedScenario(plan.summary)))]);
+  } finally {
+    printStagedAnswer(flags, answer);
+  }
+  return toExitCode(plan);
 }
 
 /** Reads the request from a file and the flags, or from the flags alone. An inventory has its own models of host. */

@@ -6,6 +6,7 @@ import type { LostPlace } from "../../../cluster/siteRecovery/recoveryStrategy.j
 import { formatRoughMoney } from "../../../input/format/numbers.js";
 import { formatDuration, formatRoughDuration } from "../../../input/units/duration.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
+import { lazily } from "../../../kernel/memoize.js";
 import type { UncoveredDisruption } from "../../../results/planEnvironmentSchemas.js";
 import { describeCandidate, formatCandidate } from "../../designs/candidateNames.js";
 import { applyTuningToCandidate } from "../../designs/deriveCandidate.js";
@@ -39,12 +40,17 @@ interface CoverageQuery extends RecommendedPlan {
 
 const AS_RECOMMENDED = "the recommendation as it is";
 
-/**
- * Lists the classes of disruption that an RTO or RPO without a class leaves out, with what covering each would cost.
- * For a zone or region, that comes from an evaluated design. For the others, it is estimated from list prices and the
- * durations of recovery steps.
- */
-export function listUncoveredDisruptions(plan: RecommendedPlan): UncoveredDisruption[] {
+/** A class of disruption that the targets leave out. */
+export interface OpenGap extends Pick<UncoveredDisruption, "class" | "label"> {
+  /**
+   * Finds what covering it would cost. For a zone or region, that takes a search. For the others, it is estimated from list
+   * prices and the durations of recovery steps.
+   */
+  findCover(): UncoveredDisruption;
+}
+
+/** Lists the classes of disruption that an RTO or RPO without a class leaves out. */
+export function listUncoveredDisruptions(plan: RecommendedPlan): OpenGap[] {
   const { requirements, chosen } = plan;
   const { spec, state } = chosen.scenario;
   const [rto, rpo] = [requirements.objectives.rto, state === "stateful" ? requirements.objectives.rpo : undefined].map(
@@ -58,16 +64,23 @@ export function listUncoveredDisruptions(plan: RecommendedPlan): UncoveredDisrup
   const { lostPlaces = [] } = requirements.objectives;
   const isRented = chosen.scenario.prices.name === "cloud";
   const isCorruptionLeftOut = state === "stateful" && !spec.corruption && listDataThreats(spec).length === 0;
+  const toSiteGap = (place: LostPlace): OpenGap => {
+    const gap = { class: place === "zone" ? place : "region", label: `${place} loss` };
+    return { ...gap, findCover: lazily(() => summarizeSiteLoss(subject, gap, place)) };
+  };
+  const toGap = (name: string, label: string, listRemedies: (query: CoverageQuery) => Remedy[]): OpenGap => ({
+    class: name,
+    label,
+    findCover: () => summarizeRemedies(subject, name, label, listRemedies(subject)),
+  });
   return [
     // Outside a cloud, the loss of a building is that of the site.
-    isRented && lostPlaces.length === 0 && !isModeled("zone", "site", "region") && summarizeSiteLoss(subject, "zone"),
+    isRented && lostPlaces.length === 0 && !isModeled("zone", "site", "region") && toSiteGap("zone"),
     lostPlaces.every((place) => place === "zone") &&
       !isModeled("site", "region") &&
-      summarizeSiteLoss(subject, isRented ? "region" : "site"),
-    isCorruptionLeftOut && summarizeRemedies(subject, "corruption", "data corruption", listCorruptionRemedies(subject)),
-    Number.isFinite(rto) &&
-      !hasReleases &&
-      summarizeRemedies(subject, "release", "bad releases", listReleaseRemedies(subject)),
+      toSiteGap(isRented ? "region" : "site"),
+    isCorruptionLeftOut && toGap("corruption", "data corruption", listCorruptionRemedies),
+    Number.isFinite(rto) && !hasReleases && toGap("release", "bad releases", listReleaseRemedies),
   ].filter((entry) => entry !== false);
 }
 
@@ -128,11 +141,14 @@ function listCorruptionRemedies({ context, requirements, chosen }: CoverageQuery
 }
 
 /** Says what covering the loss of a zone or region would take, from a design that is evaluated for it. */
-function summarizeSiteLoss(query: CoverageQuery, place: LostPlace): UncoveredDisruption {
+function summarizeSiteLoss(
+  query: CoverageQuery,
+  gap: Omit<OpenGap, "findCover">,
+  place: LostPlace,
+): UncoveredDisruption {
   const { context, chosen } = query;
-  const label = `${place} loss`;
-  const kind = place === "zone" ? place : "region";
-  const common = { class: kind, label, extraCostPerYear: null, coveredBy: null, plusTraffic: false, isEstimate: false };
+  const { label } = gap;
+  const common = { ...gap, extraCostPerYear: null, coveredBy: null, plusTraffic: false, isEstimate: false };
   const covering = findCoveringDesign(query, place);
   if (!covering) return { ...common, text: `No option covers ${label}.` };
   const { found, relaxedRto } = covering;

@@ -4,6 +4,7 @@ import { formatRoughDuration } from "../../../input/units/duration.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { scaleEstimate, shiftEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
 import type { CandidateIdentity, CandidateResult } from "../../../results/planResultSchema.js";
+import type { CandidateSummary } from "../../../results/planSummary.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { boundDataThreatLoss } from "../../designs/settings/backupProtection.js";
 import { type CandidateAssessment, computeCandidateCost } from "../../judgment/assessCandidate.js";
@@ -54,17 +55,13 @@ const hasPrice = ({ downtimeCost, slaCredit }: PlanRequirements): boolean => dow
 const isAsAvailable = (chosen: CandidateAssessment, other: CandidateAssessment): boolean =>
   other.metrics.unavailability.low <= TIE_FACTOR * chosen.metrics.unavailability.high;
 
-/**
- * Builds the reported result of a candidate, compared with the recommendation if there is one.
- * @param isDisplayed whether it is worth the simulation that its bad year takes.
- */
-export function buildCandidateResult(
+/** Sums up a candidate, compared with the recommendation if there is one. */
+export function summarizeCandidate(
   candidateSet: CandidatesWithEvaluator,
   assessment: CandidateAssessment,
   chosen: CandidateAssessment | null,
   requirements: PlanRequirements,
-  isDisplayed = true,
-): CandidateResult {
+): CandidateSummary {
   const { candidate, feasible, unclear, misses, byObjective, metrics } = assessment;
   const { infrastructure, outage, credits, dataLoss, siteLoss, total } = computeCandidateCost(
     candidate,
@@ -99,13 +96,13 @@ export function buildCandidateResult(
     rto: byObjective.rto?.verdict ?? findSiteLossMiss(candidate, "rto", requirements),
     rpo: byObjective.rpo?.verdict ?? findSiteLossMiss(candidate, "rpo", requirements),
     kept: byObjective.rto?.kept ?? null,
-    badYear: feasible && isDisplayed ? estimateBadYear(candidateSet, candidate, requirements) : null,
     safeguards: candidate.safeguards,
     warnings: metrics.warnings,
   };
 }
 
-function estimateBadYear(
+/** Simulates a candidate's 95th-percentile year. */
+export function estimateBadYear(
   { evaluator }: CandidatesWithEvaluator,
   candidate: PlanCandidate,
   requirements: PlanRequirements,

@@ -45,14 +45,16 @@ const MEASUREMENTS: Partial<Record<ObjectiveName, string>> = {
   rpo: "Monitor the age of the newest copy at peak load.",
 };
 
-/** @param measure how to measure the default that comes closest to deciding, if there is one. */
+/** Says how to find out whether a near miss meets its target after all, if no default decides that. */
+export const suggestMeasurement = ({ misses }: CandidateAssessment): string =>
+  MEASUREMENTS[misses[0]!.objective] ?? "Time a full recovery in a test.";
+
 export function describeNearMiss(
   space: CandidatesWithEvaluator,
   { candidate, misses, unclear }: CandidateAssessment,
   chosen: CandidateAssessment,
   requirements: PlanRequirements,
-  measure: string | undefined,
-): NearMiss {
+): Omit<NearMiss, "measure"> {
   const { objective } = misses[0]!;
   const savingPerYear = subtractRoundedTotals(space, chosen.candidate, candidate, requirements);
   const saving = formatRoughMoney(savingPerYear, candidate.scenario.prices.currency);
@@ -62,6 +64,5 @@ export function describeNearMiss(
     objective,
     savingPerYear,
     text: `A cheaper option (${saving}/year less) may be enough: ${describeAlternative(candidate, chosen.candidate)}. ${why}`,
-    measure: measure ?? MEASUREMENTS[objective] ?? "Time a full recovery in a test.",
   };
 }

@@ -49,22 +49,24 @@ export function selectOfferedOptions(search: OptionSearch): ReadonlyMap<PlanCand
   return options;
 }
 
+/** Lists the steps from the current setup to an option; null if there is no current setup. */
+export function listChangesFromCurrent(current: CurrentDeployment | null, candidate: PlanCandidate): string[] | null {
+  const safeguards = formatAddedDataSafeguards(candidate.safeguards);
+  return (
+    current && [...listMigrationSteps(current.name, candidate).texts, ...(safeguards ? [`provide ${safeguards}`] : [])]
+  );
+}
+
 /** Builds the details that an option has beyond those of every candidate. */
 export function buildOfferedOptionDetails(
   evaluator: CandidateEvaluator,
   candidate: PlanCandidate,
   requirements: PlanRequirements,
-  current: CurrentDeployment | null,
-): Omit<OfferedPlanOption, keyof CandidateResult | "is"> {
+): Omit<OfferedPlanOption, keyof CandidateResult | "is" | "changes"> {
   const { unavailability, phases, origins } = evaluator.measure(candidate);
-  const safeguards = formatAddedDataSafeguards(candidate.safeguards);
   // Programs read these causes by name, so they are 0 in a scope that does not count them.
   const uncounted = candidate.outageProfile?.name ? PRODUCTION_CAUSES.filter((cause) => !(cause in origins)) : [];
   return {
-    changes: current && [
-      ...listMigrationSteps(current.name, candidate).texts,
-      ...(safeguards ? [`provide ${safeguards}`] : []),
-    ],
     objectives: assessEachObjective(evaluator, candidate, requirements).flatMap((result) => result.rows()),
     nines: unavailabilityToNines(unavailability),
     downtimeByPhase: phases,

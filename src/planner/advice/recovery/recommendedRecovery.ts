@@ -5,6 +5,7 @@ import { YEAR } from "../../../input/units/timeConstants.js";
 import { maxBy, sumBy } from "../../../kernel/collections.js";
 import { withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
 import type { RecommendedRecovery } from "../../../results/planRecoverySchemas.js";
+import type { RecoverySummary } from "../../../results/planSummary.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import { priceSiteLoss } from "../../../study/siteLoss/expectedLoss.js";
 import { findWidestLostPlace } from "../../../study/siteLoss/planRecovery.js";
@@ -14,27 +15,28 @@ import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { addRecovery } from "../../designs/recoveryVariants.js";
 import { describeFeature } from "../../designs/settingLabels.js";
 import { failsOverToAsyncSite } from "../../judgment/designRisks.js";
+import type { PlanRequirements } from "../../request/planRequirements.js";
 import { estimateTotalAnnualCost } from "../../search/candidateSet.js";
 import { findCheapestFeasible } from "../../search/choose.js";
 import { needsThirdSite } from "../explanation/operationalPrerequisites.js";
-import { findDataSizeBreakEvens, type SizedPlan } from "./dataSizeBreakEvens.js";
+import type { SizedPlan } from "./dataSizeBreakEvens.js";
 
-/** Reports how the recommendation comes back from the loss of its site, and what that is worth. */
-export function describeRecommendedRecovery(query: SizedPlan): RecommendedRecovery {
+/** Reports how the recommendation comes back from the loss of its site. */
+export function summarizeRecommendedRecovery(query: SizedPlan): RecoverySummary {
   const { chosen, requirements } = query;
-  const breakEven = requirements.downtimeCost > 0 ? findBreakEven(query) : undefined;
-  const recovery = summarizeDisasterRecovery(chosen);
-  const isRequired = Boolean(requirements.objectives.lostPlaces?.length);
-  const dependsOnSize = recovery.data?.isSizeAssumed && (isRequired || requirements.objectives.rto !== undefined);
   return {
-    ...recovery,
-    isRequired,
-    ...(dependsOnSize && { dataSizeBreakEvens: findDataSizeBreakEvens(query) }),
+    ...summarizeDisasterRecovery(chosen),
+    isRequired: Boolean(requirements.objectives.lostPlaces?.length),
     needsThirdSite: needsThirdSite(chosen.scenario),
     ...(failsOverToAsyncSite(chosen) && { lossyFailoversPerYear: countLossyFailovers(query) }),
-    ...(breakEven && { breakEven }),
   };
 }
+
+/** Whether the advice rests on an assumed size of data. */
+export const dependsOnAssumedSize = (
+  { data, isRequired }: RecoverySummary,
+  { objectives }: PlanRequirements,
+): boolean => Boolean(data?.isSizeAssumed) && (isRequired || objectives.rto !== undefined);
 
 /** Counts the failovers to an async replica in a year: after the cluster's own failures, and in outages of its site. */
 function countLossyFailovers({ space, chosen }: SizedPlan): number {
@@ -47,7 +49,13 @@ function countLossyFailovers({ space, chosen }: SizedPlan): number {
  * Finds how often the site would have to be lost for a place of recovery to pay. That is the recommended one, against the
  * best design without it, or else the first that would pay if it were added. The assumed rate of losses plays no part.
  */
-function findBreakEven({ context, space, requirements, chosen }: SizedPlan): RecommendedRecovery["breakEven"] {
+export function findRecoveryBreakEven({
+  context,
+  space,
+  requirements,
+  chosen,
+}: SizedPlan): RecommendedRecovery["breakEven"] {
+  if (!(requirements.downtimeCost > 0)) return undefined;
   const place = findWidestLostPlace(chosen.scenario);
   const local = { ...requirements, objectives: withoutSiteLoss(requirements.objectives) };
   const compare = (prepared: PlanCandidate, unprepared: PlanCandidate) => {

@@ -3,37 +3,33 @@ import type { CandidateAssessment } from "../../judgment/assessCandidate.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import type { CandidatesWithEvaluator } from "../../search/candidateSet.js";
 import { findAvailabilityBreakEvens } from "./availabilityBreakEvens.js";
-import { findDowntimeCostBreakEvens } from "./downtimeCostBreakEvens.js";
+import { yieldDowntimeCostBreakEvens } from "./downtimeCostBreakEvens.js";
 import { findMachinePriceBreakEvens } from "./machinePriceBreakEvens.js";
 import { findParameterBreakEvens } from "./parameterBreakEvens.js";
 import { findRtoBreakEvens } from "./rtoBreakEvens.js";
 
 /**
- * Finds the input values at which the recommendation changes. Each is found by search and confirmed by choosing again
- * on both sides.
- * @param variesModel whether to vary the model's parameters too; each step of that solves every candidate again.
+ * Yields the input values at which the recommendation changes, and searches for each only when it is asked for. Each is
+ * confirmed by choosing again on both sides.
  * @param onProgress called before each kind of search, as these may be slow.
  */
-export function findBreakEvenPoints(
+export function* yieldBreakEvenPoints(
   candidateSet: CandidatesWithEvaluator,
   chosen: CandidateAssessment,
-
   requirements: PlanRequirements,
-  variesModel: boolean,
-  onProgress: (done: number, total: number) => void = () => {},
-): BreakEvenPoint[] {
+  onProgress: (done: number, total: number) => void,
+): Generator<BreakEvenPoint> {
   const { candidate } = chosen;
-  const searches = [
-    () => findDowntimeCostBreakEvens(candidateSet, candidate, requirements),
+  const searches: (() => Iterable<BreakEvenPoint | null>)[] = [
+    () => yieldDowntimeCostBreakEvens(candidateSet, candidate, requirements),
     () => findAvailabilityBreakEvens(candidateSet, chosen, requirements),
     () => findMachinePriceBreakEvens(candidateSet, candidate, requirements),
     () => findRtoBreakEvens(candidateSet, candidate, requirements),
-    () => (variesModel ? findParameterBreakEvens(candidateSet, chosen, requirements) : []),
+    // Each step of this one solves every candidate again.
+    () => (candidateSet.isShortlist ? [] : findParameterBreakEvens(candidateSet, chosen, requirements)),
   ];
-  return searches
-    .flatMap((find, i) => {
-      onProgress(i, searches.length);
-      return find();
-    })
-    .filter((point) => point !== null);
+  for (const [i, search] of searches.entries()) {
+    onProgress(i, searches.length);
+    for (const point of search()) if (point) yield point;
+  }
 }

@@ -30,15 +30,15 @@ const MAX_HOURLY_COST_FACTOR = 1000;
 /** The relative offset at which both sides of a break-even price are checked. */
 const CHECK_OFFSET = 1e-4;
 
-/** Finds the downtime costs at which another candidate becomes cheapest in total. */
-export const findDowntimeCostBreakEvens = (
+/** Yields the downtime costs at which another candidate becomes cheapest in total. */
+export function* yieldDowntimeCostBreakEvens(
   candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
-): (BreakEvenPoint | null)[] => [
-  findUpperBreakEven(candidateSet, chosen, requirements),
-  findLowerBreakEven(candidateSet, chosen, requirements),
-];
+): Generator<BreakEvenPoint | null> {
+  yield findUpperBreakEven(candidateSet, chosen, requirements);
+  yield findLowerBreakEven(candidateSet, chosen, requirements);
+}
 
 /** Total cost is linear in the downtime cost, so the first line to cross from above takes over. */
 function findUpperBreakEven(

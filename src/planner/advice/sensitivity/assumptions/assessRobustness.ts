@@ -1,8 +1,6 @@
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../../../input/presets/catalog.js";
-import { minBy } from "../../../../kernel/collections.js";
-import { bisect } from "../../../../kernel/math/bisection.js";
-import { pow } from "../../../../kernel/math/deterministicMath.js";
+import { lazily } from "../../../../kernel/memoize.js";
 import { getObjectiveDefinition, type ObjectiveName } from "../../../../objectives/registry.js";
 import type { DecisiveAssumption, PlanRobustness } from "../../../../results/planRobustnessSchema.js";
 import { listArgumentsForDefault } from "../../../../scenario/argumentsForDefault.js";
@@ -15,11 +13,12 @@ import { toSentence } from "../../../judgment/sentences.js";
 import type { ParsedPlanRequest } from "../../../request/planRequest.js";
 import type { PlanRequirements } from "../../../request/planRequirements.js";
 import { listStatedObjectives } from "../../../request/planRequirements.js";
+import { type BreakEven, findValueAt, yieldNearestFirst } from "./breakEvenSearch.js";
 import { ClusterProbe } from "./clusterProbe.js";
 import { describeAssumption, formatAssumedValue } from "./describeAssumption.js";
 import { listOutageRateVariations, listPriceVariations } from "./linearVariations.js";
-import { listModelVariations } from "./modelVariations.js";
-import { type AssumptionVariation, findOverturn, type Overturn, type PlanDecision } from "./whatIf.js";
+import { createModelVariations } from "./modelVariations.js";
+import { findMiss, findOverturn, type PlanDecision } from "./whatIf.js";
 
 /** The number of rivals on each side: cheaper ones that miss a target, and more expensive ones that meet them all. */
 const MAX_RIVALS = 3;
@@ -27,52 +26,74 @@ const MAX_REPORTED = 3;
 /** Targets whose metrics are not estimated again under other defaults. */
 const UNCHECKED_TARGETS: readonly ObjectiveName[] = ["degraded", "deadline"];
 
-/** Where a variation overturns the recommendation, as a share of the way from the assumed value to its limit. */
-interface BreakEven {
-  readonly variation: AssumptionVariation;
-  readonly position: number;
-  readonly overturn: Overturn;
+/** How far a recommendation depends on assumed values. Each method searches only as far as its result needs. */
+export interface RobustnessAnalysis {
+  /** Finds the first default that `assess` reports. */
+  findFirstDecisive(): DecisiveAssumption | undefined;
+  /** Says what to measure to decide for a rival, if a default could. */
+  findMeasureFor(rival: PlanCandidate): string | undefined;
+  /** Reports the defaults that come closest to overturning the recommendation. */
+  assess(): PlanRobustness;
 }
 
 /**
- * Varies the assumed defaults and list prices over their plausible ranges, one at a time, and reports those that come
- * closest to making the recommendation miss a target or lose to one of its nearest rivals.
+ * Varies the assumed defaults and list prices over their plausible ranges, one at a time, to find those that make the
+ * recommendation miss a target or lose to one of its nearest rivals.
  * @param others the other assessed candidates, lowest total cost first.
- * @returns also a function that says what to measure to decide for a rival, if a default could.
  */
-export function assessRobustness(
+export function createRobustnessAnalysis(
   context: ParsedPlanRequest,
   evaluator: CandidateEvaluator,
   requirements: PlanRequirements,
   { candidate: chosen }: CandidateAssessment,
   others: readonly CandidateAssessment[],
-  nearMiss: CandidateAssessment | null,
-): { readonly robustness: PlanRobustness; measureFor(rival: PlanCandidate): string | undefined } {
-  const decision = { chosen, evaluator, requirements };
-  const rivals = selectRivals(decision, nearMiss ? [nearMiss, ...others] : others);
-  const clusters = [chosen, ...rivals.map(({ candidate }) => candidate)].map(getCandidateBeforePractices);
+): RobustnessAnalysis {
   const probe = new ClusterProbe(evaluator);
-  const found = [
-    ...listOutageRateVariations(context, decision, clusters),
-    ...listPriceVariations(context, decision, clusters),
-    ...listModelVariations(context, decision, rivals, probe),
-  ].flatMap(findBreakEven);
+  const listLinearVariations = (decision: PlanDecision, rivals: readonly CandidateAssessment[]) => {
+    const clusters = [chosen, ...rivals.map(({ candidate }) => candidate)].map(getCandidateBeforePractices);
+    return [
+      ...listOutageRateVariations(context, decision, clusters),
+      ...listPriceVariations(context, decision, clusters),
+    ];
+  };
+  const listForMisses = lazily(() => {
+    const decision = { chosen, evaluator, requirements, judge: findMiss };
+    const model = createModelVariations(context, decision, [], probe);
+    return [...listLinearVariations(decision, []), ...model.listForOwnRecovery(), ...model.listForDowntime()];
+  });
+  const listForRivals = lazily(() => {
+    const decision = { chosen, evaluator, requirements, judge: findOverturn };
+    const rivals = selectRivals(decision, others);
+    const model = createModelVariations(context, decision, rivals, probe);
+    return [...listLinearVariations(decision, rivals), ...model.listForDowntime(), ...model.listForRivalRecovery()];
+  });
   // A missed target matters more than a saving, which is small near the break-even value.
-  const ranked = found
-    .toSorted((a, b) => Number(!a.overturn.misses) - Number(!b.overturn.misses) || a.position - b.position)
-    .filter(({ variation }, i, all) => all.findIndex((other) => other.variation.preset === variation.preset) === i);
+  function* yieldRanked(): Generator<BreakEven> {
+    yield* yieldNearestFirst(listForMisses());
+    for (const found of yieldNearestFirst(listForRivals())) if (found.overturn.to) yield found;
+  }
+  const describe = (found: BreakEven) => describeBreakEven(found, chosen, context.request.catalog);
 
-  const uncheckedTargets = listStatedObjectives(requirements).filter((name) => UNCHECKED_TARGETS.includes(name));
-  const decisive = selectReported(ranked).map((breakEven) =>
-    describeBreakEven(breakEven, chosen, context.request.catalog),
-  );
   return {
-    robustness: { decisive, notVaried: [], uncheckedTargets, text: summarize(ranked.length, uncheckedTargets) },
-    measureFor(rival) {
-      const deciding = found.filter(({ overturn }) => overturn.to?.id === rival.id);
-      if (deciding.length === 0) return undefined;
-      const { subject, measure } = describeAssumption(minBy(deciding, ({ position }) => position).variation);
-      return `${toSentence(`${subject} decides`)} ${measure}`;
+    findFirstDecisive() {
+      const [first] = yieldRanked();
+      return first && describe(first);
+    },
+    findMeasureFor(rival) {
+      for (const { overturn, variation } of yieldNearestFirst(listForRivals())) {
+        if (overturn.to?.id !== rival.id) continue;
+        const { subject, measure } = describeAssumption(variation);
+        return `${toSentence(`${subject} decides`)} ${measure}`;
+      }
+      return undefined;
+    },
+    assess() {
+      const ranked = [...yieldRanked()].filter(
+        ({ variation }, i, all) => all.findIndex((other) => other.variation.preset === variation.preset) === i,
+      );
+      const uncheckedTargets = listStatedObjectives(requirements).filter((name) => UNCHECKED_TARGETS.includes(name));
+      const decisive = selectReported(ranked).map(describe);
+      return { decisive, notVaried: [], uncheckedTargets, text: summarize(ranked.length, uncheckedTargets) };
     },
   };
 }
@@ -101,25 +122,6 @@ function selectReported(ranked: readonly BreakEven[]): BreakEven[] {
   const first = ranked.slice(0, MAX_REPORTED);
   const saving = ranked.find(({ overturn }) => overturn.to);
   return saving && !first.includes(saving) ? [...first.slice(0, -1), saving] : first;
-}
-
-/** Interpolates between a variation's assumed value and its limit: on a logarithmic scale, unless that starts at 0. */
-function findValueAt({ assumed, limit, unit }: AssumptionVariation, position: number): number {
-  const isLinear = unit === "fraction" || assumed * limit === 0;
-  return isLinear ? assumed + position * (limit - assumed) : assumed * pow(limit / assumed, position);
-}
-
-function findBreakEven(variation: AssumptionVariation): BreakEven[] {
-  const atLimit = variation.findOverturn(variation.limit);
-  if (!atLimit) return [];
-  let overturn = atLimit;
-  const isOverturned = (position: number): boolean => {
-    const result = variation.findOverturn(findValueAt(variation, position));
-    overturn = result ?? overturn;
-    return result !== null;
-  };
-  const { low, high } = bisect([0, 1], isOverturned, { maxSteps: variation.steps });
-  return [{ variation, position: (low + high) / 2, overturn }];
 }
 
 function describeBreakEven(

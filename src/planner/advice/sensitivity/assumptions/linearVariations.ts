@@ -12,7 +12,7 @@ import { countPayingClusters } from "../../../../study/siteCosts.js";
 import type { PlanCandidate } from "../../../designs/planCandidate.js";
 import type { ExternalOutagesUnderPractices } from "../../../request/environment/externalOutageProfile.js";
 import type { ParsedPlanRequest } from "../../../request/planRequest.js";
-import { type AssumptionVariation, findOverturn, type PlanDecision } from "./whatIf.js";
+import type { AssumptionVariation, PlanDecision } from "./whatIf.js";
 
 /* Costs are linear in prices and in the rate of the environment's outages, so these need no new simulation. */
 
@@ -35,7 +35,7 @@ export function listOutageRateVariations(
     limit,
     steps: STEPS,
     findOverturn: (factor) =>
-      findOverturn(
+      decision.judge(
         decision,
         clusters.map((original) => ({ original, varied: scaleOutageRate(original, factor) })),
       ),
@@ -94,7 +94,7 @@ export function listPriceVariations(
         limit: (amount * end.amount) / listed.amount,
         steps: STEPS,
         findOverturn: (value: number) =>
-          findOverturn(
+          decision.judge(
             decision,
             clusters.map((original) => ({ original, varied: scalePrice(original, price, value / amount) })),
           ),

@@ -17,13 +17,7 @@ import {
   type PresetHalfRange,
   writePresetValue,
 } from "./presetRange.js";
-import {
-  type AssumptionVariation,
-  type DowntimeFactors,
-  findOverturn,
-  type PlanDecision,
-  type WhatIfCluster,
-} from "./whatIf.js";
+import type { AssumptionVariation, DowntimeFactors, PlanDecision, WhatIfCluster } from "./whatIf.js";
 
 /** Each step evaluates a cluster again. Wide ranges need more. */
 const STEPS = { narrow: 4, wide: 5, wideFromFactor: 5 } as const;
@@ -38,16 +32,22 @@ const SCHEDULES = /^(backup\.every|maintenance\..*\.every|standby\.test)$/;
 /** These set only the age of the recovered data, which has a closed form. */
 const DATA_AGE_PRESETS = /\.lag$|^backup\.(logs\.)?takes$/;
 
-/**
- * Lists the variations of the cluster model's defaults that might overturn a recommendation, those that concern its own
- * RTO and RPO first. Bounds that cost nothing rule out most defaults; the others are evaluated on demand.
- */
-export function listModelVariations(
+/** The variations of the cluster model's defaults. Bounds that cost nothing rule out most defaults; the others are evaluated on demand. */
+interface ModelVariations {
+  /** Lists those that might make the recommendation miss its RTO or RPO. */
+  listForOwnRecovery(): AssumptionVariation[];
+  /** Lists those whose effect on the downtime might overturn it. */
+  listForDowntime(): AssumptionVariation[];
+  /** Lists those that might let a cheaper rival meet the RTO and RPO. */
+  listForRivalRecovery(): AssumptionVariation[];
+}
+
+export function createModelVariations(
   context: ParsedPlanRequest,
   decision: PlanDecision,
   rivals: readonly CandidateAssessment[],
   probe: ClusterProbe,
-): AssumptionVariation[] {
+): ModelVariations {
   const { requirements, evaluator } = decision;
   const own = getCandidateBeforePractices(decision.chosen);
   const clusters = [own, ...rivals.map(({ candidate }) => getCandidateBeforePractices(candidate))];
@@ -86,7 +86,7 @@ export function listModelVariations(
     const changed = values.every(([range]) => setsDataAge(range))
       ? { original: cluster, varied }
       : withRecovery(cluster, varied);
-    return findOverturn(decision, cluster === own ? [changed] : [changed, { original: own }]);
+    return decision.judge(decision, cluster === own ? [changed] : [changed, { original: own }]);
   };
   const listRecoveryRanges = (cluster: PlanCandidate, isWorse: boolean) =>
     ranges.filter(
@@ -112,7 +112,7 @@ export function listModelVariations(
       const factor = estimateDowntimeFactor(range, severity, original, metrics.cluster ?? metrics);
       return { original, downtime: { unavailability: factor, costWeighted: factor } };
     });
-    const suspected = findOverturn(decision, estimated);
+    const suspected = decision.judge(decision, estimated);
     if (!suspected) return [];
     const rival = clusters.find(({ id }) => suspected.to && id === getCandidateBeforePractices(suspected.to).id);
     const contenders = rival && rival !== own ? [own, rival] : [own];
@@ -126,7 +126,7 @@ export function listModelVariations(
       hasOtherEffects(cluster, rebuild(cluster, [[range, range.limit]]), requirements),
     );
     const findAt = (value: number) =>
-      findOverturn(
+      decision.judge(
         decision,
         contenders.map((original, i) => ({
           original,
@@ -142,11 +142,12 @@ export function listModelVariations(
       ({ misses }) => misses.length > 0 && misses.every(({ objective }) => objective === "rto" || objective === "rpo"),
     )
     .slice(0, MAX_HOPEFUL_RIVALS);
-  return [
-    ...listRecoveryVariations(own),
-    ...ranges.flatMap(varyDowntime),
-    ...hopeful.flatMap(({ candidate }) => listRecoveryVariations(getCandidateBeforePractices(candidate))),
-  ];
+  return {
+    listForOwnRecovery: () => listRecoveryVariations(own),
+    listForDowntime: () => ranges.flatMap(varyDowntime),
+    listForRivalRecovery: () =>
+      hopeful.flatMap(({ candidate }) => listRecoveryVariations(getCandidateBeforePractices(candidate))),
+  };
 }
 
 /** Whether a varied cluster may differ in its price, in the outages of its environment or in the cost of lost data. */

@@ -8,7 +8,7 @@ import { getCandidateBeforePractices } from "../../../designs/environment/candid
 import type { PlanCandidate } from "../../../designs/planCandidate.js";
 import { addExternalOutagesToMetrics } from "../../../evaluation/addExternalOutages.js";
 import type { CandidateEvaluator, CandidateMetrics } from "../../../evaluation/candidateEvaluator.js";
-import { assessCandidate, conservativeTotalCost } from "../../../judgment/assessCandidate.js";
+import { assessCandidate, type CandidateAssessment, conservativeTotalCost } from "../../../judgment/assessCandidate.js";
 import { chooseCheapestPractices, withOperatingPractices } from "../../../judgment/practiceVariants.js";
 import type { PlanRequirements } from "../../../request/planRequirements.js";
 import { findCheapestFeasible } from "../../../search/choose.js";
@@ -18,6 +18,8 @@ export interface PlanDecision {
   readonly chosen: PlanCandidate;
   readonly evaluator: CandidateEvaluator;
   readonly requirements: PlanRequirements;
+  /** What to look for under other assumptions: `findMiss` or `findOverturn`. */
+  judge(decision: PlanDecision, clusters: readonly WhatIfCluster[]): Overturn | null;
 }
 
 /** The factors by which a cluster's own downtime, and its cost, change. */
@@ -60,10 +62,26 @@ export function findOverturn(decision: PlanDecision, clusters: readonly WhatIfCl
   const candidates = clusters.map(({ original, varied = original }) => varied);
   const next = findCheapestFeasible({ candidates, evaluator }, requirements);
   if (next?.candidate.id === chosen.id) return null;
-  const cluster = candidates.find(({ id }) => id === getCandidateBeforePractices(chosen).id)!;
-  const own = assessCandidate(evaluator, chooseCheapestPractices(evaluator, cluster, requirements), requirements);
+  const own = assessChosen(decision, evaluator, clusters);
   const isCheaper = next && conservativeTotalCost(next, requirements) < conservativeTotalCost(own, requirements);
   return next && (own.feasible || isCheaper) ? { to: next.candidate } : { misses: own.misses[0]!.objective };
+}
+
+/** Like `findOverturn`, but only checks whether the recommended cluster still meets its targets, which needs no rival. */
+export function findMiss(decision: PlanDecision, clusters: readonly WhatIfCluster[]): Overturn | null {
+  const [miss] = assessChosen(decision, createWhatIfEvaluator(decision, clusters), clusters).misses;
+  return miss ? { misses: miss.objective } : null;
+}
+
+function assessChosen(
+  { chosen, requirements }: PlanDecision,
+  evaluator: CandidateEvaluator,
+  clusters: readonly WhatIfCluster[],
+): CandidateAssessment {
+  const { original, varied = original } = clusters.find(
+    (one) => one.original.id === getCandidateBeforePractices(chosen).id,
+  )!;
+  return assessCandidate(evaluator, chooseCheapestPractices(evaluator, varied, requirements), requirements);
 }
 
 function createWhatIfEvaluator({ evaluator }: PlanDecision, clusters: readonly WhatIfCluster[]): CandidateEvaluator {

@@ -1,0 +1,219 @@
+import type { PlanSummary, RecommendationSummary } from "../results/planSummary.js";
+import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../study/ambiguousInputWarnings.js";
+import { warnOfSlowLinkInAll } from "../study/siteLoss/slowLinkWarning.js";
+import {
+  keepDoubtsOfMetTargets,
+  warnOfUnusedInputs,
+  withUncheckedTargets,
+} from "../study/unusedInputs/findUnusedInputs.js";
+import { listBillOfMaterials } from "./advice/billOfMaterials.js";
+import { listUncoveredDisruptions, type OpenGap } from "./advice/coverageGaps/uncoveredDisruptions.js";
+import { assessRecommendation } from "./advice/explanation/assessRecommendation.js";
+import {
+  extractCandidateIdentity,
+  isTiedWithRecommendation,
+  summarizeCandidate,
+} from "./advice/explanation/candidateResult.js";
+import { findCheaperWithRisk } from "./advice/explanation/cheaperWithRisk.js";
+import { crossCheckBySimulation } from "./advice/explanation/crossCheck.js";
+import { type DecidingFactor, findDecidingFactors } from "./advice/explanation/decidingFactors.js";
+import { explainBackupProtection } from "./advice/explanation/explainBackupProtection.js";
+import { describeNearMiss, findNearMiss } from "./advice/explanation/nearMiss.js";
+import { listOperationalPrerequisites } from "./advice/explanation/operationalPrerequisites.js";
+import { describeNodeCountSearchLimit } from "./advice/explanation/planCaveats.js";
+import { findUnfencedAlternative } from "./advice/explanation/unfencedAlternative.js";
+import { warnOfUnpricedLicense } from "./advice/explanation/unpricedLicense.js";
+import {
+  doubtComparedOptions,
+  listUnusedPlanInputs,
+  selectDistinctDesigns,
+} from "./advice/explanation/unusedPlanInputs.js";
+import { describeWriteLatency } from "./advice/explanation/writeLatency.js";
+import { compareOptions } from "./advice/options/compareOptions.js";
+import { listChangesFromCurrent, selectOfferedOptions } from "./advice/options/selectOfferedOptions.js";
+import { selectShortlist } from "./advice/options/selectShortlist.js";
+import type { SizedPlan } from "./advice/recovery/dataSizeBreakEvens.js";
+import { summarizeRecommendedRecovery } from "./advice/recovery/recommendedRecovery.js";
+import { explainInfeasibility } from "./advice/sensitivity/explainInfeasibility.js";
+import { findConstraintRelaxations } from "./advice/sensitivity/relaxConstraints.js";
+import { exportCandidateScenario, parseExportedScenario } from "./designs/exportScenario.js";
+import { findClosestExcludedDesign } from "./designs/generateCandidates.js";
+import { findJobCheckpointSchedule } from "./designs/jobCheckpointSchedule.js";
+import type { PlanCandidate } from "./designs/planCandidate.js";
+import { assessCandidate, type CandidateAssessment } from "./judgment/assessCandidate.js";
+import { describeCloseCall } from "./judgment/closeCall.js";
+import { listDroppedPlanInputs } from "./request/droppedRequestValues.js";
+import { type CandidatesWithEvaluator, rankByTotalCost } from "./search/candidateSet.js";
+import type { Choice } from "./search/choose.js";
+import { countOwnedServers } from "./search/currentDeployment.js";
+import type { PlanProblem } from "./search/planProblem.js";
+
+/** The outcome of the search, before it is explained. */
+export type SearchOutcome = PlanProblem & Choice;
+
+/** A plan's summary, and what it was made from. The details go on from here. */
+export interface PlanBasis extends SearchOutcome {
+  readonly summary: PlanSummary;
+  /** The clusters that the plan lists. */
+  readonly candidateSet: CandidatesWithEvaluator;
+  /** Their assessments, in the order of `summary.candidates`. */
+  readonly assessments: readonly CandidateAssessment[];
+  /** The candidates of `summary.options`. */
+  readonly offered: readonly PlanCandidate[];
+  readonly nearMiss: CandidateAssessment | null;
+  readonly gaps: readonly OpenGap[];
+  /** The recommendation as `run` would read it. */
+  readonly exported: Scenario | null;
+}
+
+/**
+ * Sums up the outcome of a search: the choice, and the options that it is between. If nothing is feasible, it names the
+ * obstacle and the requirements to relax.
+ */
+export function summarizePlan(outcome: SearchOutcome): PlanBasis {
+  const { context, requirements, current, considered, rejected, space, chosen } = outcome;
+  const { evaluator } = space;
+  const nearMiss = chosen && findNearMiss(space, chosen, requirements);
+  const candidateSet = selectShortlist(outcome, nearMiss);
+  const assess = (candidate: PlanCandidate) =>
+    candidate.id === chosen?.candidate.id ? chosen : assessCandidate(evaluator, candidate, requirements);
+  const assessments = [...rankByTotalCost(candidateSet, requirements)].map(assess);
+  // It has won any tie, so it comes before the other feasible candidates.
+  const firstFeasible = assessments.findIndex(({ feasible }) => feasible);
+  if (chosen) assessments.splice(firstFeasible, 0, ...assessments.splice(assessments.indexOf(chosen), 1));
+  const infeasibility = chosen
+    ? null
+    : explainInfeasibility(
+        candidateSet,
+        requirements,
+        findConstraintRelaxations(context, evaluator, requirements),
+        findClosestExcludedDesign(context, rejected),
+      );
+  const obstacle = infeasibility && {
+    ...infeasibility.report,
+    ...findUnfencedAlternative(context, evaluator, rejected, requirements),
+    searchEnd: describeNodeCountSearchLimit(context, considered),
+  };
+  const options = selectOfferedOptions({
+    candidateSet,
+    requirements,
+    recommended: chosen?.candidate,
+    closestInBudget: infeasibility?.closestInBudget ?? [],
+    today: current,
+  });
+  const factors = chosen ? findDecidingFactors(candidateSet, chosen, requirements) : [];
+  const others = assessments.filter((assessment) => assessment !== chosen);
+  const recommendation = chosen && summarizeRecommendation(outcome, candidateSet, chosen, others, factors, nearMiss);
+  const closest = assessments.find(({ candidate }) => candidate.id === obstacle?.relaxations[0]?.to) ?? nearMiss;
+  const mentioned = [
+    ...factors.flatMap(({ rival }) => rival ?? []),
+    ...options.keys(),
+    ...(closest ? [closest.candidate] : []),
+  ];
+  const comparison = compareOptions({ candidateSet, requirements, considered, assessments, chosen, mentioned });
+  const summarize = (assessment: CandidateAssessment) =>
+    summarizeCandidate(candidateSet, assessment, chosen, requirements);
+  const results = new Map(assessments.map((assessment) => [assessment.candidate, summarize(assessment)]));
+  const losesData = [...results.values()].some(({ dataLossCost }) => dataLossCost);
+  const explained = listUnusedPlanInputs(context, considered, losesData);
+  const subject = chosen?.candidate ?? considered[0];
+  const exported = recommendation && parseExportedScenario(context, recommendation.scenario);
+  const assessment = chosen && assessRecommendation(evaluator, chosen, requirements, exported!);
+  const dropped = listDroppedPlanInputs(
+    context.request,
+    selectDistinctDesigns([...results.keys(), ...options.keys(), ...considered], subject).map(
+      (candidate) => () => exportCandidateScenario(context, candidate),
+    ),
+    subject?.scenario ?? context.base,
+    [...warnOfUnusedInputs(explained), ...(recommendation?.warnings ?? [])],
+  );
+  const unused = [...explained, ...keepDoubtsOfMetTargets(dropped, assessment)];
+  const gaps = chosen ? listUncoveredDisruptions({ context, requirements, evaluator, chosen: chosen.candidate }) : [];
+  const backupProtection = subject && explainBackupProtection(context, subject, requirements, chosen !== null);
+
+  const summary: PlanSummary = {
+    scenario: context.base.title,
+    currency: context.base.prices.currency,
+    services: context.services,
+    asked: context.document,
+    assessment: assessment && withUncheckedTargets(assessment, unused),
+    recommendation: recommendation && {
+      ...recommendation,
+      warnings: recommendation.warnings.filter((warning) => dropped.every(({ field }) => field !== warning.field)),
+    },
+    ...(backupProtection && { backupProtection }),
+    notCovered: gaps.map((gap) => ({ class: gap.class, label: gap.label })),
+    options: [...options].map(([candidate, kinds]) => ({
+      ...(results.get(candidate) ?? summarize(assess(candidate))),
+      changes: listChangesFromCurrent(current, candidate),
+      is: kinds,
+    })),
+    comparison: doubtComparedOptions(comparison, unused),
+    todayUnfit: current?.reason ?? null,
+    obstacle,
+    candidates: [...results.values()],
+    warnings: [
+      ...warnOfUnusedInputs(unused),
+      ...warnOfUnpricedLicense(context, candidateSet.candidates),
+      ...warnOfSlowLinkInAll(context.base, candidateSet.candidates),
+    ],
+  };
+  return { ...outcome, summary, candidateSet, assessments, offered: [...options.keys()], nearMiss, gaps, exported };
+}
+
+/** Returns a recommendation with all the clusters that its search considered. */
+export const toSizedPlan = (
+  { context, space, considered, requirements }: SearchOutcome,
+  chosen: PlanCandidate,
+): SizedPlan => ({
+  context,
+  space: { ...space, candidates: considered },
+  requirements,
+  chosen,
+});
+
+function summarizeRecommendation(
+  outcome: SearchOutcome,
+  candidateSet: CandidatesWithEvaluator,
+  chosen: CandidateAssessment,
+  others: readonly CandidateAssessment[],
+  factors: readonly DecidingFactor[],
+  nearMiss: CandidateAssessment | null,
+): RecommendationSummary {
+  const { context, requirements, space } = outcome;
+  const { candidate, metrics } = chosen;
+  const crossCheck = context.needs.thorough
+    ? crossCheckBySimulation(space.evaluator, candidate, requirements)
+    : undefined;
+  const closeCall = describeCloseCall(metrics, chosen.byObjective.rto, requirements.objectives);
+  const cheaperWithRisk = findCheaperWithRisk(space, chosen, requirements);
+  const writeLatency = describeWriteLatency(context, candidate);
+  return {
+    candidate: extractCandidateIdentity(candidate),
+    scenario: exportCandidateScenario(context, candidate),
+    takesForGranted: [
+      ...listOperationalPrerequisites(context, candidate),
+      ...(context.idlePrice ? [`Downtime costs ${context.idlePrice.value}, the price of the idle nodes.`] : []),
+    ],
+    safeguards: candidate.safeguards,
+    purchases: listBillOfMaterials(candidate, countOwnedServers(context)),
+    strategy: candidate.strategy,
+    checkpointEvery: findJobCheckpointSchedule(candidate)?.every ?? null,
+    because: factors.map(({ decides, instead, text }) => ({ decides, instead, text })),
+    warnings: [
+      ...listAmbiguousInputWarnings(context.base),
+      ...context.assumed.map(({ warning }) => warning),
+      ...metrics.warnings.filter(({ code }) => code !== AMBIGUOUS_INPUT_WARNING_CODE),
+    ],
+    ...(nearMiss && { nearMiss: describeNearMiss(candidateSet, nearMiss, chosen, requirements) }),
+    ...(crossCheck && { crossCheck }),
+    ...(closeCall && { closeCall }),
+    ties: others
+      .filter((other) => other.feasible && isTiedWithRecommendation(candidateSet, chosen, other, requirements))
+      .map((assessment) => assessment.candidate.id),
+    ...(cheaperWithRisk && { cheaperWithRisk }),
+    ...(writeLatency && { writeLatency }),
+    disasterRecovery: summarizeRecommendedRecovery(toSizedPlan(outcome, candidate)),
+  };
+}

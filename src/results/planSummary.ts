@@ -1,0 +1,99 @@
+// The parts of a plan that its default screen needs. A `PlanResult` has all of them, so what reads a summary reads a result too.
+
+import type { UncoveredDisruption } from "./planEnvironmentSchemas.js";
+import type { DataSizeBreakEven, RecommendedRecovery } from "./planRecoverySchemas.js";
+import type {
+  BreakEvenPoint,
+  CandidateResult,
+  NearMiss,
+  OfferedPlanOption,
+  PlanResult,
+  PurchaseSchedule,
+} from "./planResultSchema.js";
+import type { DecisiveAssumption } from "./planRobustnessSchema.js";
+
+/** An assessed candidate without its bad year, which takes a simulation. */
+export type CandidateSummary = Omit<CandidateResult, "badYear">;
+
+export type OfferedOptionSummary = CandidateSummary & Pick<OfferedPlanOption, "is" | "changes">;
+
+/** How the recommendation comes back from a lost site, without what would change that. */
+export type RecoverySummary = Omit<RecommendedRecovery, "dataSizeBreakEvens" | "breakEven">;
+
+export interface RecommendationSummary
+  extends Omit<
+    NonNullable<PlanResult["recommendation"]>,
+    | "disasterRecovery"
+    | "nearMiss"
+    | "growing"
+    | "reasons"
+    | "wouldChangeIf"
+    | "robustness"
+    | "insight"
+    | "insightCovers"
+  > {
+  readonly disasterRecovery?: RecoverySummary;
+  readonly nearMiss?: Omit<NearMiss, "measure">;
+}
+
+/** What the targets leave out. What would cover it is known only once it has been looked up. */
+export type CoverageGap = Pick<UncoveredDisruption, "class" | "label"> & Partial<UncoveredDisruption>;
+
+/** The decision, and the options that it is between. */
+export interface PlanSummary
+  extends Pick<
+    PlanResult,
+    | "scenario"
+    | "currency"
+    | "services"
+    | "asked"
+    | "assessment"
+    | "backupProtection"
+    | "comparison"
+    | "todayUnfit"
+    | "obstacle"
+    | "warnings"
+  > {
+  readonly recommendation: RecommendationSummary | null;
+  readonly notCovered?: readonly CoverageGap[];
+  readonly options: readonly OfferedOptionSummary[];
+  readonly candidates: readonly CandidateSummary[];
+}
+
+/** The details that a screen shows only if it has room for them. Each may take many searches, and is undefined if there is none. */
+export interface PlanLookups {
+  /** The entry of `notCovered` for the loss of the site. */
+  findSiteLossCover(): UncoveredDisruption | undefined;
+  /** `recommendation.growing`. */
+  findPurchaseSchedule(): PurchaseSchedule | undefined;
+  /** `recommendation.nearMiss.measure`. */
+  findNearMissMeasure(): string | undefined;
+  /** The first of `recommendation.robustness.decisive`. */
+  findFirstDecisiveDefault(): DecisiveAssumption | undefined;
+  /** `recommendation.disasterRecovery.dataSizeBreakEvens`. */
+  findDataSizeBreakEvens(): readonly DataSizeBreakEven[] | undefined;
+  /** The first of `recommendation.wouldChangeIf`. */
+  findFirstBreakEven(): BreakEvenPoint | undefined;
+}
+
+/** A plan of which only the summary has been computed. */
+export interface SummarizedPlan {
+  readonly summary: PlanSummary;
+  readonly lookups: PlanLookups;
+}
+
+/** Presents a complete plan as a summarized one, whose lookups only read it. */
+export function toSummarizedPlan(plan: PlanResult): SummarizedPlan {
+  const { recommendation, notCovered } = plan;
+  return {
+    summary: plan,
+    lookups: {
+      findSiteLossCover: () => notCovered?.find((gap) => gap.class === "region"),
+      findPurchaseSchedule: () => recommendation?.growing ?? undefined,
+      findNearMissMeasure: () => recommendation?.nearMiss?.measure,
+      findFirstDecisiveDefault: () => recommendation?.robustness?.decisive[0],
+      findDataSizeBreakEvens: () => recommendation?.disasterRecovery?.dataSizeBreakEvens,
+      findFirstBreakEven: () => recommendation?.wouldChangeIf[0],
+    },
+  };
+}
