@@ -4,7 +4,7 @@ import * as library from "../../src/index.js";
 import { computeDisplayedMetrics } from "../../src/web/engine/availabilityMetrics.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
-import { answerService } from "../../src/web/engine/jobs/decide.js";
+import { answerService, planService } from "../../src/web/engine/jobs/decide.js";
 import type { JobAnswer } from "../../src/web/engine/jobs/jobAnswer.js";
 import { readTables, type TableKind } from "../../src/web/engine/jobs/readTables.js";
 import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
@@ -135,7 +135,7 @@ export const QUESTIONS = {
     (form) => {
       const needs = toText({ needs: {} });
       return {
-        page: answerService({ form, needs }),
+        page: { ...answerService({ form, needs }), source: planService({ form, needs }) },
         library: library.plan(needs, toOverrides(forms.SERVICE_FIELDS, form)),
       };
     },

@@ -4,7 +4,7 @@ import { CLUSTER_EXAMPLE_FILES, EXAMPLE_TABLES_KEY, nameTables } from "../forms/
 import { COMPARE_EXAMPLE, INVENTORY_EXAMPLE, RPO, SERVICE_EXAMPLE } from "../forms/jobFields.js";
 import { answerInventoryPurchase } from "./jobs/buy.js";
 import { answerComparison } from "./jobs/compare.js";
-import { answerService, extendMap, judgeService } from "./jobs/decide.js";
+import { answerService, extendMap, findServiceCaveats, judgeService } from "./jobs/decide.js";
 import { readTables } from "./jobs/readTables.js";
 
 /** Computes the answers, by the keys under which the tabs look for them, as JSON. */
@@ -18,6 +18,7 @@ export async function computeExampleAnswers(): Promise<string> {
     [toKey("compare", COMPARE_EXAMPLE, undefined)]: answerComparison(COMPARE_EXAMPLE),
     [toKey("verdict", SERVICE_EXAMPLE, undefined)]: judgeService(service),
     [toKey("reasons", SERVICE_EXAMPLE, undefined)]: answerService(service),
+    [toKey("caveats", SERVICE_EXAMPLE, undefined)]: findServiceCaveats(service),
     [toKey("map", { ...SERVICE_EXAMPLE, rto: "", rpo: "" }, undefined)]: map,
     [toKey("buy tables", {}, EXAMPLE_TABLES_KEY)]: { key: EXAMPLE_TABLES_KEY, tables, names },
     [toKey("inventory", INVENTORY_EXAMPLE, EXAMPLE_TABLES_KEY, "", "cheapest")]: answerInventoryPurchase({

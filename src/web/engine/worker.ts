@@ -11,7 +11,7 @@ import { applyDesignControlToScenario } from "./designControls.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "./jobs/buy.js";
 import { answerComparison } from "./jobs/compare.js";
-import { answerService, extendMap, judgeService, planServiceWithMap } from "./jobs/decide.js";
+import { answerService, extendMap, findServiceCaveats, judgeService, planServiceWithMap } from "./jobs/decide.js";
 import { readTables, recognizeTables } from "./jobs/readTables.js";
 import { answerSiteRecovery } from "./jobs/recoverSite.js";
 
@@ -42,6 +42,7 @@ const CALLS = {
   judgeService,
   extendMap,
   answerService,
+  findServiceCaveats,
   planServiceWithMap,
   recognizeTables,
   readTables,

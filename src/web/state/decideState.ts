@@ -1,6 +1,7 @@
 import { batch, computed, effect, signal } from "@preact/signals";
 import type { Inventory } from "../../importers/inventory/inventoryTypes.js";
 import type { judgeService, MapCell, ServiceAnswer, ServiceQuestion } from "../engine/jobs/decide.js";
+import type { DisplayedCaveats } from "../engine/jobs/jobAnswer.js";
 import { toKey } from "../exampleAnswers.js";
 import { SITE_EXAMPLE_FILES } from "../forms/exampleTables.js";
 import type { Field, Form } from "../forms/field.js";
@@ -34,7 +35,7 @@ export const verdict = new LiveResult<ReturnType<typeof judgeService>>(
   { findBuilt: findBuiltAnswer },
 );
 
-/** The whole plan. It takes seconds, so it has a worker of its own, and waits for the sliders to rest. */
+/** The table of options. It uses the figures that the verdict has, and so waits for the sliders to rest before it takes their worker. */
 export const reasons = new LiveResult<ServiceAnswer>(
   () => {
     const asked = question.value;
@@ -42,7 +43,21 @@ export const reasons = new LiveResult<ServiceAnswer>(
       asked && { key: toKey("reasons", asked.form, asked.needs), run: (worker) => worker.call("answerService", asked) }
     );
   },
-  { delayMs: 500, findBuilt: findBuiltAnswer },
+  { delayMs: 500, worker: verdict.worker, findBuilt: findBuiltAnswer },
+);
+
+/** The caveats of that table, which take longer. */
+export const caveats = new LiveResult<DisplayedCaveats>(
+  () => {
+    const asked = reasons.isBusy.value ? undefined : question.value;
+    return (
+      asked && {
+        key: toKey("caveats", asked.form, asked.needs),
+        run: (worker) => worker.call("findServiceCaveats", asked),
+      }
+    );
+  },
+  { delayMs: 50, worker: verdict.worker, findBuilt: findBuiltAnswer },
 );
 
 /** The cheapest design at each stop of the RTO and of another field. */

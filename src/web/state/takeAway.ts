@@ -1,6 +1,6 @@
 // The files and the link with which an answer leaves the page.
 import { download } from "../downloadFile.js";
-import type { JobAnswer, KindedResult } from "../engine/jobs/jobAnswer.js";
+import type { DisplayedOpening, KindedResult, Reproduction } from "../engine/jobs/jobAnswer.js";
 import { EngineWorker } from "../engineWorker.js";
 import { encodeShareLink } from "../shareLink.js";
 import { userNoticeMessage } from "./activeTab.js";
@@ -17,8 +17,8 @@ export interface Takeaway {
   /** The chart to save. Default: the main one. */
   readonly chart?: string;
   /** Waits for the answer to the present inputs. It is undefined if there is none. */
-  getAnswer(): Promise<JobAnswer | undefined>;
-  /** Computes the result for the report and the chart, if they show more than the answer has. */
+  getAnswer(): Promise<(DisplayedOpening & Reproduction & { readonly source?: KindedResult }) | undefined>;
+  /** Computes the result for the report and the chart, if the answer has no `source` or they show more. */
   getFullResult?(): Promise<KindedResult>;
 }
 
@@ -28,7 +28,7 @@ export async function downloadAnswer(takeaway: Takeaway, kind: DownloadKind): Pr
     const answer = await takeaway.getAnswer();
     if (!answer) throw new Error("There is no answer to download. Correct the inputs first.");
     if (kind === "table") return download(`${name}.csv`, answer.csv);
-    const source = (await takeaway.getFullResult?.()) ?? answer.source;
+    const source = (await takeaway.getFullResult?.()) ?? answer.source!;
     const { command, files } = answer;
     if (kind === "report")
       return download(`${name}.html`, await chartWorker.call("writeReport", source, { command, files }));

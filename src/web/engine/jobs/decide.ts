@@ -1,21 +1,30 @@
-// Decides for one service. The recommendation is judged at once, and its reasons, which take seconds, follow.
+// Decides for one service. The recommendation is judged at once, and its table and caveats follow.
 
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import type { JobOutcome } from "../../../jobs/jobOutcome.js";
 import type { PlanJudge } from "../../../jobs/plan/planJudge.js";
 import { createDesignCache, createPlanJudge, type JudgedDesign } from "../../../jobs/plan/planJudge.js";
-import { planJob } from "../../../jobs/plan.js";
+import { planJob, summarizePlanJob } from "../../../jobs/plan.js";
 import { BoundedCache, getOrCompute } from "../../../kernel/memoize.js";
 import { fillGrid } from "../../../planner/advice/map/fillGrid.js";
 import { formatCandidate } from "../../../planner/designs/candidateNames.js";
 import { isPlacement, isRecovery } from "../../../planner/designs/choices/designFeature.js";
 import { getFeatures } from "../../../planner/designs/settingLabels.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
+import { stagePlanAnswer } from "../../../report/answer/planAnswer.js";
+import { yieldCaveatsSoFar } from "../../../report/answer/stagedAnswer.js";
 import { formatRecommendedScenario } from "../../../report/plan/recommendedScenario.js";
 import type { PlanResult } from "../../../results/planResultSchema.js";
+import type { SummarizedPlan } from "../../../results/planSummary.js";
 import { type Field, type Form, toArguments, toOverrides } from "../../forms/field.js";
 import { DOWNTIME_COST, RPO, RTO, SERVICE_FIELDS } from "../../forms/jobFields.js";
-import { displayAnswer, type JobAnswer } from "./jobAnswer.js";
+import {
+  type DisplayedCaveats,
+  type DisplayedOpening,
+  displayCaveats,
+  displayOpening,
+  type Reproduction,
+} from "./jobAnswer.js";
 
 /** The fields of a decision, and the scenario that they override, if there is one. */
 export interface ServiceQuestion {
@@ -34,6 +43,7 @@ const BUILT_IN_FIELDS = SERVICE_FIELDS.filter((field) => !JUDGED_FIELDS.includes
 const cache = createDesignCache();
 const judges = new BoundedCache<PlanJudge>(12);
 const verdicts = new BoundedCache<{ readonly chosen: NamedDesign | null }>(2000);
+const summaries = new BoundedCache<SummarizedPlan>(1);
 const mappedPlans = new BoundedCache<PlanResult>(2);
 
 const toRequest = ({ form, needs }: ServiceQuestion, fields: readonly Field[]): PlanRequest => ({
@@ -105,28 +115,42 @@ export function extendMap({ form, needs }: ServiceQuestion, rowField: string): M
   );
 }
 
-const planService = (question: ServiceQuestion, map?: "ifPossible"): JobOutcome<"plan", PlanResult> =>
+/**
+ * Plans in full, as `hasim plan --json` does.
+ * @throws InputError
+ */
+export const planService = (question: ServiceQuestion, map?: "ifPossible"): JobOutcome<"plan", PlanResult> =>
   planJob({ kind: "plan", scenario: toRequest(question, SERVICE_FIELDS) }, { map, cache });
 
-export interface ServiceAnswer extends JobAnswer {
+const summarizeService = (question: ServiceQuestion): SummarizedPlan =>
+  getOrCompute(summaries, identify(question), () => summarizePlanJob(toRequest(question, SERVICE_FIELDS), { cache }));
+
+export interface ServiceAnswer extends DisplayedOpening, Reproduction {
   /** The scenario of the recommended design; null if there is none. */
   readonly scenario: string | null;
 }
 
 /**
- * Plans as `hasim plan` does.
+ * Answers as `hasim plan` does, up to the end of its table.
  * @throws InputError
  */
 export function answerService(question: ServiceQuestion): ServiceAnswer {
-  const outcome = planService(question);
+  const plan = summarizeService(question);
   const files = question.needs === undefined ? [] : [{ name: NEEDS_FILE, text: question.needs }];
   return {
-    ...displayAnswer(outcome, SERVICE_FIELDS),
+    ...displayOpening(stagePlanAnswer(plan).opening, SERVICE_FIELDS),
     command: ["plan", ...files.map(({ name }) => name), ...toArguments(SERVICE_FIELDS, question.form)],
     files,
-    scenario: formatRecommendedScenario(outcome.result),
+    scenario: formatRecommendedScenario(plan.summary),
   };
 }
+
+/**
+ * Finds the caveats that follow that table.
+ * @throws InputError
+ */
+export const findServiceCaveats = (question: ServiceQuestion): DisplayedCaveats =>
+  displayCaveats([...yieldCaveatsSoFar(stagePlanAnswer(summarizeService(question)))].at(-1)!, SERVICE_FIELDS);
 
 /**
  * Plans with the decision map, which the report and the chart file show.

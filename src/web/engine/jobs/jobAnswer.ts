@@ -1,5 +1,5 @@
 import { escapeControlCharsDeep } from "../../../input/diagnostics/escapeControlChars.js";
-import { type Answer, type Caveat, selectCaveats } from "../../../report/answer/answer.js";
+import { type Answer, type AnswerOpening, type Caveat, selectCaveats } from "../../../report/answer/answer.js";
 import { buildCapacityAnswer } from "../../../report/answer/capacityAnswer.js";
 import { buildComparisonAnswer } from "../../../report/answer/comparisonAnswer.js";
 import { buildInventoryAnswer } from "../../../report/answer/inventoryAnswer.js";
@@ -28,18 +28,24 @@ export type KindedResult = {
   [Kind in keyof Builders]: { readonly kind: Kind; readonly result: Parameters<Builders[Kind]>[0] };
 }[keyof Builders];
 
-/** The answer of a command, as the page shows it. */
-export interface DisplayedAnswer {
-  readonly source: KindedResult;
+/** The answer of a command up to the end of its tables, as the page shows it. */
+export interface DisplayedOpening {
   readonly verdict: Span | undefined;
   readonly conclusion: readonly string[];
   /** HTML in which all text is escaped. */
   readonly tables: string;
   /** The table to download. */
   readonly csv: string;
+}
+
+export interface DisplayedCaveats {
   /** The caveats that the command shows, and those that it leaves out for lack of room. */
   readonly caveats: readonly Caveat[];
   readonly otherCaveats: readonly Caveat[];
+}
+
+export interface DisplayedAnswer extends DisplayedOpening, DisplayedCaveats {
+  readonly source: KindedResult;
 }
 
 /** The arguments of the command that gives a result, and the files that the page wrote for it. */
@@ -53,9 +59,20 @@ export interface JobAnswer extends DisplayedAnswer, Reproduction {}
 /** Builds the command's answer to a result, in which flags have the names of these fields. */
 export function displayAnswer(source: KindedResult, fields: readonly Field[]): DisplayedAnswer {
   const build = ANSWER_BUILDERS[source.kind] as (result: KindedResult["result"]) => Answer;
-  const { verdict, conclusion, tables, caveats } = build(escapeControlCharsDeep(source.result));
+  const answer = build(escapeControlCharsDeep(source.result));
+  return { source, ...displayOpening(answer, fields), ...displayCaveats(answer.caveats, fields) };
+}
+
+export function displayCaveats(caveats: readonly Caveat[], fields: readonly Field[]): DisplayedCaveats {
   const shown = selectCaveats(caveats);
   const reword = (some: readonly Caveat[]) => some.map((one) => ({ ...one, text: nameFields(one.text, fields) }));
+  return { caveats: reword(shown), otherCaveats: reword(caveats.filter((caveat) => !shown.includes(caveat))) };
+}
+
+export function displayOpening(
+  { verdict, conclusion, tables }: AnswerOpening,
+  fields: readonly Field[],
+): DisplayedOpening {
   const rewordSpans = (inline: Inline) =>
     toSpans(inline).map((span) => ({ ...span, text: nameFields(span.text, fields) }));
   const blocks = tables.flat().map((block): Block => {
@@ -67,12 +84,9 @@ export function displayAnswer(source: KindedResult, fields: readonly Field[]): D
   );
   const width = Math.max(0, ...rows.map(({ length }) => length));
   return {
-    source,
     verdict,
     conclusion: conclusion.map((text) => nameFields(text, fields)),
     tables: renderHtmlBlocks(blocks, { figures: new Map(), headingTag: "h3" }),
     csv: formatCsv(rows.map((row) => Array.from({ length: width }, (_, i) => toPlainText(row[i] ?? "")))),
-    caveats: reword(shown),
-    otherCaveats: reword(caveats.filter((caveat) => !shown.includes(caveat))),
   };
 }

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import type { Caveat } from "../../../report/answer/answer.js";
 import { download } from "../../downloadFile.js";
-import type { DisplayedAnswer, Reproduction } from "../../engine/jobs/jobAnswer.js";
+import type { DisplayedAnswer, DisplayedCaveats, Reproduction } from "../../engine/jobs/jobAnswer.js";
 import { formatCommand } from "../../formatCommand.js";
 import { describeProblem, type Field, isProblemOf, nameFields } from "../../forms/field.js";
 import { type DownloadKind, downloadAnswer, type Takeaway } from "../../state/takeAway.js";
@@ -86,7 +86,7 @@ const renderCaveat = ({ text, warningCode }: Caveat) => (
 );
 
 /** Lists what could make an answer wrong. */
-export const Caveats = ({ caveats, otherCaveats }: Pick<DisplayedAnswer, "caveats" | "otherCaveats">) => (
+export const Caveats = ({ caveats, otherCaveats }: DisplayedCaveats) => (
   <div class="caveats">
     {caveats.length > 0 && <ul>{caveats.map(renderCaveat)}</ul>}
     {otherCaveats.length > 0 && (

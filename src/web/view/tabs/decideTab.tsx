@@ -5,7 +5,7 @@ import type { NamedDesign } from "../../engine/jobs/decide.js";
 import type { Field } from "../../forms/field.js";
 import { SERVICE_FIELDS } from "../../forms/jobFields.js";
 import { userNoticeMessage } from "../../state/activeTab.js";
-import { decideSubject, needsText, reasons, serviceForm, verdict } from "../../state/decideState.js";
+import { caveats, decideSubject, needsText, reasons, serviceForm, verdict } from "../../state/decideState.js";
 import { openInSimulate } from "../../state/scenarioAndFaultActions.js";
 import type { Takeaway } from "../../state/takeAway.js";
 import { AnswerTables, Caveats, CommandFold, DownloadButtons, InputProblems, LiveCard } from "../parts/answerParts.js";
@@ -43,7 +43,7 @@ export function DecideTab() {
             <>
               <p class="conclusion">{answer.conclusion.join(" ")}</p>
               <AnswerTables {...answer} />
-              <Caveats {...answer} />
+              {!reasons.isBusy.value && <FollowingCaveats />}
             </>
           )}
         </LiveCard>
@@ -61,6 +61,26 @@ export function DecideTab() {
       </div>
     </div>
   );
+}
+
+/** Shows the caveats of the table once they are known, and never those of an earlier one. */
+function FollowingCaveats() {
+  const [problem] = caveats.problems.value;
+  const found = caveats.result.value;
+  if (caveats.isBusy.value)
+    return (
+      <p class="muted" aria-busy>
+        Checking what could make this wrong…
+      </p>
+    );
+  if (reasons.problems.value.length > 0) return null;
+  if (problem)
+    return (
+      <p class="problems bad" role="alert">
+        The caveats could not be computed: {problem.message}
+      </p>
+    );
+  return found ? <Caveats {...found} /> : null;
 }
 
 const withScenarioHint = (field: Field): Field => (field.stops?.length ? { ...field, hint: "from scenario" } : field);
