@@ -1,6 +1,7 @@
 import type { ArchitectureTraitsLookup } from "../cluster/architectureTraits.js";
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import { mapSpellingsToEnumValues } from "../input/document/synonyms.js";
+import { lazily } from "../kernel/memoize.js";
 import { defineReplayableFactory } from "../kernel/tasks/replayableFactories.js";
 import { activeActiveArchitecture } from "./activeActive.js";
 import { activePassiveArchitecture } from "./activePassive.js";
@@ -68,5 +69,6 @@ export const ARCHITECTURE_ALIASES = Object.fromEntries(
 );
 
 /** Maps each accepted spelling of an architecture, aliases included, to its name. */
-export const mapArchitectureSpellings = (): ReadonlyMap<string, string> =>
-  mapSpellingsToEnumValues(Object.keys(ARCHITECTURE_ALIASES), ARCHITECTURE_ALIASES);
+export const mapArchitectureSpellings = lazily(
+  (): ReadonlyMap<string, string> => mapSpellingsToEnumValues(Object.keys(ARCHITECTURE_ALIASES), ARCHITECTURE_ALIASES),
+);

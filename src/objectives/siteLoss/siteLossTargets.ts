@@ -1,5 +1,6 @@
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { omitUndefined } from "../../kernel/collections.js";
+import { getOrCompute } from "../../kernel/memoize.js";
 import { listRtoRpoTargets, type RtoRpoObjective, type RtoRpoTarget } from "../rtoRpoTargets.js";
 
 /** Which losses an RTO and an RPO cover, besides the failures of the cluster. */
@@ -54,13 +55,16 @@ export function omitSiteLossTargets(
   return Object.keys(rest).length > 0 ? rest : undefined;
 }
 
+/** A search asks for the same ones with every candidate. */
+const localTargets = new WeakMap<object, object>();
+
 /** Returns the targets that the long-run model of the cluster has to meet. They cover no loss of a place. */
 export const withoutSiteLoss = <Targets extends RecoveryObjectives & SiteLossCoverage>(objectives: Targets): Targets =>
   objectives.lostPlaces?.length
-    ? {
+    ? (getOrCompute(localTargets, objectives, () => ({
         ...objectives,
         rto: omitSiteLossTargets(objectives.rto, objectives),
         rpo: omitSiteLossTargets(objectives.rpo, objectives),
         lostPlaces: [],
-      }
+      })) as Targets)
     : objectives;

@@ -89,7 +89,7 @@ export function assessCandidate(
   candidate: PlanCandidate,
   requirements: PlanRequirements,
 ): CandidateAssessment {
-  const misses = listObjectivesMissedUpFront(candidate, requirements);
+  const misses = [...listObjectivesMissedUpFront(candidate, requirements)];
   const byObjective: Partial<Record<ObjectiveName, ObjectiveAssessment>> = {};
   for (const basis of ["figures", "years"] as const) {
     if (basis === "years" && misses.some(({ unclear }) => !unclear)) break;
@@ -137,14 +137,23 @@ export function assessEachObjective(
   return listStatedObjectives(requirements).map((name) => judgeObjective(evaluator, candidate, name, requirements));
 }
 
+/** A search asks for these several times. */
+const missesUpFront = memoize(
+  (_: PlanRequirements) => new WeakMap<PlanCandidate, readonly MissedObjective[]>(),
+  new WeakMap(),
+);
+
 /**
  * Lists the objectives that a candidate misses by construction, without solving or simulating it. The budget comes
  * first.
  */
-export function listObjectivesMissedUpFront(
+export const listObjectivesMissedUpFront = (
   candidate: PlanCandidate,
   requirements: PlanRequirements,
-): MissedObjective[] {
+): readonly MissedObjective[] =>
+  getOrCompute(missesUpFront(requirements), candidate, () => findMissesUpFront(candidate, requirements));
+
+function findMissesUpFront(candidate: PlanCandidate, requirements: PlanRequirements): MissedObjective[] {
   const { dataLossCost } = requirements;
   const objectives = withoutSiteLoss(requirements.objectives);
   const local = listStatedObjectives({ ...requirements, objectives })

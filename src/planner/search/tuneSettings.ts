@@ -52,6 +52,7 @@ export function tuneCandidate(
   max: number,
 ): CandidateAssessment | null {
   const missedUpFront = listObjectivesMissedUpFront(cluster, requirements);
+  if (!coversAllMisses(TUNABLE_SETTINGS, missedUpFront)) return null;
   const applicable = TUNABLE_SETTINGS.filter(
     (setting) => mergeSettings(context, cluster, requirements, [setting]).features.length > 0,
   );
@@ -160,17 +161,25 @@ function mayHelp(
   return isPaid || misses.some(({ objective }) => helped.includes(objective));
 }
 
-const mergeSettings = (
+function mergeSettings(
   context: ParsedPlanRequest,
   untuned: PlanCandidate,
   requirements: PlanRequirements,
   settings: readonly TunableSetting[],
-): DesignChoice =>
-  settings.reduce((merged, setting): DesignChoice => {
-    const document: RawScenarioFields = { ...context.document, ...untuned.changes, ...merged.changes };
+): DesignChoice {
+  let merged = NO_CHANGE_DESIGN_CHOICE;
+  let document = getOrCompute(documents(context), untuned, () => ({ ...context.document, ...untuned.changes }));
+  for (const setting of settings) {
     const change = setting.apply({ context, requirements, candidate: untuned, document });
-    return change ? mergeDesignChoices(merged, change) : merged;
-  }, NO_CHANGE_DESIGN_CHOICE);
+    if (!change) continue;
+    merged = mergeDesignChoices(merged, change);
+    document = { ...document, ...merged.changes };
+  }
+  return merged;
+}
+
+/** The raw scenario of each candidate. Every search tries every setting on it. */
+const documents = memoize((_: ParsedPlanRequest) => new WeakMap<PlanCandidate, RawScenarioFields>(), new WeakMap());
 
 /** Tuned candidates, by untuned candidate and label. */
 const tunedCache = memoize((_: PlanCandidate) => new Map<string, PlanCandidate | undefined>(), new WeakMap());

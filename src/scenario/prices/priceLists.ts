@@ -134,11 +134,14 @@ export function resolveRepairContract(
  * Converts a preset to a price.
  * @throws Error if its value is not money, money per time or a duration.
  */
-export function presetToPrice({ id, value, per = "cluster", grade, derived, source }: Preset): PriceListItem {
-  const parsed = parsePriceValue(value);
-  if (parsed === undefined) throw new Error(`the preset "${id}" is not a price`);
-  return { ...priceToAmountAndUnit(parsed), per, grade, ...(derived && { derived }), source, preset: id };
-}
+export const presetToPrice: (preset: Preset) => PriceListItem = memoize(
+  ({ id, value, per = "cluster", grade, derived, source }: Preset): PriceListItem => {
+    const parsed = parsePriceValue(value);
+    if (parsed === undefined) throw new Error(`the preset "${id}" is not a price`);
+    return { ...priceToAmountAndUnit(parsed), per, grade, ...(derived && { derived }), source, preset: id };
+  },
+  new WeakMap(),
+);
 
 /** Parses money, money per time or a duration; undefined if the text is none of them. */
 function parsePriceValue(value: unknown): Exclude<RawPriceListValue, string> | undefined {

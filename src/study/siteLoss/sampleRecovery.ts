@@ -103,8 +103,7 @@ const RECOVERIES_PER_SLICE = 16;
 
 /** Condenses a sorted sample to the distribution of the means of its equally likely slices. */
 export const toDistribution: (sorted: Float64Array) => Distribution = memoize((sorted: Float64Array) => {
-  const findMean = (from: number) =>
-    sum([...sorted.subarray(from, from + RECOVERIES_PER_SLICE)]) / RECOVERIES_PER_SLICE;
+  const findMean = (from: number) => sum(sorted.subarray(from, from + RECOVERIES_PER_SLICE)) / RECOVERIES_PER_SLICE;
   return empirical({
     values: range(sorted.length / RECOVERIES_PER_SLICE).map((i) => findMean(i * RECOVERIES_PER_SLICE)),
   });

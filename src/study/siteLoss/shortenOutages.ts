@@ -1,6 +1,5 @@
 import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
 import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDomainSpec.js";
-import { range, sum } from "../../kernel/collections.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
 import { log1p } from "../../kernel/math/deterministicMath.js";
@@ -82,13 +81,18 @@ function raceRecoveries(
   failback: number,
 ): ShortenedOutage | undefined {
   const detections = drawTimes("outage found", found);
-  const waits = drawStratified(mended).map((time, i) => time + detections[i]!);
+  const repairs = drawStratified(mended);
+  const lengths = new Float64Array(RECOVERIES);
+  let [moved, sumOfLengths, sumOfWaits] = [0, 0, 0];
   // The recoveries are sorted, and the waits are in a random order.
-  const isMoved = (i: number): boolean => destroys || recoveries[i]! < waits[i]!;
-  const lengths = waits.map((wait, i) => (isMoved(i) ? recoveries[i]! + failback : wait));
-  if (sum([...lengths]) >= sum([...waits])) return undefined;
-  return {
-    duration: toDistribution(lengths.sort()),
-    movedShare: range(RECOVERIES).filter(isMoved).length / RECOVERIES,
-  };
+  for (let i = 0; i < RECOVERIES; i++) {
+    const wait = repairs[i]! + detections[i]!;
+    const isMoved = destroys || recoveries[i]! < wait;
+    lengths[i] = isMoved ? recoveries[i]! + failback : wait;
+    if (isMoved) moved++;
+    sumOfLengths += lengths[i]!;
+    sumOfWaits += wait;
+  }
+  if (sumOfLengths >= sumOfWaits) return undefined;
+  return { duration: toDistribution(lengths.sort()), movedShare: moved / RECOVERIES };
 }

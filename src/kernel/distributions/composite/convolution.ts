@@ -1,4 +1,5 @@
 import { expm1, log, log1p } from "../../math/deterministicMath.js";
+import { lazily } from "../../memoize.js";
 import { defineReplayableFactory } from "../../tasks/replayableFactories.js";
 import { deterministic } from "../deterministic.js";
 import type { Distribution } from "../distribution.js";
@@ -21,11 +22,13 @@ const QUADRATURE_POINTS = 128;
  * of the two.
  */
 export const convolve = defineReplayableFactory("sum", (x: Distribution, y: Distribution): SumDistribution => {
-  const points = Float64Array.from({ length: QUADRATURE_POINTS }, (_, i) =>
-    y.inverseHazard(-log1p(-(i + 0.5) / QUADRATURE_POINTS)),
+  // Most sums are only sampled.
+  const getPoints = lazily(() =>
+    Float64Array.from({ length: QUADRATURE_POINTS }, (_, i) => y.inverseHazard(-log1p(-(i + 0.5) / QUADRATURE_POINTS))),
   );
 
   function cumulativeHazard(age: number): number {
+    const points = getPoints();
     let cdf = 0;
     for (const point of points) if (age > point) cdf -= expm1(-x.cumulativeHazard(age - point)) / QUADRATURE_POINTS;
     if (cdf < 0.5) return -log1p(-cdf) + 0;
@@ -35,6 +38,7 @@ export const convolve = defineReplayableFactory("sum", (x: Distribution, y: Dist
     return tail > 0 ? -log(tail) : Number.POSITIVE_INFINITY;
   }
   const inverseHazard = (hazard: number): number => {
+    const points = getPoints();
     const [low, high] = [x.inverseHazard(0) + points[0]!, x.inverseHazard(hazard) + points[QUADRATURE_POINTS - 1]!];
     return hazard === Number.POSITIVE_INFINITY || !(high > low)
       ? high
