@@ -147,8 +147,10 @@ export interface FaultInjectionExperiment {
   readonly replicaLagLimit?: Distribution | undefined;
   /** The time for which a replaced primary accepts writes after its return. Absent if it accepts none. */
   readonly demotion?: Distribution | undefined;
-  /** True if single requests are simulated, which needs the state of every node over time. */
+  /** True if the number of nodes that the service needs follows from a load. */
   readonly hasLoad?: boolean | undefined;
+  /** Whether to measure the state of each backend, which only a simulation of requests reads. */
+  readonly measuresBackends?: boolean | undefined;
 }
 
 /** The distribution of the time to an event that never happens by itself. */

@@ -27,7 +27,7 @@ export const countRequestStreams = ({ hosting, slots }: ClusterConfig): number =
 export const REACHED_REWARD_NAME = "requests reached";
 
 /**
- * The reward variable for the number of nodes that are out of reach but still get requests. In an experiment with a load it
+ * The reward variable for the number of nodes that are out of reach but still get requests. With `measuresBackends` it
  * is followed by `BACKEND_REWARD_NAMES` for each node, or for each position of a pod.
  */
 export const CUT_OFF_REWARD_NAME = "backends cut off";
@@ -70,7 +70,7 @@ export const servedLoadRewardsMechanism: ClusterMechanism = {
         SERVED_LOAD_REWARD_NAME,
         REACHED_REWARD_NAME,
         CUT_OFF_REWARD_NAME,
-        ...(experiment.hasLoad ? listBackendRewardNames(nodeCount * (config.room ?? 1)) : []),
+        ...(experiment.measuresBackends ? listBackendRewardNames(nodeCount * (config.room ?? 1)) : []),
       ],
       bind(context) {
         const { view, nodes } = context;
@@ -106,7 +106,7 @@ function measure(self: ServedLoadContext, rewards: Float64Array, from: number): 
   const isHalted = work.halted[0]! > 0 || isElectionRunning(self) || hasTooFewNodes(self);
   rewards.fill(0, from);
   if (!isHalted) updateWritePace(self);
-  if (self.experiment.hasLoad) measureBackends(self, isHalted, rewards, from + 2);
+  if (self.experiment.measuresBackends) measureBackends(self, isHalted, rewards, from + 2);
   if (isHalted) {
     rewards[SYSTEM_DOWN_REWARD_INDEX] = 1;
     return;

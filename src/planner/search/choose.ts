@@ -16,7 +16,7 @@ import { breakTie, computeTieMargin } from "./breakTie.js";
 import type { CandidatesWithEvaluator } from "./candidateSet.js";
 import { boundTotalCost } from "./candidateSet.js";
 import { findNextNodeCountsToEvaluate } from "./refineNodeCounts.js";
-import { clearlyMissesRto } from "./screenByRto.js";
+import { clearlyMissesRto, clearlyMissesSiteRto } from "./screenByRto.js";
 import { addBackupProtectionVariants, planRequestIfTuningAllowed, tuneCandidate } from "./tuneSettings.js";
 
 /** The outcome of a search. */
@@ -100,6 +100,7 @@ export function chooseWithRisks(
     const pending = clusters.toSorted((a, b) => bound(a) - bound(b));
     for (const [i, cluster] of pending.entries()) {
       if (bound(cluster) > getLimit()) return;
+      if (clearlyMissesSiteRto(cluster, requirements)) continue;
       if (listObjectivesMissedUpFront(cluster, requirements).length > 0 || !isPlausible(cluster)) continue;
       if (clearlyMissesRto(evaluator, cluster, requirements)) continue;
       progress?.(i, pending.length, () => (best ? formatBestCandidateProgress(best.candidate) : null));

@@ -20,7 +20,7 @@ import type { ParsedPlanRequest } from "../request/planRequest.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 import { withOnlyObjective } from "../request/planRequirements.js";
 import type { RawScenarioFields } from "../request/rawScenarioFields.js";
-import { clearlyMissesRto } from "./screenByRto.js";
+import { clearlyMissesRto, clearlyMissesSiteRto } from "./screenByRto.js";
 
 /** Returns the context if the constraints allow settings to be tuned, and undefined otherwise. */
 export const planRequestIfTuningAllowed = (context: ParsedPlanRequest): ParsedPlanRequest | undefined =>
@@ -40,6 +40,8 @@ const HELPED_OBJECTIVES = {
   both: ["rpo", "availability", "rto"],
 } as const;
 
+const SETTINGS_FOR_DOWNTIME = TUNABLE_SETTINGS.filter(({ helps }) => helps !== "data");
+
 /**
  * Returns a cluster with the settings that meet the requirements at the lowest total cost. Returns null if there are
  * none, or if they cannot cost less than `max` per year.
@@ -51,6 +53,11 @@ export function tuneCandidate(
   requirements: PlanRequirements,
   max: number,
 ): CandidateAssessment | null {
+  if (
+    clearlyMissesSiteRto(cluster, requirements) &&
+    clearlyMissesSiteRto(applySettings(context, cluster, requirements, SETTINGS_FOR_DOWNTIME) ?? cluster, requirements)
+  )
+    return null;
   const missedUpFront = listObjectivesMissedUpFront(cluster, requirements);
   if (!coversAllMisses(TUNABLE_SETTINGS, missedUpFront)) return null;
   const applicable = TUNABLE_SETTINGS.filter(

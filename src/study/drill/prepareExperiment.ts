@@ -57,6 +57,7 @@ export function prepareChaosExperiment(
   scenario: Scenario,
   design: ClusterDesign,
   experiment: ChaosExperimentSpec,
+  { withoutRequests = false } = {},
 ): PreparedChaosExperiment {
   // A platform has its own heartbeats, whose effect is already in its distributions.
   const effective = scenario.platform ? { ...experiment, heartbeats: undefined } : experiment;
@@ -75,6 +76,7 @@ export function prepareChaosExperiment(
     ...describeWritePath(scenario, config),
     election: findElectionTime(scenario),
     hasLoad: scenario.spec.load !== undefined,
+    measuresBackends: scenario.spec.load !== undefined && !withoutRequests,
   });
   const appointments = faults.map(({ at, every, lasts: delay }, subject) => ({
     activity: model.INJECT,

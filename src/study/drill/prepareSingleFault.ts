@@ -17,14 +17,19 @@ export function prepareSingleFault(
   lasts = 1,
 ): PreparedChaosExperiment {
   const { modes } = scenario.spec.classes[0]!;
-  return prepareChaosExperiment(scenario, design, {
-    faults: [{ ...fault, at: 0, speed: 1, loss: 0, delay: 0, target: "", told: "" }],
-    detection: (modes.find(({ needsCrew }) => needsCrew) ?? modes[0]!).detection,
-    lasts,
-    steadyState: [],
-    thresholds: [],
-    trials: 1,
-    background: false,
-    requests: {},
-  });
+  return prepareChaosExperiment(
+    scenario,
+    design,
+    {
+      faults: [{ ...fault, at: 0, speed: 1, loss: 0, delay: 0, target: "", told: "" }],
+      detection: (modes.find(({ needsCrew }) => needsCrew) ?? modes[0]!).detection,
+      lasts,
+      steadyState: [],
+      thresholds: [],
+      trials: 1,
+      background: false,
+      requests: {},
+    },
+    { withoutRequests: true },
+  );
 }

@@ -11,10 +11,10 @@ import {
 import { type LostPlace, STRATEGY_BY_SECOND_SITE } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { log1p } from "../../kernel/math/deterministicMath.js";
-import { memoize } from "../../kernel/memoize.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import type { SiteLossOutcome } from "../../objectives/siteLoss/siteLossOutcome.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { drillSiteLoss } from "./drillSiteLoss.js";
+import { drillSiteLoss, screenSiteLoss } from "./drillSiteLoss.js";
 import { addLinkDelay, findWidestLostPlace, planRecovery, type SiteLossSubject } from "./planRecovery.js";
 import { findSlowLink } from "./recoveryLink.js";
 import { type RecoverySample, readRecoveryTime, sampleRecovery } from "./sampleRecovery.js";
@@ -42,6 +42,29 @@ const outcomes = memoize(
 export const assessSiteLoss = ({ scenario, design }: SiteLossSubject, place: LostPlace): SiteLossOutcome =>
   outcomes(scenario)(design)(place);
 
+/**
+ * If at least four in five recoveries meet a time, the chance that the fifth fastest of 25 trials misses it is below 1e-10.
+ * So that trial is a lower bound on the time for such a share.
+ */
+const SCREENING_BOUND = { rank: 4, minShare: 0.8 } as const;
+
+const recoveryTimeBounds = memoize((_: Scenario) => new Map<LostPlace, number>(), new WeakMap());
+
+/** Returns a lower bound on the recovery time of a design that `assessSiteLoss` would drill, from a few trials. It is 0 for any other. */
+export const boundDrilledRecoveryTime = (subject: SiteLossSubject, lostPlace: LostPlace): number =>
+  getOrCompute(recoveryTimeBounds(subject.scenario), lostPlace, () => {
+    const { scenario } = subject;
+    const places = listOccupiedPlaces(scenario.spec, lostPlace);
+    const isDrilled = places.length > 0 && hasDataAtEachPlace(subject) && !scenario.spec.recovery;
+    const sample =
+      isDrilled && getRecoveryShare(scenario) >= SCREENING_BOUND.minShare && screenSiteLoss(subject, places);
+    return sample ? selectTimes(scenario, sample)[SCREENING_BOUND.rank]! : 0;
+  });
+
+/** Selects the times that an RTO limits. */
+const selectTimes = ({ objectives }: Scenario, { outages, steps }: RecoverySample): Float64Array =>
+  objectives.rtoFrom === "declaration" ? steps : outages;
+
 /** How a design comes back, before its times are read at the required share. */
 interface Recovery
   extends Pick<
@@ -65,14 +88,13 @@ function computeOutcome(subject: SiteLossSubject, lostPlace: LostPlace): SiteLos
     ...(hasSurvivors && { survivorsStop: true }),
   };
   const share = getRecoveryShare(scenario);
-  const isTimedFromLoss = scenario.objectives.rtoFrom !== "declaration";
   const lost = typeof loses === "number" || loses === null ? loses : loses.inverseHazard(-log1p(-share));
   return {
     lostPlace,
     ...(slowLink && !recovery.survivorsStop && { slowLink }),
     ...recovery,
     share,
-    recoveryTime: lost === null ? null : readRecoveryTime(isTimedFromLoss ? sample.outages : sample.steps, share),
+    recoveryTime: lost === null ? null : readRecoveryTime(selectTimes(scenario, sample), share),
     dataLoss: scenario.state === "stateless" ? 0 : lost,
     outages: sample.outages,
   };

@@ -2,7 +2,7 @@ import { isClusterModel } from "../../cluster/clusterModel.js";
 import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { range } from "../../kernel/collections.js";
-import { BoundedCache, getOrCompute } from "../../kernel/memoize.js";
+import { BoundedCache, getOrCompute, lazily } from "../../kernel/memoize.js";
 import { SYSTEM_DOWN_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { FaultInjectionTrialResult } from "../../solvers/simulation/drill/faultInjectionSimulator.js";
@@ -25,25 +25,47 @@ interface DrilledLoss {
   readonly sample?: RecoverySample;
 }
 
-const drills = new BoundedCache<DrilledLoss>();
+/** The first trials of the worst place, and the whole drill, which runs when it is first asked for. */
+interface Drill {
+  readonly screening: RecoverySample;
+  finish(): DrilledLoss;
+}
+
+const drills = new BoundedCache<Drill>();
 
 /** No server fails by itself in a drill, so designs that differ only in their repair contract share one. */
 function omitRepairs(this: { readonly needsCrew?: boolean }, key: string, value: unknown): unknown {
   return this.needsCrew && key === "repair" ? undefined : value;
 }
 
-/** Drills the permanent loss of each of the places that hold a cluster's nodes. */
-export function drillSiteLoss(subject: SiteLossSubject, places: readonly FailureDomainSpec[]): DrilledLoss {
+function startDrill(subject: SiteLossSubject, places: readonly FailureDomainSpec[]): Drill | undefined {
   const { scenario, design } = subject;
-  if (!isClusterModel(design.model)) return { worst: 0 };
+  if (!isClusterModel(design.model)) return undefined;
   const key = JSON.stringify([design.model.cluster.config, scenario.platform, scenario.state, places], omitRepairs);
   return getOrCompute(drills, key, () => {
-    const medians = places.map((place) => runTrials(subject, place, SCREENING_TRIALS).outages[SCREENING_TRIALS >> 1]!);
+    const screenings = places.map((place) => runTrials(subject, place, SCREENING_TRIALS));
+    const medians = screenings.map(({ outages }) => outages[SCREENING_TRIALS >> 1]!);
     const worst = medians.indexOf(Math.max(...medians));
-    if (!Number.isFinite(medians[worst])) return { worst };
-    const sample = runTrials(subject, places[worst]!, TRIALS);
-    return sample.outages.every(Number.isFinite) ? { worst, sample } : { worst };
+    const finish = lazily((): DrilledLoss => {
+      if (!Number.isFinite(medians[worst])) return { worst };
+      const sample = runTrials(subject, places[worst]!, TRIALS);
+      return sample.outages.every(Number.isFinite) ? { worst, sample } : { worst };
+    });
+    return { screening: screenings[worst]!, finish };
   });
+}
+
+/** Drills the permanent loss of each of the places that hold a cluster's nodes. */
+export const drillSiteLoss = (subject: SiteLossSubject, places: readonly FailureDomainSpec[]): DrilledLoss =>
+  startDrill(subject, places)?.finish() ?? { worst: 0 };
+
+/** Returns the first few trials of that drill; undefined if the service does not come back in all of them. */
+export function screenSiteLoss(
+  subject: SiteLossSubject,
+  places: readonly FailureDomainSpec[],
+): RecoverySample | undefined {
+  const screening = startDrill(subject, places)?.screening;
+  return screening?.outages.every(Number.isFinite) ? screening : undefined;
 }
 
 function runTrials({ scenario, design }: SiteLossSubject, place: FailureDomainSpec, trials: number): RecoverySample {

@@ -4,7 +4,7 @@ import { listRtoRpoTargets, withRtoRpoTarget } from "../../../objectives/rtoRpoT
 import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { CandidateAssessment } from "../../judgment/assessCandidate.js";
-import { conservativeTotalCost } from "../../judgment/assessCandidate.js";
+import { conservativeTotalCost, listObjectivesMissedUpFront } from "../../judgment/assessCandidate.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import { listStatedObjectives, withObjective, withoutObjective } from "../../request/planRequirements.js";
 import type { CandidatesWithEvaluator } from "../../search/candidateSet.js";
@@ -12,7 +12,7 @@ import { boundTotalCost, findThresholdByBisection, MIN_SEARCHED_RTO } from "../.
 import type { Choice } from "../../search/choose.js";
 import { choose, findCheapestFeasible } from "../../search/choose.js";
 import type { PlanProblem } from "../../search/planProblem.js";
-import { clearlyMissesRto } from "../../search/screenByRto.js";
+import { clearlyMissesRto, clearlyMissesSiteRto, isSlowToEvaluate } from "../../search/screenByRto.js";
 import { addBackupProtectionVariants } from "../../search/tuneSettings.js";
 import { sortByMigrationStepCount } from "./selectOfferedOptions.js";
 
@@ -39,11 +39,15 @@ export function selectShortlist(
   const byPrice = all.toSorted((a, b) => bound(a) - bound(b));
   const { budget = 0 } = requirements.objectives;
   const total = chosen ? conservativeTotalCost(chosen, requirements) : 0;
-  // Of the cheaper clusters that miss the RTO by far, one of each size shows that.
-  const tooSlow = byPrice.filter((one) => bound(one) <= total && clearlyMissesRto(evaluator, one, requirements));
-  const repeats = [...groupBy(tooSlow, ({ architecture, nodes }) => `${architecture} ${nodes}`).values()].flatMap(
-    (alike) => alike.slice(1),
-  );
+  const clearlyMisses = (one: PlanCandidate): boolean =>
+    clearlyMissesSiteRto(one, requirements) ||
+    listObjectivesMissedUpFront(one, requirements).length > 0 ||
+    clearlyMissesRto(evaluator, one, requirements);
+  // Of the cheaper clusters that clearly miss a target and are slow to evaluate, one of each kind and size shows that.
+  const missing = byPrice.filter((one) => bound(one) <= total && isSlowToEvaluate(one) && clearlyMisses(one));
+  const repeats = [
+    ...groupBy(missing, ({ architecture, nodes, strategy }) => `${architecture} ${nodes} ${strategy}`).values(),
+  ].flatMap((alike) => alike.slice(1));
   const notable = context.needs.thorough ? byPrice : byPrice.filter((one) => !repeats.includes(one));
   const listed = new Set([
     ...evaluated,

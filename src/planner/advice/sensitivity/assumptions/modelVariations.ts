@@ -3,6 +3,7 @@ import { getPreset } from "../../../../input/presets/defaultsTracker.js";
 import { sumBy } from "../../../../kernel/collections.js";
 import { memoize } from "../../../../kernel/memoize.js";
 import { listRtoRpoTargets } from "../../../../objectives/rtoRpoTargets.js";
+import { withoutSiteLoss } from "../../../../objectives/siteLoss/siteLossTargets.js";
 import { getCandidateBeforePractices } from "../../../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../../../designs/planCandidate.js";
 import type { CandidateMetrics } from "../../../evaluation/candidateEvaluator.js";
@@ -75,18 +76,20 @@ export function createModelVariations(
       limit,
     }) as const;
 
-  /** Varies the recovery of one cluster. A rival wins if it meets the targets that it missed. */
-  const varyRecovery = (cluster: PlanCandidate, range: NamedRange): AssumptionVariation => ({
-    ...describe(range),
-    steps: setsDataAge(range) ? CHEAP_STEPS : countSteps(range),
-    findOverturn: (value) => findOverturnByRecovery(cluster, [[range, value]]),
-  });
-  const findOverturnByRecovery = (cluster: PlanCandidate, values: readonly (readonly [PresetHalfRange, number])[]) => {
+  /**
+   * Varies the recovery of one cluster. A rival wins if it meets the targets that it missed.
+   * @param isLocal false if only the recovery from a lost site is in question, so that the cluster need not be solved again.
+   */
+  const findOverturnByRecovery = (
+    cluster: PlanCandidate,
+    values: readonly (readonly [PresetHalfRange, number])[],
+    isLocal: boolean,
+    under = decision,
+  ) => {
     const varied = rebuild(cluster, values);
-    const changed = values.every(([range]) => setsDataAge(range))
-      ? { original: cluster, varied }
-      : withRecovery(cluster, varied);
-    return decision.judge(decision, cluster === own ? [changed] : [changed, { original: own }]);
+    const isSolvedAgain = isLocal && !values.every(([range]) => setsDataAge(range));
+    const changed = isSolvedAgain ? withRecovery(cluster, varied) : { original: cluster, varied };
+    return decision.judge(under, cluster === own ? [changed] : [changed, { original: own }]);
   };
   const listRecoveryRanges = (cluster: PlanCandidate, isWorse: boolean) =>
     ranges.filter(
@@ -95,12 +98,24 @@ export function createModelVariations(
         computeRelativeSeverity(range, range.limit) > 1 === isWorse &&
         mayAffectRecovery(range, requirements),
     );
-  /** If the recommendation stands with all these defaults at their limits, none of them overturns it alone. */
+  const local = {
+    ...decision,
+    requirements: { ...requirements, objectives: withoutSiteLoss(requirements.objectives) },
+  };
+  /** If a target holds with all these defaults at their limits, none of them overturns it alone. */
   const listRecoveryVariations = (cluster: PlanCandidate): AssumptionVariation[] => {
     const relevant = listRecoveryRanges(cluster, cluster === own);
     const extreme = relevant.map((range) => [range, range.limit] as const);
-    const mayOverturn = relevant.length > 0 && findOverturnByRecovery(cluster, extreme) !== null;
-    return mayOverturn ? relevant.map((range) => varyRecovery(cluster, range)) : [];
+    if (relevant.length === 0 || findOverturnByRecovery(cluster, extreme, true) === null) return [];
+    const isLocal =
+      cluster !== own ||
+      !requirements.objectives.lostPlaces?.length ||
+      findOverturnByRecovery(own, extreme, true, local) !== null;
+    return relevant.map((range) => ({
+      ...describe(range),
+      steps: setsDataAge(range) ? CHEAP_STEPS : countSteps(range),
+      findOverturn: (value) => findOverturnByRecovery(cluster, [[range, value]], isLocal),
+    }));
   };
 
   /** Varies the downtime of the recommendation, and of the rival that a generous first-order estimate favors. */

@@ -8,7 +8,12 @@ import { getCandidateBeforePractices } from "../../../designs/environment/candid
 import type { PlanCandidate } from "../../../designs/planCandidate.js";
 import { addExternalOutagesToMetrics } from "../../../evaluation/addExternalOutages.js";
 import type { CandidateEvaluator, CandidateMetrics } from "../../../evaluation/candidateEvaluator.js";
-import { assessCandidate, type CandidateAssessment, conservativeTotalCost } from "../../../judgment/assessCandidate.js";
+import {
+  assessCandidate,
+  type CandidateAssessment,
+  conservativeTotalCost,
+  listObjectivesMissedUpFront,
+} from "../../../judgment/assessCandidate.js";
 import { chooseCheapestPractices, withOperatingPractices } from "../../../judgment/practiceVariants.js";
 import type { PlanRequirements } from "../../../request/planRequirements.js";
 import { findCheapestFeasible } from "../../../search/choose.js";
@@ -62,27 +67,35 @@ export function findOverturn(decision: PlanDecision, clusters: readonly WhatIfCl
   const candidates = clusters.map(({ original, varied = original }) => varied);
   const next = findCheapestFeasible({ candidates, evaluator }, requirements);
   if (next?.candidate.id === chosen.id) return null;
-  const own = assessChosen(decision, evaluator, clusters);
+  const own = assessWithPractices(decision, evaluator, findChosenCluster(decision, clusters));
   const isCheaper = next && conservativeTotalCost(next, requirements) < conservativeTotalCost(own, requirements);
   return next && (own.feasible || isCheaper) ? { to: next.candidate } : { misses: own.misses[0]!.objective };
 }
 
 /** Like `findOverturn`, but only checks whether the recommended cluster still meets its targets, which needs no rival. */
 export function findMiss(decision: PlanDecision, clusters: readonly WhatIfCluster[]): Overturn | null {
-  const [miss] = assessChosen(decision, createWhatIfEvaluator(decision, clusters), clusters).misses;
+  const evaluator = createWhatIfEvaluator(decision, clusters);
+  const cluster = findChosenCluster(decision, clusters);
+  // The rest of an assessment may solve the cluster again.
+  const miss =
+    listObjectivesMissedUpFront(cluster, decision.requirements)[0] ??
+    assessWithPractices(decision, evaluator, cluster).misses[0];
   return miss ? { misses: miss.objective } : null;
 }
 
-function assessChosen(
-  { chosen, requirements }: PlanDecision,
-  evaluator: CandidateEvaluator,
-  clusters: readonly WhatIfCluster[],
-): CandidateAssessment {
+function findChosenCluster({ chosen }: PlanDecision, clusters: readonly WhatIfCluster[]): PlanCandidate {
   const { original, varied = original } = clusters.find(
     (one) => one.original.id === getCandidateBeforePractices(chosen).id,
   )!;
-  return assessCandidate(evaluator, chooseCheapestPractices(evaluator, varied, requirements), requirements);
+  return varied;
 }
+
+const assessWithPractices = (
+  { requirements }: PlanDecision,
+  evaluator: CandidateEvaluator,
+  cluster: PlanCandidate,
+): CandidateAssessment =>
+  assessCandidate(evaluator, chooseCheapestPractices(evaluator, cluster, requirements), requirements);
 
 function createWhatIfEvaluator({ evaluator }: PlanDecision, clusters: readonly WhatIfCluster[]): CandidateEvaluator {
   const find = (candidate: PlanCandidate): WhatIfCluster =>
