@@ -8,6 +8,8 @@ const DIGITS = 256;
  * reused buffers is several times faster than the native sort.
  */
 export class IndexSorter {
+  /** Room for the caller to note what each key belongs to. It is valid after `reserveKeys`. */
+  labels = new Int32Array(0);
   private keys = new Float32Array(0);
   private bits = new Int32Array(0);
   private order = new Int32Array(0);
@@ -18,6 +20,7 @@ export class IndexSorter {
   reserveKeys(count: number): Float32Array {
     if (count > this.keys.length) {
       this.keys = new Float32Array(2 * count);
+      this.labels = new Int32Array(2 * count);
       this.bits = new Int32Array(this.keys.buffer);
       this.order = new Int32Array(2 * count);
       this.spare = new Int32Array(2 * count);
@@ -27,6 +30,17 @@ export class IndexSorter {
 
   /** Returns a buffer that starts with the indices of the keys, in stable ascending order. The next sort overwrites it. */
   sort(count: number): Int32Array {
+    if (this.resetOrder(count) === 0) return this.order;
+    if (count <= FEW_KEYS) this.sortByInsertion(count);
+    else for (let shift = 0; shift < 32; shift += 8) this.sortByDigit(count, shift);
+    return this.order;
+  }
+
+  /**
+   * Puts the indices in their own order, and counts the keys that are then out of order. If `sort` had this loop, V8 could
+   * compile it before the code after it had ever run, and would then leave that compiled code again on every call.
+   */
+  private resetOrder(count: number): number {
     const { bits, order } = this;
     let descents = 0;
     for (let i = 0; i < count; i++) {
@@ -34,10 +48,7 @@ export class IndexSorter {
       if (bits[i] < 0) bits[i] = 0;
       if (i > 0 && bits[i] < bits[i - 1]) descents++;
     }
-    if (descents === 0) return order;
-    if (count <= FEW_KEYS) this.sortByInsertion(count);
-    else for (let shift = 0; shift < 32; shift += 8) this.sortByDigit(count, shift);
-    return this.order;
+    return descents;
   }
 
   private sortByInsertion(count: number): void {

@@ -227,22 +227,24 @@ export class PointCloud {
 
   /** Ranks the points that take an exit. */
   private rank(exit: number, coordinates: readonly number[]): Ranking {
-    const { begin, size } = this;
-    const count = ((this.end - begin) / size) | 0;
+    const { begin, end, size } = this;
+    const keys = sorter.reserveKeys(((end - begin) / size) | 0);
+    const { labels } = sorter;
+    let count = 0;
+    for (let point = begin; point < end; point += size) {
+      if (getExitWeight(point, exit) === 0) continue;
+      keys[count] = this.getRankValue(point, exit, coordinates);
+      labels[count++] = point;
+    }
+    const order = sorter.sort(count);
     const first = rankingArena.take(count * ENTRY_SIZE);
     const entries = rankingArena.numbers;
-    const keys = sorter.reserveKeys(count);
-    for (let i = 0; i < count; i++) keys[i] = this.getRankValue(begin + i * size, exit, coordinates);
-    const order = sorter.sort(count);
     let entry = first;
-    for (let i = 0; i < count; i++) {
-      const point = begin + order[i] * size;
-      const weight = getExitWeight(point, exit);
-      if (weight === 0) continue;
+    for (let i = 0; i < count; i++, entry += ENTRY_SIZE) {
+      const point = labels[order[i]];
       entries[entry + ENTRY_POINT] = point;
       entries[entry + ENTRY_VALUE] = keys[order[i]];
-      entries[entry + ENTRY_WEIGHT] = weight;
-      entry += ENTRY_SIZE;
+      entries[entry + ENTRY_WEIGHT] = getExitWeight(point, exit);
     }
     return new Ranking(entries, first, entry, getRankingUnit(this.state, coordinates));
   }

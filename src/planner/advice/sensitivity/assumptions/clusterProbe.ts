@@ -32,14 +32,13 @@ export class ClusterProbe {
     time: RtoRpoTarget,
     compliance: RtoRpoComplianceTarget,
   ): number {
-    const clusters = [original, varied];
-    const sketched = clusters.flatMap(
-      (cluster) => this.evaluator.solveRtoCompliance(cluster, time, compliance, "sketch") ?? [],
-    );
+    const sketch = (cluster: PlanCandidate) => this.evaluator.solveRtoCompliance(cluster, time, compliance, "sketch");
+    const first = sketch(original);
+    const second = first && sketch(varied);
     const shares =
-      sketched.length === 2
-        ? sketched
-        : clusters.map((cluster) => this.evaluator.rtoCompliance(cluster, time, compliance));
+      first && second
+        ? [first, second]
+        : [original, varied].map((cluster) => this.evaluator.rtoCompliance(cluster, time, compliance));
     // A simulation has no mean if all recoveries were on time, or none.
     const [before, after] = shares.map(({ mean, high }) => mean ?? Number(high === 1));
     return after - before;
