@@ -14,6 +14,8 @@ export interface FaultInjectionModel extends ClusterModel {
   readonly CLEAR: number;
   /** The activity that ends a fault's effects on the protocol, but not the fault. */
   readonly CALM: number;
+  /** The activity of one node's heartbeat. */
+  readonly BEAT: number;
   /** The activity after which heartbeats stop once nothing waits for them. */
   readonly END_BEATS: number;
 }
@@ -41,6 +43,7 @@ export function buildFaultInjectionModel(
     INJECT: findActivity("strike"),
     CLEAR: findActivity("lift"),
     CALM: findActivity("calm"),
+    BEAT: findActivity("beat"),
     END_BEATS: findActivity("endBeats"),
   };
 }

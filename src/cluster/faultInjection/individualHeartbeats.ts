@@ -19,7 +19,7 @@ interface Heartbeats extends ClusterMechanismContext {
   readonly linkChange: WeightedBranchChooser;
   /**
    * Per node: the consecutive missed heartbeats, the heartbeats still to arrive late, and 1 if its bursty link is in
-   * the bad state.
+   * the bad state. The count of misses stops at one above the limit, so that a dead node's heartbeats change nothing.
    */
   readonly missed: Int32Array;
   readonly late: Int32Array;
@@ -94,7 +94,10 @@ function beatDue(self: Heartbeats, node: NodeId): boolean {
   const { timing, missed } = self;
   if (self.isEnding[0] === 1 && !isAwaited(self, node)) return false;
   self.beat.start(node, self.interval);
-  if (!isHeard(self, node)) return ++missed[node]! >= timing.misses && handleMissedBeats(self, node);
+  if (!isHeard(self, node)) {
+    missed[node] = Math.min(missed[node]!, timing.misses) + 1;
+    return missed[node]! >= timing.misses && handleMissedBeats(self, node);
+  }
   missed[node] = 0;
   if (!self.gates.isSuspected(node)) return false;
   self.signals.suspicionCleared(node);

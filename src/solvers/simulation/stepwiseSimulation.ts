@@ -1,4 +1,5 @@
 import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { addRepeatedlyBelow } from "../../kernel/math/repeatedAddition.js";
 import { NamedRandomStreams } from "../../kernel/random/namedStreams.js";
 import type { ActivityScheduler, Model } from "../../kernel/stochasticModel.js";
 import type { WorldState } from "../../kernel/worldStateLayout.js";
@@ -22,6 +23,8 @@ export class StepwiseSimulation<W extends WorldState = WorldState>
 {
   world: W;
   listener: SimulationEventListener = { onMark() {} };
+  /** Grows with every choice that draws a random number. */
+  choices = 0;
 
   private readonly streams: NamedRandomStreams;
   private readonly numbering: ActivityNumbering;
@@ -83,6 +86,31 @@ export class StepwiseSimulation<W extends WorldState = WorldState>
     return this.timerFor(activity, subject).isPending === 1;
   }
 
+  /** Returns when the first of the accepted activities is due; +Infinity if none is pending. */
+  findFirstDue(accepts: (activity: number) => boolean): number {
+    let first = Number.POSITIVE_INFINITY;
+    for (const timer of this.used)
+      if (timer.isPending === 1 && accepts(this.numbering.kindOf[timer.id]!)) first = Math.min(first, timer.due);
+    return first;
+  }
+
+  /**
+   * Moves each timer of an activity that restarts itself every `period` seconds to its last repetition before `until`. The
+   * repetitions in between do not fire. Must be called between steps.
+   */
+  skipRepetitions(activity: number, period: number, until: number): void {
+    this.interrupt(this.now, () => {
+      for (const timer of this.used) {
+        if (timer.isPending === 0 || this.numbering.kindOf[timer.id] !== activity) continue;
+        const due = addRepeatedlyBelow(timer.due, period, until);
+        if (due === timer.due) continue;
+        timer.since = due;
+        timer.left = 0;
+        this.enqueue(timer, ++this.sequence, due);
+      }
+    });
+  }
+
   start(activity: number, subject: number, distribution: Distribution, speed = 1): void {
     const timer = this.timerFor(activity, subject);
     const { kind } = distribution;
@@ -108,6 +136,7 @@ export class StepwiseSimulation<W extends WorldState = WorldState>
 
   choose(choice: number, subject: number, weights: readonly number[]): number {
     if (weights[0]! >= 1) return 0;
+    this.choices++;
     return pickWeightedBranch(this.streams.stream(this.numbering.firstChoice[choice]! + subject).uniform(), weights);
   }
 

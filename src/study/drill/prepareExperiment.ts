@@ -103,6 +103,7 @@ export function prepareChaosExperiment(
     appointments: [...appointments, ...endings],
     duration,
     background,
+    heartbeat: heartbeats && { activity: model.BEAT, period: heartbeats.every },
     // The survivors can stop long after they seemed to carry on, when they find that they have no quorum.
     runsToRest: !background && faults.length === 1 && isPermanentLoss(faults[0]!),
   };

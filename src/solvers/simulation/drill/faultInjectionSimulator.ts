@@ -6,6 +6,7 @@ import type { Model } from "../../../kernel/stochasticModel.js";
 import type { WorldState } from "../../../kernel/worldStateLayout.js";
 import { StepwiseSimulation } from "../stepwiseSimulation.js";
 import { type ActivityListener, withActivityListener } from "./activityListener.js";
+import { IdleRoundDetector, type PeriodicActivity } from "./idleRoundDetector.js";
 import { type ScheduledActivity, withoutRandomFailures, withScheduledActivities } from "./scheduledActivities.js";
 
 /** What happened to one injected fault of an experiment. Times are in seconds from the start; +Infinity means never. */
@@ -62,6 +63,8 @@ export interface FaultInjectionSpec<W extends WorldState> {
   readonly background: boolean;
   /** Whether a trial runs until nothing more happens, and every later loss is attributed to the latest fault. */
   readonly runsToRest?: boolean;
+  /** The heartbeats, if they are simulated one by one. They are skipped while they have no effect. */
+  readonly heartbeat?: PeriodicActivity | undefined;
 }
 
 interface OpenFault {
@@ -98,6 +101,9 @@ export class FaultInjectionSimulator<W extends WorldState> {
   private listener: ActivityListener<W> = {};
   /** Whether the current step changed anything. Most heartbeats do not. */
   private hasChanged = false;
+  private readonly idleRounds: IdleRoundDetector | undefined;
+  /** True once the experiment is over, and only idle heartbeats and failure clocks are left. */
+  private isAtRest = false;
 
   constructor(setup: FaultInjectionSpec<W>, master: Int32Array) {
     this.setup = setup;
@@ -110,11 +116,13 @@ export class FaultInjectionSimulator<W extends WorldState> {
       after: (activity, subject, world, changed) => {
         this.injecting = undefined;
         this.hasChanged ||= changed;
+        if (activity !== setup.heartbeat?.activity) this.idleRounds?.reset();
         this.listener.after?.(activity, subject, world, changed);
       },
     });
     this.simulation = new StepwiseSimulation(withScheduledActivities(model, setup.appointments), master);
     this.simulation.listener = { onMark: (mark, subject) => this.onMark(mark, subject) };
+    this.idleRounds = setup.heartbeat && new IdleRoundDetector(this.simulation, setup.heartbeat.period);
   }
 
   /** Runs one trial. `onSettled` is called before time advances after any observable change. */
@@ -129,6 +137,8 @@ export class FaultInjectionSimulator<W extends WorldState> {
     this.times = [];
     this.rows = [];
     this.listener = listener;
+    this.isAtRest = false;
+    this.idleRounds?.reset();
     simulation.reset(replication);
     this.recordRewards();
     onSettled();
@@ -145,7 +155,7 @@ export class FaultInjectionSimulator<W extends WorldState> {
 
   /**
    * At the event limit, the last state may stand for the rest of the experiment only if no fault is still to be
-   * injected and nothing has changed for a long time, as when only heartbeats are left. Otherwise thresholds would be
+   * injected and nothing has changed for a long time, as when only lossy heartbeats are left. Otherwise thresholds would be
    * judged on an incomplete run.
    * @throws ComputationTooLargeError
    */
@@ -174,11 +184,23 @@ export class FaultInjectionSimulator<W extends WorldState> {
   private step(): boolean {
     this.hasChanged = false;
     this.simulation.step();
+    if (this.hasChanged) this.idleRounds?.reset();
+    else if (this.idleRounds?.noteStep()) this.skipIdleHeartbeats(this.setup.heartbeat!);
     return this.hasChanged;
   }
 
+  /** Skips to the last heartbeats before anything else happens. A restore of days would otherwise take millions of them. */
+  private skipIdleHeartbeats({ activity, period }: PeriodicActivity): void {
+    const { simulation, setup } = this;
+    const { activities } = simulation.model;
+    const nextFailure = simulation.findFirstDue((other) => activities[other]!.clock === true);
+    const nextStep = simulation.findFirstDue((other) => other !== activity && !activities[other]!.clock);
+    this.isAtRest = nextStep === NEVER && simulation.now >= setup.duration;
+    simulation.skipRepetitions(activity, period, Math.min(nextFailure, nextStep === NEVER ? setup.duration : nextStep));
+  }
+
   private isOver(): boolean {
-    if (this.simulation.due === NEVER) return true;
+    if (this.simulation.due === NEVER || this.isAtRest) return true;
     return !this.setup.runsToRest && this.faults.every((fault) => fault.recovered < NEVER);
   }
 
