@@ -44,10 +44,10 @@ describe("input beyond a limit is rejected before memory is allocated", () => {
 });
 
 describe("an experiment that reaches the event limit", () => {
-  const drill = (at: string) => {
+  const drill = (at: string, network = "network: {loss: 0.01%}\n") => {
     const faults = `[{at: 1min, kind: loss, share: 0.01%, target: node-2, for: 1min}, {at: ${at}, kind: kill, target: primary}]`;
     const experiment = `{lasts: 30d, thresholds: [errorRate == 0], faults: ${faults}}`;
-    const text = `architecture: active-passive\ndetection: {heartbeat: {every: 1s, misses: 3}}\nexperiment: ${experiment}`;
+    const text = `architecture: active-passive\ndetection: {heartbeat: {every: 1s, misses: 3}}\n${network}experiment: ${experiment}`;
     return runHasim(["drill", "s.yaml"], { "s.yaml": text });
   };
 
@@ -57,5 +57,9 @@ describe("an experiment that reaches the event limit", () => {
 
   it("is evaluated if only heartbeats remain", async () => {
     expect(await drill("1h")).toMatchObject({ code: 1, stderr: "" });
+  });
+
+  it("does not reach it with heartbeats that cannot be lost", async () => {
+    expect(await drill("20d", "")).toMatchObject({ code: 1, stderr: "" });
   });
 });
