@@ -46,8 +46,7 @@ export const evictionStallMechanism: ClusterMechanism = {
             },
             settled(cause) {
               if (isStalled[0] === 0 && nodes.count[LOST] === 0 && self.findUndetectedCut() < 0) return;
-              for (let node = 0; node < nodeCount; node++) if (nodes.role[node] !== LOST) self.isAwaited[node] = 0;
-              const origin = findStallOrigin(self);
+              const origin = getStallOrigin(self, reviewAwaitedNodes(self));
               if (origin >= 0 === (isStalled[0] === 1)) return;
               isStalled[0] = 1 - isStalled[0]!;
               if (origin < 0) releaseServiceHalt(context);
@@ -58,7 +57,7 @@ export const evictionStallMechanism: ClusterMechanism = {
             attribute(seconds, sums, from) {
               if (isStalled[0] === 0) return undefined;
               sums[from + DETECTION]! += seconds;
-              sums[from + DOWNTIME_PHASES.length + findStallOrigin(self)]! += seconds;
+              sums[from + DOWNTIME_PHASES.length + getStallOrigin(self, self.isAwaited.indexOf(1))]! += seconds;
               return true;
             },
           },
@@ -100,9 +99,19 @@ function bindCutSearch(base: ClusterMechanismContext): () => DowntimeOriginId {
   };
 }
 
-/** Returns the origin of what writes wait for, or −1 if they wait for nothing. */
-function findStallOrigin({ cluster, nodes, isAwaited, findUndetectedCut }: EvictionStallContext): DowntimeOriginId {
-  for (let node = 0; node < cluster.nodes; node++)
-    if (isAwaited[node] === 1) return cluster.faultOrigin[nodes.fault[node]!]!;
-  return findUndetectedCut();
+/** Stops waiting for nodes that were detected or are back. Returns the first node that is still awaited, or −1. */
+function reviewAwaitedNodes({ nodes: { role }, isAwaited }: EvictionStallContext): NodeId {
+  let first = -1;
+  // With hundreds of nodes, `indexOf` is several times as fast as a loop.
+  for (let node = isAwaited.indexOf(1); node >= 0; node = isAwaited.indexOf(1, node + 1)) {
+    if (role[node] !== LOST) isAwaited[node] = 0;
+    else if (first < 0) first = node;
+  }
+  return first;
 }
+
+/** Returns the origin of what writes wait for: an awaited node or, if that is −1, a cut. It is −1 if they wait for nothing. */
+const getStallOrigin = (
+  { cluster, nodes, findUndetectedCut }: EvictionStallContext,
+  awaited: NodeId,
+): DowntimeOriginId => (awaited >= 0 ? cluster.faultOrigin[nodes.fault[awaited]!]! : findUndetectedCut());

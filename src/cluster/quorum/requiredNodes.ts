@@ -1,6 +1,6 @@
 import type { ClusterMechanism, ClusterMechanismContext } from "../clusterMechanism.js";
 import { listEnclosingDomains } from "../failureDomains/failureDomainSpec.js";
-import { DOWNTIME_PHASES, NodeRole } from "../nodeRolesAndEventKinds.js";
+import { DOWNTIME_PHASES, NODE_ROLE_COUNT, NodeRole } from "../nodeRolesAndEventKinds.js";
 import { addServiceHaltCondition, releaseServiceHalt } from "../service/workSlotStates.js";
 import type { RequiredNodesSpec } from "./quorumSpec.js";
 import { hasEnoughReplicas } from "./replicaSpread.js";
@@ -35,7 +35,7 @@ export const requiredNodesMechanism: ClusterMechanism = {
         const tally: NodeTally = {
           removedVotes: context.view("whole", "removedVotes"),
           lacksCoordinators: spec.coordinators ? context.view("whole", "lacksCoordinators") : new Int32Array(1),
-          cutOff: membership?.config.handling ? context.view("node", "reach") : new Int32Array(context.cluster.nodes),
+          cutOff: membership?.config.handling ? context.view("node", "reach") : new Int32Array(0),
         };
         const otherwise = findOrigin(TOO_FEW_NODES);
         const update = (origin: number) => {
@@ -73,12 +73,18 @@ interface NodeTally {
   readonly removedVotes: Int32Array;
   /** A single cell: 1 while too few coordinators are up. */
   readonly lacksCoordinators: Int32Array;
-  /** Per node: not 0 if a network fault separates it from the clients. */
+  /** Per node: not 0 if a network fault separates it from the clients. Empty if none can. */
   readonly cutOff: Int32Array;
 }
 
 /** A spare with a latent failure still votes and receives copies. */
 const isDown = (role: number): boolean => role >= LOST && role !== LATENT;
+
+function countDownNodes({ nodes }: ClusterMechanismContext): number {
+  let down = 0;
+  for (let role: number = LOST; role < NODE_ROLE_COUNT; role++) if (isDown(role)) down += nodes.count[role]!;
+  return down;
+}
 
 function countLost({ gates }: ClusterMechanismContext, domains: readonly number[]): number {
   let lost = 0;
@@ -120,17 +126,20 @@ function hasEnoughNodes(
   { removedVotes, cutOff, lacksCoordinators }: NodeTally,
 ): boolean {
   const { cluster, nodes, gates } = context;
-  let up = 0;
-  let stopped = 0;
+  // This runs after every event, so it visits the nodes only for what their tally cannot tell.
+  const down = countDownNodes(context);
+  let up = cluster.nodes - down;
+  for (let node = 0; node < cutOff.length; node++) if (cutOff[node] !== 0 && !isDown(nodes.role[node]!)) up--;
+  const stopped = shrinking?.removesStopped ? countStoppedNodes(context, down) : 0;
   let silent = 0;
-  for (let node = 0; node < cluster.nodes; node++) {
-    if (gates.isSilentReplicaCounted(node)) silent++;
-    if (!isDown(nodes.role[node]!)) up += cutOff[node] === 0 ? 1 : 0;
-    else if (shrinking?.removesStopped && cluster.faults[nodes.fault[node]!]?.isGraceful) stopped++;
-  }
+  if (up < minimum && cluster.config.experiment)
+    for (let node = 0; node < cluster.nodes; node++) if (gates.isSilentReplicaCounted(node)) silent++;
   const whenLost = lacksCoordinators[0] === 1 && coordinators!.whenLost;
   const isStopped = whenLost === "stops" || (whenLost === "stopsOnNodeLoss" && up < cluster.nodes);
-  const hasCopies = !spread || hasEnoughReplicas(spread, (node) => !isDown(nodes.role[node]!) && cutOff[node] === 0);
+  const hasCopies =
+    !spread ||
+    cluster.nodes - up <= spread.spare ||
+    hasEnoughReplicas(spread, (node) => !isDown(nodes.role[node]!) && !cutOff[node]);
   const canWrite = up + silent >= minimum && hasCopies && !isStopped;
   const lostVotes = outsideVoters ? countLost(context, outsideVoters.domains) : 0;
   if (!shrinking) return canWrite && up >= (outsideVoters?.nodesNeeded ?? 0) + lostVotes;
@@ -141,18 +150,31 @@ function hasEnoughNodes(
   return hasMajority && canWrite;
 }
 
+/** Returns how many of the `down` nodes were stopped gracefully. */
+function countStoppedNodes({ cluster, nodes }: ClusterMechanismContext, down: number): number {
+  let stopped = 0;
+  for (let node = 0, left = down; left > 0; node++) {
+    if (!isDown(nodes.role[node]!)) continue;
+    left--;
+    if (cluster.faults[nodes.fault[node]!]?.isGraceful) stopped++;
+  }
+  return stopped;
+}
+
 /** Divides downtime equally among the faults of the nodes that are down, or gives it to `otherwise` if none is. */
 function attributeToDownNodes(
-  { cluster, nodes }: ClusterMechanismContext,
+  context: ClusterMechanismContext,
   seconds: number,
   sums: Float64Array,
   from: number,
   otherwise: number,
 ): void {
-  let down = 0;
-  for (let node = 0; node < cluster.nodes; node++) if (isDown(nodes.role[node]!) && nodes.fault[node]! >= 0) down++;
+  const { cluster, nodes } = context;
+  const down = countDownNodes(context);
   if (down === 0) sums[from + otherwise]! += seconds;
-  for (let node = 0; node < cluster.nodes; node++)
-    if (isDown(nodes.role[node]!) && nodes.fault[node]! >= 0)
-      sums[from + cluster.faultOrigin[nodes.fault[node]!]!]! += seconds / down;
+  for (let node = 0, left = down; left > 0; node++) {
+    if (!isDown(nodes.role[node]!)) continue;
+    left--;
+    sums[from + cluster.faultOrigin[nodes.fault[node]!]!]! += seconds / down;
+  }
 }

@@ -124,7 +124,7 @@ export function addServiceHaltCondition(
 }
 
 /** Removes a halting condition. If it was the last one, the slots that nodes hold are served again. */
-export function releaseServiceHalt(context: Pick<SlotContext, "work" | "mark">): void {
+export function releaseServiceHalt(context: Omit<SlotContext, "nodes">): void {
   if (--context.work.halted[0]! === 0) markServedSlots(context, ObserverEventKind.RESTORED);
 }
 
@@ -145,7 +145,9 @@ export function findDominantDowntimeOrigin({ lostBy }: Pick<WorkSlotStates, "los
   return mainOrigin;
 }
 
-function markServedSlots({ work: { origin }, mark }: Pick<SlotContext, "work" | "mark">, event: number): void {
+/** Marks each slot that is a service of its own. The outages of a shared service are read from its reward variable instead. */
+function markServedSlots({ cluster, work: { origin }, mark }: Omit<SlotContext, "nodes">, event: number): void {
+  if (cluster.config.hosting !== "each") return;
   for (let slot = 0; slot < origin.length; slot++) if (origin[slot] === NO_DOWNTIME_ORIGIN) mark(event, slot);
 }
 
