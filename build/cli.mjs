@@ -19,8 +19,12 @@ export async function buildCli() {
   ]);
   // Yargs uses import.meta only to load configuration files, and hasim has none.
   const checks = { emptyImportMeta: false, pluginTimings: false };
-  const patches = new PatchTracker(["dynamic imports"]);
-  const plugins = [licenses({ thirdParty: { output: LICENSES } }), createImportPlugin(patches)];
+  const patches = new PatchTracker(["dynamic imports", "string-width"]);
+  const plugins = [
+    licenses({ thirdParty: { output: LICENSES } }),
+    createImportPlugin(patches),
+    createStringWidthPlugin(patches),
+  ];
   const input = ["dist/cli/hasim.js", ...listFiles("dist/parallel/scripts").filter((file) => file.endsWith(".js"))];
   const bundle = await rolldown({ input, platform: "node", external: EXTERNAL, plugins, checks });
   const names = { entryFileNames: "[name]-[hash].cjs", chunkFileNames: "[name]-[hash].cjs" };
@@ -61,6 +65,23 @@ const WARM_UP_SCRIPT = `
   process.on("exit", saveV8CodeCaches);
   process.argv.push(..."hasim run scenarios/five-services-one-spare.yaml --nodes 6 --max-events 50000 --workers 1".split(" "));
   await import("./${COMMAND}");`;
+
+/**
+ * Yargs measures text only to lay out its own help, which hasim never shows. Loading `string-width` for that compiles large Unicode
+ * patterns and creates a segmenter at every start.
+ */
+const createStringWidthPlugin = (patches) => ({
+  name: "string-width",
+  resolveId: {
+    filter: { id: /^string-width$/ },
+    handler(_, importer) {
+      if (!/node_modules.(yargs|cliui|wrap-ansi)[\\/]/.test(importer)) return null;
+      patches.markMatched("string-width");
+      return "\0stringWidth";
+    },
+  },
+  load: { filter: { id: /stringWidth$/ }, handler: () => "export default (text) => text.length;" },
+});
 
 /** A script loaded from the code cache cannot call import(), so the loader passes it `importPackage` instead. */
 const createImportPlugin = (patches) => ({
