@@ -1,5 +1,5 @@
 // Builds `dist/` if a source has changed. With `--types` it also checks types, writes the declaration files and answers the
-// examples of the page, none of which tests need.
+// examples of the page, none of which the command needs. `npm ci` and `npx` leave these out in a clone.
 // Concurrent builds are safe: each writes the same files, atomically.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -10,6 +10,7 @@ import { listFiles, writeAtomically } from "./build/files.mjs";
 import { bundleLibrary, writeLibraryTypes } from "./build/library.mjs";
 import { buildModules } from "./build/modules.mjs";
 import { addExampleAnswers, buildPage } from "./build/page.mjs";
+import { isPreparingClone } from "./build/prepare.mjs";
 
 process.chdir(import.meta.dirname);
 
@@ -50,7 +51,7 @@ await runIfStale("dist/.built", async () => {
   runNode("dist/cli/compilePresets.js");
   await Promise.all([buildCli(), bundleLibrary(), buildPage()]);
 });
-if (process.argv.includes("--types")) {
+if (process.argv.includes("--types") && !isPreparingClone(process.env, import.meta.dirname)) {
   await runIfStale("dist/.typed", async () => {
     runNode("node_modules/@typescript/native/bin/tsc", "-b", "tsconfig.build.json", "--checkers", "1");
     await writeLibraryTypes();
