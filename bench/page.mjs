@@ -115,7 +115,7 @@ const MOVES = [
   ],
 ];
 
-/** Runs in the page. Enters a value, and returns the ms until the first figures and the answer, and the longest gap between frames. */
+/** Runs in the page. Enters a value, and returns the ms until the answer, and the longest gap between frames. */
 async function timeMove([name, value]) {
   const field = document.getElementById(`field-${name}`);
   const start = performance.now();
@@ -125,18 +125,16 @@ async function timeMove([name, value]) {
     last = performance.now();
     if (!isDone) requestAnimationFrame(watch);
   });
-  let estimate;
   await new Promise((done) => {
     const lead = document.querySelector(".lead");
     new MutationObserver(() => {
-      if (lead.matches(".estimate, [aria-busy=false]")) estimate ??= performance.now() - start;
       if (lead.ariaBusy === "false") done();
-    }).observe(lead, { attributeFilter: ["aria-busy", "class"] });
+    }).observe(lead, { attributeFilter: ["aria-busy"] });
     field.value = value;
     field.dispatchEvent(new Event("input"));
   });
   isDone = true;
-  return { estimate, answer: performance.now() - start, frozen };
+  return { answer: performance.now() - start, frozen };
 }
 
 /** Waits until the page and its workers have nothing left to do. */
@@ -162,7 +160,6 @@ async function measureMoves() {
           0,
         );
       rows[`${state.tab}: ${name}`] = {
-        "to first figures": column("estimate"),
         "to the answer": column("answer"),
         "longest frame": column("frozen"),
       };

@@ -99,8 +99,9 @@ export function stack(
 }
 
 /**
- * Compares two or more scenarios, each against the first, as `hasim compare` does. They use common random numbers, so
- * all see the same failures. If any is a stack, use `compareStacks`.
+ * Compares two or more scenarios, each against the first, as `hasim compare` does. Each is solved where that is
+ * possible, and a simulation adds what the solution lacks. With a `method` or `replications`, they are evaluated as by
+ * `simulate`, with common random numbers. If any is a stack, use `compareStacks`.
  * @param overrides fields to set in every scenario, by path, as text. Default: none.
  * @param options the same defaults as for `simulate`.
  * @throws ScenarioError if a scenario is invalid, or there are fewer than two.

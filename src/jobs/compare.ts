@@ -5,14 +5,13 @@ import { measureServerFailure } from "../planner/advice/recovery/serverFailure.j
 import { meetsTargets } from "../results/assessmentSchema.js";
 import type { StackComparisonResult } from "../results/comparisonResultSchema.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
-import { createCachingEvaluator } from "../study/compare/cachingEvaluator.js";
 import type { EqualWorkloadSizing } from "../study/compare/clusterCountForWorkload.js";
 import { countCopiesForEqualWorkload } from "../study/compare/clusterCountForWorkload.js";
 import { compareDesigns } from "../study/compare/compareDesigns.js";
 import type { ComparedScenario } from "../study/compare/comparedScenario.js";
 import { isCluster, withDistinctTitles } from "../study/compare/comparedScenario.js";
+import type { ComparisonExtent } from "../study/compare/comparisonExtent.js";
 import { addCostOrder } from "../study/compare/costOrder.js";
-import { evaluateClusters } from "../study/compare/evaluateClusters.js";
 import { withRecommendation } from "../study/compare/recommendDesign.js";
 import type { DesignFromOverridesFn, SizedDesigns, WorkloadRequest } from "../study/compare/sizeForEqualWorkload.js";
 import { sizeForEqualWorkload } from "../study/compare/sizeForEqualWorkload.js";
@@ -25,14 +24,6 @@ import type { JobOutcome } from "./jobOutcome.js";
 export interface CompareRequest {
   readonly contenders: readonly ComparedScenario[];
   readonly work: EqualWorkloadSizing;
-}
-
-/** What the page does differently. */
-interface CompareJobOptions {
-  /** Keeps the samples in this thread, so that a later comparison with another availability target simulates nothing. */
-  readonly keepSamples?: boolean;
-  /** With `keepSamples`, leaves out the cost of a bad year, so that another price needs no simulation either. */
-  readonly skipBadYears?: boolean;
 }
 
 /** More services than this are a fleet, not a cluster and its alternatives. */
@@ -58,39 +49,34 @@ export function createRequestForDesigns(
 /**
  * Sizes each architecture for the same work.
  * @param build builds the user's scenario with the architecture and size in these overrides. It may throw `InputError`.
- * @param options `skipCostOrder` leaves out the prices for other workloads, which only the details show.
  * @throws InputError with the problems of all architectures.
  */
 export function createRequestForArchitectures(
   names: readonly string[],
   workload: WorkloadRequest,
   build: (sizing: ScenarioOverrides) => ScenarioWithDesign,
-  { skipCostOrder }: { readonly skipCostOrder?: boolean } = {},
+  extent: ComparisonExtent = "all",
 ): CompareRequest {
   const resolve: DesignFromOverridesFn = (sizing) => catchInputProblems(() => build(sizing));
   const sized = unwrapOrThrowInputError<SizedDesigns>(sizeForEqualWorkload(names, workload, resolve));
-  return skipCostOrder ? sized : addCostOrder(sized, resolve);
+  return extent === "all" ? addCostOrder(sized, resolve) : sized;
 }
 
 /**
- * Evaluates clusters or stacks under the same failures, and recommends one. The targets are met only if every design meets
+ * Evaluates clusters or stacks, and recommends one. The targets are met only if every design meets
  * its own.
  */
 export function compareJob(
   { contenders, work }: CompareRequest,
   solver: SolverRunOptions,
-  { keepSamples, skipBadYears }: CompareJobOptions = {},
+  extent: ComparisonExtent = "all",
 ): JobOutcome<"comparison", StackComparisonResult> {
-  const needsBadYears = !skipBadYears;
-  const evaluate = keepSamples ? createCachingEvaluator(needsBadYears) : evaluateClusters;
-  const compared = compareDesigns(contenders, solver, work, evaluate);
-  const results = reportDroppedValues(contenders, compared.results);
-  const purchases = compared.purchases.map((purchase) => {
-    const [query, { recovery }] = [contenders[purchase.design]!, purchase];
-    const serverFailure = recovery && isCluster(query) && !isOutOfTime(solver) && measureServerFailure(query);
-    return serverFailure ? { ...purchase, recovery: { ...recovery, serverFailure } } : purchase;
+  const compared = compareDesigns(contenders, solver, work, {
+    extent,
+    measureServerFailure: (cluster) => (isOutOfTime(solver) ? undefined : measureServerFailure(cluster)),
   });
-  const result = { formatVersion: "1.0", ...withRecommendation({ ...compared, results, purchases }) };
+  const results = reportDroppedValues(contenders, compared.results);
+  const result = { formatVersion: "1.0", ...withRecommendation({ ...compared, results }) };
   const areTargetsMet = result.results.every(({ assessment }) => meetsTargets(assessment));
   return { kind: "comparison", result, areTargetsMet };
 }

@@ -6,6 +6,8 @@ import { subtractResults } from "./resultDifferences.js";
 
 /** Two downtimes or costs that differ by less than this share count as the same. */
 export const NEGLIGIBLE_SHARE = 0.01;
+/** A solver establishes far smaller differences than a simulation does. Below this share, they are no reason to choose a design. */
+const NEGLIGIBLE_SOLVED_SHARE = 0.05;
 /** Downtimes match if the whole confidence interval of their difference is within this share (an equivalence test). */
 const EQUIVALENCE_MARGIN = 0.1;
 
@@ -20,11 +22,14 @@ export function relateDowntime(
 ): DowntimeRelation {
   const { mean, low, high } = subtractDowntime(comparison, design, other);
   const scale = Math.min(getServiceDowntime(design).mean ?? 0, getServiceDowntime(other).mean ?? 0);
-  const isNegligible = mean !== null && Math.abs(mean) < NEGLIGIBLE_SHARE * scale;
+  const negligible = [design, other].every(isSolvedCluster) ? NEGLIGIBLE_SOLVED_SHARE : NEGLIGIBLE_SHARE;
+  const isNegligible = mean !== null && Math.abs(mean) < negligible * scale;
   if (!isNegligible && high < 0) return "less";
   if (!isNegligible && low > 0) return "more";
   return Math.max(-low, high) <= EQUIVALENCE_MARGIN * scale ? "matches" : "unclear";
 }
+
+const isSolvedCluster = ({ method, services }: ComparedDesign): boolean => method === "exact" && !services;
 
 /**
  * Returns one design's downtime minus another's. The result has paired differences only from the first design. Other

@@ -10,7 +10,6 @@ import { type ModelMetrics, mergeExactAndSimulated } from "../metrics/solverMetr
 import { estimateWorkloadMetrics, solveWorkloadMetrics } from "../metrics/workloadMetrics.js";
 import type { RunResult } from "../results/runResult.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { solveEpisodes } from "../solvers/episodes/solveEpisodes.js";
 import type { SimulationMeasurementSpec } from "../solvers/simulation/observers/measurementSpec.js";
 import { listModeledEnvironmentOutages } from "./forecast/environmentOutages.js";
 import { removeEnvironmentOutages } from "./forecast/removeEnvironmentOutages.js";
@@ -29,6 +28,7 @@ import { runMonteCarloReplications, type SequentialMonteCarloRun } from "./metho
 import { type SolverRunOptions, withShareOfRemainingTime } from "./method/solverRunOptions.js";
 import { measureModelForSolverChoice } from "./method/solverSelectionMetrics.js";
 import { estimateMttfFromSample, simulateMttf } from "./method/timeToFirstOutage.js";
+import { recallOrSolveEpisodes } from "./recentEpisodes.js";
 import { buildWorkloadTrackers } from "./workload/workloadTrackers.js";
 
 /** What a solver found for a design, before it is judged against targets and priced. */
@@ -46,7 +46,7 @@ export function resolveSolverMethod(
   const { model } = design;
   switch (options.method) {
     case "episodes": {
-      const episodes = solveEpisodes(model);
+      const episodes = recallOrSolveEpisodes(model);
       return "refusal" in episodes
         ? { ...resolveSolverMethod(scenario, design, withoutEpisodeMethod(options)), refusal: episodes.refusal }
         : { method: "exact", sampling: null, why: AS_REQUESTED, episodes };
@@ -98,7 +98,7 @@ export function measureDesign(
     const goOn = options.method === "exact" ? options.goOn : undefined;
     const metrics = episodes
       ? readEpisodeMetrics(scenario, model, episodes)
-      : solve(scenario, design, { ...options.exact, goOn });
+      : solveChain(scenario, design, { ...options.exact, goOn });
     const notes = [
       ...metrics.notes,
       ...(episodes ? [explainEpisodeLimits(scenario)] : listUnsolvedNotes(scenario, metrics)),
@@ -156,7 +156,11 @@ function simulateWorkAndCredits(
  * Solves the Markov chain of a design. The outages of its environment are independent of it, and are added in closed
  * form.
  */
-function solve(scenario: Scenario, { model }: ClusterDesign, options: ExactSolverOptions = {}): ModelMetrics {
+export function solveChain(
+  scenario: Scenario,
+  { model }: ClusterDesign,
+  options: ExactSolverOptions = {},
+): ModelMetrics {
   if (scenario.environment.modeledOutages.length === 0) return computeExactMetrics(model, scenario.horizon, options);
   const cluster = buildClusterDesign(scenario.architecture, removeEnvironmentOutages(scenario.spec));
   return computeExactMetrics(cluster.model, scenario.horizon, {
@@ -238,7 +242,7 @@ function mergeWithExact(
 ): ModelMetrics {
   if (choice.method !== "exact") return sampled;
   if (choice.episodes) return mergeEpisodesAndSampled(scenario, design.model, choice.episodes, sampled);
-  const exact = solve(scenario, design, options.exact);
+  const exact = solveChain(scenario, design, options.exact);
   const simulation = sampled.method === "accelerated" ? "rare-event sampling" : "Monte Carlo simulation";
   return {
     ...mergeExactAndSimulated(exact, sampled),

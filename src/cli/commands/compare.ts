@@ -19,6 +19,7 @@ import { stackComparisonResultSchema } from "../../results/comparisonResultSchem
 import { createJsonFormatter } from "../../results/json.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
+import type { ComparisonExtent } from "../../study/compare/comparisonExtent.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
 import { type Flags, listRepeatedFlagValues, parseIntegerFlag, stringFlag } from "../flags/flagHelpers.js";
@@ -30,7 +31,7 @@ import { withSloFlags } from "../flags/sloFlags.js";
 import { warnOfUnusedMethodFlags } from "../flags/unusedFlags.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
-import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
+import { formatCommandOutput, isJsonWanted, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import { loadComparedScenario, loadScenarioAndClusterDesign, peekScenarioDesign } from "../scenarioLoading.js";
 import { toExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine } from "../terminal/progressLine.js";
@@ -63,7 +64,7 @@ export const parseCommandInputs = (flags: Flags) =>
 /** Compares the designs and reports which differences are statistically significant. */
 export async function handler(flags: Flags): Promise<number> {
   const [request, options, csv, visuals] = await parseCommandInputs(flags);
-  const outcome = compareJob(request, options);
+  const outcome = compareJob(request, options, chooseExtent(flags));
   const comparison = outcome.result;
   clearProgressLine();
   warnOfUnusedMethodFlags(flags, comparison.results);
@@ -82,6 +83,12 @@ export async function handler(flags: Flags): Promise<number> {
       ),
   );
   return toExitCode(outcome);
+}
+
+/** Finds how much of the comparison the requested outputs show. */
+function chooseExtent(flags: Flags): ComparisonExtent {
+  if (isJsonWanted(flags) || flags.details || flags.csv || flags.report) return "all";
+  return flags.chart ? "charts" : "answer";
 }
 
 /** Lists the scenario files on the command line. */
@@ -112,9 +119,8 @@ function readCompareRequest(flags: Flags): CompareRequest {
   const { nodes, architecture: _, ...others } = overrides;
   const stated = file === undefined ? {} : peekScenarioDesign(file);
   const workload = { services, nodes: nodes ?? stated.nodes?.toString(), architecture: stated.architecture };
-  return createRequestForArchitectures(names, workload, (sizing) =>
-    loadScenarioAndClusterDesign(file, { ...others, ...sizing }),
-  );
+  const build = (sizing: ScenarioOverrides) => loadScenarioAndClusterDesign(file, { ...others, ...sizing });
+  return createRequestForArchitectures(names, workload, build, chooseExtent(flags));
 }
 
 /**

@@ -89,7 +89,7 @@ export const COMMAND_HELP: Readonly<Record<CommandName, CommandHelp>> = {
     note: "The solver approximates other distributions with exponential phases, and uses more phases where the shape affects the downtime. --phases overrides its choice, and --details lists the approximations.",
   },
   compare: {
-    summary: "Compare several designs under the same simulated failures",
+    summary: "Compare the downtime and cost of several designs",
     examples: [
       ["See what a standby gains you", "hasim compare --arch single,active-passive"],
       ["Run five services on pairs or on one cluster", "hasim compare --arch active-passive,n+1 --services 5"],

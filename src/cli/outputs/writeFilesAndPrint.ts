@@ -39,6 +39,10 @@ export async function writeFilesAndPrint(writes: readonly OptionalFileWriter[], 
   }
 }
 
+/** Whether `formatCommandOutput` writes the JSON of a result, in place of its text or beside it. */
+export const isJsonWanted = ({ json }: Readonly<Record<string, unknown>>): boolean =>
+  Boolean(json || process.env.HASIM_JSON_FD);
+
 /**
  * Prints an answer part by part, each as soon as it is known.
  * @throws whatever a later part throws, after saying that the answer is incomplete.

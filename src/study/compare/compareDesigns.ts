@@ -15,6 +15,7 @@ import type {
   StackComparisonResult,
 } from "../../results/comparisonResultSchema.js";
 import { listServiceImpactDifferences, subtractResults } from "../../results/resultDifferences.js";
+import type { ServerFailure } from "../../results/serverFailureSchema.js";
 import { ReplicationResultColumn } from "../../solvers/simulation/observers/measurementSpec.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
 import { listModeledEnvironmentOutages } from "../forecast/environmentOutages.js";
@@ -34,19 +35,25 @@ import {
   warnOfUnmodeledSiteLoss,
   withCommonFailures,
 } from "./comparedScenario.js";
+import type { ComparisonExtent } from "./comparisonExtent.js";
 import { findDesignLimits, measureDesignRecovery } from "./designRecovery.js";
 import type { ComparedEvaluation } from "./evaluateClusters.js";
 import { evaluateClusters } from "./evaluateClusters.js";
 import { findSharedCause } from "./sharedCause.js";
 
+interface ComparisonOptions {
+  /** Default: all. */
+  readonly extent?: ComparisonExtent;
+  /** Finds the figure of "A server fails", if a design has one. */
+  readonly measureServerFailure?: (cluster: ScenarioWithDesign) => ServerFailure | undefined;
+}
+
 /**
  * Compares each design with the first: clusters per service, and stacks end to end. Clusters simulated by plain Monte
  * Carlo use common random numbers: all run as many replications as the most demanding one needs, and differences are
- * paired by replication. Two exact results differ exactly, and two stacks share the estimates of their common services.
- * Other pairs are treated as independent.
+ * paired by replication. Two stacks share the estimates of their common services. Other pairs are treated as independent.
  * @param work the workload that all are sized for. By default, enough copies of each to carry the services of the
  * largest, or one of each if any is a stack.
- * @param evaluate see `createCachingEvaluator`.
  */
 export function compareDesigns(
   contenders: readonly ScenarioWithDesign[],
@@ -57,16 +64,16 @@ export function compareDesigns(
   contenders: readonly ComparedScenario[],
   options: SolverRunOptions,
   work?: EqualWorkloadSizing,
-  evaluate?: typeof evaluateClusters,
+  comparisonOptions?: ComparisonOptions,
 ): StackComparisonResult;
 export function compareDesigns(
   given: readonly ComparedScenario[],
   options: SolverRunOptions,
   { unit, bought, costOrder }: EqualWorkloadSizing = countCopiesForEqualWorkload(given),
-  evaluate = evaluateClusters,
+  { extent = "all", measureServerFailure }: ComparisonOptions = {},
 ): StackComparisonResult {
   const contenders = withCommonFailures(given);
-  const evaluations = evaluateContenders(contenders, options, evaluate);
+  const evaluations = evaluateContenders(contenders, options, extent);
   const rows = evaluations.map(({ result }) => toComparableResult(result));
   const differences = rows.slice(1).map((row, i) => {
     const [first, sample, firstSample] = [rows[0]!, evaluations[i + 1]!.sample, evaluations[0]!.sample];
@@ -97,7 +104,9 @@ export function compareDesigns(
       const limits = findDesignLimits(query.scenario);
       if (!isCluster(query) || "services" in result)
         return { ...evaluateIdenticalClusters(count, rows, outages), limits };
-      const recovery = !count.alternative && measureDesignRecovery(query, result);
+      const asGiven = given[count.design] as ScenarioWithDesign;
+      const recovery =
+        !count.alternative && measureDesignRecovery(query, result, measureServerFailure?.(asGiven), extent);
       const sharedCause = findSharedCause(query.scenario, result);
       return {
         ...evaluateIdenticalClusters(count, rows, outages, sumCostSharedByCopies(query)),
@@ -127,7 +136,7 @@ function keepCommonUnusedInputs(results: readonly ClusterOrStackResult[]): Clust
 function evaluateContenders(
   contenders: readonly ComparedScenario[],
   options: SolverRunOptions,
-  evaluate: typeof evaluateClusters,
+  extent: ComparisonExtent,
 ): ComparedEvaluation[] {
   let remaining = contenders.length;
   const stacks = contenders.map((query): ComparedEvaluation | undefined =>
@@ -135,7 +144,7 @@ function evaluateContenders(
       ? undefined
       : { result: evaluateComparedStack(query, withShareOfRemainingTime(options, 1 / remaining--)), sample: null },
   );
-  const clusters = remaining > 0 ? evaluate(contenders.filter(isCluster), options) : [];
+  const clusters = evaluateClusters(contenders.filter(isCluster), options, extent === "all");
   return stacks.map((stack) => stack ?? clusters.shift()!);
 }
 

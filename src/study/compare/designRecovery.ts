@@ -9,6 +9,7 @@ import { findSurvivingDataCopyKind } from "../../objectives/dataLoss/lossModes.j
 import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
 import type { DesignLimits, DesignRecovery } from "../../results/comparisonResultSchema.js";
 import type { RunResult } from "../../results/runResult.js";
+import type { ServerFailure } from "../../results/serverFailureSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { prepareSingleFault, type SingleFault } from "../drill/prepareSingleFault.js";
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
@@ -16,6 +17,7 @@ import { identifyBehavior } from "../identifyBehavior.js";
 import { findServerDataLoss } from "../serverDataLoss.js";
 import { getRecoveryShare } from "../siteLoss/assessSiteLoss.js";
 import { summarizeDisasterRecovery } from "../siteLoss/summarizeRecovery.js";
+import type { ComparisonExtent } from "./comparisonExtent.js";
 
 /** With this many trials, the share of incidents behind a 90th percentile has a standard error of 0.7%. */
 const TRIALS = 2000;
@@ -24,22 +26,28 @@ const TRIALS = 2000;
  * Measures the failover time of a design with a drill, and finds its worst data loss. The outages of a long run cannot
  * give that time: most are process restarts, and a design that shares its load has none when it loses one server.
  * Undefined if the design is not a cluster of nodes.
+ * @param serverFailure is shown in place of the drill's time, which then only a result with all keys needs.
  */
-export function measureDesignRecovery(query: ScenarioWithDesign, result: RunResult): DesignRecovery | undefined {
+export function measureDesignRecovery(
+  query: ScenarioWithDesign,
+  result: RunResult,
+  serverFailure: ServerFailure | undefined,
+  extent: ComparisonExtent,
+): DesignRecovery | undefined {
   if (!isClusterModel(query.design.model)) return undefined;
   const { spec } = query.scenario;
   const share = getRecoveryShare(query.scenario);
   const disasterRecovery = summarizeDisasterRecovery(query);
-  const siteTime = measureSiteFailoverTime(query, TRIALS);
+  const hasSiteTime = extent !== "answer" && listSitesWithNodes(spec.sites ?? []).length > 1;
+  const siteTime = hasSiteTime ? measureSiteFailoverTime(query, TRIALS) : undefined;
   return {
     share,
-    failoverTime: measureFailoverTime(query, TRIALS),
-    ...(listSitesWithNodes(spec.sites ?? []).length > 1 && {
-      siteFailoverTime: siteTime === undefined ? disasterRecovery.recoveryTime : siteTime,
-    }),
+    failoverTime: serverFailure && extent !== "all" ? serverFailure.recoveryTime : measureFailoverTime(query, TRIALS),
+    ...(hasSiteTime && { siteFailoverTime: siteTime === undefined ? disasterRecovery.recoveryTime : siteTime }),
     serverDataLoss: findServerDataLoss(query),
     disasterRecovery,
     dataLoss: findWorstDataLoss(query, result),
+    ...(serverFailure && { serverFailure }),
   };
 }
 

@@ -13,6 +13,7 @@ import {
   type SolverRunOptions,
   withShareOfRemainingTime,
 } from "../method/solverRunOptions.js";
+import { addSimulatedFigures, solveCluster } from "./solveCluster.js";
 
 /** A design's result, and its sample if that can be paired with others. */
 export interface ComparedEvaluation {
@@ -20,11 +21,40 @@ export interface ComparedEvaluation {
   readonly sample: MonteCarloSample | null;
 }
 
-/** Evaluates the clusters of a comparison, with common random numbers where they are simulated. */
+interface ComparedClusterEvaluation extends ComparedEvaluation {
+  readonly result: RunResult;
+}
+
+/**
+ * Solves the clusters of a comparison where it can, and simulates the others.
+ * @param needsSimulatedFigures whether to simulate the solved ones too, for the figures that a solution lacks. They run apart
+ * from the others, whose samples would otherwise grow with theirs.
+ */
 export function evaluateClusters(
+  clusters: readonly ScenarioWithDesign[],
+  options: SolverRunOptions,
+  needsSimulatedFigures: boolean,
+): ComparedEvaluation[] {
+  const solutions = clusters.map((cluster) => solveCluster(cluster, options));
+  const unsolved = clusters.filter((_, i) => !solutions[i]);
+  const completed = needsSimulatedFigures ? clusters.filter((_, i) => solutions[i]) : [];
+  const simulated = evaluateTogether(unsolved, options);
+  const beside = evaluateTogether(completed, options);
+  return solutions.map((solved) => {
+    if (!solved) return simulated.shift()!;
+    return {
+      result: needsSimulatedFigures ? addSimulatedFigures(solved, beside.shift()!.result) : solved,
+      sample: null,
+    };
+  });
+}
+
+/** Evaluates clusters by the methods that `run` would take, with common random numbers where they are simulated. */
+function evaluateTogether(
   contenders: readonly ScenarioWithDesign[],
   options: SolverRunOptions,
-): ComparedEvaluation[] {
+): ComparedClusterEvaluation[] {
+  if (contenders.length === 0) return [];
   const partials: PartialEvaluation[] = [];
   const means: (number | null)[] = [];
   const progress: ProgressCallback = (_done, _of, soFar) =>
@@ -92,7 +122,7 @@ export const chooseSolverUnlessTimedOut = (
  * Simulates the plain Monte Carlo designs with equal replication counts over the same period; null for the other
  * designs.
  */
-export function simulatePaired(
+function simulatePaired(
   contenders: readonly ScenarioWithDesign[],
   choices: readonly SolverMethodChoice[],
   options: SolverRunOptions,

@@ -7,7 +7,8 @@ import { computeRareEventMetrics } from "../../metrics/fromRareEventSample.js";
 import { type ModelMetrics, mergeExactAndSimulated } from "../../metrics/solverMetricsResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { EPISODE_REFUSALS } from "../../solvers/episodes/episodeRefusal.js";
-import { type EpisodeSolution, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
+import type { EpisodeSolution } from "../../solvers/episodes/solveEpisodes.js";
+import { recallOrSolveEpisodes } from "../recentEpisodes.js";
 import { buildMeasurementSpec } from "./buildMeasurementSpec.js";
 import type { SolverMethodChoice, SolverSelectionMetrics } from "./chooseSolverMethod.js";
 import type { SolverRunOptions } from "./solverRunOptions.js";
@@ -32,6 +33,10 @@ const MANY_EVENTS = 500_000;
 /** Episodes resolve a share of incidents to a few tenths of a percent, which cannot decide a higher target. */
 const MAX_COMPLIANCE = 0.99;
 
+/** Whether episodes can stand in for a simulation in judging a scenario's RTO, if it has one. */
+export const canEpisodesJudgeRto = ({ objectives: { rto, compliance } }: Scenario): boolean =>
+  rto === undefined || (typeof compliance === "number" && compliance <= MAX_COMPLIANCE);
+
 /** The relative error up to which the pilot's outage rate, and so its time to the first outage, is good enough. */
 const MAX_PILOT_ERROR = 0.1;
 
@@ -42,18 +47,17 @@ const MAX_PILOT_ERROR = 0.1;
 export function preferEpisodes(
   choice: SolverMethodChoice,
   { pilot, run }: SolverSelectionMetrics,
-  { objectives: { rto, compliance } }: Scenario,
+  scenario: Scenario,
   model: Model,
   options: SolverRunOptions,
 ): SolverMethodChoice {
   const isLong = choice.method === "accelerated" && !("refused" in pilot) && pilot.acceleratedEvents! > MANY_EVENTS;
-  const isDecidable = rto === undefined || (typeof compliance === "number" && compliance <= MAX_COMPLIANCE);
-  if (!run || !isLong || !isDecidable || hasLargeStateVector(model)) return choice;
+  if (!run || !isLong || !canEpisodesJudgeRto(scenario) || hasLargeStateVector(model)) return choice;
   const sample = run.runUntil({ ...options, goOn: undefined, left: undefined, replications: run.replications });
   if ("refused" in sample) return choice;
   const { outagesPerYear } = computeRareEventMetrics(model, sample, 0, options.level);
   if (outagesPerYear.high > (1 + MAX_PILOT_ERROR) * (outagesPerYear.mean ?? 0)) return choice;
-  const episodes = solveEpisodes(model);
+  const episodes = recallOrSolveEpisodes(model);
   if ("refusal" in episodes) return choice;
   const { mean, low, high } = estimateFromEpisodes(episodes, (one) => one.unavailability, episodes.fine.leftOutShare);
   if (high - low > 2 * options.precision * mean!) return choice;

@@ -81,9 +81,13 @@ const DEFAULT_FAULT: ScheduledFault = { at: "2s", kind: "shutdown", target: "pri
 
 /**
  * Runs the experiment of a setup once. Returns null if the scenario has needs but no design.
+ * @param lasts the seconds after which it ends once the service has recovered. Default: until all faults have ended.
  * @throws InputError
  */
-export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): ExperimentPlayback | null {
+export function simulateExperimentPlayback(
+  setting: PlaybackScenarioAndFaults,
+  lasts?: number,
+): ExperimentPlayback | null {
   const parsed = parseScenarioOrThrow(setting.scenario);
   if (parsed.isForPlan) return null;
   const root = parseScenarioUnvalidated(setting.scenario);
@@ -116,7 +120,7 @@ export function simulateExperimentPlayback(setting: PlaybackScenarioAndFaults): 
   const injected =
     setting.faults?.filter(({ kind }) => canPartition || cluster.experiment || kind !== "partition") ??
     hits.flatMap((hit) => (hit.service === service ? hit.fault : [])).slice(0, 1);
-  const { drill, faults, scenario, design } = buildExperiment(cluster, { ...setting, faults: injected });
+  const { drill, faults, scenario, design } = buildExperiment(cluster, { ...setting, faults: injected }, lasts);
   const result = simulateChaosExperiment(scenario, design, scenario.experiment!);
   const { neverWorks } = scenario.spec;
   const diagram = buildClusterDiagram({ scenario, design }, result, cluster);
@@ -181,9 +185,10 @@ function supportsQuorum(architecture: string): boolean {
 }
 
 /** Builds a single-trial experiment without thresholds for a cluster. Faults that have no target in it are dropped. */
-function buildExperiment(
+export function buildExperiment(
   cluster: UnvalidatedScenarioObject,
   setting: PlaybackScenarioAndFaults,
+  seconds?: number,
 ): ScenarioWithDesign & { drill: string; faults: readonly ScheduledFault[] } {
   // The environment counts only in the long-run metrics. In the playback, only injected faults occur.
   const { expect, drill: _, objectives, environment, scope, experiment = {}, ...design } = cluster;
@@ -193,7 +198,7 @@ function buildExperiment(
     {
       ...design,
       ...(design.platform && objectives?.rtoAt && { objectives: { rtoAt: objectives.rtoAt } }),
-      experiment: { ...settings, ...(faults === own && { lasts }), faults },
+      experiment: { ...settings, ...(faults === own && { lasts }), ...(seconds && { lasts: `${seconds}s` }), faults },
     },
     setting.scenario,
   );
@@ -205,7 +210,7 @@ function buildExperiment(
     );
     if (faults !== setting.faults || invalid.includes(undefined)) throw error;
     const valid = faults.filter((_, i) => !invalid.includes(String(i)));
-    return buildExperiment(cluster, { ...setting, faults: valid });
+    return buildExperiment(cluster, { ...setting, faults: valid }, seconds);
   }
 }
 

@@ -1,9 +1,9 @@
-import { batch, computed, effect, signal } from "@preact/signals";
+import { batch, effect, signal } from "@preact/signals";
 import type { ComparisonAnswer } from "../engine/jobs/compare.js";
 import type { SharedFault } from "../engine/jobs/failClusters.js";
 import { toKey } from "../exampleAnswers.js";
 import type { Form } from "../forms/field.js";
-import { AVAILABILITY, COMPARE_EXAMPLE, DOWNTIME_COST } from "../forms/jobFields.js";
+import { COMPARE_EXAMPLE } from "../forms/jobFields.js";
 import type { CompareLink } from "../shareLink.js";
 import { activeTab } from "./activeTab.js";
 import { findBuiltAnswer } from "./builtAnswers.js";
@@ -21,58 +21,33 @@ export const sharedFault = signal<SharedFault>();
 const getScenarios = () => (compareSubject.value === "scenarios" ? keptScenarios.value : undefined);
 
 const isDownloading = signal(false);
-const inputsKey = computed(() => toKey("compare", compareForm.value, getScenarios()));
-/** Identifies the inputs that can affect a simulation. */
-const sampleKey = computed(() =>
-  toKey("sample", { ...compareForm.value, [AVAILABILITY.name]: "", [DOWNTIME_COST.name]: "" }, getScenarios()),
-);
-/** The simulation that the worker of `comparison` has last finished, and can judge again at once. */
-const simulatedKey = signal<string>();
 
 const comparison = new LiveResult<ComparisonAnswer>(
   () => {
     if (activeTab.value !== "compare" && !isDownloading.value) return undefined;
-    const [form, scenarios, sample] = [compareForm.value, getScenarios(), sampleKey.value];
-    const effort = isDownloading.value ? "complete" : "live";
+    const [form, scenarios] = [compareForm.value, getScenarios()];
+    const extent = isDownloading.value ? "all" : "charts";
     return {
-      key: `${effort} ${inputsKey.value}`,
-      run: async (worker) => {
-        if (simulatedKey.value !== sample) simulatedKey.value = undefined;
-        const answer = await worker.call("answerComparison", form, scenarios, effort);
-        simulatedKey.value = sample;
-        return answer;
-      },
+      key: `${extent} ${toKey("compare", form, scenarios)}`,
+      run: (worker) => worker.call("answerComparison", form, scenarios, extent),
     };
   },
   { restarts: true, findBuilt: (key) => findBuiltAnswer(key.replace(/^\w+ /, "")) },
 );
 
-/** It also runs for the built example, so that its worker is ready for the first change. */
-const estimate = new LiveResult(() => {
-  if (activeTab.value !== "compare" || simulatedKey.value === sampleKey.value) return undefined;
-  const [form, scenarios, key] = [compareForm.value, getScenarios(), inputsKey.value];
-  return {
-    key,
-    run: async (worker) => ({ key, answer: await worker.call("answerComparison", form, scenarios, "estimate") }),
-  };
+// The build has answered the example. Solving it here too readies the worker for the first change.
+const stopWaitingForTab = effect(() => {
+  if (activeTab.value !== "compare") return;
+  if (!comparison.isBusy.peek())
+    void comparison.worker.call("answerComparison", COMPARE_EXAMPLE, undefined, "charts").catch(() => {});
+  queueMicrotask(() => stopWaitingForTab());
 });
 
-const shown = signal<{ readonly key: string; readonly answer: ComparisonAnswer; readonly isEstimate: boolean }>();
-
-effect(() => {
-  const [key, answer, estimated] = [inputsKey.value, comparison.result.value, estimate.result.value];
-  if (comparison.problems.value.length > 0) return;
-  if (!comparison.isBusy.value) shown.value = answer && { key, answer, isEstimate: false };
-  else if (estimated?.key === key && !isDownloading.value) shown.value = { ...estimated, isEstimate: true };
-});
-
-/** The comparison on display: an estimate while its designs are simulated, and then the answer of the command. */
+/** The comparison on display. A download waits for the figures that the page does not show. */
 export const shownComparison = {
-  result: computed(() => shown.value?.answer),
+  result: comparison.result,
   problems: comparison.problems,
   isBusy: comparison.isBusy,
-  /** Whether it is an estimate for the present inputs. */
-  isEstimate: computed(() => shown.value?.isEstimate === true && shown.value.key === inputsKey.value),
   async whenCurrent(): Promise<ComparisonAnswer | undefined> {
     isDownloading.value = true;
     const answer = await comparison.whenCurrent();

@@ -20,9 +20,9 @@ import { parseAndNormalizeScenario } from "../../../scenario/parseNormalizedDocu
 import { parseScenario } from "../../../scenario/parseScenario.js";
 import { serializeScenario } from "../../../scenario/serializeScenario.js";
 import type { ComparedScenario } from "../../../study/compare/comparedScenario.js";
+import type { ComparisonExtent } from "../../../study/compare/comparisonExtent.js";
 import type { ScenarioWithDesign } from "../../../study/evaluateDesign.js";
-import type { SolverRunOptions } from "../../../study/method/solverRunOptions.js";
-import { DEFAULT_RUN_OPTIONS, EPISODE_FALLBACK_WARNING_CODE } from "../../../study/method/solverRunOptions.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../study/method/solverRunOptions.js";
 import { type Form, toArguments, toOverrides } from "../../forms/field.js";
 import { ARCHITECTURES_FIELD, COMPARE_FIELDS, WORK_FIELDS } from "../../forms/jobFields.js";
 import { displayAnswer, type JobAnswer } from "./jobAnswer.js";
@@ -50,30 +50,15 @@ function parseServices(text = ""): number | undefined {
 }
 
 /**
- * An estimate takes a fraction of a second. A live answer reads like the command's, and a complete one also has the details
- * that only a download shows.
- */
-export type ComparisonEffort = "estimate" | "live" | "complete";
-
-/** The event budget is for the designs that episodes cannot solve. */
-const ESTIMATE_OPTIONS: SolverRunOptions = {
-  ...DEFAULT_RUN_OPTIONS,
-  method: "episodes",
-  maxEvents: 100_000,
-  mttfEvents: 1,
-};
-
-/**
  * Compares the ticked architectures or, if there are any, these scenarios.
  * @throws InputError
  */
 export function answerComparison(
   form: Form,
   scenarios?: readonly string[],
-  effort: ComparisonEffort = "complete",
+  extent: ComparisonExtent = "all",
 ): ComparisonAnswer {
   const catalog = loadPresetCatalog();
-  const isComplete = effort === "complete";
   const fields = scenarios ? COMPARE_FIELDS : [ARCHITECTURES_FIELD, ...WORK_FIELDS, ...COMPARE_FIELDS];
   const files = (scenarios ?? []).map((text, i) => ({ name: `design-${i + 1}.yaml`, text }));
   const stated = toOverrides(fields, form);
@@ -106,20 +91,16 @@ export function answerComparison(
       return query;
     };
     const workload = { services: parseServices(form.services) };
-    const request = createRequestForArchitectures(names, workload, build, { skipCostOrder: !isComplete });
+    const request = createRequestForArchitectures(names, workload, build, extent);
     return { request, texts: request.contenders.map((query) => write("{}", { ...sizings.get(query), ...stated })) };
   }
 
   const { request, texts } = scenarios ? readScenarios() : sizeArchitectures();
-  const solver = effort === "estimate" ? ESTIMATE_OPTIONS : DEFAULT_RUN_OPTIONS;
-  const outcome = compareJob(request, solver, { keepSamples: true, skipBadYears: !isComplete });
+  const outcome = compareJob(request, DEFAULT_RUN_OPTIONS, extent);
   const { result } = outcome;
-  const answer = displayAnswer(outcome, fields);
   return {
-    ...answer,
-    // The user has not asked for a method.
-    caveats: answer.caveats.filter(({ warningCode }) => warningCode !== EPISODE_FALLBACK_WARNING_CODE),
-    ...(isComplete && { csv: formatResultsCsv(result.results) }),
+    ...displayAnswer(outcome, fields),
+    ...(extent === "all" && { csv: formatResultsCsv(result.results) }),
     command: ["compare", ...files.map(({ name }) => name), ...toArguments(fields, form)],
     files,
     clusters: listComparedDesigns(result).flatMap((design) =>

@@ -3,8 +3,9 @@ import { formatNodeName } from "../../../cluster/trace/traceEvent.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { DAY, MINUTE } from "../../../input/units/timeConstants.js";
 import { range } from "../../../kernel/collections.js";
+import { prepareChaosExperiment } from "../../../study/drill/prepareExperiment.js";
 import type { ScheduledFault } from "../../shareLink.js";
-import { type ExperimentPlayback, simulateExperimentPlayback } from "../experimentPlayback.js";
+import { buildExperiment, type ExperimentPlayback, simulateExperimentPlayback } from "../experimentPlayback.js";
 import { parseScenarioOrThrow, parseScenarioUnvalidated, serializeEditedScenario } from "../parseScenarioText.js";
 import type { ComparedCluster } from "./compare.js";
 
@@ -38,22 +39,29 @@ function describeFault(scenario: string, fault: SharedFault): ScheduledFault {
 
 const TRIALS = 9;
 
-/** Plays the trial with the median time to recover, because any one can be far off. */
-function playMedianTrial(scenario: string, fault: ScheduledFault): ExperimentPlayback {
-  const fields = parseScenarioUnvalidated(scenario);
-  const play = (seed: number, injected: ScheduledFault) =>
-    simulateExperimentPlayback({
-      scenario: serializeEditedScenario({ ...fields, seed }, scenario),
-      faults: [injected],
-    })!;
-  const getSeconds = ({ result }: ExperimentPlayback) => result.faults[0].recoveredAfter ?? Number.MAX_VALUE;
-  const first = play(1, fault);
+/** How long a playback goes on after the recovery. */
+const AFTERMATH_SECONDS = 10 * MINUTE;
+
+/**
+ * Plays the trial with the median time to recover, because any one can be far off. Every heartbeat is an event, so no trial
+ * runs to the end of the fault unless the service waits for that.
+ */
+function playMedianTrial(text: string, fault: ScheduledFault): ExperimentPlayback {
+  const fields = parseScenarioUnvalidated(text);
+  const { scenario, design } = buildExperiment(fields, { scenario: text, faults: [fault] }, FAULT_AT + MINUTE);
+  const runTrial = (seed: number) => {
+    const { solver } = prepareChaosExperiment({ ...scenario, seed: String(seed) }, design, scenario.experiment!);
+    const [{ at, recovered }] = solver.runTrial(0).faults;
+    return { seed, seconds: Math.min(recovered - at, FAULT_SECONDS) };
+  };
+  const first = runTrial(1);
   // Whether a design can recover at all does not depend on the trial.
-  if (getSeconds(first) >= FAULT_SECONDS) return first;
-  // A shorter fault is faster to simulate, and only has to outlast the median.
-  const short = { ...fault, ...(fault.for && { for: `${Math.ceil(10 * MINUTE + 5 * getSeconds(first))}s` }) };
-  const trials = range(TRIALS).map((i) => ({ seed: i + 1, seconds: getSeconds(i === 0 ? first : play(i + 1, short)) }));
-  return play(trials.sort((a, b) => a.seconds - b.seconds)[TRIALS >> 1].seed, fault);
+  const trials = first.seconds < FAULT_SECONDS ? [first, ...range(TRIALS - 1, 2).map(runTrial)] : [first];
+  const { seed, seconds } = trials.sort((a, b) => a.seconds - b.seconds)[trials.length >> 1];
+  return simulateExperimentPlayback(
+    { scenario: serializeEditedScenario({ ...fields, seed }, text), faults: [fault] },
+    fault.for ? Math.ceil(FAULT_AT + seconds + AFTERMATH_SECONDS) : undefined,
+  )!;
 }
 
 /**

@@ -9,17 +9,16 @@ import { describeProblem, type Field, isProblemOf, nameFields } from "../../form
 import { type DownloadKind, downloadAnswer, type Takeaway } from "../../state/takeAway.js";
 import { renderCodeSpans, VERDICT_CLASSES } from "../renderInline.js";
 
-/** A card whose content follows the inputs. While it is behind them, it shows progress and, unless it has an estimate, fades. */
+/** A card whose content follows the inputs. While it is behind them, it shows progress and fades. */
 export const LiveCard = (props: {
   label: string;
   class: string;
   isBusy: boolean;
   isOutdated?: boolean;
-  isEstimate?: boolean;
   children: ComponentChildren;
 }) => (
   <section
-    class={`card live ${props.class}${props.isOutdated ? " outdated" : ""}${props.isEstimate ? " estimate" : ""}`}
+    class={`card live ${props.class}${props.isOutdated ? " outdated" : ""}`}
     aria-label={props.label}
     aria-busy={props.isBusy}
   >

@@ -20,8 +20,6 @@ interface JobProps {
   readonly job: Pick<LiveResult<JobAnswer>, "problems" | "isBusy" | "whenCurrent"> & {
     readonly result: ReadonlySignal<JobAnswer | undefined>;
   };
-  /** Whether the result is a first estimate for the present inputs. */
-  readonly isEstimate?: boolean;
   readonly fields: readonly Field[];
   readonly inputs: ComponentChildren;
   /** What the tab says until its first answer. */
@@ -37,10 +35,10 @@ interface JobProps {
 
 /** Lays out a tab: its inputs, and beside them the conclusion, the chart, the table and the caveats. */
 export function JobLayout(props: JobProps) {
-  const { name, job, isEstimate = false, fields, inputs, waiting, lacks, isReading, actions, above, below } = props;
+  const { name, job, fields, inputs, waiting, lacks, isReading, actions, above, below } = props;
   const answer = lacks ? undefined : job.result.value;
   const problems = job.problems.value;
-  const state = { isBusy: job.isBusy.value || isReading === true, isOutdated: problems.length > 0, isEstimate };
+  const state = { isBusy: job.isBusy.value || isReading === true, isOutdated: problems.length > 0 };
   return (
     <div class="job">
       <LiveCard label="Answer" class="lead" {...state}>
@@ -53,7 +51,6 @@ export function JobLayout(props: JobProps) {
         {answer && (
           <div class="row actions">
             {actions}
-            {isEstimate && <span class="aside estimating">A first estimate, refining…</span>}
             <DownloadButtons takeaway={{ name, getAnswer: () => job.whenCurrent() }} />
           </div>
         )}

@@ -23,9 +23,8 @@ export function CompareTab() {
     <JobLayout
       name="comparison"
       job={shownComparison}
-      isEstimate={shownComparison.isEstimate.value}
       fields={[chooser, ...fields]}
-      waiting="Simulating each design…"
+      waiting="Evaluating each design…"
       inputs={
         <>
           {(isOwn || keptScenarios.value.length > 0) && (

@@ -15,7 +15,7 @@ const TITLES: Readonly<Record<SharedFault, string>> = { server: "A server fails"
 
 /** Plays one fault in all compared designs, on one clock. */
 export function SideBySide({ fault }: { fault: SharedFault }) {
-  const isBusy = failedClusters.isBusy.value || (shownComparison.isBusy.value && !shownComparison.isEstimate.value);
+  const isBusy = failedClusters.isBusy.value || shownComparison.isBusy.value;
   // The last result is of other designs, or of the other fault.
   const clusters = isBusy ? undefined : failedClusters.result.value;
   const heading = useRef<HTMLDivElement>(null);

@@ -1,0 +1,80 @@
+// Which clusters of a comparison are solved, and what a simulation adds to their results.
+
+import { mergeExactAndSimulated } from "../../metrics/solverMetricsResult.js";
+import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
+import type { RunResult } from "../../results/runResult.js";
+import { buildRunResult, type ScenarioWithDesign } from "../evaluateDesign.js";
+import { type Measurement, solveChain } from "../measureDesign.js";
+import { canEpisodesJudgeRto, readEpisodeMetrics } from "../method/episodeMethod.js";
+import { DEFAULT_RUN_OPTIONS, isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
+import { isExactlySolvable } from "../method/solverSelectionMetrics.js";
+import { recallOrSolveEpisodes } from "../recentEpisodes.js";
+import { buildWorkloadTrackers } from "../workload/workloadTrackers.js";
+
+/** The options that ask for a method, or say how to simulate, if they differ from their defaults. */
+const METHOD_OPTIONS = ["method", "replications", "length", "precision", "maxEvents", "effort"] as const;
+
+const leavesMethodOpen = ({ scenario }: ScenarioWithDesign, options: SolverRunOptions): boolean =>
+  METHOD_OPTIONS.every((name) => options[name] === DEFAULT_RUN_OPTIONS[name]) &&
+  Object.keys(options.exact?.phases ?? {}).length === 0 &&
+  scenario.warmup === undefined;
+
+/**
+ * Evaluates a cluster without simulating its years: by its Markov chain if that is small and exact, and otherwise by
+ * failure episodes. Undefined if the user has said how to evaluate it, if episodes do not apply, or if they leave a
+ * target, a price or a figure of its workload open.
+ */
+export function solveCluster(cluster: ScenarioWithDesign, options: SolverRunOptions): RunResult | undefined {
+  const { scenario, design } = cluster;
+  if (!leavesMethodOpen(cluster, options) || isOutOfTime(options)) return undefined;
+  if (scenario.slaCredit || !canEpisodesJudgeRto(scenario)) return undefined;
+  const measurement = measureBySolving(cluster, options);
+  if (!measurement || Object.values(measurement.metrics.work ?? {}).some(({ mean }) => mean === null)) return undefined;
+  const result = buildRunResult(scenario, design, measurement, options);
+  return isConclusive(result, options.precision) ? result : undefined;
+}
+
+function measureBySolving(
+  { scenario, design }: ScenarioWithDesign,
+  options: SolverRunOptions,
+): Measurement | undefined {
+  const solution = recallOrSolveEpisodes(design.model);
+  if ("refusal" in solution) return undefined;
+  const episodes = readEpisodeMetrics(scenario, design.model, solution);
+  const hasChain = solution.isMarkovian && isExactlySolvable(design.model, scenario.seed, options);
+  const means = { ...options.exact, insight: false, onlyMeans: true };
+  // A chain does not follow single outages, so their durations still come from episodes.
+  const metrics = hasChain ? mergeExactAndSimulated(solveChain(scenario, design, means), episodes) : episodes;
+  const why = hasChain ? "the Markov chain is small and needs no approximation" : "failure episodes can solve it";
+  return {
+    metrics: { ...metrics, work: solveWorkloadMetrics(buildWorkloadTrackers(scenario, design), metrics) },
+    choice: { asked: options.method, why, fellBack: false },
+  };
+}
+
+/** Whether a simulation would decide nothing more. It cannot where the availability is already as precise as its own. */
+function isConclusive({ objectives, perService, cost }: RunResult, precision: number): boolean {
+  const { mean, low, high } = perService.unavailability;
+  if (mean === null || cost.total?.mean === null) return false;
+  const isPrecise = high - low <= 2 * precision * mean;
+  return objectives.every(({ name, verdict }) => verdict !== "undecided" || (name === "availability" && isPrecise));
+}
+
+/** Adds to a solved result the figures that only a simulation gives. Its own figures and verdicts stay as they are. */
+export function addSimulatedFigures(solved: RunResult, simulated: RunResult): RunResult {
+  const { replications, simulatedYears } = simulated;
+  return {
+    ...fillNulls(solved, simulated),
+    replications,
+    simulatedYears,
+    figures: { ...simulated.figures, ...fillNulls(solved.figures, simulated.figures) },
+    cost: fillNulls(solved.cost, simulated.cost),
+    notes: [...solved.notes, SIMULATED_FIGURES_NOTE],
+  };
+}
+
+const SIMULATED_FIGURES_NOTE =
+  "What the solution lacks, such as how years vary and the time to the first outage, comes from a simulation beside it.";
+
+const fillNulls = <T extends object>(own: T, other: T): T =>
+  Object.fromEntries(Object.entries(own).map(([key, value]) => [key, value ?? other[key as keyof T] ?? value])) as T;
