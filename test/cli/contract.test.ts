@@ -62,7 +62,9 @@ describe("the command line's contract", () => {
   });
 
   it.concurrent("compare uses common random numbers for all designs and writes a chart", { tags: "deep" }, async () => {
-    const argv = ["compare", "--arch", "active-passive,single", "--chart", "c.svg", "--csv", "c.csv", "--json"];
+    const argv = "compare --arch active-passive,single --method monte-carlo --chart c.svg --csv c.csv --json".split(
+      " ",
+    );
     const { code, stdout, files } = await runHasim(argv);
     const { results, differences } = JSON.parse(stdout);
     expect(code).toBe(0);

@@ -63,6 +63,7 @@ test.each([KNOWN_QUEUES[1]!, ...sampleQueues(selectCount(2, 12), 3)])(
     const results = [
       simulate(alone, {}, quick),
       compare([alone, { ...alone, nodes: queue.nodes + 1 }], {}, plain).results[0]!,
+      compare([alone, { ...alone, nodes: queue.nodes + 1 }]).results[0]!,
       stack(stacked, {}, quick),
       stack(stacked, {}, plain),
     ];

@@ -23,7 +23,7 @@ const open = (link: string) => decodeShareLink(link.slice(link.indexOf("#")));
 
 /** Answers the form in a link, with the example files of its tab. */
 async function answerForm({ compare, decide, buy }: ShareLinkState): Promise<JobAnswer> {
-  if (compare) return answerComparison(compare.form, compare.scenarios, "estimate");
+  if (compare) return answerComparison(compare.form, compare.scenarios, "charts");
   if (decide?.service) return answerService({ form: decide.service, needs: decide.needs });
   const files = decide ? SITE_EXAMPLE_FILES : buy!.inventory ? CLUSTER_EXAMPLE_FILES : [];
   const [tables, names] = [await readTables(files, ["inventory", "quotes"]), nameTables(files)];

@@ -6,7 +6,9 @@ import { runHasim } from "../cli/runCli.js";
 /** Removes what a live answer leaves to the downloads. */
 const omitDetails = (result: unknown) =>
   JSON.parse(
-    JSON.stringify(result, (key, value) => (/^(total95|shortfall95|costOrder)$/.test(key) ? undefined : value)),
+    JSON.stringify(result, (key, value) =>
+      /^(total95|shortfall95|costOrder|failoverTime)$/.test(key) ? undefined : value,
+    ),
   );
 
 const FREQUENT = { mtbf: "20d" };
@@ -27,7 +29,7 @@ it.each([
   { timeout: 600_000 },
   async (designs) => {
     for (const change of CHANGES) {
-      const { source, command } = answerComparison({ ...designs, ...change }, undefined, "live");
+      const { source, command } = answerComparison({ ...designs, ...change }, undefined, "charts");
       const { results, purchases, differences } = JSON.parse((await runHasim([...command, "--json"])).stdout);
       const pick = ({ downtimePerYear, cost, objectives, rto, assessment }) => ({
         downtimePerYear,
@@ -46,19 +48,12 @@ it.each([
 
 it("has the cost of a bad year in a complete answer, after a live one", () => {
   const form = { arch: "single,active-passive", "downtime-cost": "$2000/h", ...FREQUENT };
-  answerComparison(form, undefined, "live");
-  const { cost } = answerComparison(form, undefined, "complete").source.result.results[0];
+  answerComparison(form, undefined, "charts");
+  const { cost } = answerComparison(form, undefined, "all").source.result.results[0];
   expect(cost.total95.mean).toBeGreaterThan(cost.total.mean);
 });
 
-it("estimates each downtime within the interval of the simulation, and does not speak of its method", () => {
-  const form = { arch: "single,n+1,active-passive,active-active", services: "5" };
-  const [estimate, live] = ["estimate", "live"].map((effort) => answerComparison(form, undefined, effort));
-  for (const [i, { downtimePerYear }] of live.source.result.results.entries()) {
-    // The whole width of a 95% interval is about four standard errors.
-    const error = Math.abs(estimate.source.result.results[i].downtimePerYear.mean - downtimePerYear.mean);
-    expect(error).toBeLessThan(downtimePerYear.high - downtimePerYear.low);
-  }
+it("does not speak of episodes for stacks, which they cannot solve", () => {
   const stacks = ["2", "3"].map((nodes) => `stack: {services: {db: {architecture: active-active, nodes: ${nodes}}}}`);
-  expect(JSON.stringify(answerComparison({}, stacks, "estimate").caveats)).not.toContain("episodes");
+  expect(JSON.stringify(answerComparison({}, stacks, "charts").caveats)).not.toContain("episodes");
 });

@@ -158,7 +158,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await expectProblemAtField(page, "Services to run", "many");
     await expectDownloads(page, "n+1");
     await field(page, "Services to run").fill("3");
-    await page.locator(".lead.estimate", { hasText: "3 services" }).waitFor();
+    await page.locator(".lead", { hasText: "3 services" }).waitFor();
     await waitForFinalMetrics(page);
     await unfold(page, "More settings");
     await field(page, "Downtime cost").fill("$2000/h");

@@ -183,7 +183,8 @@ describe("a comparison", () => {
     expect(small.differences[0]!.downtimePerYear.mean).toBe(down[1]! - down[0]!);
     const mixed = compareDesigns(
       [toQuery(threeOfFive), toQuery(servers("active-passive", 2, "100h", LOGNORMAL))],
-      options,
+      // A stated budget asks for a simulation, and leaves its kind open.
+      { ...options, maxEvents: 4_000_000 },
     );
     expect(mixed.results.map(({ method }) => method)).toEqual(["accelerated", "crude"]);
     const { mean, low, high } = mixed.differences[0]!.downtimePerYear;
