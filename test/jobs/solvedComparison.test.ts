@@ -148,6 +148,13 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     expect(listSolvers(await readJson(`${DESIGNS} ${flags}`))).toEqual(["monte-carlo", "monte-carlo"]);
   });
 
+  it("ranks pools whose downtime is too small for episodes to resolve", async () => {
+    const { results, differences } = await readJson("--arch active-active --state stateless --need 2 --nodes 3,4");
+    const { mean, low, high } = results[1].downtimePerYear;
+    expect(high - low).toBeLessThanOrEqual(0.2 * mean);
+    expect(differences[0].downtimePerYear.high).toBeLessThan(0);
+  });
+
   it("does not pass a target that lies within its range", async () => {
     const { results } = await readJson(DESIGNS);
     const target = (100 * (1 - results[0].unavailability.mean * 1.001)).toFixed(8);

@@ -21,8 +21,8 @@ const leavesMethodOpen = ({ scenario }: ScenarioWithDesign, options: SolverRunOp
 
 /**
  * Evaluates a cluster without simulating its years: by its Markov chain if that is small and exact, and otherwise by
- * failure episodes. Undefined if the user has said how to evaluate it, if episodes do not apply, or if they leave a
- * target, a price or a figure of its workload open.
+ * failure episodes. Undefined if the user has said how to evaluate it, if episodes do not apply, or if they leave its
+ * downtime, a target, a price or a figure of its workload open.
  */
 export function solveCluster(cluster: ScenarioWithDesign, options: SolverRunOptions): RunResult | undefined {
   const { scenario, design } = cluster;
@@ -52,12 +52,18 @@ function measureBySolving(
   };
 }
 
+/** Episodes accept any relative error in a downtime of under a second a year. Beyond this one, designs could not be ranked. */
+const MAX_RELATIVE_ERROR = 0.1;
+
 /** Whether a simulation would decide nothing more. It cannot where the availability is already as precise as its own. */
 function isConclusive({ objectives, perService, cost }: RunResult, precision: number): boolean {
   const { mean, low, high } = perService.unavailability;
   if (mean === null || cost.total?.mean === null) return false;
-  const isPrecise = high - low <= 2 * precision * mean;
-  return objectives.every(({ name, verdict }) => verdict !== "undecided" || (name === "availability" && isPrecise));
+  const isWithin = (share: number): boolean => high - low <= 2 * share * mean;
+  return (
+    isWithin(MAX_RELATIVE_ERROR) &&
+    objectives.every(({ name, verdict }) => verdict !== "undecided" || (name === "availability" && isWithin(precision)))
+  );
 }
 
 /** Adds to a solved result the figures that only a simulation gives. Its own figures and verdicts stay as they are. */
