@@ -1,4 +1,11 @@
-import { withRoom } from "../../kernel/portable.js";
+/**
+ * Memory that is never written costs nothing, whereas each shorter array stays until it is collected. So the array grows in
+ * few, large steps.
+ */
+const GROWTH_FACTOR = 16;
+const MIN_LENGTH = 40_000;
+/** From this length on, it only doubles. */
+const LARGE_LENGTH = 1e7;
 
 /** Hands out parts of one reused array, because thousands of small typed arrays are slow to allocate and to collect. */
 export class NumberArena {
@@ -9,8 +16,16 @@ export class NumberArena {
   /** Returns the offset of a part, which may hold old values. */
   take(length: number): number {
     this.used += length;
-    if (this.used > this.numbers.length) this.numbers = withRoom(this.numbers, this.used);
+    if (this.used > this.numbers.length) this.grow();
     return this.used - length;
+  }
+
+  private grow(): void {
+    let length = MIN_LENGTH;
+    while (length < this.used) length *= length < LARGE_LENGTH ? GROWTH_FACTOR : 2;
+    const longer = new Float64Array(length);
+    longer.set(this.numbers);
+    this.numbers = longer;
   }
 
   /** Frees all parts. */
