@@ -9,6 +9,7 @@ import {
   type WorkerJobReply,
 } from "./taskExecutor.js";
 import { TasksAwaitingExecutor } from "./tasksAwaitingExecutor.js";
+import { readWorkClock } from "./workClock.js";
 
 /** A cache of task results by key. */
 export interface TaskResultCache {
@@ -77,7 +78,7 @@ export class TaskDispatcher implements TaskPool {
   }
 
   reportProgress(work: object, share: number | null): void {
-    const now = performance.now();
+    const now = readWorkClock();
     const first = this.progress.get(work) ?? { since: now, share: share ?? 0 };
     this.progress.set(work, first);
     const elapsed = now - first.since;

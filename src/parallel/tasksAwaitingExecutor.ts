@@ -1,4 +1,5 @@
 import type { PureFunctionTask, SubmittedTaskHandle } from "../kernel/tasks/taskPool.js";
+import { readWorkClock } from "./workClock.js";
 
 interface Waiting {
   readonly task: PureFunctionTask;
@@ -17,7 +18,7 @@ export class TasksAwaitingExecutor {
 
   /** The remaining work, assuming that each waiting task takes as long as the current one has so far. */
   get remainingWorkMs(): number {
-    return this.since === undefined ? 0 : (performance.now() - this.since) * this.waiting.size;
+    return this.since === undefined ? 0 : (readWorkClock() - this.since) * this.waiting.size;
   }
 
   submit<Result>(task: PureFunctionTask<Result>): SubmittedTaskHandle<Result> {
@@ -42,7 +43,7 @@ export class TasksAwaitingExecutor {
 
   private run<Result>(task: PureFunctionTask<Result>): Result {
     const outer = this.since;
-    this.since = performance.now();
+    this.since = readWorkClock();
     try {
       return task.run();
     } finally {

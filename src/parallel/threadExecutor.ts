@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
 import { packageRootDir } from "../api/presetCatalog.js";
 import type { ClaimableWorkerJob, ParallelTaskExecutor, WorkerJobReply } from "./taskExecutor.js";
+import { readWorkClock } from "./workClock.js";
 
 /** Delay before the first thread starts, and between later ones, so that a short request starts few or none. */
 const FIRST_THREAD_DELAY_MS = 500;
@@ -52,7 +53,7 @@ export class ThreadExecutor implements ParallelTaskExecutor {
   capacity(remainingWorkMs: number): number {
     const { threads } = this;
     if (threads.length === this.max) return threads.length;
-    const now = performance.now();
+    const now = readWorkClock();
     const isLong = remainingWorkMs >= LONG_WORK_MS;
     this.since ??= now;
     this.from = Math.min(this.from, now + (isLong ? 0 : FIRST_THREAD_DELAY_MS));

@@ -72,9 +72,11 @@ it("a long first task is used to forecast the remaining work", async () => {
   const capacity = vi.fn(() => 0);
   const pool = new TaskDispatcher([{ ...fakeExecutor(() => []), capacity }]);
   const now = vi.spyOn(performance, "now").mockReturnValue(0);
+  const cpu = vi.spyOn(process, "cpuUsage").mockReturnValue({ user: 2e6, system: 0 });
   const first = { ...square(0), run: () => now.mockReturnValue(1000) && pool.lookahead() };
   await withTaskPool(pool, () => yieldTaskResultsInOrder([first, square(2), square(3)]).next());
   now.mockRestore();
+  cpu.mockRestore();
   expect(capacity).toHaveBeenLastCalledWith(2000);
 });
 

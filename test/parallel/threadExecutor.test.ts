@@ -11,6 +11,7 @@ let threads: ThreadExecutor | undefined;
 
 beforeEach(() => {
   vi.spyOn(performance, "now").mockImplementation(() => now);
+  vi.spyOn(process, "cpuUsage").mockImplementation(() => ({ user: 1000 * now, system: 0 }));
   vi.stubEnv("SLURM_CPUS_PER_TASK", "2");
 });
 
@@ -86,4 +87,12 @@ describe.skipIf(countAvailableCores() < 2)("replications", () => {
     const checks = [100, 1200].map((until) => ({ until, made: until }));
     expect(await startsThread(checks, 1000)).toBe(false);
   });
+});
+
+it("starts no thread for short work that a busy machine draws out", () => {
+  threads = new ThreadExecutor(2);
+  vi.mocked(process.cpuUsage).mockReturnValue({ user: 1000 * now, system: 0 });
+  threads.capacity(0);
+  now += 60_000;
+  expect(threads.capacity(0)).toBe(0);
 });
