@@ -40,11 +40,13 @@ export async function buildCli() {
   for (const [file, text] of files) writeAtomically(file, text, file === join(COMMAND) ? 0o755 : 0o644);
   const isStale = (file) => /\.(c?js|cache)$/.test(file) && !files.has(file.replace(/(?<=\.cjs)\..*/, ""));
   for (const file of listFiles("dist/bin").filter(isStale)) rmSync(file, { force: true });
-  // If the warm-up fails, the command still works, but starts more slowly.
-  const { status } = spawnSync(process.execPath, ["--input-type=module", "--eval", WARM_UP_SCRIPT], {
-    stdio: "ignore",
-  });
-  if (status !== 0) process.stderr.write("build/cli.mjs: the warm-up run failed, so the code cache is incomplete\n");
+  // If a warm-up fails, the command still works, but starts more slowly.
+  for (const command of WARM_UP_COMMANDS) {
+    const { status } = spawnSync(process.execPath, ["--input-type=module", "--eval", createWarmUpScript(command)], {
+      stdio: "ignore",
+    });
+    if (status !== 0) process.stderr.write(`build/cli.mjs: "${command}" failed, so the code cache is incomplete\n`);
+  }
 }
 
 /** ASCII source needs no decoding and half the memory. `String.raw` templates are skipped, because escapes would change their value. */
@@ -59,11 +61,17 @@ import { loadBundledModule } from "./compiled.js";
 loadBundledModule(join(import.meta.dirname, "${file}"));
 `;
 
-/** Runs one short simulation and saves V8's code cache. */
-const WARM_UP_SCRIPT = `
+/** Short commands that call most of the code of the usual ones. Each adds to the code cache of those before it. */
+const WARM_UP_COMMANDS = [
+  "run scenarios/five-services-one-spare.yaml --nodes 6 --max-events 50000",
+  "plan --arch active-passive --nodes 2 --rto 4h --rpo 5m --survive site --data-size 1TB",
+];
+
+/** Runs a command, and saves V8's code cache. */
+const createWarmUpScript = (command) => `
   import { saveV8CodeCaches } from "./dist/bin/compiled.js";
   process.on("exit", saveV8CodeCaches);
-  process.argv.push(..."hasim run scenarios/five-services-one-spare.yaml --nodes 6 --max-events 50000 --workers 1".split(" "));
+  process.argv.push(..."hasim ${command} --workers 1".split(" "));
   await import("./${COMMAND}");`;
 
 /**

@@ -50,6 +50,7 @@ import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import {
   attemptAllFileWrites,
   formatCommandOutput,
+  isJsonWanted,
   printStagedAnswer,
   writeFilesAndPrint,
 } from "../../outputs/writeFilesAndPrint.js";
@@ -174,7 +175,7 @@ export async function handler(flags: Flags, tables: CommandTables): Promise<numb
       String(flags.diff),
       `holds a plan for ${isStack ? "a single cluster, but this is a stack" : "a stack, but this is a single cluster"}; save one for this scenario with --save`,
     );
-  const needsAll = RESULT_FLAGS.some((name) => flags[name]) || process.env.HASIM_JSON_FD !== undefined;
+  const needsAll = isJsonWanted(flags) || RESULT_FLAGS.some((name) => flags[name]);
   if (!isStack && !needsAll) return printPlanAnswer(flags, scenario, out);
   const formats: PlanFormats<AnyPlanResult> = isStack ? STACK_FORMATS : CLUSTER_FORMATS;
   const map = visuals.chart?.name === "map" ? "required" : visuals.report ? "ifPossible" : undefined;
@@ -196,8 +197,8 @@ export async function handler(flags: Flags, tables: CommandTables): Promise<numb
   return toExitCode(outcome);
 }
 
-/** The flags whose output needs the whole result, as the JSON for `hasim mcp` does. */
-const RESULT_FLAGS = ["json", "details", "buy", "diff", "save", "chart", "report"];
+/** The flags whose output needs the whole result, as JSON does. */
+const RESULT_FLAGS = ["details", "buy", "diff", "save", "chart", "report"];
 
 /** Prints the default screen of a cluster's plan, and computes nothing else. */
 async function printPlanAnswer(flags: Flags, scenario: PlanRequest, out: string | undefined): Promise<number> {
