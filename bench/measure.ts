@@ -24,16 +24,21 @@ export function timeProcess(program: string, args: readonly string[]): ProcessTi
 }
 
 /**
- * A preloaded module that reports the process's resource usage at exit. Worker threads load it too, and stay silent.
+ * A preloaded module that reports the process's resource usage at exit, and its CPU time when it first printed. Worker threads load
+ * it too, and stay silent.
  */
 const USAGE_REPORTER = `data:text/javascript,import{writeSync}from"node:fs";import{isMainThread}from"node:worker_threads";
-  if(isMainThread)process.on("exit",()=>writeSync(3,JSON.stringify(process.resourceUsage())))`;
+  if(isMainThread){let first;const{write}=process.stdout;
+  process.stdout.write=function(...args){if(!first)first=process.cpuUsage();return write.apply(this,args)};
+  process.on("exit",()=>writeSync(3,JSON.stringify({...process.resourceUsage(),first})))}`;
 
 /** How a process ended and what it used. Its `cpu` seconds are those in user mode. */
 export interface ProcessUsage extends ProcessTimes {
   readonly status: number | null;
   readonly stderr: string;
   readonly systemCpu: number;
+  /** The CPU seconds, in both modes, until it first wrote to stdout. */
+  readonly cpuToFirstOutput: number;
   readonly peakMegabytes: number;
 }
 
@@ -46,8 +51,17 @@ export function measureNodeProcess(args: readonly string[], cwd: string): Proces
     stdio: ["ignore", "ignore", "pipe", "pipe"],
   });
   const wall = (performance.now() - start) / 1000;
-  const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(output[3] || "{}") as NodeJS.ResourceUsage;
-  return { status, stderr, wall, cpu: userCPUTime / 1e6, systemCpu: systemCPUTime / 1e6, peakMegabytes: maxRSS / 1024 };
+  const usage = JSON.parse(output[3] || "{}") as NodeJS.ResourceUsage & { first?: NodeJS.CpuUsage };
+  const { userCPUTime, systemCPUTime, maxRSS, first = { user: userCPUTime, system: systemCPUTime } } = usage;
+  return {
+    status,
+    stderr,
+    wall,
+    cpu: userCPUTime / 1e6,
+    systemCpu: systemCPUTime / 1e6,
+    cpuToFirstOutput: (first.user + first.system) / 1e6,
+    peakMegabytes: maxRSS / 1024,
+  };
 }
 
 /**

@@ -1,7 +1,7 @@
 // Measures how soon the web page, opened from disk, shows its cluster, first failure and metrics.
-// Usage: node bench/page.mjs [OTHER.html] [--rounds 5] [--link] [--moves]
+// Usage: node bench/page.mjs [OTHER.html] [--rounds 5] [--link] [--moves] [--actions]
 // With another page, such as an earlier release's, the two take turns. `--link` opens a link instead of the first example.
-// `--moves` measures instead how soon the answer of each tab follows its inputs.
+// `--moves` measures instead how soon the answer of each tab follows its inputs, and `--actions` the CPU time of two actions.
 import { resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
@@ -18,7 +18,12 @@ const MILESTONES = {
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
-  options: { rounds: { type: "string", default: "5" }, link: { type: "boolean" }, moves: { type: "boolean" } },
+  options: {
+    rounds: { type: "string", default: "5" },
+    link: { type: "boolean" },
+    moves: { type: "boolean" },
+    actions: { type: "boolean" },
+  },
 });
 const files = [fileURLToPath(new URL("../dist/page/hasim.html", import.meta.url)), ...positionals];
 // Every release opens a link of the first version, which for a scenario alone has the same content.
@@ -137,10 +142,11 @@ async function timeMove([name, value]) {
   return { answer: performance.now() - start, frozen };
 }
 
+const readTotal = async () => [...(await readCpuTimes()).values()].reduce((a, b) => a + b, 0);
+
 /** Waits until the page and its workers have nothing left to do. */
 async function waitUntilIdle(page) {
   await page.locator("body:has(.lead):not(:has([aria-busy=true]))").waitFor({ timeout: 300_000 });
-  const readTotal = async () => [...(await readCpuTimes()).values()].reduce((a, b) => a + b, 0);
   for (let [before, now] = [0, await readTotal()]; now - before > 40; [before, now] = [now, await readTotal()])
     await page.waitForTimeout(400);
 }
@@ -169,7 +175,36 @@ async function measureMoves() {
   return rows;
 }
 
-const rows = await (flags.moves ? measureMoves() : measureOpening());
+const ACTIONS = {
+  "decide: the first change of the RTO": ["decide", (page) => page.evaluate(timeMove, ["rto", "3h"])],
+  "compare: fail a server in all": [
+    "compare",
+    (page) => page.getByRole("button", { name: "Fail a server in all" }).click(),
+  ],
+};
+
+/** Measures the CPU time from an action on a page at rest until it rests again. */
+async function measureActions() {
+  const rows = {};
+  for (const [name, [tab, act]] of Object.entries(ACTIONS))
+    for (const [index, file] of files.entries()) {
+      const times = [];
+      for (let round = 0; round < Number(flags.rounds); round++) {
+        const page = await browser.newPage({ reducedMotion: "reduce" });
+        await page.goto(pathToFileURL(resolve(file)).href + (await encodeShareLink({ tab })));
+        await waitUntilIdle(page);
+        const before = await readTotal();
+        await act(page);
+        await waitUntilIdle(page);
+        times.push((await readTotal()) - before);
+        await page.close();
+      }
+      rows[name] = { ...rows[name], [index === 0 ? "this page" : "other page"]: summarize(times, 0) };
+    }
+  return rows;
+}
+
+const rows = await (flags.actions ? measureActions() : flags.moves ? measureMoves() : measureOpening());
 await browser.close();
 console.log("Median (range), in ms");
 console.table(rows);

@@ -3,7 +3,7 @@ import { parse } from "yaml";
 import { simulate } from "../../src/index.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
 import {
-  buildCandidateResult,
+  summarizeCandidate,
   extractCandidateIdentity,
 } from "../../src/planner/advice/explanation/candidateResult.js";
 import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
@@ -37,7 +37,7 @@ export function findRecommendation(text: string): Recommended | null {
   };
   return {
     recommendation,
-    ...buildCandidateResult(space, chosen, chosen, requirements),
+    ...summarizeCandidate(space, chosen, chosen, requirements),
     out: formatRecommendedScenario({ scenario: "x", recommendation })!,
   };
 }

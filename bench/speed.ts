@@ -1,0 +1,90 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { stringify } from "yaml";
+import { RECOVERY_QUESTIONS, sampleQuestions, toScenario } from "../test/planner/properties/ordinaryQuestions.js";
+import { measureNodeProcess, median } from "./measure.js";
+
+/*
+ * `npm run bench:speed` measures the CPU time of default screens as multiples of the main job. Every command runs in a fresh
+ * process, between two runs of the main job.
+ *
+ *   --baseline FILE   the bin/hasim.js of another build, whose main job is the unit. Default: this one
+ *   --count N         the number of ordinary questions, and of recovery questions. Default: 12
+ *   --rounds N        the runs of each named command. Default: 3
+ */
+const { values: flags } = parseArgs({
+  options: {
+    baseline: { type: "string" },
+    count: { type: "string", default: "12" },
+    rounds: { type: "string", default: "3" },
+  },
+});
+
+const MAIN_JOB = "run --arch n+1 --nodes 6";
+const FLEET = "plan --prices cloud --state stateless --demand 8000/s --capacity-per-node 500/s";
+const COMMANDS = [
+  MAIN_JOB,
+  "compare --arch single,backup-and-restore,active-passive,n+1 --services 5",
+  "plan --rto node=1m,site=4h --rpo 5m --survive site --data-size 4TB",
+  "plan --rto 5m --rpo 1m --downtime-cost $8000/h",
+  "plan --environment cloud --max-sites 3 --availability 99.95% --rto 5m --rpo 1m --downtime-cost $12000/h",
+  `${FLEET} --rto 4h`,
+  `${FLEET} --availability 99.99%`,
+  `${FLEET} --rto 5m --max-sites 2`,
+  "drill --arch backup-and-restore --data-size 51TB",
+  "run --arch active-active --nodes 300 --state stateful",
+];
+
+const hasim = resolve(import.meta.dirname, "../../../bin/hasim.js");
+const baseline = resolve(flags.baseline ?? hasim);
+const scratch = mkdtempSync(join(tmpdir(), "hasim-speed-"));
+
+function run(program: string, command: string) {
+  const usage = measureNodeProcess([program, ...command.split(" ")], scratch);
+  if (usage.status !== 0 && usage.status !== 1)
+    throw new Error(`${command} ended with ${usage.status}:\n${usage.stderr}`);
+  return { ...usage, total: usage.cpu + usage.systemCpu };
+}
+
+const units = [run(baseline, MAIN_JOB).total];
+
+function measure(command: string) {
+  const { total, cpuToFirstOutput, peakMegabytes } = run(hasim, command);
+  units.push(run(baseline, MAIN_JOB).total);
+  const unit = (units.at(-2)! + units.at(-1)!) / 2;
+  return { table: cpuToFirstOutput / unit, screen: total / unit, peakMegabytes };
+}
+
+type Measurement = ReturnType<typeof measure>;
+
+function printRow(name: string, measurements: readonly Measurement[], summarize: (values: number[]) => number): void {
+  const read = (key: keyof Measurement) => summarize(measurements.map((one) => one[key]));
+  console.log(
+    `| ${name} | ${read("table").toFixed(1)} | ${read("screen").toFixed(1)} | ${read("peakMegabytes").toFixed(0)} MB |`,
+  );
+}
+
+console.log("| `hasim` | To the table | To the end | Peak memory |\n|---|--:|--:|--:|");
+for (const command of COMMANDS)
+  printRow(
+    `\`${command}\``,
+    Array.from({ length: Number(flags.rounds) }, () => measure(command)),
+    median,
+  );
+
+const count = Number(flags.count);
+const questions = [...sampleQuestions(count, "grid"), ...sampleQuestions(count, "grid", RECOVERY_QUESTIONS)];
+const plans = questions.map((question) => {
+  writeFileSync(join(scratch, "question.yaml"), stringify(toScenario(question)));
+  const measurement = measure("plan question.yaml");
+  console.error(`${measurement.table.toFixed(1)} ${measurement.screen.toFixed(1)} ${JSON.stringify(question)}`);
+  return measurement;
+});
+printRow(`The median of ${plans.length} ordinary and recovery questions`, plans, median);
+printRow("The most that one of them takes", plans, (values) => Math.max(...values));
+console.log(
+  `\nThe unit is ${median(units).toFixed(2)}s (${Math.min(...units).toFixed(2)}s to ${Math.max(...units).toFixed(2)}s).`,
+);
+rmSync(scratch, { recursive: true });

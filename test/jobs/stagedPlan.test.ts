@@ -1,0 +1,84 @@
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { detectTerminalStyle } from "../../src/cli/terminal/terminalStyle.js";
+import { planJob, summarizePlanJob } from "../../src/jobs/plan.js";
+import { ClusterProbe } from "../../src/planner/advice/sensitivity/assumptions/clusterProbe.js";
+import { selectCaveats } from "../../src/report/answer/answer.js";
+import { buildPlanAnswer, formatPlanAnswer, stagePlanAnswer } from "../../src/report/answer/planAnswer.js";
+import { renderStagedAnswer } from "../../src/report/answer/stagedAnswer.js";
+import { answerService, findServiceCaveats, planService } from "../../src/web/engine/jobs/decide.js";
+import { displayAnswer } from "../../src/web/engine/jobs/jobAnswer.js";
+import { SERVICE_FIELDS } from "../../src/web/forms/jobFields.js";
+import { runHasim } from "../cli/runCli.js";
+import { QUESTIONS, RECOVERY_QUESTIONS, sampleQuestions, toScenario } from "../planner/properties/ordinaryQuestions.js";
+import { selectCount } from "../releaseRun.js";
+import { shippedCatalog } from "../scenario/fixtures.js";
+
+afterEach(() => vi.restoreAllMocks());
+
+const toRequest = (scenario: object) => ({
+  text: JSON.stringify(scenario),
+  fileName: "plan.yaml",
+  catalog: shippedCatalog,
+});
+
+function expectSameScreen(scenario: object) {
+  const brief = summarizePlanJob(toRequest(scenario));
+  const parts = [false, true].map((markdown) => [
+    ...renderStagedAnswer(stagePlanAnswer(brief), { ...detectTerminalStyle(), markdown }),
+  ]);
+  const { result, areTargetsMet } = planJob({ kind: "plan", scenario: toRequest(scenario) });
+  for (const [i, markdown] of [false, true].entries())
+    expect(parts[i].join("")).toBe(formatPlanAnswer(result, { ...detectTerminalStyle(), markdown }));
+  expect(brief.areTargetsMet).toBe(areTargetsMet);
+  // A lookup agrees with the result even if this screen has no room for it.
+  expect(brief.lookups.findFirstDecisiveDefault()).toEqual(result.recommendation?.robustness.decisive[0]);
+  expect(brief.lookups.findFirstBreakEven()).toEqual(result.recommendation?.wouldChangeIf[0]);
+  return result;
+}
+
+const PAIR = { architectures: ["single", "active-passive"], maxNodes: 2 };
+
+describe("the screen from a plan's summary is that from its whole result", () => {
+  it("for a small question", () => {
+    expectSameScreen({ needs: { objectives: { rto: "2m" }, constraints: PAIR } });
+  });
+
+  const generated = [QUESTIONS, RECOVERY_QUESTIONS].flatMap((grid) =>
+    sampleQuestions(selectCount(4, 40), "screens", grid),
+  );
+  it.each(generated)("for %j", { tags: "deep" }, (question) => {
+    expectSameScreen(toScenario(question));
+  });
+
+  it("with a row that covers the site, and an assumed size of data", { tags: "deep" }, () => {
+    const { notCovered, recommendation } = expectSameScreen({ needs: { objectives: { rto: "4h", rpo: "1h" } } });
+    expect(notCovered[0].design).toBeDefined();
+    expect(recommendation.disasterRecovery.dataSizeBreakEvens).not.toHaveLength(0);
+  });
+
+  it("with a current setup, a budget and a growing demand", { tags: "deep" }, () => {
+    const services = [{ demand: "900/s", capacityPerNode: "1000/s", growth: "40%" }];
+    const needs = { services, today: "active-active/2", downtimeCost: "$900/min", budget: "$90k/y" };
+    expect(expectSameScreen({ state: "stateless", needs }).recommendation.growing).not.toBeNull();
+  });
+
+  it("on the page", { tags: "deep" }, () => {
+    const question = { form: { rto: "5m", "downtime-cost": "$8000/h" } };
+    const [opening, { caveats }] = [answerService(question), findServiceCaveats(question)];
+    const { source, conclusion, tables, ...whole } = displayAnswer(planService(question), SERVICE_FIELDS);
+    expect(opening).toMatchObject({ conclusion, tables });
+    expect(caveats).toEqual(whole.caveats);
+    expect(caveats).toHaveLength(selectCaveats(buildPlanAnswer(source.result).caveats).length);
+  });
+});
+
+it("prints its table before a later step fails, and then says that the answer is incomplete", async () => {
+  vi.spyOn(ClusterProbe.prototype, "compareCompliance").mockImplementation(() => {
+    throw new Error("a fault");
+  });
+  const { code, stdout, stderr } = await runHasim("plan --arch active-passive --nodes 2 --rto 2m".split(" "));
+  expect(stdout).toMatch(/→ 2-node active-passive/);
+  expect(stdout).not.toContain("--details");
+  expect(stderr).toMatch(/the answer above is incomplete.*internal error: a fault/s);
+  expect(code).toBe(3);
+});
