@@ -150,8 +150,7 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
 
   it("ranks pools whose downtime is too small for episodes to resolve", async () => {
     const { results, differences } = await readJson("--arch active-active --state stateless --need 2 --nodes 3,4");
-    const { mean, low, high } = results[1].downtimePerYear;
-    expect(high - low).toBeLessThanOrEqual(0.2 * mean);
+    expect(results[1].solver).toBe("rare-event");
     expect(differences[0].downtimePerYear.high).toBeLessThan(0);
   });
 

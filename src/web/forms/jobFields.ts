@@ -29,7 +29,7 @@ export const DOWNTIME_COST: Field = {
   ),
 };
 const PLAIN_DOWNTIME_COST: Field = { ...DOWNTIME_COST, stops: [], hint: "such as $2000/h" };
-export const AVAILABILITY: Field = {
+const AVAILABILITY: Field = {
   ...{ name: "availability", label: "Availability target", path: "objectives.availability" },
   hint: "such as 99.95%",
 };
