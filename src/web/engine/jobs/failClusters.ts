@@ -48,20 +48,24 @@ const AFTERMATH_SECONDS = 10 * MINUTE;
  */
 function playMedianTrial(text: string, fault: ScheduledFault): ExperimentPlayback {
   const fields = parseScenarioUnvalidated(text);
+  const play = (seed: number, recoverySeconds: number) =>
+    simulateExperimentPlayback(
+      { scenario: serializeEditedScenario({ ...fields, seed }, text), faults: [fault] },
+      fault.for ? Math.ceil(FAULT_AT + recoverySeconds + AFTERMATH_SECONDS) : undefined,
+    )!;
+  const first = play(1, 0);
+  const firstSeconds = first.result.faults[0].recoveredAfter ?? FAULT_SECONDS;
+  // Whether a design can recover at all does not depend on the trial.
+  if (firstSeconds >= FAULT_SECONDS) return first;
   const { scenario, design } = buildExperiment(fields, { scenario: text, faults: [fault] }, FAULT_AT + MINUTE);
-  const runTrial = (seed: number) => {
+  const others = range(TRIALS - 1, 2).map((seed) => {
     const { solver } = prepareChaosExperiment({ ...scenario, seed: String(seed) }, design, scenario.experiment!);
     const [{ at, recovered }] = solver.runTrial(0).faults;
     return { seed, seconds: Math.min(recovered - at, FAULT_SECONDS) };
-  };
-  const first = runTrial(1);
-  // Whether a design can recover at all does not depend on the trial.
-  const trials = first.seconds < FAULT_SECONDS ? [first, ...range(TRIALS - 1, 2).map(runTrial)] : [first];
-  const { seed, seconds } = trials.sort((a, b) => a.seconds - b.seconds)[trials.length >> 1];
-  return simulateExperimentPlayback(
-    { scenario: serializeEditedScenario({ ...fields, seed }, text), faults: [fault] },
-    fault.for ? Math.ceil(FAULT_AT + seconds + AFTERMATH_SECONDS) : undefined,
-  )!;
+  });
+  const trials = [{ seed: 1, seconds: firstSeconds }, ...others].sort((a, b) => a.seconds - b.seconds);
+  const { seed, seconds } = trials[TRIALS >> 1];
+  return play(seed, seconds);
 }
 
 /**
