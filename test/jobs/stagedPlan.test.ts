@@ -40,7 +40,7 @@ const PAIR = { architectures: ["single", "active-passive"], maxNodes: 2 };
 
 describe("the screen from a plan's summary is that from its whole result", () => {
   it("for a small question", () => {
-    expectSameScreen({ needs: { objectives: { rto: "2m" }, constraints: PAIR } });
+    expectSameScreen({ state: "stateless", needs: { objectives: { rto: { node: "2m" } }, constraints: PAIR } });
   });
 
   const generated = [QUESTIONS, RECOVERY_QUESTIONS].flatMap((grid) =>
@@ -57,8 +57,13 @@ describe("the screen from a plan's summary is that from its whole result", () =>
   });
 
   it("with a current setup, a budget and a growing demand", { tags: "deep" }, () => {
-    const services = [{ demand: "900/s", capacityPerNode: "1000/s", growth: "40%" }];
-    const needs = { services, today: "active-active/2", downtimeCost: "$900/min", budget: "$90k/y" };
+    const services = [{ demand: "300/s", capacityPerNode: "1000/s", growth: "30%" }];
+    const needs = {
+      services,
+      today: { architecture: "active-active", nodes: 2 },
+      downtimeCost: "$900/min",
+      budget: "$40k/y",
+    };
     expect(expectSameScreen({ state: "stateless", needs }).recommendation.growing).not.toBeNull();
   });
 

@@ -2,20 +2,17 @@ import { expect } from "vitest";
 import { parse } from "yaml";
 import { simulate } from "../../src/index.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
-import {
-  summarizeCandidate,
-  extractCandidateIdentity,
-} from "../../src/planner/advice/explanation/candidateResult.js";
+import { extractCandidateIdentity, summarizeCandidate } from "../../src/planner/advice/explanation/candidateResult.js";
 import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
 import { exportCandidateScenario } from "../../src/planner/designs/exportScenario.js";
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
-import type { CandidateResult } from "../../src/results/planResultSchema.js";
+import type { CandidateSummary } from "../../src/results/planSummary.js";
 import type { Estimate, RunResult } from "../../src/results/runResult.js";
 import { SHARED_SITE_PURCHASES } from "../../src/study/siteCosts.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 
 /** What a plan reports of its recommendation, and the scenario that `--out` writes. */
-export interface Recommended extends CandidateResult {
+export interface Recommended extends CandidateSummary {
   readonly out: string;
   /** The keys of the plan's `recommendation` that need no explanation. */
   readonly recommendation?: object;

@@ -1,0 +1,36 @@
+// @module-tag deep
+import { execFile } from "node:child_process";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { expect, it } from "vitest";
+
+const FLEET = "--prices cloud --state stateless --demand 8000/s --capacity-per-node 500/s";
+const COUNTS = ["searches", "scenarios", "passes", "trials", "events"];
+
+/**
+ * The work of each default screen: searches, parsed scenarios, passes of the episode solver, trials of drills and simulated events.
+ * If a change needs more, or saves much, run `npm run bench:speed` and then update the row.
+ */
+const SCREENS: [command: string, counts: number[]][] = [
+  ["run --arch n+1 --nodes 6", [0, 1, 32, 0, 272_000]],
+  ["compare --arch single,backup-and-restore,active-passive,n+1 --services 5", [0, 8, 8, 0, 2400]],
+  ["plan --rto node=1m,site=4h --rpo 5m --survive site --data-size 4TB", [5, 236, 83, 0, 0]],
+  ["plan --rto 5m --rpo 1m --downtime-cost $8000/h", [5, 116, 53, 0, 0]],
+  ["plan --rto 4h --rpo 1h", [122, 320, 193, 0, 0]],
+  ["plan --prices cloud --max-sites 3 --rto 30s --rpo 0s", [25, 65, 32, 12_200, 0]],
+  [
+    "plan --environment cloud --max-sites 3 --availability 99.95% --rto 5m --rpo 1m --downtime-cost $12000/h",
+    [7, 81, 45, 26_300, 0],
+  ],
+  [`plan ${FLEET} --rto 4h`, [51, 126, 12, 0, 2_910_000]],
+];
+
+it.each(SCREENS)("%s does the work that its screen needs", async (command, expected) => {
+  const script = join(import.meta.dirname, "countWork.mjs");
+  const counts = JSON.parse((await promisify(execFile)(process.execPath, [script, ...command.split(" ")])).stdout);
+  for (const [i, name] of COUNTS.entries()) {
+    expect(counts[name], name).toBeLessThanOrEqual(1.15 * expected[i]);
+    // A counted function that has been renamed would give 0.
+    expect(counts[name], name).toBeGreaterThanOrEqual(0.7 * expected[i]);
+  }
+});
