@@ -103,7 +103,8 @@ const listBackendRewardNames = (positions: number): string[] =>
 
 function measure(self: ServedLoadContext, rewards: Float64Array, from: number): void {
   const { cluster, nodes, work } = self;
-  const isHalted = work.halted[0]! > 0 || isElectionRunning(self) || hasTooFewNodes(self);
+  const reachableSlots = countReachableSlots(self);
+  const isHalted = work.halted[0]! > 0 || isElectionRunning(self) || hasTooFewNodes(self, reachableSlots);
   rewards.fill(0, from);
   if (!isHalted) updateWritePace(self);
   if (self.experiment.measuresBackends) measureBackends(self, isHalted, rewards, from + 2);
@@ -111,7 +112,7 @@ function measure(self: ServedLoadContext, rewards: Float64Array, from: number): 
     rewards[SYSTEM_DOWN_REWARD_INDEX] = 1;
     return;
   }
-  if (!servedSlotsMeetDemand(cluster, work, countReachableSlots(self))) rewards[SYSTEM_DOWN_REWARD_INDEX] = 1;
+  if (!servedSlotsMeetDemand(cluster, work, reachableSlots)) rewards[SYSTEM_DOWN_REWARD_INDEX] = 1;
   measureReachedShare(self, rewards, from + 1);
   rewards[from] = Math.min(getServedDemandFraction(cluster, nodes, work), rewards[from + 1]!);
 }
@@ -120,9 +121,9 @@ function measure(self: ServedLoadContext, rewards: Float64Array, from: number): 
  * Returns whether a shared service is down for lack of nodes, so that all its requests fail. Where the number that it needs
  * follows from a load, the simulated requests show how many the remaining nodes still serve.
  */
-function hasTooFewNodes(self: ServedLoadContext): boolean {
+function hasTooFewNodes(self: ServedLoadContext, reachableSlots: number): boolean {
   const { hosting, need, minNeed = 0 } = self.cluster.config;
-  return hosting === "shared" && countReachableSlots(self) < (self.experiment.hasLoad ? minNeed : need);
+  return hosting === "shared" && reachableSlots < (self.experiment.hasLoad ? minNeed : need);
 }
 
 /** Returns the number of served slots that any request reaches. */

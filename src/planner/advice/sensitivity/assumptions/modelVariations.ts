@@ -3,7 +3,6 @@ import { getPreset } from "../../../../input/presets/defaultsTracker.js";
 import { sumBy } from "../../../../kernel/collections.js";
 import { memoize } from "../../../../kernel/memoize.js";
 import { listRtoRpoTargets } from "../../../../objectives/rtoRpoTargets.js";
-import { withoutSiteLoss } from "../../../../objectives/siteLoss/siteLossTargets.js";
 import { getCandidateBeforePractices } from "../../../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../../../designs/planCandidate.js";
 import type { CandidateMetrics } from "../../../evaluation/candidateEvaluator.js";
@@ -78,18 +77,19 @@ export function createModelVariations(
 
   /**
    * Varies the recovery of one cluster. A rival wins if it meets the targets that it missed.
-   * @param isLocal false if only the recovery from a lost site is in question, so that the cluster need not be solved again.
+   * @param solvesAgain false if the cluster's own recovery times are known not to matter.
    */
   const findOverturnByRecovery = (
     cluster: PlanCandidate,
     values: readonly (readonly [PresetHalfRange, number])[],
-    isLocal: boolean,
-    under = decision,
+    solvesAgain: boolean,
   ) => {
     const varied = rebuild(cluster, values);
-    const isSolvedAgain = isLocal && !values.every(([range]) => setsDataAge(range));
-    const changed = isSolvedAgain ? withRecovery(cluster, varied) : { original: cluster, varied };
-    return decision.judge(under, cluster === own ? [changed] : [changed, { original: own }]);
+    const changed =
+      solvesAgain && !values.every(([range]) => setsDataAge(range))
+        ? withRecovery(cluster, varied)
+        : { original: cluster, varied };
+    return decision.judge(decision, cluster === own ? [changed] : [changed, { original: own }]);
   };
   const listRecoveryRanges = (cluster: PlanCandidate, isWorse: boolean) =>
     ranges.filter(
@@ -98,23 +98,19 @@ export function createModelVariations(
         computeRelativeSeverity(range, range.limit) > 1 === isWorse &&
         mayAffectRecovery(range, requirements),
     );
-  const local = {
-    ...decision,
-    requirements: { ...requirements, objectives: withoutSiteLoss(requirements.objectives) },
-  };
   /** If a target holds with all these defaults at their limits, none of them overturns it alone. */
   const listRecoveryVariations = (cluster: PlanCandidate): AssumptionVariation[] => {
     const relevant = listRecoveryRanges(cluster, cluster === own);
     const extreme = relevant.map((range) => [range, range.limit] as const);
     if (relevant.length === 0 || findOverturnByRecovery(cluster, extreme, true) === null) return [];
-    const isLocal =
+    // The recommendation may miss only what takes no solution, such as the RTO for a lost site.
+    const solvesAgain =
       cluster !== own ||
-      !requirements.objectives.lostPlaces?.length ||
-      findOverturnByRecovery(own, extreme, true, local) !== null;
+      decision.judge(decision, [{ ...withRecovery(own, rebuild(own, extreme)), varied: own }]) !== null;
     return relevant.map((range) => ({
       ...describe(range),
       steps: setsDataAge(range) ? CHEAP_STEPS : countSteps(range),
-      findOverturn: (value) => findOverturnByRecovery(cluster, [[range, value]], isLocal),
+      findOverturn: (value) => findOverturnByRecovery(cluster, [[range, value]], solvesAgain),
     }));
   };
 
