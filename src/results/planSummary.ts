@@ -37,7 +37,7 @@ export interface RecommendationSummary
 }
 
 /** What the targets leave out. What would cover it is known only once it has been looked up. */
-export type CoverageGap = Pick<UncoveredDisruption, "class" | "label"> & Partial<UncoveredDisruption>;
+type CoverageGap = Pick<UncoveredDisruption, "class" | "label"> & Partial<UncoveredDisruption>;
 
 /** The decision, and the options that it is between. */
 export interface PlanSummary
