@@ -57,11 +57,12 @@ describe("the screen from a plan's summary is that from its whole result", () =>
   });
 
   it("with a current setup, a budget and a growing demand", { tags: "deep" }, () => {
-    const services = [{ demand: "300/s", capacityPerNode: "1000/s", growth: "30%" }];
+    const services = [{ demand: "700/s", capacityPerNode: "1000/s", growth: "20%" }];
     const needs = {
       services,
-      today: { architecture: "active-active", nodes: 2 },
-      downtimeCost: "$900/min",
+      today: { architecture: "active-active", nodes: 4 },
+      objectives: { availability: "99.9%" },
+      constraints: { architectures: ["active-active"] },
       budget: "$40k/y",
     };
     expect(expectSameScreen({ state: "stateless", needs }).recommendation.growing).not.toBeNull();
