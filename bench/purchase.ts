@@ -74,7 +74,7 @@ const peaks = commands.map(() => 0);
 const [reference, ...plans] = measureInRounds(
   commands.map((command, i) => () => {
     const { status, stderr, cpu, peakMegabytes } = measureNodeProcess([hasim, ...command, "--workers", "1"], folder);
-    if (status !== 0) throw new Error(`hasim ${command.join(" ")} ended with ${status}:\n${stderr}`);
+    if (status !== 0 && status !== 1) throw new Error(`hasim ${command.join(" ")} ended with ${status}:\n${stderr}`);
     peaks[i] = Math.max(peaks[i]!, peakMegabytes);
     return cpu;
   }),

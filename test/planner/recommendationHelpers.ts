@@ -2,17 +2,21 @@ import { expect } from "vitest";
 import { parse } from "yaml";
 import { simulate } from "../../src/index.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
-import { extractCandidateIdentity, summarizeCandidate } from "../../src/planner/advice/explanation/candidateResult.js";
+import {
+  estimateBadYear,
+  extractCandidateIdentity,
+  summarizeCandidate,
+} from "../../src/planner/advice/explanation/candidateResult.js";
 import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
 import { exportCandidateScenario } from "../../src/planner/designs/exportScenario.js";
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
-import type { CandidateSummary } from "../../src/results/planSummary.js";
+import type { CandidateResult } from "../../src/results/planResultSchema.js";
 import type { Estimate, RunResult } from "../../src/results/runResult.js";
 import { SHARED_SITE_PURCHASES } from "../../src/study/siteCosts.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 
 /** What a plan reports of its recommendation, and the scenario that `--out` writes. */
-export interface Recommended extends CandidateSummary {
+export interface Recommended extends CandidateResult {
   readonly out: string;
   /** The keys of the plan's `recommendation` that need no explanation. */
   readonly recommendation?: object;
@@ -35,6 +39,10 @@ export function findRecommendation(text: string): Recommended | null {
   return {
     recommendation,
     ...summarizeCandidate(space, chosen, chosen, requirements),
+    // It takes a simulation, and few tests read it.
+    get badYear() {
+      return estimateBadYear(space, candidate, requirements);
+    },
     out: formatRecommendedScenario({ scenario: "x", recommendation })!,
   };
 }
