@@ -1,59 +1,42 @@
 // A workbook stores 50% as 0.5, and €24,000 as 24000. The unit is in the cell's number format (ECMA-376, part 1, 18.8.30),
 // which the library that reads the cells does not expose.
 import { disambiguateDecimalPoint } from "../../input/units/parseNumber.js";
+import { DAY, HOUR, MINUTE } from "../../input/units/timeConstants.js";
+import { memoize } from "../../kernel/memoize.js";
+import { type NumberFormat, parseFormatCode } from "./formatCodes.js";
+import { guessBuiltInCurrency, type TextSearch } from "./formatCurrencies.js";
+import { listTags, readAttribute } from "./workbookXml.js";
 
-/** What a number format shows besides the digits. */
-export interface NumberFormat {
-  readonly unit: string;
-  /** The power of ten by which the shown number exceeds the stored one. */
-  readonly exponent: number;
-}
-
-const BUILT_IN_PERCENTAGES = ["9", "10"];
-/** Other text in a format, such as "pcs", says nothing about the amount. */
-const KNOWN_UNIT =
-  /^(?:%|(?:US|NZ|[ACR])?[$€£¥₹]|USD|EUR|GBP|CHF|CAD|AUD|JPY|INR|SEK|NOK|DKK|PLN|[KMGTP]i?B|k?W|[MG]Hz|[rq]p[sm])?(?: ?[a-z]*\/[a-z]+)?$/i;
-const ENTITIES: Readonly<Record<string, string>> = { quot: '"', amp: "&", lt: "<", gt: ">", apos: "'" };
-
-const readAttribute = (tag: string, name: string): string | undefined =>
-  new RegExp(`\\s${name}="([^"]*)"`)
-    .exec(tag)?.[1]
-    ?.replace(/&(?:#(x?[\da-f]{1,5})|(\w+));/gi, (all, code, word) =>
-      code ? String.fromCodePoint(Number(`0${code}`) || 32) : (ENTITIES[word] ?? all),
-    );
-
-function parseFormatCode(code: string): NumberFormat | undefined {
-  let literal = "";
-  const pattern = code
-    .split(";")[0]!
-    .replace(/[_*].|"([^"]*)"|\\(.)|\[\$([^\]-]*)[^\]]*\]|([$€£¥₹])|\[[a-z]+\d*\]/gi, (_, ...parts: string[]) => {
-      literal += parts.slice(0, 4).join("");
-      return "";
-    })
-    .replace(/general/i, "0");
-  // Anything else is a date, a fraction or a condition.
-  if (!/^[#0?.,% ]+$/.test(pattern)) return undefined;
-  const unit = `${literal.trim()}${pattern.includes("%") ? "%" : ""}`;
-  // Each comma after the digits divides by a thousand. That changes the unit only if the unit is a size.
-  const thousands = /B$/i.test(unit) ? /,*(?=[% ]*$)/.exec(pattern)![0].length : 0;
-  return unit && KNOWN_UNIT.test(unit)
-    ? { unit, exponent: (pattern.includes("%") ? 2 : 0) - 3 * thousands }
-    : undefined;
+/** Returns a code with the unit of a format that a workbook may use without defining it. */
+function findBuiltInCode(id: number, hasText: TextSearch): string {
+  if ([5, 6, 7, 8, 42, 44].includes(id)) return `${guessBuiltInCurrency(hasText)}0`;
+  if (id === 9 || id === 10) return "0%";
+  return id === 46 ? "[h]:mm:ss" : "0";
 }
 
 /** Lists the format of each cell style in `styles.xml`; undefined where it has no unit. */
-export function readNumberFormats(styles: string): (NumberFormat | undefined)[] {
-  const listTags = (parent: string, tag: string): string[] =>
-    new RegExp(`<(?:\\w+:)?${parent}\\b.*?</(?:\\w+:)?${parent}>`, "s")
-      .exec(styles)?.[0]
-      .match(new RegExp(`<(?:\\w+:)?${tag}\\b[^<>]*>`, "g")) ?? [];
+export function readNumberFormats(styles: string, hasText: TextSearch): (NumberFormat | undefined)[] {
+  const findElement = (name: string): string =>
+    new RegExp(`<(?:\\w+:)?${name}\\b.*?</(?:\\w+:)?${name}>`, "s").exec(styles)?.[0] ?? "";
+  const readId = (tag: string): number => Number(readAttribute(tag, "numFmtId") ?? 0);
   const codes = new Map(
-    listTags("numFmts", "numFmt").map((tag) => [readAttribute(tag, "numFmtId"), readAttribute(tag, "formatCode")]),
+    listTags(findElement("numFmts"), "numFmt").map((tag) => [readId(tag), readAttribute(tag, "formatCode")]),
   );
-  return listTags("cellXfs", "xf").map((tag) => {
-    const id = readAttribute(tag, "numFmtId") ?? "0";
-    return parseFormatCode(codes.get(id) ?? (BUILT_IN_PERCENTAGES.includes(id) ? "0%" : ""));
-  });
+  const parse = memoize((id: number) => parseFormatCode(codes.get(id) ?? findBuiltInCode(id, hasText), hasText));
+  return listTags(findElement("cellXfs"), "xf").map((tag) => parse(readId(tag)));
+}
+
+/** Writes one number and one unit, because "4:00" could be a time of day, or four minutes. */
+function formatElapsedTime(days: number): string {
+  const seconds = Number((days * DAY).toFixed(2));
+  if (seconds % HOUR === 0) return `${seconds / HOUR} h`;
+  return seconds % MINUTE === 0 ? `${seconds / MINUTE} min` : `${seconds} s`;
+}
+
+function formatStoredNumber(stored: number, format: NumberFormat): string {
+  if (format === "elapsedTime") return formatElapsedTime(stored);
+  const shown = Number(Number(`${stored.toFixed(20)}e${format.exponent}`).toPrecision(15));
+  return `${disambiguateDecimalPoint(`${shown}`)} ${format.unit}`;
 }
 
 const CELL = /<((?:\w+:)?)c( [^<>]*)(?<!\/)>(.*?)<\/\1c>/gs;
@@ -66,10 +49,7 @@ export function writeCellsAsShown(xml: string, formats: readonly (NumberFormat |
     const format = formats[Number(/ s="(\d+)"/.exec(attributes)?.[1] ?? 0)];
     let text = type === "e" ? value : undefined;
     if (type === "n" && value === undefined && /<(?:\w+:)?f[ >/]/.test(content)) text = "a formula without a result";
-    else if (type === "n" && value !== undefined && format) {
-      const shown = Number(Number(`${Number(value).toFixed(20)}e${format.exponent}`).toPrecision(15));
-      text = `${disambiguateDecimalPoint(`${shown}`)} ${format.unit}`;
-    }
+    else if (type === "n" && value !== undefined && format) text = formatStoredNumber(Number(value), format);
     if (text === undefined) return cell;
     return `<${prefix}c${attributes.replace(/ [st]="\w*"/g, "")} t="str"><${prefix}v>${text}</${prefix}v></${prefix}c>`;
   });

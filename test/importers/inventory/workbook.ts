@@ -1,49 +1,79 @@
 import { strToU8, zipSync } from "fflate";
 
-/** A number with a format code, an error such as `#REF!`, or a formula that was never calculated. */
-type RichCell = { value: number; format: string } | { error: string } | { formula: string };
+/** The code of a number format, or the id of a built-in one. */
+type Format = string | number;
+/** A number with a format, an error such as `#REF!`, or a formula that was never calculated. */
+type RichCell = { value: number; format: Format } | { error: string } | { formula: string };
 export type Rows = readonly (readonly (string | number | RichCell)[])[];
+
+/** A sheet with merged or hidden parts. */
+interface RichSheet {
+  readonly rows: Rows | string;
+  readonly state?: "hidden" | "veryHidden";
+  /** Ranges such as "A2:A5". */
+  readonly merges?: readonly string[];
+  /** Counted from 1, like `SheetRow.line`. */
+  readonly hiddenLines?: readonly number[];
+  /** Counted from 0, like `Column.index`. */
+  readonly hiddenColumns?: readonly number[];
+}
 
 const escapeXml = (text: string) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 
-function formatCell(cell: Rows[0][0], address: string, formats: string[]): string {
+function formatCell(cell: Rows[0][0], address: string, formats: Format[]): string {
   if (typeof cell === "number") return `<c r="${address}"><v>${cell}</v></c>`;
   if (typeof cell === "string") return `<c r="${address}" t="inlineStr"><is><t>${escapeXml(cell)}</t></is></c>`;
   if ("error" in cell) return `<c r="${address}" t="e"><v>${cell.error}</v></c>`;
   if ("formula" in cell) return `<c r="${address}"><f>${cell.formula}</f></c>`;
-  return `<c r="${address}" s="${formats.push(cell.format)}"><v>${cell.value}</v></c>`;
+  const style = formats.indexOf(cell.format) + 1 || formats.push(cell.format);
+  return `<c r="${address}" s="${style}"><v>${cell.value}</v></c>`;
 }
 
-const formatStyles = (formats: string[]) =>
-  `<styleSheet><numFmts>${formats.map((code, i) => `<numFmt numFmtId="${164 + i}" formatCode="${escapeXml(code)}"/>`).join("")}</numFmts>` +
-  `<cellXfs><xf numFmtId="0"/>${formats.map((_, i) => `<xf numFmtId="${164 + i}"/>`).join("")}</cellXfs></styleSheet>`;
+function formatStyles(formats: Format[]): string {
+  const codes = formats.map((code, i) =>
+    typeof code === "string" ? `<numFmt numFmtId="${164 + i}" formatCode="${escapeXml(code)}"/>` : "",
+  );
+  const styles = formats.map((format, i) => `<xf numFmtId="${typeof format === "string" ? 164 + i : format}"/>`);
+  return `<styleSheet><numFmts>${codes.join("")}</numFmts><cellXfs><xf numFmtId="0"/>${styles.join("")}</cellXfs></styleSheet>`;
+}
 
-const formatRows = (rows: Rows, formats: string[]): string =>
+const formatRows = (rows: Rows, hiddenLines: ReadonlySet<number>, formats: Format[]): string =>
   rows
     .map((cells, i) => {
       const row = cells.map((value, j) => formatCell(value, `${String.fromCharCode(65 + j)}${i + 1}`, formats));
-      return `<row r="${i + 1}">${row.join("")}</row>`;
+      return `<row r="${i + 1}"${hiddenLines.has(i + 1) ? ' hidden="1"' : ""}>${row.join("")}</row>`;
     })
     .join("");
 
+function formatSheet({ rows, merges = [], hiddenLines, hiddenColumns = [] }: RichSheet, formats: Format[]): string {
+  const columns = hiddenColumns.map((i) => `<col min="${i + 1}" max="${i + 1}" hidden="1"/>`).join("");
+  const data = typeof rows === "string" ? rows : formatRows(rows, new Set(hiddenLines), formats);
+  const ranges = merges.map((range) => `<mergeCell ref="${range}"/>`).join("");
+  return `<worksheet>${columns && `<cols>${columns}</cols>`}<sheetData>${data}</sheetData>${ranges && `<mergeCells>${ranges}</mergeCells>`}</worksheet>`;
+}
+
 /** Writes an .xlsx workbook. A sheet is given as rows of up to 26 cells, or as their XML. */
-export function createWorkbook(sheets: Readonly<Record<string, Rows | string>>): Uint8Array {
+export function createWorkbook(
+  sheets: Readonly<Record<string, Rows | string | RichSheet>>,
+  { date1904 = false } = {},
+): Uint8Array {
   const names = Object.keys(sheets);
+  const contents = Object.values(sheets).map(
+    (sheet): RichSheet => (typeof sheet === "object" && "rows" in sheet ? sheet : { rows: sheet }),
+  );
   const schema = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
-  const listed = names.map((name, i) => `<sheet name="${name}" sheetId="${i + 1}" r:id="rId${i}"/>`);
+  const listed = names.map(
+    (name, i) =>
+      `<sheet name="${escapeXml(name)}" state="${contents[i]!.state ?? "visible"}" sheetId="${i + 1}" r:id="rId${i}"/>`,
+  );
   const links = names.map(
     (_, i) => `<Relationship Id="rId${i}" Type="${schema}/worksheet" Target="worksheets/${i}.xml"/>`,
   );
-  const formats: string[] = [];
+  const formats: Format[] = [];
   const parts = {
-    "xl/workbook.xml": `<workbook xmlns:r="${schema}"><sheets>${listed.join("")}</sheets></workbook>`,
+    "xl/workbook.xml": `<workbook xmlns:r="${schema}"><workbookPr date1904="${Number(date1904)}"/><sheets>${listed.join("")}</sheets></workbook>`,
     "xl/_rels/workbook.xml.rels": `<Relationships>${links.join("")}</Relationships>`,
-    ...Object.fromEntries(
-      Object.values(sheets).map((rows, i) => [
-        `xl/worksheets/${i}.xml`,
-        `<worksheet><sheetData>${typeof rows === "string" ? rows : formatRows(rows, formats)}</sheetData></worksheet>`,
-      ]),
-    ),
+    ...Object.fromEntries(contents.map((sheet, i) => [`xl/worksheets/${i}.xml`, formatSheet(sheet, formats)])),
     "xl/styles.xml": formatStyles(formats),
   };
   return zipSync(Object.fromEntries(Object.entries(parts).map(([path, xml]) => [path, strToU8(xml)])));
