@@ -6,9 +6,10 @@ import { QUOTE_COLUMNS } from "../importers/inventory/quoteColumns.js";
 import { readQuotes } from "../importers/inventory/quotes.js";
 import { readInventoryOrLoad, readSheets } from "../importers/inventory/readFiles.js";
 import { RESTORE_COLUMNS } from "../importers/recovery/restoreTable.js";
-import { TIER_COLUMNS } from "../importers/recovery/tierTable.js";
+import { TIER_COLUMNS } from "../importers/recovery/tierEntries.js";
 import { ColumnChoices } from "../importers/tables/columnChoices.js";
 import type { ColumnUse } from "../importers/tables/columns.js";
+import { SheetChoices } from "../importers/tables/sheetChoices.js";
 import type { InputFile, Sheet } from "../importers/tables/sheets.js";
 import { TableReading } from "../importers/tables/tableReading.js";
 import { catchUnparsable, UnparsableFileError } from "../input/configFiles/configFileText.js";
@@ -33,13 +34,20 @@ export interface CapacityFileOptions {
   readonly onlyMachines?: boolean;
   /** The roles of columns, as in `--columns`: "count=Number of VMs,memory=RAM (MB)". */
   readonly columns?: string | undefined;
+  /** The sheets of a workbook to read, as in `--sheet`. Default: the visible ones that hold the table. */
+  readonly sheet?: string | readonly string[] | undefined;
 }
+
+/** How to read any table. */
+export type TableOptions = Pick<CapacityFileOptions, "columns" | "sheet">;
 
 /** Reads the files of one question, whose tables share the roles that the user gives to columns. Its methods throw `InputError`. */
 export class CapacityFileReader {
   private readonly choices: ColumnChoices;
+  private readonly sheets: SheetChoices;
 
-  constructor(columns: string | undefined) {
+  constructor({ columns, sheet = [] }: TableOptions = {}) {
+    this.sheets = new SheetChoices([sheet].flat().map(String));
     const choices = catchUnparsable(() => new ColumnChoices(columns, COLUMN_ROLES));
     this.choices = choices instanceof UnparsableFileError ? rethrowAsInputError(choices) : choices;
   }
@@ -56,11 +64,15 @@ export class CapacityFileReader {
         `${quoteValueForMessage(text)} is not count, counter, /s, /min, /h or /d`,
         "/s",
       );
-    return readInventoryOrLoad(files, { loadUnit, onlyMachines, choices: this.choices }).catch(rethrowAsInputError);
+    return readInventoryOrLoad(files, {
+      loadUnit,
+      onlyMachines,
+      reading: new TableReading(this.choices, this.sheets),
+    }).catch(rethrowAsInputError);
   }
 
   async readQuotes(file: InputFile): Promise<{ quotes: HostQuote[]; reading: TableReading }> {
-    const reading = new TableReading(this.choices);
+    const reading = new TableReading(this.choices, this.sheets);
     return { quotes: await this.readTable(file, readQuotes, reading), reading };
   }
 
@@ -68,16 +80,22 @@ export class CapacityFileReader {
   readTable<Result>(
     file: InputFile,
     read: (file: string, sheets: readonly Sheet[], reading: TableReading) => Result,
-    reading = new TableReading(this.choices),
+    reading = new TableReading(this.choices, this.sheets),
   ): Promise<Result> {
-    return readSheets(file)
+    return readSheets(file, this.sheets.names)
       .then((sheets) => read(file.name, sheets, reading))
       .catch(rethrowAsInputError);
   }
 
-  /** Checks that each column that the user named was in a table, and returns how all columns were read. */
+  /** Lists the sheets that there were to choose from. */
+  listSheets = (): string[] => [...this.sheets.seen];
+
+  /** Checks that each sheet and column that the user named was read, and returns how all columns were read. */
   finish(): readonly ColumnUse[] {
-    const error = catchUnparsable(() => this.choices.checkAllUsed());
+    const error = catchUnparsable(() => {
+      this.sheets.checkAllUsed();
+      this.choices.checkAllUsed();
+    });
     return error ? rethrowAsInputError(error) : this.choices.uses;
   }
 }
@@ -90,7 +108,7 @@ export async function parseCapacityFile(
   files: InputFile | readonly InputFile[],
   options: CapacityFileOptions = {},
 ): Promise<Inventory | LoadHistory | undefined> {
-  const reader = new CapacityFileReader(options.columns);
+  const reader = new CapacityFileReader(options);
   const read = await reader.read([files].flat(), options);
   reader.finish();
   return read;
@@ -100,11 +118,8 @@ export async function parseCapacityFile(
  * Parses a CSV file or a workbook of quotes.
  * @throws InputError
  */
-export async function parseQuotesFile(
-  file: InputFile,
-  options: Pick<CapacityFileOptions, "columns"> = {},
-): Promise<HostQuote[]> {
-  const reader = new CapacityFileReader(options.columns);
+export async function parseQuotesFile(file: InputFile, options: TableOptions = {}): Promise<HostQuote[]> {
+  const reader = new CapacityFileReader(options);
   const { quotes } = await reader.readQuotes(file);
   reader.finish();
   return quotes;

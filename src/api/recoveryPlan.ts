@@ -23,16 +23,16 @@ import {
   validateOptions,
 } from "./argumentValidation.js";
 import { PURCHASE_VALIDATORS } from "./capacityAndTrace.js";
-import type { CapacityFileOptions } from "./capacityInputs.js";
+import type { TableOptions } from "./capacityInputs.js";
 import { CapacityFileReader } from "./capacityInputs.js";
 
 async function parseTableFile<Result>(
   file: InputFile,
-  { columns }: Pick<CapacityFileOptions, "columns">,
+  options: TableOptions,
   read: (file: string, sheets: readonly Sheet[], reading: TableReading) => Result,
 ): Promise<Result> {
   try {
-    const reader = new CapacityFileReader(columns);
+    const reader = new CapacityFileReader(options);
     const result = await reader.readTable(file, read);
     reader.finish();
     return result;
@@ -45,19 +45,15 @@ async function parseTableFile<Result>(
  * Parses a CSV file or a workbook of tiers, for `planSiteRecovery`.
  * @throws ScenarioError
  */
-export const parseTiersFile = (
-  file: InputFile,
-  options: Pick<CapacityFileOptions, "columns"> = {},
-): Promise<TierTable> => parseTableFile(file, options, readTierTable);
+export const parseTiersFile = (file: InputFile, options: TableOptions = {}): Promise<TierTable> =>
+  parseTableFile(file, options, readTierTable);
 
 /**
  * Parses a CSV file or a workbook of timed restores, for `planSiteRecovery`.
  * @throws ScenarioError
  */
-export const parseRestoresFile = (
-  file: InputFile,
-  options: Pick<CapacityFileOptions, "columns"> = {},
-): Promise<MeasuredRestores> => parseTableFile(file, options, readRestoreTable);
+export const parseRestoresFile = (file: InputFile, options: TableOptions = {}): Promise<MeasuredRestores> =>
+  parseTableFile(file, options, readRestoreTable);
 
 const hasKind = (value: unknown, kind: string): boolean => isObject(value) && "kind" in value && value.kind === kind;
 

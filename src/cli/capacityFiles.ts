@@ -24,9 +24,11 @@ export interface CommandTables extends Pick<RecoveryPlanOptions, "tiers" | "rest
 
 export const NO_TABLES: CommandTables = { account: {} };
 
-const readColumnsFlag = ({ columns }: Flags): string => listRepeatedFlagValues(columns).join();
 const createReader = async (flags: Flags): Promise<CapacityFileReader> =>
-  new (await import("../api/capacityInputs.js")).CapacityFileReader(readColumnsFlag(flags));
+  new (await import("../api/capacityInputs.js")).CapacityFileReader({
+    columns: listRepeatedFlagValues(flags.columns).join(),
+    sheet: listRepeatedFlagValues(flags.sheet),
+  });
 
 const readFile = (name: string): InputFile => ({ name, bytes: readInputBytes(name) });
 
@@ -51,7 +53,7 @@ export async function readMachineFiles(paths: readonly string[], flags: Flags): 
   const files = openFiles(paths);
   if (!files) return undefined;
   // With a history of outages, the flag names its columns.
-  const reader = await createReader(flags.history === undefined ? flags : {});
+  const reader = await createReader(flags.history === undefined ? flags : { sheet: flags.sheet });
   const read = await reader.read(files, { onlyMachines: true });
   reader.finish();
   return read?.kind === "inventory" ? read : undefined;
@@ -64,7 +66,7 @@ export async function readMachineFiles(paths: readonly string[], flags: Flags): 
  */
 export async function readCapacityTables(flags: Flags): Promise<CommandTables> {
   const files = openFiles([...listRepeatedFlagValues(flags.scenario), ...listRepeatedFlagValues(flags.files)]);
-  if ((files ?? flags.quotes ?? flags.columns) === undefined) return NO_TABLES;
+  if ((files ?? flags.quotes ?? flags.columns ?? flags.sheet) === undefined) return NO_TABLES;
   const reader = await createReader(flags);
   const read =
     files &&

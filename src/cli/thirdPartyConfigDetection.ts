@@ -85,13 +85,11 @@ export async function importThirdPartyConfigs(flags: Flags, scope: ImportedScena
   const readsItself = listRepeatedFlagValues(flags.files).length > 0 || flags.scenarios !== undefined;
   if (flags.cluster !== undefined && !hasInventory && !readsItself)
     throw createInputError("--cluster", "selects a cluster from an inventory, but none was given; remove the flag");
-  if (
-    flags.columns !== undefined &&
-    !hasInventory &&
-    !readsItself &&
-    (flags.history ?? flags.quotes ?? flags.tiers ?? flags.restores ?? flags.measured) === undefined
-  )
+  const hasTable = hasInventory || readsItself || (flags.quotes ?? flags.tiers ?? flags.restores) !== undefined;
+  if (flags.columns !== undefined && !hasTable && (flags.history ?? flags.measured) === undefined)
     throw createInputError("--columns", "applies to a table, but none was given; remove the flag");
+  if (flags.sheet !== undefined && !hasTable)
+    throw createInputError("--sheet", "applies to a workbook, but none was given; remove the flag");
   if (!readsItself && descriptions.length === 0) rejectFolderFlags(flags);
   if (!readsItself && !hasRepository)
     warnOfUnusedFlags(["--env", "--render"], "it applies to the folder of a repository");

@@ -15,13 +15,14 @@ import {
   describeInventory,
   describeLoadHistory,
   describeQuotes,
+  describeUnusedTargets,
   listInventoryWarnings,
 } from "../report/plan/inventoryText.js";
 import { meetsTargets } from "../results/assessmentSchema.js";
 import type { CapacityPlanResult } from "../results/capacityResultSchema.js";
 import type { InventoryCapacityResult } from "../results/inventoryCapacityResultSchema.js";
 import type { PoolCapacityResult } from "../results/poolCapacityResultSchema.js";
-import { listUncheckedRequirements } from "../results/unusedInputWarnings.js";
+import { listUncheckedRequirements, UNCHECKED_REQUIREMENT_CODE } from "../results/unusedInputWarnings.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { nameOverride } from "../scenario/statedInputs.js";
 import type { JobOutcome } from "./jobOutcome.js";
@@ -115,6 +116,11 @@ function sizePools({ kind, scenario, purchase, account }: PoolRequest): SizeOutc
   return { kind, result: addColumnUses(result, account), document, areTargetsMet: meetsTargets(result.assessment) };
 }
 
+const NO_VMS = {
+  code: UNCHECKED_REQUIREMENT_CODE,
+  text: 'no running VM with CPUs and memory was read. Pass the list of VMs too; if these rows are VMs, write "vm" in a column Type',
+};
+
 function sizeInventory({
   kind,
   inventory,
@@ -133,8 +139,10 @@ function sizeInventory({
   const read = [
     ...describeInventory(inventory, clusters),
     ...(quotes?.length ? [describeQuotes(quotes.length, account?.skippedQuoteRows)] : []),
+    ...describeUnusedTargets(inventory),
   ];
-  const warnings = [...warnOfDoubts(doubts), ...(planned.warnings ?? [])];
+  const hasNoVms = inventory.listedVms && clusters.every(({ workloads }) => workloads.length === 0);
+  const warnings = [...(hasNoVms ? [NO_VMS] : []), ...warnOfDoubts(doubts), ...(planned.warnings ?? [])];
   const result = addColumnUses({ ...planned, read, warnings }, account);
   const isMet = result.assessment ? meetsTargets(result.assessment) : listUncheckedRequirements(result).length === 0;
   const losesStorage = warnings.some(({ code }) => code === STORAGE_LOST_WITH_ZONE);

@@ -4,6 +4,9 @@ import { runResultSchema } from "./runResult.js";
 /** The code of the warning that a stated requirement could not be judged. The result is then inconclusive. */
 export const UNCHECKED_REQUIREMENT_CODE = "requirement-not-checked";
 
+/** The code of the warning that a file may have been misread. */
+export const DOUBTFUL_INPUT_CODE = "check-input";
+
 /** Selects the warnings of a result that make it inconclusive. A result that an earlier release stored may have none. */
 export const listUncheckedRequirements = <Warning extends ScenarioWarning>({
   warnings = [],

@@ -240,6 +240,7 @@ export const withInputSelectionFlags = <T>(yargs: Argv<T>): Argv<T> =>
       stringFlag("Input:", "Use only this service of a stack, or of config files that describe several."),
     )
     .option("cluster", stringFlag("Input:", "Use only this cluster of an inventory."))
+    .option("sheet", stringFlag("Input:", "Read this sheet of a workbook. Repeat it for several."))
     .option(
       "columns",
       stringFlag(

@@ -7,7 +7,7 @@ const FLAGS_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
   percent: "availability minimum max-utilization coverage compliance precision growth host-overhead daily-change",
   file: "csv chart report out save diff sarif junit evidence history quotes measured tiers restores",
   name: `arch platform service cluster history-service slo-name environment prices repair-contract origin fault method draw
-    format to timezone env`,
+    format to timezone env sheet`,
   list: "price-lists distances repair-contracts architectures platforms waive seeds keep-services",
   "name=value": "set columns severities phases",
   "name=values": "vary",

@@ -40,6 +40,7 @@ const REPEATABLE = new Set([
   "files",
   "set",
   "columns",
+  "sheet",
   "threshold",
   "phases",
   "fault",

@@ -3,26 +3,19 @@ import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { omitUndefined, sumBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { Column } from "../tables/columns.js";
+import { settleRivals } from "../tables/rivalColumns.js";
 import type { SheetRow } from "../tables/sheets.js";
 import type { Table } from "../tables/table.js";
 import type { TableReading } from "../tables/tableReading.js";
+import { warnOfImplausibleSizes } from "./implausibleSizes.js";
 import type { InventoryHost } from "./inventoryTypes.js";
 import { type HOST_COLUMNS, HOST_MEMORY, HOST_STORAGE, MAX_CORES } from "./machineColumns.js";
-import type { Placement } from "./machineRows.js";
-import {
-  createSizeOfOneReader,
-  MAX_COUNT,
-  OFF,
-  readPlacement,
-  selectMachineRows,
-  UNAVAILABLE,
-  warnOfUnknownStates,
-  YES,
-} from "./machineRows.js";
+import { createSizeOfOneReader, MAX_COUNT, type MachineRow, readPlacement, selectMachineRows } from "./machineRows.js";
+import { OFF, settleStates, UNAVAILABLE, YES } from "./machineStates.js";
 
 export type HostTable = Table<keyof typeof HOST_COLUMNS>;
 
-export interface HostRow extends Placement {
+export interface HostRow extends MachineRow {
   readonly machine: InventoryHost;
   readonly count: number;
   /** In maintenance or offline. */
@@ -32,14 +25,18 @@ export interface HostRow extends Placement {
   readonly vms: number | undefined;
 }
 
+/** Chooses among the columns for each size of a host. Less capacity is the cautious reading. */
+export function settleHostSizes(table: Table<"cores" | "memory" | "storage" | "gpus">): void {
+  for (const role of ["cores", "gpus"] as const)
+    settleRivals(table, role, "smaller", (column) => (row) => table.readNumber(row, column, MAX_CORES));
+  settleRivals(table, "memory", "smaller", (column) => table.createSizeReader(column, HOST_MEMORY));
+  settleRivals(table, "storage", "smaller", (column) => table.createSizeReader(column, HOST_STORAGE));
+}
+
 /** Reads the rows of a table that are hosts. */
-export function readHostRows(
-  table: HostTable,
-  all: readonly SheetRow[],
-  isVmware: boolean,
-  reading: TableReading,
-): HostRow[] {
+export function readHostRows(table: HostTable, isVmware: boolean, reading: TableReading): HostRow[] {
   const { columns } = table;
+  if (!isVmware) settleHostSizes(table);
   // Beside "Cores per socket", or a number of CPUs that RVTools gives, the cores are not the CPUs.
   const countsSockets = columns.cores ?? columns.coresPerSocket ?? columns.totalCores;
   table.require(
@@ -51,7 +48,7 @@ export function readHostRows(
     table.createSizeReader(column, HOST_MEMORY, isVmware ? "mib" : ""),
   );
   const sizes = { cores: countsSockets ?? columns.cpus, readMemory: createMemoryReader(columns.memory) };
-  const rows = selectMachineRows(table, all, { ...sizes, name: columns.name }, reading);
+  const rows = selectMachineRows(table, table.rows, { ...sizes, name: columns.name }, reading);
   const readCores = createSizeOfOneReader(
     table,
     rows,
@@ -66,7 +63,7 @@ export function readHostRows(
     table.createShareReader(columns.cpuUse),
     table.createShareReader(columns.memoryUse),
   ];
-  if (!isVmware) warnOfUnknownStates(table, rows, columns.state);
+  if (!isVmware) settleStates(table, rows, "smaller");
   const hosts = rows.map((row): HostRow => {
     const read = (role: keyof typeof columns, max = MAX_CORES) => table.readNumber(row, columns[role], max);
     const cpus = countsSockets && columns.cpus?.isNumeric && columns.cpus.key[0] !== "v" ? columns.cpus : undefined;
@@ -83,6 +80,10 @@ export function readHostRows(
     const state = table.readText(row, columns.state);
     return {
       ...readPlacement(table, row, name),
+      table,
+      row,
+      label: name,
+      isNamed: true,
       machine,
       count: table.readCount(row, columns.count, MAX_CORES) ?? 1,
       isIdle: YES.test(table.readText(row, columns.maintenance)) || OFF.test(state) || UNAVAILABLE.test(state),
@@ -92,6 +93,13 @@ export function readHostRows(
   });
   if (sumBy(hosts, ({ count }) => count) > 2 * MAX_COUNT)
     throw table.createError(table.headerRow, columns.count, `adds up to more than ${2 * MAX_COUNT} hosts; correct it`);
+  if (!isVmware)
+    warnOfImplausibleSizes(
+      table,
+      "host",
+      rows,
+      hosts.map(({ machine }) => machine),
+    );
   const unknown = hosts.filter(({ machine }) => machine.cores > 0 && machine.memoryBytes === 0).length;
   if (unknown > 0)
     table.warnings.push(`The file does not state the memory of ${formatCountWithNoun(unknown, "host")}.`);

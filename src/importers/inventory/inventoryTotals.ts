@@ -1,5 +1,5 @@
-import { sumBy } from "../../kernel/collections.js";
-import type { Resources } from "./inventoryTypes.js";
+import { sumBy, unique } from "../../kernel/collections.js";
+import type { Inventory, Resources, VmSource } from "./inventoryTypes.js";
 
 /** Adds up hosts or workloads. An item without a `count` counts once. */
 export function sumResources(items: readonly (Resources & { count?: number })[]): Resources & { count: number } {
@@ -12,3 +12,7 @@ export function sumResources(items: readonly (Resources & { count?: number })[])
     storageBytes: total("storageBytes"),
   };
 }
+
+/** Lists the tables that an inventory's running VMs were read from. */
+export const listVmSources = ({ listedVms = [] }: Pick<Inventory, "listedVms">): VmSource[] =>
+  unique(listedVms.flatMap(({ row }) => row?.table ?? []));

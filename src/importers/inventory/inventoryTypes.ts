@@ -1,4 +1,6 @@
 import type { Money } from "../../input/units/money.js";
+import type { Candidate } from "../tables/assignRoles.js";
+import type { RecoveryTargets, UnreadTargets } from "../tables/targetColumns.js";
 
 /** Amounts of what hosts provide and workloads use. An amount that the file does not state is 0. */
 export interface Resources {
@@ -64,23 +66,35 @@ export interface LeftOutItems {
 }
 
 /** A running VM with the row that lists it, for rules on any column. Its CPU or memory may be unknown, and so 0. */
-export interface ListedVm extends Resources, Pick<InventoryWorkload, "name" | "count"> {
+export interface ListedVm extends Resources, RecoveryTargets, Pick<InventoryWorkload, "name" | "count"> {
   readonly cluster: string;
   /** The full size of its disks, if its table has that beside the space in use. */
   readonly provisionedBytes?: number | undefined;
   /** The text in its column of tiers. */
   readonly tier?: string | undefined;
-  readonly row?: {
-    /** Shared by the rows of one table. */
-    readonly table: {
-      readonly file: string;
-      readonly header: readonly string[];
-      readonly tierHeader?: string | undefined;
-      readonly provisionedHeader?: string | undefined;
-    };
-    readonly line: number;
-    readonly cells: readonly (string | number)[];
-  };
+  readonly row?: ListedRow;
+  /** The further rows that list it, such as one for each disk. */
+  readonly otherRows?: readonly ListedRow[];
+}
+
+export interface ListedRow {
+  readonly table: VmSource;
+  readonly line: number;
+  readonly cells: readonly (string | number)[];
+}
+
+/** What the rows of one table of VMs share. */
+export interface VmSource {
+  readonly file: string;
+  readonly header: readonly string[];
+  readonly delimiter?: string | undefined;
+  readonly tierHeader?: string | undefined;
+  /** The columns that may name tiers, the likeliest first. */
+  readonly tierColumns?: readonly { readonly index: number; readonly match: Candidate["match"] }[];
+  readonly provisionedHeader?: string | undefined;
+  /** The columns that state each VM's own targets. */
+  readonly targetHeaders?: readonly string[];
+  readonly unreadTargets?: readonly UnreadTargets[];
 }
 
 /** The machines that a file lists. */
@@ -97,6 +111,8 @@ export interface Inventory {
   readonly rowWarnings?: readonly string[];
   /** For a table: its running VMs in the order of their rows. One without a space in use has its provisioned space. */
   readonly listedVms?: readonly ListedVm[];
+  /** For a workbook that is no known export: the sheets that were read. */
+  readonly sheets?: readonly string[];
   /** For a table: the rows that are no machines. */
   readonly skippedRows?: { readonly totals: number; readonly remarks: number };
 }

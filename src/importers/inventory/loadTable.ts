@@ -1,5 +1,6 @@
 // Reads a history of load from a table: long, with a row for each server and time, or wide, with a column for each server.
 
+import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { formatNumber } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
@@ -8,13 +9,14 @@ import { groupBy, maxBy, sumBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { type ColumnChoices, formatColumnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
-import { isNumericCell, NO_VALUE, splitWords } from "../tables/columns.js";
+import { hasWord, isNumericCell, NO_VALUE, splitWords } from "../tables/columns.js";
+import { isSummary } from "../tables/sheetChoices.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
 import { Table } from "../tables/table.js";
-import type { UnusedColumnRules } from "../tables/tableReading.js";
-import { TableReading } from "../tables/tableReading.js";
+import type { TableReading } from "../tables/tableReading.js";
 import { hasDate, readTimes } from "../tables/timeColumns.js";
 import { saysTotal } from "../tables/totalRows.js";
+import type { UnusedColumnRules } from "../tables/unusedColumns.js";
 import type { LoadHistory } from "./inventoryTypes.js";
 import { looksLikeCounter, summarizeSeries, toRates } from "./loadSeries.js";
 import type { LoadUnit } from "./loadUnits.js";
@@ -25,7 +27,6 @@ import type { LoadSample } from "./summarizeLoad.js";
 export const LOAD_COLUMNS = { time: "", load: "", series: "" };
 type LoadTable = Table<keyof typeof LOAD_COLUMNS>;
 
-const hasWord = ({ words }: Column, pattern: RegExp): boolean => words.some((word) => pattern.test(word));
 const LOAD_WORD = /^(?:load|values?|rates?|req|reqs|requests?|traffic|throughput|demand)$/;
 const OTHER_METRIC = /^(?:latency|duration|ms|errors?|failed|failures?|cpu|mem|memory|bytes|%|p\d\d+|[45]xx)$/;
 const STATISTIC = /^(?:avg|average|mean|median|min|minimum|max|maximum|peak)$/;
@@ -36,7 +37,6 @@ const SERIES_WORD = /^(?:id|server|host|node|instance|pod|shard|port|code)$/;
 const OUTAGE_WORD = /^(?:duration|down|downtime|outages?|incidents?|minutes)$/;
 const UNUSED_COLUMNS: UnusedColumnRules = {
   harmless: ".*(latency|duration|error|fail|cpu|mem|bytes).* .*% hour|day|week(day)?|month",
-  suggestRole: () => "load",
 };
 
 /** A load, with any prefix and unit that Grafana writes. */
@@ -47,14 +47,40 @@ const isAmount = (cell: string | number | undefined): boolean =>
   isNumericCell(cell) && SUFFIX.test(String(cell).replace(/^-?[\d.,'\s]+(?:e[+-]?\d+)? ?/i, ""));
 
 /**
- * Reads a sheet with a column of times and one or more of load. Returns undefined for any other sheet.
+ * Reads the sheet that has a column of times and one or more of load. Returns undefined if there is none.
  * @throws UnparsableFileError
  */
 export function readLoadTable(
-  sheet: Sheet,
+  sheets: readonly Sheet[],
   unit: LoadUnit | undefined,
-  choices: ColumnChoices,
+  reading: TableReading,
 ): LoadHistory | undefined {
+  const all = sheets.flatMap((sheet) => {
+    const found = catchUnparsable(() => findLoadTable(sheet, reading.choices));
+    return found ? { sheet, found } : [];
+  });
+  if (!all[0]) return undefined;
+  // A summary by day or by month hides the peaks.
+  const selected = reading.sheets.select(all);
+  const { sheet, found } = selected.find((one) => !isSummary(one.sheet)) ?? selected[0]!;
+  if (found instanceof UnparsableFileError) throw found;
+  reading.warnings.push(
+    ...reading.sheets.account(
+      sheets,
+      [sheet],
+      all.map((one) => one.sheet),
+    ),
+  );
+  return readLoad(found, unit, reading);
+}
+
+interface LoadColumns {
+  readonly table: LoadTable;
+  readonly times: readonly Column[];
+  readonly loads: readonly Column[];
+}
+
+function findLoadTable(sheet: Sheet, choices: ColumnChoices): LoadColumns | undefined {
   const isEntry = ({ cells }: SheetRow): boolean =>
     cells.some((cell, i) => hasDate(cell) && cells.some((other, j) => j !== i && isAmount(other)));
   const top = sheet.rows.slice(0, 40).filter(({ cells }) => cells.some((cell) => cell !== ""));
@@ -94,7 +120,7 @@ export function readLoadTable(
         .filter((one) => isLabel(one) && !hasDate(cells[one.index]))
         .map((column) => ({ role: "series", column })),
     );
-  return readLoad(table, times, loads, unit);
+  return { table, times, loads };
 }
 
 /** Chooses the column of load, or those of several servers. */
@@ -155,12 +181,10 @@ function mergeRepeats(table: LoadTable, samples: LoadSample[]): LoadSample[] {
 }
 
 function readLoad(
-  table: LoadTable,
-  times: readonly Column[],
-  loads: readonly Column[],
+  { table, times, loads }: LoadColumns,
   unit: LoadUnit | undefined,
+  reading: TableReading,
 ): LoadHistory {
-  const reading = new TableReading(table.choices);
   const isFooter = ({ cells }: SheetRow) => !/\d/.test(String(cells[times[0]!.index])) && saysTotal(String(cells[0]));
   const rows = table
     .require({})

@@ -1,12 +1,14 @@
 // What the rows of VMs and of hosts have in common.
 
+import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { groupBy, minBy, sum, unique } from "../../kernel/collections.js";
+import { unique } from "../../kernel/collections.js";
 import { formatColumnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
+import { contradicts, sumAmounts, warnOfRivals } from "../tables/rivalColumns.js";
 import type { SheetRow } from "../tables/sheets.js";
 import type { NumberReader, Table } from "../tables/table.js";
+import { addReaders } from "../tables/table.js";
 import type { TableReading } from "../tables/tableReading.js";
 import type { RowAmounts } from "../tables/totalRows.js";
 import { dropTotals } from "../tables/totalRows.js";
@@ -19,28 +21,20 @@ export interface Placement {
   readonly vcenter: string;
 }
 
+/** A machine with the row that lists it. */
+export interface MachineRow extends Placement {
+  readonly table: Table<string>;
+  readonly row: SheetRow;
+  /** What the row is called, or "". */
+  readonly label: string;
+  /** Whether that is the name of one machine, and not of an application or a model. */
+  readonly isNamed: boolean;
+}
+
 type Size = "cores" | "memory" | "storage";
 type MachineTable = Table<"cluster" | "datacenter" | "vcenter" | "count" | Size | `total${Capitalize<Size>}`>;
 
 export const MAX_COUNT = 100_000;
-export const YES = /^(?:true|yes|y|1|x|wahr|ja|vrai)$/i;
-/** Any other state counts as running, which errs toward more hosts. */
-export const OFF =
-  /^(?:(?:power(?:ed)?|shut|turned)?[ _-]?(?:off|down)|stopped|halted|suspended|saved|deallocated|offline|inactive|not running|retired|decommissioned|deleted|terminated|false|no|0|aus)$/i;
-
-export const UNAVAILABLE = /maintenance|wartung|disconnected|not ?(?:responding|ready)|standby|failed/i;
-const RUNNING =
-  /^(?:|(?:power(?:ed)?|turned)?[ _-]?(?:on|up)|running|started|online|connected|ready|active|ok|live|prod(?:uction)?|in (?:use|service)|healthy|green|an|ein|template)$/i;
-
-/** Warns of states that mean neither running nor off. */
-export function warnOfUnknownStates(table: MachineTable, rows: readonly SheetRow[], column: Column | undefined): void {
-  const states = unique(rows.map((row) => table.readText(row, column)));
-  const unknown = states.filter((state) => ![RUNNING, YES, OFF, UNAVAILABLE].some((pattern) => pattern.test(state)));
-  if (unknown[0])
-    table.warnings.push(
-      `${table.describeColumn(column!)} has ${joinWithAnd(unknown.slice(0, 3).map((state) => quoteValueForMessage(state)))}, which counted as running. To leave a row out, write off.`,
-    );
-}
 
 export const readPlacement = (table: MachineTable, row: SheetRow, host: string): Placement => ({
   host,
@@ -67,10 +61,10 @@ export function createSizeOfOneReader(
   if (parts.length > 1) return addReaders(unique(parts.map(({ column }) => column)).map(createReader));
   const total = columns[TOTALS[size]];
   const isChosen = chosen.some(({ role }) => role === TOTALS[size]);
-  const column = isChosen ? total : (columns[size] ?? total);
-  const read = createReader(column);
   const readCount = (row: SheetRow): number => table.readCount(row, columns.count, MAX_COUNT) || 1;
-  if (!(column && /total|sum/.test(column.key)) && !isChosen) return read;
+  const column = isChosen ? total : settleTotal(table, size, readCount, createReader);
+  const read = createReader(column);
+  if (!(column && /total|(?<!con)sum/.test(column.key)) && !isChosen) return read;
   if (chosen.some(({ role }) => role === size) || rows.every((row) => readCount(row) === 1)) return read;
   const isEven = rows.every((row) => (table.readQuantity(row, column, true)?.number ?? 0) % readCount(row) === 0);
   const isClear = isChosen || (column === total && !columns.cores && !columns.memory && (isEven || size !== "cores"));
@@ -85,15 +79,31 @@ export function createSizeOfOneReader(
   };
 }
 
-/** Creates the reader of the sum of several columns, such as one for each disk. */
-const addReaders =
-  (readers: readonly NumberReader[]): NumberReader =>
-  (row) => {
-    const amounts = readers.flatMap((read) => read(row) ?? []);
-    return amounts.length > 0 ? sum(amounts) : undefined;
-  };
+/** Chooses between the size of each machine and a total that contradicts it: the larger counts. */
+function settleTotal(
+  table: MachineTable,
+  size: Size,
+  readCount: (row: SheetRow) => number,
+  createReader: (column: Column) => NumberReader,
+): Column | undefined {
+  const { [size]: each, [TOTALS[size]]: total } = table.columns;
+  if (!each || !total || table.isChosen(size)) return each ?? total;
+  const [sizes, totals] = [table.tryColumn(each, createReader), table.tryColumn(total, createReader)];
+  const counts = table.rows.map((row) => Number(catchUnparsable(() => readCount(row))) || 1);
+  const shares = totals.map((amount, i) =>
+    amount === undefined || sizes[i] === undefined ? undefined : amount / counts[i]!,
+  );
+  if (sumAmounts(sizes) === 0) return total;
+  // The space in use beside the total space is a known pair.
+  if (/used|inuse/.test(each.key) || !contradicts(shares, sizes)) return each;
+  const [used, other] = sumAmounts(shares) > sumAmounts(sizes) ? [total, each] : [each, total];
+  warnOfRivals(table, other === each ? size : TOTALS[size], used, [{ column: other, fits: true }]);
+  delete table.columns[other === each ? size : TOTALS[size]];
+  table.explained.add(other.index);
+  return used;
+}
 
-/** Leaves out the totals among the rows of machines, and warns of rows that repeat another. */
+/** Leaves out the totals among the rows of machines. */
 export function selectMachineRows(
   table: MachineTable,
   rows: readonly SheetRow[],
@@ -111,12 +121,6 @@ export function selectMachineRows(
   if (uncounted)
     table.warnings.push(
       `${table.describeRow(uncounted)} has no number under ${quoteValueForMessage(count.header)}. Such rows count once.`,
-    );
-  const named = kept.filter((row) => table.readText(row, names));
-  const repeats = [...groupBy(named, ({ cells }) => cells.join()).values()].flatMap((same) => same.slice(1));
-  if (repeats[0])
-    table.warnings.push(
-      `${table.describeRow(minBy(repeats, ({ line }) => line))} repeats an earlier row, name included${repeats[1] ? `, as do ${repeats.length - 1} more` : ""}. All were counted; remove any that were pasted twice.`,
     );
   return kept;
 }

@@ -1,31 +1,28 @@
 // Reads the VMs and hosts in the sheets of RVTools, of Live Optics, or of anyone's own making.
 
-import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { ColumnChoices } from "../tables/columnChoices.js";
-import type { Sheet, SheetRow } from "../tables/sheets.js";
+import { findTable } from "../tables/findTable.js";
+import type { Sheet } from "../tables/sheets.js";
 import { checkRowCount } from "../tables/sheets.js";
-import { findTable, Table } from "../tables/table.js";
-import { TableReading } from "../tables/tableReading.js";
+import type { Table } from "../tables/table.js";
+import type { TableReading } from "../tables/tableReading.js";
 import { InventoryBuilder } from "./buildInventory.js";
 import { createClusterFinder } from "./clusterNames.js";
 import type { HostRow } from "./hostRows.js";
 import { readHostRows } from "./hostRows.js";
 import type { Inventory } from "./inventoryTypes.js";
-import { HOST_COLUMNS, UNUSED_MACHINE_COLUMNS, VM_COLUMNS } from "./machineColumns.js";
+import { HOST_COLUMNS, toExportRules, UNUSED_MACHINE_COLUMNS, VM_COLUMNS, type VmTable } from "./machineColumns.js";
 import type { Placement } from "./machineRows.js";
+import { chooseMachineSheets, getSheetName } from "./machineSheets.js";
 import { reconcileWithHosts } from "./reconcileWithHosts.js";
-import type { VmRow, VmTable } from "./vmRows.js";
-import { createUsageReader, readVmRows } from "./vmRows.js";
+import { mergeRepeatedHosts, mergeRepeatedVms } from "./repeatedMachines.js";
+import type { VmRow } from "./vmRows.js";
+import { readVmRows } from "./vmRows.js";
+import { createUsageReader, USAGE_ROLE } from "./vmUsage.js";
 
 const MAX_ROWS = 200_000;
-const HOST_KIND = /^(?:hosts?|nodes?|hypervisors?|esxi?)$/i;
-/** RVTools' sheets besides vInfo and vHost list the same machines again. */
-const DETAIL_SHEET = /(?:^|tab)(?:v(?!Info|Host)|dv)[A-Z]\w*$|Performance$/;
-
-const getSheetName = ({ name, file }: Sheet): string => name ?? file.replace(/^.*[\\/]|\.\w+$/g, "");
-const hasKey = ({ header }: VmTable, pattern: RegExp): boolean => header.some(({ key }) => pattern.test(key));
 
 /**
  * Reads the sheets that list machines. Returns undefined if there is none.
@@ -34,47 +31,37 @@ const hasKey = ({ header }: VmTable, pattern: RegExp): boolean => header.some(({
 export function readMachineTables(
   file: string,
   sheets: readonly Sheet[],
-  choices: ColumnChoices,
+  reading: TableReading,
 ): Inventory | undefined {
-  const isDetail = (sheet: Sheet): boolean => sheets.length > 1 && DETAIL_SHEET.test(getSheetName(sheet));
-  const tables = sheets.flatMap((sheet) => findTable(sheet, VM_COLUMNS, choices) ?? []);
-  const sized = tables.filter((table) => !isDetail(table.sheet) && hasSizes(table));
-  const lists = sized.filter((table) => !isPriceList(table));
-  if (sized[0] && !lists[0])
-    throw sized[0].createError(sized[0].headerRow, undefined, "has prices, so it lists quotes; pass it with --quotes");
-  if (!lists[0]) return undefined;
+  const chosen = chooseMachineSheets(sheets, reading);
+  if (!chosen) return undefined;
+  const { format, lists, details } = chosen;
   for (const { sheet } of lists) checkRowCount(sheet.file, sheet.rows.length, MAX_ROWS);
-  const format = detectFormat(lists);
   const isVmware = format !== "table";
-  const reading = new TableReading(choices);
-  const parts = lists.map((table) => {
-    const rows = groupBy(table.rows, createHostTest(table));
-    const hostTable = new Table(table.sheet, table.headerRow, HOST_COLUMNS, choices);
-    return { table, vmRows: rows.get(false), hostTable, hostRows: rows.get(true) };
-  });
-  const hosts = parts.flatMap(({ hostTable, hostRows }) =>
-    hostRows ? readHostRows(hostTable, hostRows, isVmware, reading) : [],
+  const parts = lists.map(({ table, vmRows, hostRows }) => ({
+    vmTable: vmRows && table.select(vmRows, isVmware ? toExportRules(VM_COLUMNS) : VM_COLUMNS),
+    hostTable: hostRows && table.select(hostRows, isVmware ? toExportRules(HOST_COLUMNS) : HOST_COLUMNS),
+  }));
+  const hosts = mergeRepeatedHosts(
+    parts.flatMap(({ hostTable }) => (hostTable ? readHostRows(hostTable, isVmware, reading) : [])),
+    reading,
   );
-  const details = tables.filter(({ sheet }) => isDetail(sheet));
   const hasClock = hosts.some(({ machine }) => machine.gigahertz);
   const measure = createUsageReader(details, hosts, isVmware);
-  const vms = parts.flatMap(({ table, vmRows }) =>
-    vmRows ? readVmRows(table, vmRows, isVmware, reading, measure, hasClock) : [],
+  const vms = mergeRepeatedVms(
+    parts.flatMap(({ vmTable }) => (vmTable ? readVmRows(vmTable, isVmware, reading, measure, hasClock) : [])),
+    reading,
   );
-  for (const { table, vmRows, hostTable, hostRows } of parts) {
-    const views = flattenAndDropFalsy<Table<string>>(vmRows && table, hostRows && hostTable);
+  for (const { vmTable, hostTable } of parts) {
+    const views = flattenAndDropFalsy<Table<string>>(vmTable, hostTable);
     if (views[0]) reading.account(views, isVmware ? undefined : UNUSED_MACHINE_COLUMNS);
   }
   for (const table of details) reading.account([keepUsageColumns(table)]);
   const found = new InventoryBuilder();
-  const vmSheets = parts.flatMap(({ table, vmRows }) => (vmRows ? getSheetName(table.sheet) : []));
-  if (vmSheets[1]) found.warnings.push(`The VMs of the sheets ${joinWithAnd(vmSheets)} were added up.`);
-  const unread = sheets.filter(
-    (sheet) => sheet.rows[1] && !isDetail(sheet) && !lists.some((one) => one.sheet === sheet),
-  );
-  if (unread[0] && !isVmware)
+  const vmSheets = lists.flatMap(({ sheet, vmRows }) => (vmRows ? sheet : []));
+  if (vmSheets[1] && !vmSheets.every(reading.sheets.has))
     found.warnings.push(
-      `No list of VMs or hosts was found in ${joinWithAnd(unread.map((sheet) => quoteValueForMessage(getSheetName(sheet))))}. If there is one, name its columns with --columns cores=HEADER,memory=HEADER.`,
+      `The VMs of the sheets ${joinWithAnd(vmSheets.map(getSheetName))} were added up.${vmSheets[0]!.file === vmSheets[1].file ? " To read only one, name it with --sheet." : ""}`,
     );
   found.warnings.push(...reading.warnings);
   const findCluster = createClusterFinder([...hosts, ...vms], isVmware);
@@ -83,18 +70,20 @@ export function readMachineTables(
     .filter(({ whyLeftOut, workload }) => (!whyLeftOut || whyLeftOut === "noSize") && workload.count > 0)
     .map((vm) => ({ ...vm.workload, ...vm.listed, cluster: findCluster(vm) }));
   const { rowWarnings, skipped } = reading;
+  const names = isVmware ? [] : lists.flatMap(({ sheet }) => sheet.name ?? []);
   return {
     ...found.build(file, format, isVmware ? { platform: "vsphere" } : {}),
     rowWarnings,
     listedVms,
     skippedRows: skipped,
+    ...(names[0] && { sheets: names }),
   };
 }
 
 /** @throws UnparsableFileError if a sheet lists VMs with their disks, but without the sizes that hosts depend on. */
 export function rejectListOfDisks(sheets: readonly Sheet[], choices: ColumnChoices): void {
   for (const sheet of sheets) {
-    const table = findTable(sheet, { name: VM_COLUMNS.name, storage: `${VM_COLUMNS.storage} ~size` }, choices);
+    const table = findTable(sheet, { name: VM_COLUMNS.name, storage: `${VM_COLUMNS.storage.headers} ~size` }, choices);
     if (table?.columns.storage?.isNumeric)
       throw table.createError(
         table.headerRow,
@@ -136,42 +125,9 @@ function addMachines(
     );
 }
 
-const hasSizes = ({ columns }: VmTable): boolean =>
-  Boolean(columns.cores ?? columns.memory ?? columns.totalCores ?? columns.totalMemory);
-
 /** A sheet of details gives only the use of the VMs that it names. */
 function keepUsageColumns(table: VmTable): VmTable {
   for (const role of Object.keys(table.columns) as (keyof typeof VM_COLUMNS)[])
-    if (!/^(?:name|gigahertz|usedMemory|peak.*|.*Use)$/.test(role)) delete table.columns[role];
+    if (role !== "name" && !USAGE_ROLE.test(role)) delete table.columns[role];
   return table;
-}
-
-const namesVms = (table: VmTable): boolean => hasKey(table, /^(vm(name)?|virtualmachine|v(irtual)?cpus?|template)$/);
-
-const isPriceList = (table: VmTable): boolean =>
-  hasKey(table, /^(unit|list)?(price|preis)/) && !namesVms(table) && !table.columns.cluster && !table.columns.state;
-
-function detectFormat(tables: readonly VmTable[]): Inventory["format"] {
-  const has = (...keys: string[]) =>
-    tables.some(({ header }) => keys.every((wanted) => header.some(({ key }) => key === wanted)));
-  if (tables.some(({ sheet }) => /v(Info|Host)$/.test(getSheetName(sheet)))) return "RVTools";
-  if (tables.some(({ header }) => header.some((column) => /^v(?:InfoVMName|HostName)$/.test(column.header))))
-    return "RVTools";
-  if (has("vm", "powerstate", "cpus", "memory", "host") || has("#cores", "#memory")) return "RVTools";
-  return has("vmname", "virtualcpu", "provisionedmemory") ? "Live Optics" : "table";
-}
-
-/** Creates the test of whether a row is a host. A column of types decides, else the names of sheet and columns. */
-function createHostTest(table: VmTable): (row: SheetRow) => boolean {
-  const { kind, name, host } = table.columns;
-  const isMarked = (row: SheetRow): boolean => HOST_KIND.test(table.readText(row, kind));
-  if (table.rows.some((row) => isMarked(row) || /^vms?$/i.test(table.readText(row, kind)))) return isMarked;
-  const title = getSheetName(table.sheet);
-  if (hasKey(table, /^(vm(name|id)?|virtualmachine|template)$/) || /(?<![a-z])vms?(?![a-z])/i.test(title))
-    return () => false;
-  if (/(?:^|[^a-z]|tabv|^v)(?:host|node|hypervisor)s?(?![a-z])/i.test(title)) return () => true;
-  const namesHosts = host ? !name && host.key !== "hostname" : false;
-  const hasHardware = hasKey(table, /^(#|num)?(cpu)?sockets?$|^#cores$|^numcpucores$|^sn$/) && !(name && host);
-  const listsHosts = !namesVms(table) && (namesHosts || hasHardware);
-  return () => listsHosts;
 }

@@ -1,10 +1,11 @@
+import { type Column, isNumericCell } from "../tables/columns.js";
 import type { Table } from "../tables/table.js";
-import type { UnusedColumnRules } from "../tables/tableReading.js";
+import type { UnusedColumnRules } from "../tables/unusedColumns.js";
 import * as shared from "./machineColumns.js";
 
 const PER_HOST = "(costs?|price|fees?|contract)?((per)?(host|node|server|unit))?";
 const PERIOD = "((per|for)?(\\d*(y|yrs?|years?|mo|months?)|yearly|monthly|annual|pa))?";
-const CURRENCY = "((in)?(k|thousands?|000s?)?(t?eur|usd|eur|gbp|chf|cad|aud|jpy|inr|sek|nok|dkk|pln)?)";
+const CURRENCY = "((in)?(k|thousands?|000s?)?(t?eur|usd|eur|gbp|chf|cad|aud|jpy|inr|sek|nok|dkk|pln|kr)?)";
 const recurring = (name: string): string =>
   `(annual|yearly|monthly|\\d+(y|yr|year))?${name}${PER_HOST}${CURRENCY}${PERIOD}${CURRENCY}%?`;
 
@@ -15,19 +16,26 @@ export const QUOTE_COLUMNS = {
   name: "quote(name)? name (host|server)?model option offer config(uration)? host server instance(type)? sku description vendor",
   vendor: "vendor supplier manufacturer make brand hersteller",
   coresPerSocket: shared.CORES_PER_SOCKET_PATTERNS,
-  cores: shared.TOTAL_CORE_PATTERNS,
+  cores: shared.defineCores(shared.TOTAL_CORE_PATTERNS),
   sockets: shared.SOCKET_PATTERNS,
   cpus: shared.CPU_PATTERNS,
-  memory: shared.MEMORY_PATTERNS,
-  gpus: shared.GPU_PATTERNS,
-  storage: shared.STORAGE_PATTERNS,
+  /** Read only if no column has the cores. */
+  threads: "(#|num|numberof|total)?(v(cpu|core)|thread|logical(cpu|core|processor))s?(count)?",
+  memory: shared.HOST_MEMORY_COLUMN,
+  gpus: shared.defineAmount(shared.GPU_PATTERNS),
+  storage: shared.defineStorage(shared.STORAGE_PATTERNS),
   clock: shared.CLOCK_PATTERNS,
-  price: [
-    priced("(quoted?|offer(ed)?|discounted|net|final|your|our|negotiated)(unit)?(price|preis)|priceafterdiscount"),
-    priced("(unit|purchase|hardware|host)?(price|preis|prix)"),
-    priced("(unit|purchase|hardware)?cost|capex"),
-    `(hourly|monthly)(price|cost|rate|rent)${CURRENCY} (price|cost|rate|rent|usd|eur)${CURRENCY}(per|an?)?(h|hr|hour|mo|month)${CURRENCY}`,
-  ].join(" "),
+  price: {
+    headers: [
+      priced("(quoted?|offer(ed)?|discounted|net|final|your|our|negotiated)(unit)?(price|preis)|priceafterdiscount"),
+      priced("(unit|purchase|hardware|host)?(price|preis|prix)"),
+      priced("(unit|purchase|hardware)?cost|capex"),
+      `(hourly|monthly)(price|cost|rate|rent)${CURRENCY} (price|cost|rate|rent|usd|eur)${CURRENCY}(per|an?)?(h|hr|hour|mo|month)${CURRENCY}`,
+    ].join(" "),
+    ranks: { plain: 0, current: 0 },
+    resembles: ({ key, sample }: Column) =>
+      /price|preis/.test(key) && !/per|support|licen|total|old|previous|last/.test(key) && sample.some(isNumericCell),
+  },
   listPrice: LIST_PRICE,
   discount: "(discount|rabatt)%?",
   /** The price of `count` hosts. */
@@ -44,6 +52,4 @@ export type QuoteTable = Table<keyof typeof QUOTE_COLUMNS>;
 
 export const UNUSED_QUOTE_COLUMNS: UnusedColumnRules = {
   harmless: ".*(warranty|delivery|leadtime|weight|height|units|threads|valid).* u",
-  suggestRole: ({ key }) =>
-    /cpu|core/.test(key) ? "cores" : /mem|ram/.test(key) ? "memory" : /price|preis/.test(key) ? "price" : undefined,
 };

@@ -1,8 +1,11 @@
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import type { Money } from "../../input/units/money.js";
 import { parseMoney } from "../../input/units/money.js";
 import { HOUR, YEAR } from "../../input/units/timeConstants.js";
 import type { Column } from "../tables/columns.js";
-import { NO_VALUE } from "../tables/columns.js";
+import { NO_VALUE, nameColumns } from "../tables/columns.js";
+import { describeUnclearCurrency, findCurrency, findMoneyScale, SHARED_SIGN } from "../tables/moneyHeaders.js";
+import { listRivals } from "../tables/rivalColumns.js";
 import type { SheetRow } from "../tables/sheets.js";
 import { MAX_CORES } from "./machineColumns.js";
 import type { QuoteTable } from "./quoteColumns.js";
@@ -13,18 +16,37 @@ export const MIN_PRICE_PER_CORE = 20;
 export const findPriceColumn = ({ columns }: QuoteTable): Column | undefined =>
   columns.price ?? (columns.count && columns.totalPrice) ?? columns.listPrice;
 
-/** Reads what one host costs: its own price, else its part of the total, else the list price less the discount. */
-export function readPrice(table: QuoteTable, row: SheetRow, money: MoneyReader): { price: Money; rent?: Money } {
+/** Whether a cell has words in place of a price, such as "on request". */
+const isUnpriced = (text: string): boolean => /^\p{L}\D*$/u.test(text) && !NO_VALUE.test(text);
+
+/**
+ * Reads what one host costs: its own price, else its part of the total, else the list price less the discount.
+ * Returns undefined, with a warning, if its only price is words.
+ */
+export function readPrice(
+  table: QuoteTable,
+  row: SheetRow,
+  money: MoneyReader,
+): { price: Money; rent?: Money } | undefined {
   const { price, totalPrice, count, listPrice, discount } = table.columns;
   const first = findPriceColumn(table)!;
-  const column =
-    [price, count && totalPrice, listPrice].find((one) => !NO_VALUE.test(table.readText(row, one))) ?? first;
+  const others = listRivals(table, "price").map((rival) => rival.column);
+  const hasPrice = (at: SheetRow, one: Column | undefined): boolean => /\d|^#\w+!/.test(table.readText(at, one));
+  const column = [price, ...others, count && totalPrice, listPrice].find((one) => hasPrice(row, one)) ?? first;
+  const written = table.readText(row, first);
+  const lacksPrice = `${table.describeRow(row)} has ${written ? quoteValueForMessage(written) : "nothing"} under ${nameColumns([first])}`;
+  if (column === first && isUnpriced(written) && table.rows.some((other) => hasPrice(other, first))) {
+    table.warnings.push(`${lacksPrice}, and was left out.`);
+    return undefined;
+  }
   const rent = money.readRent(row, column);
   const { amount = 0, currency = "" } = rent ?? money.read(row, column) ?? {};
   const reduction = (column === listPrice && table.createShareReader(discount)(row)) || 0;
   const each = (amount * (1 - reduction)) / ((column === totalPrice && table.readCount(row, count, MAX_CORES)) || 1);
   if (!(each > 0)) throw table.createError(row, column, "needs a value above 0; add it, or remove the row");
-  if (column === listPrice && column !== first && !reduction)
+  if (column !== first && (isUnpriced(written) || others.includes(column)))
+    table.warnings.push(`${lacksPrice}, so ${nameColumns([column])} was used.`);
+  else if (column === listPrice && column !== first && !reduction)
     table.warnings.push(`${table.describeRow(row)} has only a list price, which was used.`);
   return rent
     ? { price: { amount: 0, currency }, rent: { amount: each, currency } }
@@ -38,21 +60,25 @@ interface MoneyReader {
   readRent(row: SheetRow, column: Column): Money | undefined;
 }
 
-/** Matches the "k" of "kEUR" or "k€", and its like. */
-const IN_THOUSANDS = /\b(?:k(?= ?[$€£]|usd|eur|gbp|chf|\))|t(?=eur)|thousands?|000s?\b)/i;
 const RENTAL_PERIOD = /(?:\/ ?|\b(?:per|an?) )(?:(h|hr|hour)|mo|month)\b|\b(?:(hourly)|monthly)\b/i;
 
 /** Creates the reader of amounts, which must all be in one currency: that of the first cell or header to name one, or else dollars. */
 export function createMoneyReader(table: QuoteTable): MoneyReader {
-  const findCurrency = (text: string): string | undefined =>
-    [...(text.match(/(?<![a-z])[a-z]{3}(?![a-z])/gi) ?? []), ...(text.match(/(?:US|NZ|[ACR])?[$€£¥₹]/g) ?? [])]
-      .map((name) => parseMoney(`1 ${name}`))
-      .flatMap((parsed) => ("value" in parsed ? parsed.value.currency : []))[0];
   const findStated = (row: SheetRow, column: Column): string | undefined =>
     findCurrency(table.readText(row, table.columns.currency)) ??
-    findCurrency(`${table.readText(row, column)} ${column.header.replace(IN_THOUSANDS, " ")}`);
-  const currency = table.rows.map((row) => findStated(row, findPriceColumn(table)!)).find(Boolean) ?? "USD";
+    findCurrency(`${table.readText(row, column)} ${column.header}`);
+  const prices = [
+    findPriceColumn(table),
+    ...listRivals(table, "price").map(({ column }) => column),
+    table.columns.listPrice,
+  ];
+  const stated = prices.flatMap((column) => (column ? table.rows.map((row) => findStated(row, column)) : []));
+  const currency = stated.find(Boolean) ?? "USD";
   const checkCurrency = (row: SheetRow, column: Column): void => {
+    const text = `${table.readText(row, column)} ${column.header} ${table.readText(row, table.columns.currency)}`;
+    const isClear = SHARED_SIGN.test(text) && /K$|CHF/.test(currency);
+    const unclear = !isClear && describeUnclearCurrency(text);
+    if (unclear) throw table.reject(row, column, unclear);
     if ((findStated(row, column) ?? currency) !== currency)
       throw table.reject(row, column, `is not in ${currency}, as the first price is; convert it`);
   };
@@ -66,29 +92,31 @@ export function createMoneyReader(table: QuoteTable): MoneyReader {
     if (!quantity) return undefined;
     checkCurrency(row, column);
     return {
-      amount: quantity.number * (/^k\b/i.test(quantity.after) ? 1000 : 1) * (isHourly ? YEAR / HOUR : 12),
+      amount:
+        quantity.number *
+        (/^k\b/i.test(quantity.after) ? 1000 : findMoneyScale(column.header)) *
+        (isHourly ? YEAR / HOUR : 12),
       currency,
     };
   };
   const read: MoneyReader["read"] = (row, column, price) => {
     if (/^incl/i.test(table.readText(row, column)) && price) return { amount: 0, currency };
-    const inThousands = IN_THOUSANDS.test(column?.header ?? "");
-    const quantity = table.readQuantity(row, column, !inThousands);
+    const ofHeader = findMoneyScale(column?.header ?? "");
+    const quantity = table.readQuantity(row, column, ofHeader === 1);
     if (!quantity || !column) return undefined;
+    checkCurrency(row, column);
     const [unit = "", period] = quantity.after.split(/\s*(?:\/|\bper\b|\bfor\b)\s*/i);
     const isShare = price && (unit || column.unit) === "%";
-    const written = `${quantity.before}1 ${unit}`;
+    const written = `${quantity.before}1 ${unit}`.replace(SHARED_SIGN, "");
     const scale = [written, `$${written}`]
       .map(parseMoney)
       .flatMap((one) => ("value" in one ? one.value.amount : []))[0];
     const [, count = 1, word] = /(\d+)?\s*(y|mo)/i.exec(period ?? column.key.replace(/annual|yearly/, "")) ?? [];
     if ((!isShare && !scale) || (period !== undefined && !(price && word)))
       throw table.reject(row, column, `is not an amount such as ${price ? "$1200/y" : "$34000 or 34k"}; correct it`);
-    checkCurrency(row, column);
     const years = price ? Number(count) / (word?.toLowerCase() === "mo" ? 12 : 1) : 1;
     return {
-      amount:
-        (quantity.number * (isShare ? price.amount / 100 : scale! > 1 || !inThousands ? scale! : 1000)) / (years || 1),
+      amount: (quantity.number * (isShare ? price.amount / 100 : scale! > 1 ? scale! : ofHeader)) / (years || 1),
       currency,
     };
   };

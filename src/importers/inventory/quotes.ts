@@ -2,12 +2,14 @@ import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { findWattsPerUnit } from "../../input/units/power.js";
 import { omitUndefined, unique } from "../../kernel/collections.js";
+import { formatColumnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
+import { settleRivals } from "../tables/rivalColumns.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
-import { findTable } from "../tables/table.js";
 import type { TableReading } from "../tables/tableReading.js";
 import { isOnlyTotal, saysTotal } from "../tables/totalRows.js";
-import { readClock } from "./hostRows.js";
+import { readClock, settleHostSizes } from "./hostRows.js";
+import { warnOfImplausibleSizes } from "./implausibleSizes.js";
 import type { HostQuote } from "./inventoryTypes.js";
 import * as shared from "./machineColumns.js";
 import type { QuoteTable } from "./quoteColumns.js";
@@ -15,14 +17,15 @@ import { QUOTE_COLUMNS, UNUSED_QUOTE_COLUMNS } from "./quoteColumns.js";
 import { createMoneyReader, findPriceColumn, MIN_PRICE_PER_CORE, readPrice } from "./quotePrices.js";
 
 const MAX_QUOTES = 100;
+/** With simultaneous multithreading, as on most x86 servers. */
+const THREADS_PER_CORE = 2;
 
 /**
- * Reads the host models in the first sheet that has prices.
+ * Reads the host models in the sheet that has prices.
  * @throws UnparsableFileError
  */
 export function readQuotes(file: string, sheets: readonly Sheet[], reading: TableReading): HostQuote[] {
-  const tables = sheets.flatMap((sheet) => findTable(sheet, QUOTE_COLUMNS, reading.choices) ?? []);
-  const table = tables.find(findPriceColumn) ?? tables[0];
+  const table = reading.chooseTable(sheets, QUOTE_COLUMNS, (one) => one.columns.memory && findPriceColumn(one));
   if (!table?.rows[0])
     throw new UnparsableFileError(
       { file },
@@ -30,7 +33,14 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
       "name,cores,memory,price",
     );
   const { columns } = table;
-  const countsSockets = columns.cores ?? columns.coresPerSocket;
+  settleHostSizes(table);
+  settleRivals(table, "price", "larger", (column) => (row) => table.readQuantity(row, column, true)?.number);
+  const hasCores = columns.cores ?? columns.coresPerSocket ?? columns.cpus?.sample.some((cell) => Number(cell) > 4);
+  if (hasCores && columns.threads) {
+    table.explained.add(columns.threads.index);
+    delete columns.threads;
+  }
+  const countsSockets = columns.cores ?? columns.coresPerSocket ?? columns.threads;
   table.require({
     ...(!countsSockets && !columns.cpus && { cores: "Cores" }),
     memory: "Memory (GB)",
@@ -68,7 +78,12 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
   const readStorage = table.createSizeReader(columns.storage, shared.HOST_STORAGE);
   const money = createMoneyReader(table);
   const names = new Set<string>();
-  const quotes = rows.map((row): HostQuote => {
+  const priced = rows.flatMap((row) => {
+    const cost = readPrice(table, row, money);
+    return cost ? { ...cost, row } : [];
+  });
+  if (!priced[0]) throw table.reject(rows[0], findPriceColumn(table)!, "is no price; write one, such as $34000");
+  const quotes = priced.map(({ row, price, rent }): HostQuote => {
     const need = <T>(value: T | undefined, column: Column | undefined): T => {
       if (value) return value;
       throw table.createError(row, column, "needs a value above 0; add it, or remove the row");
@@ -77,10 +92,11 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
     // A column "CPU" may name the processor's model.
     const cpus = countsSockets && /^\d+$/.test(table.readText(row, columns.cpus)) ? columns.cpus : undefined;
     const sockets = table.readCount(row, columns.sockets ?? cpus, 64) || table.readQuantity(row, columns.cores)?.factor;
-    const cores = countsSockets
-      ? (read(columns.cores) ?? (read(columns.coresPerSocket) ?? 0) * need(sockets, columns.sockets ?? countsSockets))
-      : read(columns.cpus);
-    const { price, rent } = readPrice(table, row, money);
+    const cores = columns.threads
+      ? Math.ceil((read(columns.threads) ?? 0) / THREADS_PER_CORE)
+      : countsSockets
+        ? (read(columns.cores) ?? (read(columns.coresPerSocket) ?? 0) * need(sockets, columns.sockets ?? countsSockets))
+        : read(columns.cpus);
     if (!rent && price.amount < MIN_PRICE_PER_CORE * (cores ?? 0))
       table.warnings.push(
         `${table.describeRow(row)} buys a host for only ${formatMoneyAmount(price.amount, price.currency)}. If that is a rent, write it as 420/month or 2.10/h; if thousands, as 30k.`,
@@ -106,13 +122,18 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
       }),
     };
   });
+  if (columns.threads)
+    table.warnings.push(
+      `${table.describeColumn(columns.threads)} counts threads, so ${table.readCount(priced[0].row, columns.threads, shared.MAX_CORES)} were taken as ${quotes[0]!.cores} cores. If each is a whole core, use ${formatColumnChoice("cores", table.identify(columns.threads))}.`,
+    );
+  warnOfImplausibleSizes(
+    table,
+    "host",
+    priced.map(({ row }) => row),
+    quotes,
+  );
   table.units.set(findPriceColumn(table)!.index, quotes[0]!.price.currency);
   reading.account([table], UNUSED_QUOTE_COLUMNS);
-  const other = tables.find((one) => one !== table && findPriceColumn(one) && one.rows[0]);
-  if (other)
-    reading.warnings.push(
-      `${other.describeRow(other.headerRow)} begins more quotes, which were not read. Put all on one sheet.`,
-    );
   const warnings = unique(reading.warnings);
   return warnings[0] ? quotes.with(0, { ...quotes[0]!, warnings }) : quotes;
 }

@@ -8,9 +8,9 @@ import {
 } from "../../input/configFiles/configFileText.js";
 import { decodeLeniently, detectEncoding } from "../../input/configFiles/decodeText.js";
 import { kubernetesImporter } from "../formats/kubernetes/importer.js";
-import type { ColumnChoices } from "../tables/columnChoices.js";
 import type { InputFile, Sheet } from "../tables/sheets.js";
 import { isWorkbook, readCsv, readWorkbook } from "../tables/sheets.js";
+import type { TableReading } from "../tables/tableReading.js";
 import type { Inventory, LoadHistory } from "./inventoryTypes.js";
 import { readKubernetesDump } from "./kubernetesDump.js";
 import { readLoadTable } from "./loadTable.js";
@@ -33,9 +33,12 @@ function decode({ name, bytes }: InputFile): ImportedTextFile {
   );
 }
 
-/** Reads the sheets of a file. Text that is not named like a table and does not parse as one has none. */
-export async function readSheets(file: InputFile): Promise<Sheet[]> {
-  if (isWorkbook(file.bytes)) return readWorkbook(file);
+/**
+ * Reads the sheets of a file. Text that is not named like a table and does not parse as one has none.
+ * @param wanted the sheets to read even from an export whose other sheets are skipped.
+ */
+export async function readSheets(file: InputFile, wanted: readonly string[] = []): Promise<Sheet[]> {
+  if (isWorkbook(file.bytes)) return readWorkbook(file, wanted);
   if (!TABLE_FILE.test(file.name) && !MAYBE_TABLE_FILE.test(file.name)) return [];
   const sheet = catchUnparsable(() => readCsv(decode(file)));
   if (!(sheet instanceof UnparsableFileError)) return [sheet];
@@ -54,9 +57,10 @@ export async function readInventoryOrLoad(
   options: {
     readonly loadUnit?: LoadUnit | undefined;
     readonly onlyMachines?: boolean;
-    readonly choices: ColumnChoices;
+    readonly reading: TableReading;
   },
 ): Promise<Inventory | LoadHistory | undefined> {
+  const { reading } = options;
   const name = files.map((file) => file.name).join(", ");
   const texts = files.filter(({ bytes }) => !isWorkbook(bytes)).map(decode);
   const only = files.length === 1 ? texts[0] : undefined;
@@ -65,16 +69,14 @@ export async function readInventoryOrLoad(
     return options.onlyMachines ? undefined : readKubernetesDump(name, texts);
   if (only && isPrometheusText(only))
     return options.onlyMachines ? undefined : readPrometheusLoad(only, options.loadUnit);
-  const perFile = await Promise.all(files.map(readSheets));
+  const perFile = await Promise.all(files.map((file) => readSheets(file, reading.sheets.names)));
   if (perFile.some((sheets) => sheets.length === 0)) return undefined;
   const sheets = perFile.flat();
-  const inventory = readMachineTables(name, sheets, options.choices);
+  const inventory = readMachineTables(name, sheets, reading);
   if (inventory) return inventory;
-  for (const sheet of options.onlyMachines || files.length > 1 ? [] : sheets) {
-    const history = readLoadTable(sheet, options.loadUnit, options.choices);
-    if (history) return history;
-  }
-  if (files.every((file) => TABLE_FILE.test(file.name))) rejectListOfDisks(sheets, options.choices);
+  const history = !options.onlyMachines && files.length === 1 && readLoadTable(sheets, options.loadUnit, reading);
+  if (history) return history;
+  if (files.every((file) => TABLE_FILE.test(file.name))) rejectListOfDisks(sheets, reading.choices);
   const isOnlyTable =
     texts.length < files.length || (!options.onlyMachines && files.every((file) => TABLE_FILE.test(file.name)));
   if (!isOnlyTable) return undefined;

@@ -9,7 +9,8 @@ import type { HostRow } from "./hostRows.js";
 import { sumResources } from "./inventoryTotals.js";
 import type { InventoryWorkload } from "./inventoryTypes.js";
 import { MAX_COUNT } from "./machineRows.js";
-import type { Usage, VmRow } from "./vmRows.js";
+import type { VmRow } from "./vmRows.js";
+import type { Usage } from "./vmUsage.js";
 
 /** The workloads of a cluster as its hosts show them to be, and the warnings about each difference. */
 export interface ReconciledWorkloads {

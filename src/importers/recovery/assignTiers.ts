@@ -1,42 +1,31 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { listSome } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, listSome } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
-import { memoize } from "../../kernel/memoize.js";
-import type { ListedVm } from "../inventory/inventoryTypes.js";
 import { formatColumnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
-import { NO_VALUE, splitWords } from "../tables/columns.js";
-import { matchesWildcards } from "./tierRules.js";
+import { RuleTester, type TierCandidate } from "./ruleTests.js";
+import { readStatedTiers } from "./statedTiers.js";
 import type { TierTable } from "./tierTable.js";
-import { foldTierName } from "./tierTable.js";
 
-/** A VM or a service as the rules of a table of tiers see it. */
-export type TierCandidate = Pick<ListedVm, "name" | "cluster" | "tier" | "row">;
+type Rule = TierTable["rules"][number];
 
-const fold = (header: string): string => splitWords(header).join("");
+/** Whether a rule is the name of one VM or system. */
+const isName = ({ conditions }: Rule): boolean =>
+  conditions.every(({ column, pattern }) => column === undefined && !/[*?]/.test(pattern));
 
-/** The names of the columns that every inventory has, whatever its header says. */
-const NAME_COLUMN = /^(?:|name|vm|vmname|service)$/;
+/** A tier without rules takes the VM or the system of its own name. */
+const listImpliedRules = ({ tiers, rules }: TierTable): Rule[] =>
+  tiers
+    .filter(({ name }) => !rules.some(({ tier }) => tier === name))
+    .map(({ name, row }) => ({
+      tier: name,
+      row,
+      text: name,
+      conditions: [{ column: undefined, pattern: name.toLowerCase(), isNegated: false }],
+    }));
 
-/** Creates the reader of the column that a condition tests. Returns undefined if no VM has it. */
-function createCellReader(
-  column: string | undefined,
-  headers: readonly (readonly string[])[],
-): ((vm: TierCandidate) => string) | undefined {
-  const key = fold(column ?? "");
-  // RVTools' option -DBColumnNames begins each header with the name of its sheet.
-  // It also calls a column "OS according to the configuration file".
-  const findIndex = memoize((header: readonly string[]) =>
-    header.findIndex((name) =>
-      [key, `vinfo${key}`].some((one) => one === fold(name) || one === fold(name.replace(/ according to .*/, ""))),
-    ),
-  );
-  if (key && headers.some((header) => findIndex(header) >= 0))
-    return ({ row }) => String(row?.cells[findIndex(row.table.header)] ?? "").trim();
-  if (NAME_COLUMN.test(key)) return ({ name }) => name;
-  return key === "cluster" ? ({ cluster }) => cluster : undefined;
-}
+const MAX_NAMED = 3;
 
 /**
  * Finds the tier of each VM: the one in its own column, or else that of the first rule that matches.
@@ -45,60 +34,78 @@ function createCellReader(
  */
 export function assignTiers(
   vms: readonly TierCandidate[],
-  { file, tiers, rules }: TierTable,
+  table: TierTable,
   noun: string,
 ): { readonly assigned: (string | undefined)[]; readonly warnings: string[] } {
-  const headers = unique(vms.flatMap(({ row }) => (row ? [row.table.header] : [])));
-  const tests = rules.map(({ conditions, row, text }) => {
-    const all = conditions.map(({ column, pattern, isNegated }) => {
-      const read = createCellReader(column, headers);
-      if (read) return (vm: TierCandidate) => matchesWildcards(pattern, read(vm).toLowerCase()) !== isNegated;
-      const known = unique(["Name", ...headers.flat()]).filter(Boolean);
-      const closest = findClosestMatch(column!, known);
-      throw new UnparsableFileError(
-        { file },
-        `${row}: ${quoteValueForMessage(text)} tests the column ${quoteValueForMessage(column)}, which the ${noun}s do not have; they have ${listSome(known, 12)}`,
-        closest && text.replace(column!, closest),
-      );
-    });
-    return (vm: TierCandidate) => all.every((test) => test(vm));
-  });
-  const names = new Map(tiers.map(({ name }) => [foldTierName(name), name]));
-  const states = ({ tier = "" }: TierCandidate): boolean => names.has(foldTierName(tier)) || !NO_VALUE.test(tier);
-  const strays = vms.filter((vm) => states(vm) && !names.has(foldTierName(vm.tier!)));
+  const tester = new RuleTester(vms, table.file, noun);
+  const implied = listImpliedRules(table);
+  const last = table.rules.findIndex(({ text }) => text === "*");
+  const rules = table.rules.toSpliced(last < 0 ? table.rules.length : last, 0, ...implied);
+  const tests = rules.map((rule) => tester.createTest(rule));
+  const { stated, warnings } = readStatedTiers(vms, table, tester);
+  const matched = vms.map((vm, i) => (stated[i]!.tier ? undefined : rules[tests.findIndex((test) => test(vm))]));
+  // A table with a row for each system need not know the tiers that the VMs name.
+  const isPerSystem = rules.every(isName) && matched.some(Boolean) && !stated.some(({ tier }) => tier);
+  const strays = isPerSystem
+    ? []
+    : stated.flatMap(({ unknown }, i) => (unknown ? { ...unknown, name: vms[i]!.name } : []));
   if (strays[0]) {
-    const { row, name, tier } = strays[0];
-    const closest = findClosestMatch(tier!, [...names.values()]);
+    const { row, name, header, text } = strays[0];
     const more = strays[1] ? `, and ${strays.length - 1} more rows have unknown tiers too` : "";
+    const fix = table.rules[0]
+      ? `, add that tier, or use ${formatColumnChoice(IGNORED_ROLE, header)}`
+      : ", or add that tier";
     throw new UnparsableFileError(
-      { file: row!.table.file },
-      `row ${row!.line}: ${quoteValueForMessage(name)} is in the tier ${quoteValueForMessage(tier)}, which ${file} does not have${more}; correct it, add that tier, or use ${formatColumnChoice(IGNORED_ROLE, row!.table.tierHeader!)}`,
-      closest,
+      { file: row.table.file },
+      `row ${row.line}: ${quoteValueForMessage(name)} is in the tier ${quoteValueForMessage(text)}, which ${table.file} does not have${more}; correct it${fix}`,
+      findClosestMatch(
+        text,
+        table.tiers.map((tier) => tier.name),
+      ),
     );
   }
-  const used = new Set<number>();
-  const assigned = vms.map((vm) => {
-    if (states(vm)) return names.get(foldTierName(vm.tier!));
-    const rule = tests.findIndex((test) => test(vm));
-    used.add(rule);
-    return rules[rule]?.tier;
-  });
-  const filled = new Set(assigned);
-  const idle = rules.flatMap((rule, i) => {
-    const taken = used.has(i) ? undefined : vms.findIndex(tests[i]!);
+  const assigned = stated.map(({ tier }, i) => tier ?? matched[i]?.tier);
+  const [used, filled] = [new Set(matched), new Set(assigned)];
+  const areAllStated = stated.every(({ tier }) => tier);
+
+  const findProblem = (rule: Rule, i: number): string | false => {
+    if (implied.includes(rule)) return !filled.has(rule.tier) && `no ${noun} is in the tier ${rule.tier}`;
+    const quoted = quoteValueForMessage(rule.text);
+    const folder = rule.conditions.find(({ pattern, isNegated }) => /.[\\/]\*$/.test(pattern) && !isNegated);
+    if (folder) {
+      const conditions = rule.conditions.map((one) =>
+        one === folder ? { ...one, pattern: one.pattern.slice(0, -2) } : one,
+      );
+      const isInFolder = tester.createTest({ ...rule, conditions });
+      const isLater = (other: Rule | undefined) => !other || (rules.indexOf(other) > i && other.text.includes("*"));
+      const missed = vms.find(
+        (vm, j) => !stated[j]!.tier && assigned[j] !== rule.tier && isInFolder(vm) && isLater(matched[j]),
+      );
+      if (missed)
+        return `${quoted} does not match ${quoteValueForMessage(missed.name)}, which is directly in that folder. To include it, add the rule ${quoteValueForMessage(rule.text.replace(/[\\/]\*(?=["'\s&]|$)/, ""))}`;
+    }
+    if (used.has(rule)) return false;
+    const taken = vms.findIndex(tests[i]!);
+    if (taken < 0)
+      // Beside a full column of tiers, the names of systems only describe a tier.
+      return (
+        !(areAllStated && isName(rule) && filled.has(rule.tier)) &&
+        `${quoted} matches no ${noun}${/[*?<>]/.test(rule.text) ? "" : ". To match a part of a name, add *"}`
+      );
     // A rule for the rest may well have nothing left.
-    if (
-      taken === undefined ||
-      (taken >= 0 && (assigned[taken] === rule.tier || (rule.text === "*" && filled.has(rule.tier))))
-    )
-      return [];
-    const problem =
-      taken < 0
-        ? `matches no ${noun}${/[*?]/.test(rule.text) ? "" : ". To match a part of a name, add *"}`
-        : `matches only ${noun}s that are already in a tier, such as ${quoteValueForMessage(vms[taken]!.name)} in ${assigned[taken]}. The first rule that matches decides`;
-    return `${rule.row}: ${quoteValueForMessage(rule.text)} ${problem}.`;
-  });
-  const empty = tiers.filter(({ name }) => !filled.has(name) && !rules.some(({ tier }) => tier === name));
-  const warnings = [...idle, ...empty.map(({ row, name }) => `${row}: no ${noun} is in the tier ${name}.`)];
-  return { assigned, warnings };
+    if (assigned[taken] === rule.tier || (rule.text === "*" && filled.has(rule.tier))) return false;
+    return `${quoted} matches only ${noun}s that are already in a tier, such as ${quoteValueForMessage(vms[taken]!.name)} in ${assigned[taken]}. The first rule that matches decides`;
+  };
+
+  const problems = rules.map((rule, i) => ({ rule, problem: findProblem(rule, i) })).filter(({ problem }) => problem);
+  const further = problems.slice(MAX_NAMED).map(({ rule }) => quoteValueForMessage(rule.text));
+  return {
+    assigned,
+    warnings: flattenAndDropFalsy(
+      warnings,
+      unique(tester.warnings),
+      problems.slice(0, MAX_NAMED).map(({ rule, problem }) => `${rule.row}: ${problem}.`),
+      further[0] && `Check ${listSome(further, 4 * MAX_NAMED)} likewise.`,
+    ),
+  };
 }

@@ -1,12 +1,16 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { formatDataSize } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { maxBy, minBy, sumBy } from "../../kernel/collections.js";
+import { type Column, holdsSizes, nameColumns } from "../tables/columns.js";
+import { listRivals, settleRivals } from "../tables/rivalColumns.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
-import { findTable } from "../tables/table.js";
+import { addReaders, type NumberReader, type SizeRules, type Table } from "../tables/table.js";
 import type { TableReading } from "../tables/tableReading.js";
-import { readDuration } from "../tables/timeCells.js";
+import { holdsDurations, readDuration, selectTimeParts } from "../tables/timeCells.js";
 import { isOnlyTotal } from "../tables/totalRows.js";
+import { createUnfinishedFinder } from "./restoreStates.js";
 
 /** What a table of timed restores shows. Rates are in bytes per second. */
 export interface MeasuredRestores {
@@ -23,21 +27,50 @@ export interface MeasuredRestores {
 }
 
 export const RESTORE_COLUMNS = {
-  size: "(restored?|data|backup|vm|total)?(size|data|volume|bytes) restored transferred @.*",
-  duration:
-    "(restore)?duration.* (elapsed|took|timetaken|restoretime|runtime).* hours minutes seconds time(in)?[a-z]{0,7}",
+  size: {
+    headers:
+      "restored?(size|data|volume|bytes)|(data|size|bytes)?restored (data|backup|vm|total)?(size|data|volume|bytes)|transferred",
+    ranks: { current: 0, plain: 0 },
+    fits: (column: Column) => column.isNumeric,
+    resembles: (column: Column) => holdsSizes(column) && !/mem|ram|speed|rate|throughput/.test(column.key),
+    mayGuess: true,
+  },
+  duration: {
+    headers:
+      "(restore|total)?duration.*|(elapsed|took|timetaken|restoretime|runtime).* days|hours|hrs|minutes|mins|seconds|secs time(in)?[a-z]{0,7}",
+    // What a restore should have taken is no measurement.
+    ranks: { current: 0, plain: 1 },
+    fits: (column: Column) => holdsDurations(column) && !/target|plan|estimat|expect|sla/.test(column.key),
+    resembles: ({ key }: Column) => /duration|dauer|recoverytime/.test(key),
+  },
   state: "status result state outcome",
 };
 
-const FAILED = /fail|error|abort|cancel|incomplete/i;
+/** Beyond these bytes per second, a wrong unit is more likely than the rate. */
+const [MIN_RATE, MAX_RATE] = [1e6, 5e9];
+const SIZES: SizeRules = { usual: [10, 10_000], isDecimal: true };
+
+/** Creates the reader of a restore's duration, which may be spread over columns such as "Hours" and "Minutes". */
+function createDurationReader(table: Table<"duration">): NumberReader {
+  const createReader = (column: Column | undefined) => (row: SheetRow) => readDuration(table, row, column);
+  const chosen = table.chosen.filter(({ role }) => role === "duration").map(({ column }) => column);
+  const parts = chosen[0]
+    ? chosen
+    : selectTimeParts(
+        table,
+        listRivals(table, "duration").map(({ column }) => column),
+      );
+  if (parts[1]) table.chosen.push(...parts.map((column) => ({ role: "duration", column })));
+  settleRivals(table, "duration", "larger", createReader);
+  return parts[1] ? addReaders(parts.map(createReader)) : createReader(table.columns.duration);
+}
 
 /**
  * Reads a table of timed restores. Its sizes are decimal unless their unit says otherwise.
  * @throws UnparsableFileError
  */
 export function readRestoreTable(file: string, sheets: readonly Sheet[], reading: TableReading): MeasuredRestores {
-  const tables = sheets.flatMap((sheet) => findTable(sheet, RESTORE_COLUMNS, reading.choices) ?? []);
-  const table = tables.find(({ columns }) => columns.size && columns.duration) ?? tables[0];
+  const table = reading.chooseTable(sheets, RESTORE_COLUMNS, ({ columns }) => columns.size && columns.duration);
   if (!table?.rows[0])
     throw new UnparsableFileError(
       { file },
@@ -45,25 +78,35 @@ export function readRestoreTable(file: string, sheets: readonly Sheet[], reading
       "Size (GB),Duration (min)",
     );
   const { columns } = table.require({ size: "Size (GB)", duration: "Duration (min)" });
-  const readSize = table.createSizeReader(columns.size, { usual: [10, 10_000], isDecimal: true });
+  settleRivals(table, "size", "smaller", (column) => table.createSizeReader(column, SIZES));
+  const [readSize, readTime] = [table.createSizeReader(columns.size, SIZES), createDurationReader(table)];
   const rows = table.rows.filter(({ cells }) => !isOnlyTotal(String(cells.find((cell) => cell !== ""))));
-  const [failed, finished] = [true, false].map((is) =>
-    rows.filter((row) => FAILED.test(table.readText(row, columns.state)) === is),
-  ) as [SheetRow[], SheetRow[]];
-  if (!finished[0]) throw table.createError(table.rows[0], undefined, "is no finished restore; add one");
+  const findUnfinished = createUnfinishedFinder(table);
+  const [unfinished, finished] = [rows.filter(findUnfinished), rows.filter((row) => !findUnfinished(row))];
+  const state = unfinished[0] && findUnfinished(unfinished[0]);
+  if (!finished[0])
+    throw state
+      ? table.reject(
+          unfinished[0]!,
+          state,
+          "does not say that the restore finished; write Success for each one that did",
+        )
+      : table.createError(table.rows[0], undefined, "is no finished restore; add one");
   const restores = finished.map((row) => {
-    const [bytes, seconds] = [readSize(row), readDuration(table, row, columns.duration)];
+    const [bytes, seconds] = [readSize(row), readTime(row)];
     if (bytes && seconds) return { row, bytes, seconds, rate: bytes / seconds };
     const column = bytes ? columns.duration : columns.size;
     throw table.createError(row, column, "needs a value above 0; add it, or remove the row");
   });
-  reading.account([table]);
+  reading.account([table], { harmless: ".*(speed|rate|throughput|cpu|mem|ram|rto|rpo).* vms files s" });
   const [slowest, fastest] = [minBy(restores, ({ rate }) => rate), maxBy(restores, ({ rate }) => rate)];
   const bytes = sumBy(restores, (one) => one.bytes);
   const warnings = flattenAndDropFalsy(
     reading.warnings,
-    failed[0] &&
-      `${table.describeRow(failed[0])} is a restore that failed${failed[1] ? `, as are ${failed.length - 1} more` : ""}. The rate leaves out failed restores.`,
+    state &&
+      `${table.describeRows(unfinished)} ${unfinished[1] ? "are" : "is"} not known to have finished (${nameColumns([state])} is ${table.readText(unfinished[0]!, state) ? quoteValueForMessage(unfinished[0]!.cells[state.index]) : "empty"}). The rate counts only restores that did; mark those with Success.`,
+    (fastest.rate > MAX_RATE || slowest.rate < MIN_RATE) &&
+      `${table.describeColumns([columns.size!, columns.duration!])} give ${formatDataSize(fastest.rate > MAX_RATE ? fastest.rate : slowest.rate)}/s, which is unlikely for a restore. Check their units.`,
     fastest.rate > 10 * slowest.rate &&
       `${table.describeRow(fastest.row)} ran at ${formatDataSize(fastest.rate)}/s, and row ${slowest.row.line} at only ${formatDataSize(slowest.rate)}/s. Check their units.`,
   );

@@ -1,11 +1,24 @@
 // The rules by which a table of tiers selects VMs, such as `Name=dc*; Folder=*/erp* & OS!=*windows*`.
 
-/** A test of one column. Without `column`, it tests the name. */
-interface TierCondition {
+export const COMPARISONS = {
+  "<": (a: number, b: number): boolean => a < b,
+  "<=": (a: number, b: number): boolean => a <= b,
+  ">": (a: number, b: number): boolean => a > b,
+  ">=": (a: number, b: number): boolean => a >= b,
+};
+
+/** The pattern for a column that names an application or a system. */
+export const SYSTEM_HEADER =
+  "(business|it)?(system|app|application|service|process|function|workload|asset|anwendung)(name)?";
+
+/** A test of one column. Without `column`, it tests the name of a VM, or the whole name of its system. */
+export interface TierCondition {
   readonly column: string | undefined;
   /** In lower case. `*` stands for any text, and `?` for one character. */
   readonly pattern: string;
   readonly isNegated: boolean;
+  /** If present, `pattern` is a number, with or without a unit. */
+  readonly comparison?: keyof typeof COMPARISONS;
 }
 
 /** Conditions that must all hold, and how they were written. */
@@ -14,24 +27,38 @@ export interface TierRule {
   readonly conditions: readonly TierCondition[];
 }
 
-const CONDITION = /^([^=*?]*?)\s*(!=|<>|==?)\s*(.*)$/;
+const QUOTED = /^"[^"]*"$/;
+const CONDITION = /^([^=*?]*?)\s*(!=|<>|(?<=\S\s*)[<>]=?|==?)\s*(.*)$/;
 /** Splits before a further condition, and so not within "R&D". */
-const AND = /\s*(?:&&?|\sand\s)\s*(?=[^=*?&]+=)/i;
-const ALTERNATIVE = /(?:"[^"]*"|(?!\sor\s)[^;,|])+/gi;
+const AND = /\s*(?:&&?|\sand\s)\s*(?=[^=*?&]+[=<>])/i;
+/** A comma within a compared number separates nothing. */
+const ALTERNATIVE = /(?:"[^"]*"|(?<!<)[<>]=? ?\d+(?:,\d+)+|(?!\sor\s)[^;,|])+/gi;
 
 /** Parses the alternatives in a cell. One without a column tests the same column as the one before it. */
 export function parseTierRules(text: string): TierRule[] {
   let last: Omit<TierCondition, "pattern"> = { column: undefined, isNegated: false };
-  const alternatives = (text.match(ALTERNATIVE) ?? [])
+  const alternatives = (
+    text
+      .replace(/≥|=>|> =/g, ">=")
+      .replace(/≤|=<|< =/g, "<=")
+      .match(ALTERNATIVE) ?? []
+  )
     .map((part) => part.trim().replace(/^or\s+/i, ""))
     .filter(Boolean);
   const rules: TierRule[] = [];
   for (const alternative of alternatives) {
-    const conditions = alternative.split(AND).map((part): TierCondition => {
-      const [, column, operator, value = part] = CONDITION.exec(part) ?? [];
-      if (operator) last = { column: column || undefined, isNegated: !operator.startsWith("=") };
-      return { ...last, pattern: value.replace(/^(["'])(.*)\1$/, "$2").toLowerCase() };
-    });
+    const conditions = (QUOTED.test(alternative) ? [alternative] : alternative.split(AND)).map(
+      (part): TierCondition => {
+        const [, column, operator, value = part] = (!QUOTED.test(part) && CONDITION.exec(part)) || [];
+        if (operator)
+          last = {
+            column: column || undefined,
+            isNegated: ["!=", "<>"].includes(operator),
+            ...(operator in COMPARISONS && { comparison: operator as keyof typeof COMPARISONS }),
+          };
+        return { ...last, pattern: value.replace(/^(["'])(.*)\1$/, "$2").toLowerCase() };
+      },
+    );
     const previous = CONDITION.test(alternative) ? undefined : rules.at(-1);
     if (!previous) rules.push({ text: alternative, conditions });
     // "OS!=a,b" excludes both, and "Cluster=x & Name=a,b" keeps to the cluster.

@@ -1,23 +1,31 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import type { MoneyRate } from "../../input/units/money.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { formatColumnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
-import { NO_VALUE } from "../tables/columns.js";
+import { settleRivals } from "../tables/rivalColumns.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
-import { findTable, type Table } from "../tables/table.js";
 import type { TableReading } from "../tables/tableReading.js";
-import { readDuration, readMoneyRate } from "../tables/timeCells.js";
+import { accountForOtherTargets, type UnreadTargets } from "../tables/targetColumns.js";
+import { readMoneyRate } from "../tables/timeCells.js";
 import { readYesNo } from "../tables/yesNoCells.js";
+import {
+  MAX_TIERS,
+  readEntries,
+  settleNames,
+  splitAwaited,
+  statesTiers,
+  TIER_COLUMNS,
+  type TierEntry,
+  type TierFinder,
+  type TiersTable,
+} from "./tierEntries.js";
+import { createTierFinder, foldTierName } from "./tierNames.js";
 import type { TierRule } from "./tierRules.js";
 import { parseTierRules } from "./tierRules.js";
-
-/** The most tiers, or services of a stack, whose recovery is planned together. */
-export const MAX_TIERS = 200;
 
 /** A tier as a table states it. Times are in seconds. */
 export interface StatedTier {
@@ -42,56 +50,46 @@ export interface TierTable {
   readonly rules: readonly (TierRule & { readonly tier: string; readonly row: string })[];
   /** Whole sentences. */
   readonly warnings: readonly string[];
+  /** Present if a column looks like targets that the table otherwise lacks. */
+  readonly unreadTargets?: readonly UnreadTargets[];
 }
-
-export const TIER_COLUMNS = {
-  tier: "(dr|recovery)?tier(name)? name group class priority",
-  match: "match(es)? rules? filter pattern members vms systems",
-  rto: "(target|max)?rto.* recoverytime.* (max|maximum|allowed)(downtime|outage)(?!cost).*",
-  rpo: "(target|max)?rpo.* recoverypoint.* .*dataloss(?!cost).*",
-  downtimeCost: ".*(downtime|outage)cost.* (hourly)?cost.*",
-  after: "(starts?)?after depends(on)? dependenc(y|ies) waitsfor requires needs prerequisites?",
-  runsTwice: "(can)?runs?twice.*",
-};
-
-type TiersTable = Table<keyof typeof TIER_COLUMNS>;
-
-/** Returns what is equal for two spellings of a tier's name, such as "Tier 1" and "1". */
-export const foldTierName = (name: string): string => foldCaseAndSeparators(name).replace(/^tier(?=.)/, "");
 
 /**
  * Reads a table of tiers. A tier may have several rows, each with further rules.
  * @throws UnparsableFileError
  */
-export function readTierTable(file: string, sheets: readonly Sheet[], reading: TableReading): TierTable {
-  const tables = sheets.flatMap((sheet) => findTable(sheet, TIER_COLUMNS, reading.choices) ?? []);
-  const table = tables.find(({ columns }) => columns.rto ?? columns.rpo) ?? tables[0];
+export const readTierTable = (file: string, sheets: readonly Sheet[], reading: TableReading): TierTable =>
+  readTierTableWithRows(file, sheets, reading).table;
+
+/** Like `readTierTable`, and also returns the tier and the rules of each row. */
+export function readTierTableWithRows(
+  file: string,
+  sheets: readonly Sheet[],
+  reading: TableReading,
+): { readonly table: TierTable; readonly rows: readonly Pick<TierEntry, "name" | "match">[] } {
+  const listsNoVms = ({ header }: TiersTable) => !header.some(({ key }) => /cpu|memory|^ram$/.test(key));
+  const table = reading.chooseTable(sheets, TIER_COLUMNS, statesTiers, listsNoVms);
   if (!table?.rows[0])
     throw new UnparsableFileError(
       { file },
       "has no table of tiers, with a row for each tier below the header",
       "Tier,Match,RTO,RPO,Downtime cost,After,Runs twice",
     );
-  const { columns } = table.require({ tier: "Tier", ...(!table.columns.rpo && { rto: "RTO" }) });
-  // A column "VMs" may count them.
-  if (columns.match?.isNumeric) delete columns.match;
+  const { columns } = table;
+  settleNames(table);
+  table.require({ ...(!columns.system && { tier: "Tier" }), ...(!columns.rpo && !columns.mtpd && { rto: "RTO" }) });
+  settleRivals(table, "downtimeCost", "larger", (column) => (row) => readMoneyRate(table, row, column)?.perSecond);
   const names = new Map<string, string>();
-  const named = table.rows.map((row) => {
-    const name = table.readText(row, columns.tier).trim();
-    if (!name) throw table.createError(row, columns.tier, "is empty; name the tier");
+  const named = readEntries(table).map((entry) => {
+    const { row, name } = entry;
+    if (!name) throw table.createError(row, columns.tier ?? columns.system, "is empty; name the tier");
     if (names.size === MAX_TIERS && !names.has(foldTierName(name)))
       throw table.createError(row, undefined, `is beyond the limit of ${MAX_TIERS} tiers; merge some`);
-    return { row, name: getOrCompute(names, foldTierName(name), () => name) };
+    return { ...entry, name: getOrCompute(names, foldTierName(name), () => name) };
   });
   const groups = groupBy(named, ({ name }) => name);
-  const tiers = [...groups].map(([name, same]) =>
-    readTier(
-      table,
-      name,
-      same.map(({ row }) => row),
-      names,
-    ),
-  );
+  const findTier = createTierFinder([...groups.keys()]);
+  const tiers = [...groups.values()].map((same) => readTier(table, same, [...groups.keys()], findTier));
   const getRow = (name: string): SheetRow => groups.get(name)![0].row;
   const cycle = findCycle(tiers);
   if (cycle)
@@ -108,42 +106,42 @@ export function readTierTable(file: string, sheets: readonly Sheet[], reading: T
       columns.downtimeCost!,
       "is in another currency than the rows above; use one",
     );
-  const rules = named.flatMap(({ row, name }) =>
-    parseTierRules(table.readText(row, columns.match).replace(/^-+$/, "")).map((rule) => ({
-      ...{ ...rule, tier: name, row: table.describeRow(row) },
-    })),
+  const rules = named.flatMap(({ row, name, match }) =>
+    parseTierRules(match).map((rule) => ({ ...rule, tier: name, row: table.describeRow(row) })),
   );
-  const suggestRole = (column: Column): string => {
-    const isTime = table.rows.some((row) => /^[\d.,]+ ?[smhdw][a-z]*$/i.test(table.readText(row, column)));
-    return !isTime ? "downtimeCost" : columns.rto ? "rpo" : "rto";
-  };
-  reading.account([table], { harmless: "vms systems count", suggestRole });
+  const unreadTargets = accountForOtherTargets(table, true);
+  reading.account([table], { harmless: "vms systems count" });
   const unread = table.header.filter(
     (column) =>
       !column.isNumeric &&
       !table.findUse(column) &&
-      table.rows.some((row) => names.has(foldTierName(table.readText(row, column)))),
+      !table.explained.has(column.index) &&
+      named.some(({ row, name }) => (names.get(foldTierName(table.readText(row, column))) ?? name) !== name),
   );
   const doubts = unread.map(
     (column) =>
       `${table.describeColumn(column)} names tiers, but was not used. If they must be back first, use ${formatColumnChoice("after", column.header)}.`,
   );
-  return { kind: "tiers", file, tiers, rules, warnings: unique([...reading.warnings, ...doubts]) };
+  const warnings = unique([...reading.warnings, ...doubts]);
+  return {
+    table: { kind: "tiers", file, tiers, rules, warnings, ...(unreadTargets[0] && { unreadTargets }) },
+    rows: named,
+  };
 }
 
 function readTier(
   table: TiersTable,
-  name: string,
-  rows: readonly SheetRow[],
-  names: ReadonlyMap<string, string>,
+  entries: readonly TierEntry[],
+  names: readonly string[],
+  findTier: TierFinder,
 ): StatedTier {
   const { columns } = table;
   const readOnce = <Value>(
     column: Column | undefined,
-    read: (table: TiersTable, row: SheetRow, column: Column | undefined) => Value | undefined,
+    read: (entry: TierEntry) => Value | undefined,
   ): Value | undefined => {
-    const stated = rows
-      .map((row) => ({ row, value: read(table, row, column) }))
+    const stated = entries
+      .map((entry) => ({ row: entry.row, value: read(entry) }))
       .filter((one) => one.value !== undefined);
     const other = stated.find(({ value }) => JSON.stringify(value) !== JSON.stringify(stated[0]!.value));
     if (other)
@@ -154,30 +152,22 @@ function readTier(
       );
     return stated[0]?.value;
   };
-  const readAwaited = (row: SheetRow): string[] => {
-    const text = table.readText(row, columns.after);
-    const parts = names.has(foldTierName(text))
-      ? [text]
-      : NO_VALUE.test(text)
-        ? []
-        : text.split(/[,;|]| (?:and|[&+]) /i);
-    return parts
-      .map((part) => part.trim())
-      .filter(Boolean)
-      .map((part) => {
-        const known = names.get(foldTierName(part));
-        if (known) return known;
-        const closest = findClosestMatch(part, [...names.values()]);
-        const fix = closest ? `try ${quoteValueForMessage(closest)}` : "add a row for it, or remove it";
-        throw table.createError(row, columns.after, `no tier is named ${quoteValueForMessage(part)}; ${fix}`);
-      });
-  };
+  const readAwaited = ({ row }: TierEntry): string[] =>
+    splitAwaited(table.readText(row, columns.after), findTier).map((part) => {
+      const known = findTier(part);
+      if (known) return known;
+      const closest = findClosestMatch(part, names);
+      const fix = closest ? `try ${quoteValueForMessage(closest)}` : "add a row for it, or remove it";
+      throw table.createError(row, columns.after, `no tier is named ${quoteValueForMessage(part)}; ${fix}`);
+    });
   return {
-    ...{ name, row: table.describeRow(rows[0]!), after: unique(rows.flatMap(readAwaited)) },
-    rto: readOnce(columns.rto, readDuration),
-    rpo: readOnce(columns.rpo, readDuration),
-    downtimeCost: readOnce(columns.downtimeCost, readMoneyRate),
-    runsTwice: readOnce(columns.runsTwice, readYesNo),
+    name: entries[0]!.name,
+    row: table.describeRow(entries[0]!.row),
+    after: unique(entries.flatMap(readAwaited)),
+    rto: readOnce(columns.rto ?? columns.mtpd ?? columns.rpo, ({ rto }) => rto),
+    rpo: readOnce(columns.rpo ?? columns.rto, ({ rpo }) => rpo),
+    downtimeCost: readOnce(columns.downtimeCost, ({ row }) => readMoneyRate(table, row, columns.downtimeCost)),
+    runsTwice: readOnce(columns.runsTwice, ({ row }) => readYesNo(table, row, columns.runsTwice)),
   };
 }
 

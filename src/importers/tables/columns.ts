@@ -1,6 +1,10 @@
-// Gives the columns of a table their roles: by their headers, or as the user says.
+// What the header and the first cells of a column say about it.
+
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
+import type { Sheet, SheetRow } from "./sheets.js";
 
 export interface Column {
   readonly index: number;
@@ -13,17 +17,13 @@ export interface Column {
   readonly unit: string;
   /** Whether most of its first cells are numbers, with or without a unit. */
   readonly isNumeric: boolean;
+  /** Its first cells that are not empty. */
+  readonly sample: readonly (string | number)[];
+  readonly isHidden: boolean;
 }
 
-/**
- * For each role of a column, patterns for its whole `key`, separated by spaces. Earlier ones are preferred. A percentage
- * needs a pattern that ends in `%`, and a frequency one that ends in `hz`. One that begins with `~` takes only numbers, and
- * one that begins with `@` only a header with a unit of bytes.
- */
-export type ColumnPatterns<Role extends string> = Readonly<Record<Role, string>>;
-
 const HEADER =
-  /^(?:([kmgt]i?b)(?=ram|mem|disk)|(%))?(.*?)(?:(?:in)?\|?([kmgt]i?b(?:ytes?)?|bytes|milli(?:cores)?|[gm]hz|%|percent|pct))?$/;
+  /^(?:([kmgt]i?b)(?=ram|mem|disk)|(%))?(.*?)(?:(?:in)?\|?([kmgt]i?b(?:ytes?)?|bytes|milli(?:cores)?|[gm]hz|%|percent(?:age)?|pct))?$/;
 const NUMBER = /^[^\d\s]{0,3}?(?<![a-z]-?) ?(?:\d+ ?[x×] ?)?[-+]?[\d.,' \u00a0\u202f]*\d(?:e[+-]?\d+)?[^\d:]{0,12}$/i;
 /** An address or a date with dots could pass for a number with separators. */
 const DOTTED = /^\d+(?:\.\d+){3}$|^\d\d?\.\d\d?\.\d\d/;
@@ -51,8 +51,40 @@ export function toColumn(cell: string | number, index: number, below: readonly (
   const numbers = values.filter(isNumericCell);
   const inCells = unique(numbers.map((value) => /(?:%|[gm]hz)$/.exec(String(value).toLowerCase())?.[0] ?? ""));
   const unit = after ?? before ?? percent ?? (inCells.length === 1 ? inCells[0]! : "");
-  return { index, header, words: splitWords(header), key, unit, isNumeric: 2 * numbers.length > values.length };
+  const isNumeric = 2 * numbers.length > values.length;
+  return { index, header, words: splitWords(header), key, unit, isNumeric, sample: below, isHidden: false };
 }
+
+/** RVTools' option -DBColumnNames begins every header with the name of its sheet. */
+const SHEET_PREFIX = /^v(?:Info|Host|CPU|Memory)(?=[A-Za-z]{2})/;
+const SAMPLE_SIZE = 100;
+
+/** Describes each column by its cell in the header, and by its first values, however far down those are. */
+export function readHeader(sheet: Sheet, { cells }: SheetRow, below: readonly SheetRow[]): Column[] {
+  const hasPrefix = 2 * cells.filter((cell) => SHEET_PREFIX.test(String(cell))).length > cells.length;
+  return cells.map((cell, index) => {
+    const values: (string | number)[] = [];
+    for (let i = 0; i < below.length && values.length < SAMPLE_SIZE; i++) {
+      const value = below[i]!.cells[index] ?? "";
+      if (value !== "") values.push(value);
+    }
+    return {
+      ...toColumn(hasPrefix ? String(cell).replace(SHEET_PREFIX, "") : cell, index, values),
+      header: String(cell).trim(),
+      isHidden: sheet.hiddenColumns?.has(index) ?? false,
+    };
+  });
+}
+
+export const hasWord = ({ words }: Column, pattern: RegExp): boolean => words.some((word) => pattern.test(word));
+
+/** Whether a header states a unit of bytes, and not one of bytes per time. */
+export const hasByteUnit = ({ unit, header }: Column): boolean =>
+  /b(?:ytes?)?$/.test(unit) && !/(?:\/ ?|\bper )(?:s|sec|second|min|h|hour|d|day|month|year)\b/i.test(header);
+
+/** Whether the header or the cells of a column state a unit of bytes. */
+export const holdsSizes = (column: Column): boolean =>
+  hasByteUnit(column) || column.sample.some((cell) => /^[\d., ]+[kmgt]i?b$/i.test(String(cell)));
 
 export const isPercentage = ({ unit }: Column): boolean => /^[%p]/.test(unit);
 
@@ -68,26 +100,16 @@ export function matchesPattern(column: Column, pattern: string): boolean {
   return matcher.test(key + suffix) || (unit.startsWith("milli") && matcher.test(`${key}milli`));
 }
 
-/** Gives each role the first column that matches, among those that the user has not assigned. */
-export function matchColumns<Role extends string>(
-  header: readonly Column[],
-  patterns: ColumnPatterns<Role>,
-  chosen: readonly ChosenColumn[],
-): Partial<Record<Role, Column>> {
-  const taken = new Set(chosen.map(({ column }) => column.index));
-  const columns: Partial<Record<string, Column>> = Object.fromEntries(
-    chosen.filter(({ role }) => role in patterns).map(({ role, column }) => [role, column]),
+/** Whether a column matches one of some patterns, which are separated by spaces. */
+export const matchesAny = (column: Column, patterns: string): boolean =>
+  patterns.split(" ").some((pattern) => matchesPattern(column, pattern));
+
+/** Names columns in a sentence, by their headers or else their letters. */
+export const nameColumns = (columns: readonly Column[], conjunction?: string): string =>
+  joinWithAnd(
+    columns.map(({ header, index }) => (header ? quoteValueForMessage(header) : formatColumnIndex(index))),
+    conjunction,
   );
-  for (const [role, list] of Object.entries<string>(patterns))
-    for (const pattern of list.split(" ")) {
-      if (columns[role]) break;
-      const found = header.find((column) => !taken.has(column.index) && matchesPattern(column, pattern));
-      if (!found) continue;
-      columns[role] = found;
-      taken.add(found.index);
-    }
-  return columns;
-}
 
 /** Names a column as a spreadsheet does: A, …, Z, AA. */
 export const formatColumnIndex = (index: number): string =>

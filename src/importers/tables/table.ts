@@ -1,14 +1,17 @@
-// Finds a table in a sheet by the names of its columns, and reads its cells as people and spreadsheets write them.
+// Reads the cells of a table as people and spreadsheets write them.
 
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { listSome } from "../../input/format/wordingHelpers.js";
 import { normalizeQuantityText, parseLeadingNumber } from "../../input/units/parseNumber.js";
-import { maxBy, unique } from "../../kernel/collections.js";
-import { memoize } from "../../kernel/memoize.js";
+import { sum, unique } from "../../kernel/collections.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { assignRoles, type Candidate, type RoleRules } from "./assignRoles.js";
 import { type ColumnChoices, formatColumnChoice } from "./columnChoices.js";
-import type { ChosenColumn, Column, ColumnPatterns } from "./columns.js";
-import { formatColumnIndex, matchColumns, NO_VALUE, toColumn } from "./columns.js";
+import type { ChosenColumn, Column } from "./columns.js";
+import { formatColumnIndex, isNumericCell, NO_VALUE, nameColumns, readHeader, splitWords } from "./columns.js";
 import { AMBIGUOUS_NUMBER, describeAmbiguity, findDecimalMark } from "./decimalMarks.js";
+import { getFileName } from "./sheetChoices.js";
 import type { Sheet, SheetRow } from "./sheets.js";
 
 /** How to read a column of sizes. */
@@ -20,35 +23,40 @@ export interface SizeRules {
 }
 
 const GIBIBYTE = 2 ** 30;
-const MAX_TITLE_ROWS = 30;
+const MAX_NAMED_ROWS = 4;
 const MAX_BYTES = 2 ** 60;
-/** The rows whose cells tell what a column holds. */
-const SAMPLE_ROWS = 100;
 const PLAIN_NUMBER = /^\d+(?:\.(?!\d{3}$)\d+)?$/;
 
-/** A comment, or a sentence by itself. */
-function isRemark({ cells }: SheetRow): boolean {
+/** A comment, a sentence by itself, or a heading that is merged across columns. */
+function isRemark({ cells, merged }: SheetRow): boolean {
   const first = cells.findIndex((cell) => cell !== "");
   const text = String(cells[first]);
-  return /^#\s/.test(text) || (text.includes(" ") && cells.every((cell, i) => i <= first || cell === ""));
+  if (!text.includes(" ") && !merged) return false;
+  return /^#\s/.test(text) || cells.every((cell, i) => i <= first || cell === "" || (cell === text && merged?.has(i)));
 }
 
-/** RVTools' option -DBColumnNames begins every header with the name of its sheet. */
-const SHEET_PREFIX = /^v(?:Info|Host|CPU|Memory)(?=[A-Za-z]{2})/;
-
-function readHeader({ cells }: SheetRow, below: readonly SheetRow[]): Column[] {
-  const hasPrefix = 2 * cells.filter((cell) => SHEET_PREFIX.test(String(cell))).length > cells.length;
-  return cells.map((cell, index) => {
-    const values = below.map((row) => row.cells[index] ?? "");
-    const name = hasPrefix ? String(cell).replace(SHEET_PREFIX, "") : cell;
-    return { ...toColumn(name, index, values), header: String(cell).trim() };
-  });
+/** Lists the rows below a header that have a value of their own, and do not repeat the header. */
+function listEntries(sheet: Sheet, header: SheetRow): Entries {
+  const filled = sheet.rows.filter(
+    ({ line, cells, merged }) =>
+      line > header.line &&
+      cells.some((cell, i) => cell !== "" && !merged?.has(i)) &&
+      !cells.every((cell, i) => cell === (header.cells[i] ?? "")),
+  );
+  const rows = filled.filter((row) => !isRemark(row));
+  return { rows, remarks: filled.length - rows.length };
 }
+
+type Entries = Pick<Table<string>, "rows" | "remarks">;
 
 /** The rows below a header. Its methods throw an `UnparsableFileError` that names sheet, row and column. */
 export class Table<Role extends string> {
   readonly header: readonly Column[];
   readonly columns: Partial<Record<Role, Column>>;
+  /** For each role, the columns that could have it, the best first. */
+  readonly candidates: Readonly<Record<Role, readonly Candidate[]>>;
+  /** By index, the columns that need no warning if they are not used, because a reader has dealt with them. */
+  readonly explained = new Set<number>();
   /** The rows that are not empty, remarks or repeated headers. They may include totals. */
   readonly rows: readonly SheetRow[];
   /** The number of rows that are remarks. */
@@ -62,18 +70,51 @@ export class Table<Role extends string> {
   constructor(
     readonly sheet: Sheet,
     readonly headerRow: SheetRow,
-    readonly patterns: ColumnPatterns<Role>,
+    readonly rules: RoleRules<Role>,
     readonly choices: ColumnChoices,
+    { rows, remarks }: Entries = listEntries(sheet, headerRow),
   ) {
-    const isHeader = ({ cells }: SheetRow) => cells.every((cell, i) => cell === (headerRow.cells[i] ?? ""));
-    const filled = sheet.rows.filter(
-      (row) => row.line > headerRow.line && row.cells.some((cell) => cell !== "") && !isHeader(row),
+    this.rows = rows;
+    this.remarks = remarks;
+    this.header = readHeader(sheet, headerRow, rows);
+    this.chosen = choices.find(this.header, rules);
+    const { columns, candidates } = assignRoles(this.header, rules, this.chosen);
+    this.columns = columns;
+    this.candidates = candidates;
+    // The user has decided against the other columns of a role.
+    for (const { column, match } of this.chosen.flatMap(({ role }) => candidates[role as Role] ?? []))
+      if (match !== "similar") this.explained.add(column.index);
+  }
+
+  /** Returns some of the rows as a table with other roles. */
+  select<Other extends string>(rows: readonly SheetRow[], rules: RoleRules<Other>): Table<Other> {
+    return new Table(this.sheet, this.headerRow, rules, this.choices, { rows, remarks: this.remarks });
+  }
+
+  isChosen = (role: string): boolean => this.chosen.some((one) => one.role === role);
+
+  /** Whether the header of a role's column only resembles that role. */
+  isGuessed(role: Role): boolean {
+    return this.candidates[role].some(({ column, match }) => column === this.columns[role] && match === "similar");
+  }
+
+  /** Reads a whole column on trial: it leaves no warning, and a bad cell counts as empty. */
+  tryColumn(column: Column, createReader: (column: Column) => NumberReader): (number | undefined)[] {
+    const { length } = this.warnings;
+    const read = createReader(column);
+    const known = new Map<unknown, number | UnparsableFileError | undefined>();
+    const amounts = this.rows.map((row) =>
+      getOrCompute(known, row.cells[column.index], () => catchUnparsable(() => read(row))),
     );
-    this.rows = filled.filter((row) => !isRemark(row));
-    this.remarks = filled.length - this.rows.length;
-    this.header = readHeader(headerRow, this.rows.slice(0, SAMPLE_ROWS));
-    this.chosen = choices.find(this.header, patterns);
-    this.columns = matchColumns(this.header, patterns, this.chosen);
+    this.warnings.length = length;
+    return amounts.map((amount) => (typeof amount === "number" ? amount : undefined));
+  }
+
+  /** Returns what `--columns` calls a column: its header, or its number if that would be ambiguous or cut off. */
+  identify({ header, index }: Column): string {
+    const words = splitWords(header).join("");
+    const isClear = this.header.findIndex((column) => splitWords(column.header).join("") === words) === index;
+    return words && isClear && header.length <= 60 && !header.includes("=") ? header : `${index + 1}`;
   }
 
   /** Returns the role and the unit with which a column is read, if it is. */
@@ -88,16 +129,21 @@ export class Table<Role extends string> {
     named ?? this.header.find((column) => !column.isNumeric && !this.findUse(column));
 
   private describePlace = (): string =>
-    this.sheet.name === undefined
-      ? this.sheet.file.replace(/^.*[\\/](?=.)/, "")
-      : `sheet ${quoteValueForMessage(this.sheet.name)}`;
+    this.sheet.name === undefined ? getFileName(this.sheet) : `sheet ${quoteValueForMessage(this.sheet.name)}`;
 
   /** Names a column at the start of a sentence. */
-  describeColumn = ({ header, index }: Column): string =>
-    `Column ${header ? quoteValueForMessage(header) : formatColumnIndex(index)} of ${this.describePlace()}`;
+  describeColumn = (column: Column): string => this.describeColumns([column]);
+
+  describeColumns = (columns: readonly Column[]): string =>
+    `Column${columns[1] ? "s" : ""} ${nameColumns(columns)} of ${this.describePlace()}`;
 
   /** Names a row at the start of a sentence. */
-  describeRow = ({ line }: SheetRow): string => `Row ${line} of ${this.describePlace()}`;
+  describeRow = (row: SheetRow): string => this.describeRows([row]);
+
+  describeRows(rows: readonly Pick<SheetRow, "line">[]): string {
+    const lines = rows.map(({ line }) => `${line}`);
+    return `Row${rows[1] ? "s" : ""} ${listSome(lines, MAX_NAMED_ROWS)} of ${this.describePlace()}`;
+  }
 
   /** Checks that these columns exist, and that no row has more cells than the header. */
   require(examples: Partial<Record<Role, string>>): this {
@@ -143,8 +189,10 @@ export class Table<Role extends string> {
     const cell = column && row.cells[column.index];
     if (typeof cell === "number" && cell >= 0) return { number: cell, before: "", after: "" };
     if (typeof cell === "string" && PLAIN_NUMBER.test(cell)) return { number: Number(cell), before: "", after: "" };
+    // A label, such as that of a total, may be merged across columns of numbers.
+    if (!column || cell === "" || (row.merged?.get(column.index) === "left" && !isNumericCell(cell))) return undefined;
     const text = normalizeQuantityText(String(cell ?? "")).replace(/^'|^="?|"$/g, "");
-    if (!column || NO_VALUE.test(text)) return undefined;
+    if (NO_VALUE.test(text)) return undefined;
     const [, before = "", factor, digits = ""] = /^([^\d.,-]{0,4}?) ?(?:(\d+) ?[x×*] ?)?([\d.,].*)$/.exec(text) ?? [];
     const parsed = parseLeadingNumber(digits, true);
     if (!parsed) throw this.reject(row, column, "is not a number of 0 or more; correct it, or leave the cell empty");
@@ -263,15 +311,23 @@ export class Table<Role extends string> {
     const median = bare[(bare.length - 1) >> 1]!;
     const [unit] = units.find(([, size]) => median * size >= low && median * size <= high) ?? [];
     if (!unit) throw this.reject(row, column, `has no unit; add one to the header, as in "${column.header} (GB)"`);
-    const choice = formatColumnChoice(this.findUse(column)!.role, `${column.header} (${unit === "GB" ? "MB" : "GB"})`);
+    const choice = formatColumnChoice(this.findUse(column)?.role ?? "", `${column.header} (${unit})`);
     this.warnings.push(
-      `${this.describeColumn(column)} states no unit and was read as ${unit}. To state one, use ${choice}.`,
+      `${this.describeColumn(column)} states no unit and was read as ${unit}. To state that or another, use ${choice}.`,
     );
     return unit.toLowerCase();
   }
 }
 
 export type NumberReader = (row: SheetRow) => number | undefined;
+
+/** Creates the reader of the sum of several columns, such as one for each disk. */
+export const addReaders =
+  (readers: readonly NumberReader[]): NumberReader =>
+  (row) => {
+    const amounts = readers.map((read) => read(row)).filter((amount) => amount !== undefined);
+    return amounts.length > 0 ? sum(amounts) : undefined;
+  };
 
 /** Restores the capitals of a unit. */
 const formatUnit = (unit: string): string =>
@@ -283,19 +339,4 @@ interface Quantity {
   readonly factor?: number | undefined;
   readonly before: string;
   readonly after: string;
-}
-
-/** Finds the table whose header, among the first rows, names the most of these roles, and at least two. */
-export function findTable<Role extends string>(
-  sheet: Sheet,
-  patterns: ColumnPatterns<Role>,
-  choices: ColumnChoices,
-): Table<Role> | undefined {
-  const top = sheet.rows.slice(0, MAX_TITLE_ROWS);
-  const countRoles = (row: SheetRow): number => {
-    const header = readHeader(row, sheet.rows.slice(top.indexOf(row) + 1, top.indexOf(row) + 3));
-    return Object.keys(matchColumns(header, patterns, choices.find(header, patterns))).length;
-  };
-  const best = top[0] && maxBy(top, countRoles);
-  return best && countRoles(best) > 1 ? new Table(sheet, best, patterns, choices) : undefined;
 }

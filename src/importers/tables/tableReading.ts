@@ -1,41 +1,15 @@
+import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
+import type { RoleRules } from "./assignRoles.js";
 import { ColumnChoices, formatColumnChoice, IGNORED_ROLE } from "./columnChoices.js";
-import type { Column } from "./columns.js";
-import { formatColumnIndex, matchesPattern } from "./columns.js";
+import { formatColumnIndex } from "./columns.js";
+import { findTable } from "./findTable.js";
+import { isSummary, SheetChoices } from "./sheetChoices.js";
+import type { Sheet } from "./sheets.js";
 import type { Table } from "./table.js";
+import type { UnusedColumnRules } from "./unusedColumns.js";
+import { warnOfUnusedColumns } from "./unusedColumns.js";
 
-/** What a kind of table says about the columns that it does not use. */
-export interface UnusedColumnRules {
-  /** Patterns for those that cannot change the answer. */
-  readonly harmless: string;
-  /** Returns the role that a warning offers for a column, if one is likely. */
-  suggestRole(column: Column): string | undefined;
-}
-
-/** A number in a column with one of these words is a label or a date, and no amount. */
-const LABEL_WORDS = new Set(
-  `id uuid uid index line pos position code serial sn sku year date time created updated uptime age version build os port
-   ports vlan ip nic nics phone priority tier rack room`.split(/\s+/),
-);
-
-function couldMatter<Role extends string>(
-  table: Table<Role>,
-  column: Column,
-  { harmless }: UnusedColumnRules,
-): boolean {
-  if (!column.isNumeric || LABEL_WORDS.has(column.words.at(-1)!)) return false;
-  if (harmless.split(" ").some((pattern) => matchesPattern(column, pattern))) return false;
-  // Some exports give a size in two units.
-  if (
-    Object.values<Column | undefined>(table.columns).some((one) => one?.key === column.key && one.unit !== column.unit)
-  )
-    return false;
-  const values = table.rows.map((row) => table.readText(row, column)).filter(Boolean);
-  const isNumbering =
-    (values.length > 2 || /^(|#|no|nr)$/.test(column.key)) && values.every((text, i) => +text === i + 1);
-  return !isNumbering && !values.every((text) => text === "0" || text === "1");
-}
-
-/** Accounts for the columns and rows of the tables in some files: what was used for what, and what is in doubt. */
+/** Accounts for the sheets, columns and rows of some files: what was used for what, and what is in doubt. */
 export class TableReading {
   /** Whole sentences. */
   readonly warnings: string[] = [];
@@ -44,7 +18,28 @@ export class TableReading {
   /** The rows that are no entries. */
   readonly skipped = { totals: 0, remarks: 0 };
 
-  constructor(readonly choices = new ColumnChoices()) {}
+  constructor(
+    readonly choices = new ColumnChoices(),
+    readonly sheets = new SheetChoices(),
+  ) {}
+
+  /**
+   * Chooses the one table of a kind in a file. If none is complete, it returns another, whose reader can say what it lacks.
+   */
+  chooseTable<Role extends string>(
+    sheets: readonly Sheet[],
+    rules: RoleRules<Role>,
+    isComplete: (table: Table<Role>) => unknown,
+    isPreferred: (table: Table<Role>) => boolean = () => true,
+  ): Table<Role> | undefined {
+    const tables = sheets.flatMap((sheet) => findTable(sheet, rules, this.choices) ?? []);
+    const complete = tables.filter((table) => table.rows[0] && isComplete(table));
+    const selected = this.sheets.select(complete[0] ? complete : tables);
+    const table = selected.find((one) => !isSummary(one.sheet) && isPreferred(one)) ?? selected[0];
+    const fitting = complete.map(({ sheet }) => sheet);
+    if (table) this.warnings.push(...this.sheets.account(sheets, [table.sheet], fitting));
+    return table;
+  }
 
   /**
    * Records how a table was read.
@@ -53,29 +48,36 @@ export class TableReading {
    */
   account(views: readonly Table<string>[], rules?: UnusedColumnRules): void {
     const table = views[0]!;
-    const { sheet, header, rows, remarks } = table;
+    const { sheet, header, remarks } = table;
     this.skipped.remarks += remarks;
     for (const view of views) {
-      this.choices.markUsed(header, view.patterns);
-      this.warnings.push(...view.warnings);
+      this.choices.markUsed(header, view.rules);
+      this.warnings.push(...warnOfGuesses(view), ...view.warnings);
     }
-    for (const column of header) {
-      const [use] = views.flatMap((view) => view.findUse(column) ?? []);
-      const isEmpty = !column.header && rows.every(({ cells }) => !cells[column.index]);
-      if (use || (rules && !isEmpty))
+    const uses = header.map((column) => views.flatMap((view) => view.findUse(column) ?? [])[0]);
+    for (const [i, column] of header.entries())
+      if (uses[i] || (rules && (column.header || column.sample.length > 0)))
         this.choices.uses.push({
-          ...{ file: sheet.file, sheet: sheet.name ?? null, column: formatColumnIndex(column.index) },
-          ...{ header: column.header, role: use?.role ?? null, unit: use?.unit || null },
+          file: sheet.file,
+          sheet: sheet.name ?? null,
+          column: formatColumnIndex(i),
+          header: column.header,
+          role: uses[i]?.role ?? null,
+          unit: uses[i]?.unit || null,
         });
-      if (use || !rules || !couldMatter(table, column, rules)) continue;
-      const name = column.header || `${column.index + 1}`;
-      const role = rules.suggestRole(column);
-      const remedy = role
-        ? `give it a role, as in ${formatColumnChoice(role, name)}`
-        : "include them in another column";
+    const unused = header.filter((_, i) => !uses[i]);
+    if (rules) this.warnings.push(...warnOfUnusedColumns(views, unused, rules));
+    const hidden = views.flatMap(({ rows }) => rows.filter(({ isHidden }) => isHidden));
+    if (hidden[0])
       this.warnings.push(
-        `${table.describeColumn(column)} holds numbers that were not used. If they matter, ${remedy}; if not, use ${role ? `the role ${IGNORED_ROLE}` : formatColumnChoice(IGNORED_ROLE, name)}.`,
+        `${table.describeRows(hidden)} ${hidden[1] ? "are" : "is"} hidden or filtered out, but counted. To leave a row out, delete it.`,
       );
-    }
   }
 }
+
+const warnOfGuesses = (table: Table<string>): string[] =>
+  Object.entries(table.columns).flatMap(([role, column]) =>
+    column && table.isGuessed(role) && !table.isChosen(role)
+      ? `${table.describeColumn(column)} was read as the ${camelCaseToWords(role).replace(/^(?:r[tp]o|mtpd|wrt)$/, (name) => name.toUpperCase())}. To confirm that, use ${formatColumnChoice(role, table.identify(column))}; if it is wrong, use the role ${IGNORED_ROLE}.`
+      : [],
+  );

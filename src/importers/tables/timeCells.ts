@@ -5,17 +5,25 @@ import type { MoneyRate } from "../../input/units/money.js";
 import { parseMoneyRate } from "../../input/units/money.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { DAY, HOUR, MINUTE } from "../../input/units/timeConstants.js";
+import { unique } from "../../kernel/collections.js";
 import type { Column } from "./columns.js";
-import { NO_VALUE } from "./columns.js";
+import { NO_VALUE, splitWords } from "./columns.js";
+import { describeUnclearCurrency, findCurrency, findMoneyScale, SHARED_SIGN } from "./moneyHeaders.js";
 import type { SheetRow } from "./sheets.js";
 import type { Table } from "./table.js";
 
 /** A spreadsheet stores a length of time as a date, counted from December 30, 1899. */
 const SPREADSHEET_TIME = /^(?:1899-12|1900-(01))-(\d\d)T(\d\d):(\d\d):([\d.]+)/;
+const ADVERBS = new Map<string | undefined, string>([
+  ["hourly", "h"],
+  ["daily", "d"],
+]);
 const BARE_NUMBER = /^[\d.,' ]+$/;
 
 /** Returns the unit of time that a header names, as in "RTO (hours)" or "Cost/h". */
-function findTimeUnit({ words }: Column): string | undefined {
+export function findTimeUnit({ header }: Column): string | undefined {
+  // The M of "$M" is no minute.
+  const words = splitWords(header.replace(/[$€£] ?mn?\b|\bm ?[$€£]/i, ""));
   const units = words.filter((word) => secondsPerTimeUnit(word) !== undefined);
   return units.length === 1 ? units[0] : undefined;
 }
@@ -43,13 +51,46 @@ export function readDuration(table: Table<string>, row: SheetRow, column: Column
   return unwrap(table, row, column, parseDuration(isHoursAndMinutes ? `${text}:00` : text));
 }
 
+/** Whether most cells of a column are lengths of time, by their own unit or by that of the header. */
+export function holdsDurations(column: Column): boolean {
+  const texts = column.sample.map(String).filter((text) => !NO_VALUE.test(text));
+  const hasUnit = findTimeUnit(column) !== undefined;
+  const isDuration = (text: string): boolean =>
+    BARE_NUMBER.test(text)
+      ? hasUnit
+      : SPREADSHEET_TIME.test(text) || (/^\W*\d/.test(text) && "value" in parseDuration(text.replace(/^\W+/, "")));
+  return 2 * texts.filter(isDuration).length > texts.length;
+}
+
+/** Selects the columns that hold one time together with the first, such as "Hours" and "Minutes". */
+export function selectTimeParts(table: Table<string>, columns: readonly Column[]): Column[] {
+  const omitUnit = (column: Column): string => column.words.filter((word) => word !== findTimeUnit(column)).join();
+  const parts = columns.filter((column) => findTimeUnit(column) && omitUnit(column) === omitUnit(columns[0]!));
+  const units = parts.map((column) => secondsPerTimeUnit(findTimeUnit(column)!)!);
+  if (!parts[1] || parts[0] !== columns[0] || unique(units).length < parts.length) return columns.slice(0, 1);
+  // The same time in two units has a fraction of the larger unit, or at least as much in the smaller one.
+  const largest = Math.max(...units);
+  const areParts = parts.every((part, i) =>
+    table
+      .tryColumn(part, (column) => (row) => readDuration(table, row, column))
+      .every((time = 0) => (units[i] === largest ? time % largest === 0 : time < largest)),
+  );
+  return areParts ? parts : columns.slice(0, 1);
+}
+
 /** Reads an amount of money per second. The currency and the unit of time may be in the cell or in the header. */
 export function readMoneyRate(table: Table<string>, row: SheetRow, column: Column | undefined): MoneyRate | undefined {
   const text = table.readText(row, column);
-  if (!column || NO_VALUE.test(text) || text === "0") return undefined;
-  const unit = findTimeUnit(column) ?? (column.words.includes("hourly") ? "h" : undefined);
-  const currency = /[$€£¥₹]|\b(?:USD|EUR|GBP|CHF|CAD|AUD|JPY|INR)\b/.exec(column.header)?.[0] ?? "";
-  const amount = BARE_NUMBER.test(text) ? `${table.readQuantity(row, column)!.number.toFixed(2)} ${currency}` : text;
-  const rate = unit && !/\/| per | an? /.test(text) ? `${amount.trim()}/${unit}` : amount.trim();
-  return unwrap(table, row, column, parseMoneyRate(rate));
+  if (!column || NO_VALUE.test(text) || /^\D{0,4}0(?:[.,]0+)?(?: ?[$€£¥₹]| [a-z]{2,3})?$/i.test(text)) return undefined;
+  const [, written = "", period] = /^(.*?)((?: ?\/| per | an? ).*)?$/.exec(text)!;
+  const unit = findTimeUnit(column) ?? ADVERBS.get(column.words.find((word) => ADVERBS.has(word)));
+  const ofCell = findCurrency(written);
+  const currency = ofCell ?? findCurrency(column.header);
+  const unclear = !currency && describeUnclearCurrency(`${written} ${column.header}`);
+  if (unclear) throw table.reject(row, column, unclear);
+  const digits = BARE_NUMBER.test(text) ? table.readQuantity(row, column)!.number.toFixed(6) : written;
+  const amount = ofCell || !currency ? written : `${digits.replace(SHARED_SIGN, "").trim()} ${currency}`;
+  const rate = unwrap(table, row, column, parseMoneyRate(`${amount}${period ?? (unit ? `/${unit}` : "")}`));
+  const hasOwnScale = /\d ?(?:k|mn?|mio|thousand|million)\b/i.test(written);
+  return { ...rate, perSecond: rate.perSecond * (hasOwnScale ? 1 : findMoneyScale(column.header)) };
 }

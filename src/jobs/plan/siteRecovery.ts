@@ -1,4 +1,5 @@
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import { listVmSources } from "../../importers/inventory/inventoryTotals.js";
 import type { Inventory } from "../../importers/inventory/inventoryTypes.js";
 import type { MeasuredRestores } from "../../importers/recovery/restoreTable.js";
 import type { TierTable } from "../../importers/recovery/tierTable.js";
@@ -12,7 +13,6 @@ import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { formatDataSize } from "../../input/format/numbers.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { parseDataRate } from "../../input/units/dataSize.js";
-import { unique } from "../../kernel/collections.js";
 import type { RecoveryPlan, RecoveryRequest } from "../../planner/recovery/createRecoveryPlan.js";
 import { planInventoryRecovery, planStackRecovery } from "../../planner/recovery/createRecoveryPlan.js";
 import { listMoveChanges } from "../../planner/recovery/moveChanges.js";
@@ -180,7 +180,7 @@ export function createStackPlanWithRecovery(
 
 /** Lists an inventory's provisioned space among the columns that were used, which it is only in a recovery. */
 export function markProvisionedColumns(plan: RecoveryPlanResult, { inventory }: PlanInputs): RecoveryPlanResult {
-  const tables = unique((inventory?.listedVms ?? []).flatMap(({ row }) => row?.table ?? []));
+  const tables = listVmSources(inventory ?? {});
   const columns = plan.columns?.map((use) =>
     tables.some(({ file, provisionedHeader }) => file === use.file && provisionedHeader === use.header)
       ? { ...use, role: use.role ?? "storage" }

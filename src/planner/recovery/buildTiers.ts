@@ -1,12 +1,14 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
-import type { TierCandidate } from "../../importers/recovery/assignTiers.js";
 import { assignTiers } from "../../importers/recovery/assignTiers.js";
+import type { TierCandidate } from "../../importers/recovery/ruleTests.js";
 import type { TierTable } from "../../importers/recovery/tierTable.js";
+import type { RecoveryTargets, UnreadTargets } from "../../importers/tables/targetColumns.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy, formatCountWithNoun, listSome } from "../../input/format/wordingHelpers.js";
 import { groupBy, sumBy, unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
+import { UNCHECKED_REQUIREMENT_CODE } from "../../results/unusedInputWarnings.js";
 import { getRecoveryShare } from "../../study/siteLoss/assessSiteLoss.js";
 import type { RecoveredSystem, RecoveryTier } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { warnOfDoubts } from "../sizing/purchase/unusedPurchaseInputs.js";
@@ -80,6 +82,20 @@ export const nameSystems = (names: readonly string[]): string =>
   );
 
 /**
+ * Warns of the targets in a table that were not read. They make a plan inconclusive, unless another table replaces them.
+ * @param others the targets that the other table states.
+ */
+export const warnOfUnreadTargets = (
+  unread: readonly UnreadTargets[],
+  others: readonly RecoveryTargets[],
+): ScenarioWarning[] =>
+  unread.flatMap(({ kinds, text }) =>
+    kinds.every((kind) => others.some((targets) => targets[kind] !== undefined))
+      ? warnOfDoubts([`${text}.`])
+      : { code: UNCHECKED_REQUIREMENT_CODE, text: text.replace(/^./, (letter) => letter.toLowerCase()) },
+  );
+
+/**
  * Puts systems into the tiers of a table. Those that no tier takes form a tier of their own.
  * @throws UnparsableFileError
  */
@@ -104,7 +120,9 @@ export function fillTiers(
     downtimeCost: downtimeCost?.perSecond ?? 0,
     runsTwice,
   }));
-  const left = listSystems(rest);
+  const left = members
+    .filter(({ rto, rpo }, i) => assigned[i] === rest && (rto ?? rpo) === undefined)
+    .map(({ system }) => system);
   const count = sumBy(left, (system) => system.count);
   const withoutTier = left.map(({ name }) => name);
   const targets = (terms.rto ?? terms.rpo) === undefined ? "without targets" : "with the targets of --rto and --rpo";
@@ -114,9 +132,25 @@ export function fillTiers(
     count > 0 &&
       `${formatCountWithNoun(count, noun)} ${count === 1 ? "is" : "are"} in no tier, and recovered ${targets}: ${nameSystems(withoutTier)}. A rule * takes all that are left.`,
   );
+  // Those that are left may well be the ones that an empty tier was meant for.
+  const empty = table.tiers.filter(
+    ({ name, rto, rpo }) => count > 0 && !groups.has(name) && (rto ?? rpo) !== undefined,
+  );
+  const unchecked = empty[0] && {
+    code: UNCHECKED_REQUIREMENT_CODE,
+    text: `the targets of ${nameSystems(empty.map(({ name }) => name))} apply to no ${noun}, while some ${noun}s are in no tier. Give each tier a rule such as Name=erp* in a column Match`,
+  };
   return {
-    ...{ drafts: [...drafts, { ...createDefaultTier(terms, rest), systems: left }], assigned, withoutTier },
-    warnings: warnOfDoubts(doubts),
+    ...{
+      drafts: [...drafts, { ...createDefaultTier(terms, rest), systems: listSystems(rest) }],
+      assigned,
+      withoutTier,
+    },
+    warnings: flattenAndDropFalsy(
+      warnOfDoubts(doubts),
+      warnOfUnreadTargets(table.unreadTargets ?? [], members),
+      unchecked,
+    ),
     downtimeCurrency: table.tiers.find(({ downtimeCost }) => downtimeCost)?.downtimeCost?.currency,
   };
 }

@@ -1,6 +1,8 @@
-import { sumResources } from "../../importers/inventory/inventoryTotals.js";
+import { listVmSources, sumResources } from "../../importers/inventory/inventoryTotals.js";
 import type { Inventory, ListedVm } from "../../importers/inventory/inventoryTypes.js";
+import { MAX_TIERS } from "../../importers/recovery/tierEntries.js";
 import type { TierTable } from "../../importers/recovery/tierTable.js";
+import { TARGET_KINDS } from "../../importers/tables/targetColumns.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
@@ -13,7 +15,8 @@ import { findUnusedInputs, warnOfUnusedInputs } from "../../study/unusedInputs/f
 import type { PurchaseRequest } from "../sizing/purchase/purchaseRequest.js";
 import { warnOfDoubts } from "../sizing/purchase/unusedPurchaseInputs.js";
 import type { TieredSite } from "./buildTiers.js";
-import { createDefaultTier, fillTiers, nameSystems, sortTiers } from "./buildTiers.js";
+import { createDefaultTier, fillTiers, nameSystems, sortTiers, warnOfUnreadTargets } from "./buildTiers.js";
+import { splitByOwnTargets } from "./ownTargets.js";
 import { sizeRecoveryHosts } from "./recoveryHosts.js";
 import type { RecoveryTerms } from "./recoveryTerms.js";
 import { countUsualInstances } from "./serviceMachines.js";
@@ -47,7 +50,7 @@ function assumeSize(vms: readonly ListedVm[], { scenario }: RecoveryTerms): Assu
 }
 
 /**
- * Sorts the VMs of an inventory into tiers. Without a table, all are in one.
+ * Sorts the VMs of an inventory into tiers. Without a table, those with the same targets form one.
  * @throws UnparsableFileError
  */
 export function buildInventoryTiers(
@@ -69,12 +72,21 @@ export function buildInventoryTiers(
   });
   const { downtimeCost, spec } = terms.scenario;
   const all = { ...createDefaultTier(terms, "All"), systems: members.map(({ system }) => system) };
-  const { drafts, ...filled } = table
+  const { drafts: whole, ...filled } = table
     ? fillTiers(members, table, terms, "VM")
     : {
         drafts: [{ ...all, downtimeCost: downtimeCost ? findFirstNonzeroCostRate(downtimeCost) : 0 }],
         ...{ withoutTier: [], warnings: [], downtimeCurrency: downtimeCost?.currency },
       };
+  const { drafts, deviating } = splitByOwnTargets(whole, new Map(members.map((vm) => [vm.system, vm])), table);
+  if (drafts.length > Math.max(MAX_TIERS, whole.length))
+    throw new UnparsableFileError(
+      { file: inventory.file },
+      `has targets that make ${drafts.length} tiers, but the limit is ${MAX_TIERS}; round some to the same times`,
+    );
+  const sources = listVmSources({ listedVms: vms });
+  const ownKinds = TARGET_KINDS.filter((kind) => vms.some((vm) => vm[kind] !== undefined));
+  const untargeted = table || !ownKinds[0] ? undefined : drafts.find(({ rto, rpo }) => (rto ?? rpo) === undefined);
   const unsized = vms.filter(({ storageBytes }) => storageBytes === 0);
   const count = sumBy(unsized, (vm) => vm.count);
   const { storageBytes } = sumResources(vms);
@@ -83,7 +95,15 @@ export function buildInventoryTiers(
   const doubts = flattenAndDropFalsy(
     count > 0 &&
       `${formatCountWithNoun(count, "VM")} ${count === 1 ? "has" : "have"} no size: ${nameSystems(unsized.map(({ name }) => name))}. Each counts as ${formatDataSize(assumed.bytes)}, ${reason}.`,
+    deviating[0] &&
+      `The list of VMs gives ${nameSystems(deviating.map(({ name }) => name))} other targets than the table of tiers does. The stricter ones count.`,
+    untargeted &&
+      `No RTO or RPO was read for ${nameSystems(untargeted.systems.map(({ name }) => name))}. Empty cells take --rto and --rpo.`,
+    ownKinds
+      .filter((kind) => vms.some((vm) => vm[kind]! > terms[kind]!))
+      .map((kind) => `Each VM's own ${kind.toUpperCase()} replaces --${kind}, even where it is longer.`),
     !table &&
+      !ownKinds[0] &&
       tierColumn &&
       `The column ${quoteValueForMessage(tierColumn)} was not used, so all VMs are in one tier. Give the targets of each tier with --tiers.`,
   );
@@ -93,6 +113,15 @@ export function buildInventoryTiers(
   });
   return {
     ...{ ...filled, ...hosts, title: inventory.file, systemKind: "VM", tiers: sortTiers(drafts) },
-    warnings: [...filled.warnings, ...warnOfDoubts(doubts), ...warnOfUnusedInputs(unused), ...hosts.warnings],
+    warnings: [
+      ...filled.warnings,
+      ...warnOfUnreadTargets(
+        sources.flatMap(({ unreadTargets = [] }) => unreadTargets),
+        table?.tiers ?? [],
+      ),
+      ...warnOfDoubts(doubts),
+      ...warnOfUnusedInputs(unused),
+      ...hosts.warnings,
+    ],
   };
 }

@@ -1,8 +1,10 @@
 import { findRestoreSourceAfterLoss, maxBackupAge } from "../../cluster/backupSchedule.js";
 import { keepsReplica } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { sortServicesTopologically } from "../../cluster/stack/serviceDependencies.js";
+import { MAX_TIERS } from "../../importers/recovery/tierEntries.js";
 import type { TierTable } from "../../importers/recovery/tierTable.js";
-import { findCycle, MAX_TIERS } from "../../importers/recovery/tierTable.js";
+import { findCycle } from "../../importers/recovery/tierTable.js";
+import { findStrictest } from "../../importers/tables/targetColumns.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { formatDataSize } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, listSome } from "../../input/format/wordingHelpers.js";
@@ -93,9 +95,6 @@ function describeService(
   };
 }
 
-const findLeast = (...times: readonly (number | undefined)[]): number | undefined =>
-  times.some((time) => time !== undefined) ? Math.min(...times.flatMap((time) => time ?? [])) : undefined;
-
 /** Makes a tier of each service. A service without anything to recover passes its RTO and its cost to its dependencies. */
 function draftServices(
   query: ServiceStackWithDesigns,
@@ -143,7 +142,7 @@ function draftServices(
     const draft = drafts.get(name);
     if (!draft || draft.systems[0]) continue;
     for (const other of draft.after.map((one) => drafts.get(one)!)) {
-      other.rto = findLeast(other.rto, draft.rto);
+      other.rto = findStrictest(other.rto, draft.rto);
       other.downtimeCost += draft.downtimeCost / draft.after.length;
     }
   }
@@ -200,7 +199,7 @@ export function buildStackTiers(
   return {
     ...{ ...filled, title: scenario.title, systemKind: "service", tiers: sortTiers(drafts), assumptions: [] },
     hosts: { count, purchases, storeData: false, areOff: lostPools.length === 0 },
-    restoreRate: findLeast(...rates),
+    restoreRate: findStrictest(...rates),
     warnings: flattenAndDropFalsy(
       filled.warnings,
       warnOfDoubts(
@@ -240,9 +239,9 @@ function groupServices(services: readonly DraftTier[], table: TierTable, terms: 
       runsTwice: own.some(({ runsTwice }) => runsTwice === false)
         ? false
         : (draft.runsTwice ?? (own.every(({ runsTwice }) => runsTwice) || undefined)),
-      rto: findLeast(draft.rto, ...own.map(({ rto }) => rto)),
+      rto: findStrictest(draft.rto, ...own.map(({ rto }) => rto)),
       // Every store inherits the RPO of its stack.
-      rpo: findLeast(draft.rpo, ...own.map(({ rpo }) => (rpo === terms.rpo ? undefined : rpo))),
+      rpo: findStrictest(draft.rpo, ...own.map(({ rpo }) => (rpo === terms.rpo ? undefined : rpo))),
       backup: stored[0] ? maxBy(stored, (backup) => maxBackupAge(findRestoreSourceAfterLoss(backup))) : draft.backup,
       after: unique([...draft.after, ...own.flatMap(listAwaited).filter((name) => name !== draft.name)]),
     };

@@ -1,5 +1,6 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { groupBy } from "../../kernel/collections.js";
+import { DOUBTFUL_INPUT_CODE } from "../../results/unusedInputWarnings.js";
 import { capitalize } from "../format/labels.js";
 import type { Caveat } from "./answer.js";
 
@@ -19,6 +20,8 @@ const ROUTINE_ASSUMPTIONS: readonly string[] = ["assumed-outside-vote", "sla-as-
 
 /** The most warnings with one code that an answer repeats. */
 const MAX_OF_A_KIND = 2;
+/** Each doubt about a file can change the answer by itself. */
+const MAX_DOUBTS = 16;
 
 /** A warning, with the designs that it is about if the result has several. */
 type Warning = ScenarioWarning & { readonly subject?: string };
@@ -30,7 +33,9 @@ type Warning = ScenarioWarning & { readonly subject?: string };
 export function listWarningCaveats(warnings: readonly Warning[], namesServices = false): Caveat[] {
   return [...groupBy(warnings, ({ code }) => code)].flatMap(([code, same]) => {
     // Each input without an effect is a separate mistake.
-    const shown = same.some(({ field }) => field) ? same : same.slice(0, MAX_OF_A_KIND);
+    const shown = same.some(({ field }) => field)
+      ? same
+      : same.slice(0, code === DOUBTFUL_INPUT_CODE ? MAX_DOUBTS : MAX_OF_A_KIND);
     return shown.map(({ text, subject }, i): Caveat => {
       const more =
         i === shown.length - 1 && same.length > shown.length ? ` (and ${same.length - shown.length} more)` : "";

@@ -1,4 +1,4 @@
-import { sumResources } from "../../importers/inventory/inventoryTotals.js";
+import { listVmSources, sumResources } from "../../importers/inventory/inventoryTotals.js";
 import type {
   Inventory,
   InventoryCluster,
@@ -8,10 +8,11 @@ import type {
 } from "../../importers/inventory/inventoryTypes.js";
 import type { ColumnUse } from "../../importers/tables/columns.js";
 import { formatIsoDate } from "../../input/dates/calendar.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { formatInteger, formatNumber } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatInterval } from "../../input/units/duration.js";
-import { groupBy, sumBy } from "../../kernel/collections.js";
+import { groupBy, sumBy, unique } from "../../kernel/collections.js";
 import type { Section } from "../format/document.js";
 import { table, titledSection } from "../format/document.js";
 
@@ -72,9 +73,10 @@ export function describeInventory(
     ...[...groupBy(leftOut, ({ kind, reason }) => kind + reason).values()].map(describeLeftOut),
     ...describeSkippedRows(inventory.skippedRows),
   ];
+  const sheets = inventory.sheets?.map((name) => quoteValueForMessage(name));
   const overhead = clusters[0]!.hostOverhead;
   return flattenAndDropFalsy(
-    `Read ${joinWithAnd(totals)}${where}.`,
+    `Read ${joinWithAnd(totals)}${where}${sheets?.[0] ? ` from the sheet${sheets[1] ? "s" : ""} ${joinWithAnd(sheets)}` : ""}.`,
     overhead &&
       overhead.cores + overhead.memoryBytes > 0 &&
       `DaemonSets take up to ${formatCount(overhead.cores, "CPU")} and ${formatBytes(overhead.memoryBytes)} of each node.`,
@@ -87,6 +89,13 @@ export const listInventoryWarnings = ({ warnings, rowWarnings = [] }: Inventory)
   ...rowWarnings,
   ...warnings,
 ];
+
+/** Names the columns of recovery targets, which a purchase does not use. */
+export function describeUnusedTargets(inventory: Inventory): string[] {
+  const headers = unique(listVmSources(inventory).flatMap(({ targetHeaders = [] }) => targetHeaders));
+  const names = joinWithAnd(headers.map((header) => quoteValueForMessage(header)));
+  return headers[0] ? [`${names} ${headers[1] ? "matter" : "matters"} only in a plan for a lost site.`] : [];
+}
 
 const describeSkippedRows = ({ totals, remarks } = { totals: 0, remarks: 0 }): string[] =>
   flattenAndDropFalsy(

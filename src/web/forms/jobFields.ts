@@ -221,3 +221,9 @@ export const LOAD_UNIT: Field = {
     ...{ "/s": "Requests a second", "/min": "Requests a minute", "/h": "Requests an hour", "/d": "Requests a day" },
   }),
 };
+
+/** The flags for reading a table, whose fields are under "What was read". */
+export const TABLE_FIELDS: readonly Field[] = [
+  { name: "columns", label: "Columns" },
+  { name: "sheet", label: "Sheet" },
+];

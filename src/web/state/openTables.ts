@@ -92,8 +92,8 @@ export class OpenTables {
 
   close = (file: TableFile): void => this.replace(this.files.value.filter((other) => other !== file));
 
-  /** Corrects what a file holds, or the roles of its columns. A refused one then replaces those that it had spared. */
-  correct = (file: TableFile, change: Partial<Pick<TableFile, "kind" | "roles">>): void => {
+  /** Corrects what a file holds, its sheet, or the roles of its columns. A refused one then replaces those that it had spared. */
+  correct = (file: TableFile, change: Partial<Pick<TableFile, "kind" | "roles" | "sheet">>): void => {
     const corrected = { ...file, ...change };
     const isDisplaced = (other: TableFile) =>
       !this.spared.includes(file) && this.spared.includes(other) && other.kind === corrected.kind;

@@ -80,7 +80,7 @@ describe("an inventory", () => {
     ["a,2,8\nb,4,16\nestate,6,24", 12, 0, 'Row 4 of list.csv ("estate") was counted, but is the sum'],
     ["a,2,8\nb,4,16\nTotal,60,240", 6, 1, "do not add up to it"],
     ["a,2,8\nb,4,16\n,60,240", 66, 0, "Row 4 of list.csv was counted, but looks like a total"],
-    ["a,2,8\nb,4,16\na,2,8\nb,4,16", 12, 0, "Row 4 of list.csv repeats an earlier row"],
+    ["a,2,8\nb,4,16\na,2,8\nb,4,16", 6, 0, 'Rows 2 and 4 of list.csv list "a", and 1 more VM'],
   ])("with the rows %j has %i vCPUs and %i totals", async (rows, cores, totals, warning) => {
     const inventory = await read(`Name,vCPUs,RAM GB\n${rows}`);
     expect([sumUp(inventory).cores, inventory.skippedRows.totals]).toEqual([cores, totals]);
@@ -223,7 +223,7 @@ describe("a quote", () => {
     expect(await readQuote(text)).toMatchObject({
       price: { amount: 24000 },
       storageBytes: 7.68e12,
-      warnings: [expect.stringContaining('"RAM GB"')],
+      warnings: [expect.stringMatching(/"RAM GB".*just over 1/), expect.stringMatching(/"RAM GB".*far less/)],
     });
   });
 

@@ -1,5 +1,6 @@
 import type { ScenarioWarning } from "../../../cluster/scenarioSection.js";
 import type { InventoryCluster } from "../../../importers/inventory/inventoryTypes.js";
+import { DOUBTFUL_INPUT_CODE } from "../../../results/unusedInputWarnings.js";
 import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
 import { listStatedInputs, type StatedInputs } from "../../../scenario/statedInputs.js";
 import {
@@ -92,4 +93,4 @@ export function listInputsUnusedByCheck(
 
 /** Turns what is in doubt about a file into warnings. */
 export const warnOfDoubts = (texts: readonly string[]): ScenarioWarning[] =>
-  texts.map((text) => ({ code: "check-input", text }));
+  texts.map((text) => ({ code: DOUBTFUL_INPUT_CODE, text }));

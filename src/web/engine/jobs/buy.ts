@@ -13,7 +13,7 @@ import { parsePurchaseOptions } from "../../../jobs/requests/purchaseOptions.js"
 import { sizeJob } from "../../../jobs/size.js";
 import { formatBillOfMaterialsCsv } from "../../../report/plan/billOfMaterialsCsv.js";
 import { type Field, type Form, listEntered, toArguments, toFlag, toOverrides } from "../../forms/field.js";
-import { HOST_FIELDS, INVENTORY_FIELDS, LOAD_FIELDS, LOAD_UNIT } from "../../forms/jobFields.js";
+import { HOST_FIELDS, INVENTORY_FIELDS, LOAD_FIELDS, LOAD_UNIT, TABLE_FIELDS } from "../../forms/jobFields.js";
 import { displayAnswer, type JobAnswer } from "./jobAnswer.js";
 import type { ReadTables } from "./readTables.js";
 import { listFileArguments, type TableNames, toOptions, toTableAccount } from "./tableArguments.js";
@@ -72,11 +72,7 @@ function describeHost({ form, tables, model }: PurchaseQuestion, fields: readonl
 }
 
 const HOST_MODEL = { name: "host", label: "Host model" };
-const OTHER_FIELDS: readonly Field[] = [
-  HOST_MODEL,
-  { name: "cluster", label: "Cluster" },
-  { name: "columns", label: "Columns" },
-];
+const OTHER_FIELDS: readonly Field[] = [HOST_MODEL, { name: "cluster", label: "Cluster" }, ...TABLE_FIELDS];
 
 /**
  * Plans the hosts for an inventory, as `hasim capacity` does.

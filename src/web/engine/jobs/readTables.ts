@@ -1,4 +1,5 @@
 // Reads the files that are dropped on Decide and Buy. Each is used, or refused with a reason.
+
 import { CapacityFileReader } from "../../../api/capacityInputs.js";
 import type { HostQuote, Inventory, LoadHistory } from "../../../importers/inventory/inventoryTypes.js";
 import { LOAD_COLUMNS } from "../../../importers/inventory/loadTable.js";
@@ -7,18 +8,19 @@ import { QUOTE_COLUMNS } from "../../../importers/inventory/quoteColumns.js";
 import { findPriceColumn } from "../../../importers/inventory/quotePrices.js";
 import { readSheets } from "../../../importers/inventory/readFiles.js";
 import { type MeasuredRestores, RESTORE_COLUMNS, readRestoreTable } from "../../../importers/recovery/restoreTable.js";
-import { TIER_COLUMNS } from "../../../importers/recovery/tierTable.js";
+import { statesTiers, TIER_COLUMNS } from "../../../importers/recovery/tierEntries.js";
+import type { RoleRules } from "../../../importers/tables/assignRoles.js";
 import { ColumnChoices } from "../../../importers/tables/columnChoices.js";
 import type { ColumnUse } from "../../../importers/tables/columns.js";
+import { findTable } from "../../../importers/tables/findTable.js";
 import type { InputFile, Sheet } from "../../../importers/tables/sheets.js";
-import { findTable } from "../../../importers/tables/table.js";
 import { createInputError, extractInputProblems } from "../../../input/diagnostics/inputError.js";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import type { TableAccount } from "../../../jobs/requests/tableAccount.js";
 import { unique } from "../../../kernel/collections.js";
 import { describeInventory, describeLoadHistory, describeQuotes } from "../../../report/plan/inventoryText.js";
 import type { TierRow } from "../../forms/tierRows.js";
-import { readTierRows } from "./tierTable.js";
+import { readTierRows, type TierDoubts } from "./tierTable.js";
 
 /** What a file holds. The subject is what is planned for: an inventory, or a history of load. */
 export type TableKind = "subject" | "quotes" | "tiers" | "restores";
@@ -27,6 +29,8 @@ export interface TableFile extends InputFile {
   readonly kind: TableKind;
   /** The roles that the user has given to its columns, by their headers. */
   readonly roles?: Readonly<Record<string, string>>;
+  /** The sheet that the user has chosen. */
+  readonly sheet?: string | undefined;
 }
 
 /** How one file was read. */
@@ -39,12 +43,15 @@ export interface FileAccount {
   readonly columns: readonly Pick<ColumnUse, "header" | "role" | "unit">[];
   /** The roles that its columns can have. */
   readonly roles: readonly string[];
+  /** The sheets of a workbook. */
+  readonly sheets: readonly string[];
 }
 
 export interface ReadTables {
   readonly subject?: Inventory | LoadHistory;
   readonly quotes?: readonly HostQuote[];
   readonly tiers?: readonly TierRow[];
+  readonly tierDoubts?: TierDoubts;
   readonly restores?: MeasuredRestores;
   readonly skippedQuoteRows?: TableAccount["skippedQuoteRows"];
   /** The columns of the files in use, for the result. */
@@ -52,6 +59,8 @@ export interface ReadTables {
   readonly accounts: readonly FileAccount[];
   /** The roles that the user gave to the columns of the files in use, as in `--columns`. */
   readonly columns: string;
+  /** Likewise, the sheets that the user chose. */
+  readonly sheets?: readonly string[];
 }
 
 const ROLES: Readonly<Record<TableKind, readonly object[]>> = {
@@ -66,11 +75,11 @@ const readSheetsOrNone = (file: InputFile): Promise<Sheet[]> => readSheets(file)
 /** Tells by its headers what each file holds. */
 export async function recognizeTables(files: readonly InputFile[]): Promise<TableKind[]> {
   const recognize = (sheets: readonly Sheet[]): TableKind => {
-    const find = <Role extends string>(patterns: Readonly<Record<Role, string>>) =>
-      sheets.flatMap((sheet) => findTable(sheet, patterns, new ColumnChoices()) ?? []);
+    const find = <Role extends string>(rules: RoleRules<Role>) =>
+      sheets.flatMap((sheet) => findTable(sheet, rules, new ColumnChoices()) ?? []);
     if (find(QUOTE_COLUMNS).some((table) => table.columns.memory && findPriceColumn(table))) return "quotes";
     if (find(VM_COLUMNS).some(({ columns }) => columns.memory ?? columns.totalMemory)) return "subject";
-    if (find(TIER_COLUMNS).some(({ columns }) => columns.tier && (columns.rto ?? columns.rpo))) return "tiers";
+    if (find(TIER_COLUMNS).some(statesTiers)) return "tiers";
     return find(RESTORE_COLUMNS).some(({ columns }) => columns.size && columns.duration) ? "restores" : "subject";
   };
   return Promise.all(files.map((file) => readSheetsOrNone(file).then(recognize)));
@@ -83,13 +92,20 @@ const formatRole = ([header, role]: [string, string]): string =>
 const formatRoles = (files: readonly TableFile[]): string =>
   unique(files.flatMap(({ roles = {} }) => Object.entries(roles).map(formatRole))).join();
 
+const listChosenSheets = (files: readonly TableFile[]): string[] => files.flatMap(({ sheet }) => sheet ?? []);
+
 /** Lists a role, and for a size also its forms with a unit, for a header that has none. */
 const addUnits = (role: string): string[] =>
   ["memory", "storage"].includes(role) ? [role, ...["MB", "GB", "TB"].map((unit) => `${role} (${unit})`)] : [role];
 
 type Contents = Omit<ReadTables, "accounts" | "columns">;
 type Reading =
-  | { readonly contents: Contents; readonly summary: string; readonly uses: readonly ColumnUse[] }
+  | {
+      readonly contents: Contents;
+      readonly summary: string;
+      readonly uses: readonly ColumnUse[];
+      readonly sheets: readonly string[];
+    }
   | { readonly problems: readonly Problem[] };
 
 async function readContents(
@@ -102,7 +118,7 @@ async function readContents(
     const { quotes, reading } = await reader.readQuotes(file);
     return [{ quotes, skippedQuoteRows: reading.skipped }, describeQuotes(quotes.length, reading.skipped)];
   }
-  if (file.kind === "tiers") return [{ tiers: await reader.readTable(file, readTierRows) }, "Read into the tiers."];
+  if (file.kind === "tiers") return [await reader.readTable(file, readTierRows), "Read into the tiers."];
   if (file.kind === "restores")
     return [
       { restores: await reader.readTable(file, readRestoreTable) },
@@ -118,9 +134,9 @@ async function readContents(
 /** Reads one file, or several of one export. */
 async function readTogether(files: readonly TableFile[], loadUnit: string | undefined): Promise<Reading> {
   try {
-    const reader = new CapacityFileReader(formatRoles(files));
+    const reader = new CapacityFileReader({ columns: formatRoles(files), sheet: listChosenSheets(files) });
     const [contents, summary] = await readContents(files, reader, loadUnit);
-    return { contents, summary, uses: reader.finish() };
+    return { contents, summary, uses: reader.finish(), sheets: reader.listSheets() };
   } catch (error) {
     return { problems: extractInputProblems(error) };
   }
@@ -129,11 +145,15 @@ async function readTogether(files: readonly TableFile[], loadUnit: string | unde
 /** The files of RVTools' export to CSV that only add to its list of VMs. */
 const RVTOOLS_SUPPLEMENT = /^RVTools_tabv(?:Host|CPU|Memory)\.csv$/i;
 
-/** Lists the headers of a table that could not be read, so that the user can give them roles. */
-async function listHeaders(file: InputFile): Promise<FileAccount["columns"]> {
-  const [sheet] = await readSheetsOrNone(file);
+/** Lists the sheets and headers of a file that could not be read, so that the user can choose among them. */
+async function listHeaders(file: TableFile): Promise<Pick<FileAccount, "columns" | "sheets">> {
+  const sheets = await readSheetsOrNone(file);
+  const sheet = sheets.find(({ name }) => name === file.sheet) ?? sheets[0];
   const headers = unique((sheet?.rows[0]?.cells ?? []).map(String).filter(Boolean));
-  return headers.map((header) => ({ header, role: null, unit: null }));
+  return {
+    columns: headers.map((header) => ({ header, role: null, unit: null })),
+    sheets: sheets.flatMap(({ name }) => name ?? []),
+  };
 }
 
 /**
@@ -177,17 +197,19 @@ export async function readTables(
       .filter((role) => role !== "cpus")
       .flatMap(addUnits);
     const common = { name: file.name, roles };
-    if ("problems" in reading) return { ...common, ...reading, summary: "", columns: await listHeaders(file) };
+    if ("problems" in reading) return { ...common, ...reading, summary: "", ...(await listHeaders(file)) };
     const columns = reading.uses.filter((use) => use.file === file.name && use.header !== "");
-    return { ...common, summary: reading.summary, problems: [], columns };
+    return { ...common, summary: reading.summary, problems: [], columns, sheets: reading.sheets };
   });
   const contents = [...readings.values()].flatMap((reading) => ("contents" in reading ? reading.contents : []));
+  const passed = files.filter((file) => file.kind !== "tiers" && "contents" in readings.get(file)!);
   return {
     ...Object.assign({}, ...contents),
     columnUses: Object.fromEntries(
       [...readings].flatMap(([{ kind }, reading]) => ("uses" in reading ? [[kind, reading.uses]] : [])),
     ),
     accounts: await Promise.all(accounts),
-    columns: formatRoles(files.filter((file) => file.kind !== "tiers" && "contents" in readings.get(file)!)),
+    columns: formatRoles(passed),
+    sheets: listChosenSheets(passed),
   };
 }

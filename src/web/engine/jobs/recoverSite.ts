@@ -3,7 +3,7 @@ import type { Inventory } from "../../../importers/inventory/inventoryTypes.js";
 import { planJob } from "../../../jobs/plan.js";
 import { formatRunbookCsv } from "../../../report/recoveryPlan/runbookCsv.js";
 import { type Form, toArguments, toOverrides } from "../../forms/field.js";
-import { SITE_FIELDS } from "../../forms/jobFields.js";
+import { SITE_FIELDS, TABLE_FIELDS } from "../../forms/jobFields.js";
 import type { TierRow } from "../../forms/tierRows.js";
 import { displayAnswer, type JobAnswer } from "./jobAnswer.js";
 import type { ReadTables } from "./readTables.js";
@@ -12,6 +12,7 @@ import { parseTierRows } from "./tierTable.js";
 
 /**
  * Plans the recovery of an inventory after the loss of its site, as `hasim plan --survive site` does.
+ * @param rows may be empty, for VMs that state their own targets.
  * @throws InputError
  */
 export async function answerSiteRecovery(
@@ -20,10 +21,15 @@ export async function answerSiteRecovery(
   tables: ReadTables,
   names: TableNames,
 ): Promise<JobAnswer> {
-  const { subject, quotes, restores } = tables;
+  const { subject, quotes, restores, tierDoubts } = tables;
   const fields = SITE_FIELDS.filter(({ name }) => !restores || name !== "restore-rate");
-  const { tiers, csv, columns } = await parseTierRows(rows);
-  const edited = { ...tables, columnUses: { ...tables.columnUses, tiers: columns } };
+  const parsed = rows[0] && (await parseTierRows(rows));
+  const tiers = parsed && {
+    ...parsed.tiers,
+    ...tierDoubts,
+    warnings: [...(tierDoubts?.warnings ?? []), ...parsed.tiers.warnings],
+  };
+  const edited = { ...tables, columnUses: { ...tables.columnUses, tiers: parsed?.columns ?? [] } };
   const outcome = planJob({
     kind: "recoveryPlan",
     scenario: { text: "{}", fileName: "plan", catalog: loadPresetCatalog(), overrides: toOverrides(fields, form) },
@@ -32,12 +38,13 @@ export async function answerSiteRecovery(
     account: toTableAccount(edited, ["tiers", "restores", "quotes", "subject"]),
   });
   return {
-    ...displayAnswer(outcome, fields),
+    ...displayAnswer(outcome, [...fields, ...TABLE_FIELDS]),
     csv: formatRunbookCsv(outcome.result.disasterRecovery),
     command: [
-      ...["plan", ...listFileArguments(names, tables), "--survive", "site", "--tiers", tiers.file],
+      ...["plan", ...listFileArguments(names, tables), "--survive", "site"],
+      ...(tiers ? ["--tiers", tiers.file] : []),
       ...toArguments(fields, form),
     ],
-    files: [{ name: tiers.file, text: csv }],
+    files: parsed ? [{ name: parsed.tiers.file, text: parsed.csv }] : [],
   };
 }

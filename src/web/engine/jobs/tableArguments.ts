@@ -8,12 +8,13 @@ export type TableNames = Readonly<Partial<Record<TableKind, readonly string[] | 
 /** Lists the arguments that give a command these files, and the roles of their columns. */
 export const listFileArguments = (
   { subject = [], quotes, restores }: TableNames,
-  { columns }: ReadTables,
+  { columns, sheets = [] }: ReadTables,
 ): string[] => [
   ...subject,
   ...(quotes?.[0] ? ["--quotes", quotes[0]] : []),
   ...(restores?.[0] ? ["--restores", restores[0]] : []),
   ...(columns ? ["--columns", columns] : []),
+  ...sheets.flatMap((sheet) => ["--sheet", sheet]),
 ];
 
 /** Says how the tables of these kinds were read, in this order. */

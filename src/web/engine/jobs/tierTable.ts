@@ -1,10 +1,9 @@
 // Converts between a table of tiers and the rows of its editor.
 
 import { CapacityFileReader } from "../../../api/capacityInputs.js";
-import { foldTierName, readTierTable, TIER_COLUMNS, type TierTable } from "../../../importers/recovery/tierTable.js";
+import { readTierTable, readTierTableWithRows, type TierTable } from "../../../importers/recovery/tierTable.js";
 import type { ColumnUse } from "../../../importers/tables/columns.js";
 import type { Sheet } from "../../../importers/tables/sheets.js";
-import { findTable } from "../../../importers/tables/table.js";
 import type { TableReading } from "../../../importers/tables/tableReading.js";
 import { catchUnparsable, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { createInputError, InputError } from "../../../input/diagnostics/inputError.js";
@@ -36,28 +35,29 @@ function formatExactRate(rate: MoneyRate | undefined): string {
   return symbol ? `${symbol}${amount}/h` : `${amount} ${rate.currency}/h`;
 }
 
+/** What is in doubt about a file of tiers. Its rows in the editor no longer show that. */
+export type TierDoubts = Required<Pick<TierTable, "warnings" | "unreadTargets">>;
+
 /**
  * Reads a table of tiers into rows to edit. Units that only its header stated are written into the cells.
  * @throws UnparsableFileError
  */
-export function readTierRows(file: string, sheets: readonly Sheet[], reading: TableReading): TierRow[] {
-  const { tiers } = readTierTable(file, sheets, reading);
-  const tables = sheets.flatMap((sheet) => findTable(sheet, TIER_COLUMNS, reading.choices) ?? []);
-  const table = tables.find(({ columns }) => columns.rto ?? columns.rpo) ?? tables[0];
-  const { tier: nameColumn, match } = table.columns;
+export function readTierRows(
+  file: string,
+  sheets: readonly Sheet[],
+  reading: TableReading,
+): { tiers: TierRow[]; tierDoubts: TierDoubts } {
+  const { table, rows } = readTierTableWithRows(file, sheets, reading);
   const seen = new Set<string>();
-  return table.rows.map((row) => {
-    const folded = foldTierName(table.readText(row, nameColumn));
-    const { name, rto, rpo, downtimeCost, after, runsTwice } = tiers.find(
-      (tier) => foldTierName(tier.name) === folded,
-    )!;
-    const rules = match?.isNumeric ? "" : table.readText(row, match);
+  const tiers = rows.map(({ name, match: rules }) => {
+    const { rto, rpo, downtimeCost, after, runsTwice } = table.tiers.find((tier) => tier.name === name)!;
     if (seen.has(name)) return toTierRow(name, rules);
     seen.add(name);
     const targets = [rto, rpo].map(formatExactDuration);
     const twice = runsTwice === undefined ? "" : runsTwice ? "yes" : "no";
     return toTierRow(name, rules, ...targets, formatExactRate(downtimeCost), after.join("; "), twice);
   });
+  return { tiers, tierDoubts: { warnings: table.warnings, unreadTargets: table.unreadTargets ?? [] } };
 }
 
 const CELL_PARSERS = [
@@ -92,7 +92,7 @@ export async function parseTierRows(
     ...sheet,
     rows: sheet.rows.map((row) => ({ ...row, line: row.line - 1 })),
   });
-  const reader = new CapacityFileReader(undefined);
+  const reader = new CapacityFileReader();
   const tiers = await reader.readTable(
     { name: "tiers.csv", bytes: new TextEncoder().encode(csv) },
     (file, sheets, reading) => {

@@ -2,12 +2,12 @@ import { useRef } from "preact/hooks";
 import { download } from "../../downloadFile.js";
 import type { FileAccount, TableFile, TableKind } from "../../engine/jobs/readTables.js";
 import { describeProblem, type Field, nameFields } from "../../forms/field.js";
-import { LOAD_UNIT } from "../../forms/jobFields.js";
+import { LOAD_UNIT, TABLE_FIELDS } from "../../forms/jobFields.js";
 import type { OpenTables } from "../../state/openTables.js";
 import { FieldProblem } from "./formFields.js";
 
 /** The flags that messages about a file may name. */
-const FILE_FIELDS: readonly Field[] = [{ name: "columns", label: "Columns" }, LOAD_UNIT];
+const FILE_FIELDS: readonly Field[] = [...TABLE_FIELDS, LOAD_UNIT];
 
 /** Pairs the open files with how they were read, which is unknown while they are being read. */
 const listFiles = (tables: OpenTables): [TableFile, FileAccount | undefined][] =>
@@ -117,6 +117,24 @@ export function ReadFiles(props: {
                   ))}
                 </select>
               </label>
+              {account.sheets[1] && (
+                <label>
+                  Sheet
+                  <select
+                    value={file.sheet ?? ""}
+                    onChange={({ currentTarget }) =>
+                      tables.correct(file, { sheet: currentTarget.value || undefined, roles: {} })
+                    }
+                  >
+                    <option value="">whichever has the table</option>
+                    {account.sheets.map((name) => (
+                      <option key={name} value={name}>
+                        {name}
+                      </option>
+                    ))}
+                  </select>
+                </label>
+              )}
               {account.columns.map((column, j) => (
                 <ColumnRole key={`${j} ${column.header}`} {...{ tables, file, column }} roles={account.roles} />
               ))}
@@ -145,9 +163,9 @@ function ColumnRole(props: {
   const { header, role, unit } = column;
   const chosen = Object.entries(file.roles ?? {}).find(([one]) => one === header)?.[1];
   const choose = (to: string) => {
-    // A role has one column, so another that was given it goes back to what its header says.
+    // Most roles have one column, so another that was given it goes back to what its header says.
     const others = Object.entries(file.roles ?? {}).filter(
-      ([one, had]) => one !== header && (had.split(" ")[0] !== to.split(" ")[0] || to === "ignore"),
+      ([one, had]) => one !== header && (had.split(" ")[0] !== to.split(" ")[0] || /^(?:ignore|storage)/.test(to)),
     );
     tables.correct(file, { roles: Object.fromEntries(to ? [...others, [header, to]] : others) });
   };

@@ -73,7 +73,11 @@ function TierEditor() {
     <section class="card tiers" aria-label="Tiers">
       <div class="row">
         <h2>Tiers</h2>
-        <span class="aside">A VM joins the first tier that matches it, such as erp-* or Folder=/apps/*.</span>
+        <span class="aside">
+          {rows[0]
+            ? "A VM joins the first tier that matches it, such as erp-* or Folder=/apps/*."
+            : "VMs with the same RTO and RPO in their list form a tier."}
+        </span>
         <button ref={adder} type="button" class="small last" onClick={add}>
           Add a tier
         </button>
@@ -95,12 +99,7 @@ function TierEditor() {
               />
             </label>
           ))}
-          <button
-            type="button"
-            aria-label={`Remove tier ${i + 1}`}
-            disabled={rows.length === 1}
-            onClick={() => remove(i)}
-          >
+          <button type="button" aria-label={`Remove tier ${i + 1}`} onClick={() => remove(i)}>
             ×
           </button>
           {TIER_COLUMN_NAMES.map((column) => {

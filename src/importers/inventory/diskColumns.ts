@@ -1,0 +1,109 @@
+// Decides which columns make up the disks of a VM.
+
+import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { minBy, sumBy } from "../../kernel/collections.js";
+import { memoize } from "../../kernel/memoize.js";
+import type { Candidate } from "../tables/assignRoles.js";
+import { formatColumnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
+import type { Column } from "../tables/columns.js";
+import { matchesAny } from "../tables/columns.js";
+import { contradicts, settleRivals, sumAmounts } from "../tables/rivalColumns.js";
+import type { NumberReader } from "../tables/table.js";
+import { PROVISIONED_PATTERNS, USED_SPACE_PATTERNS, VM_COLUMNS, VM_STORAGE, type VmTable } from "./machineColumns.js";
+
+const isUsedSpace = ({ key }: Column): boolean => /used|inuse|consumed/.test(key);
+
+const FIRST_DISK = /^(?:os|boot|root|system|c$|cdrive)|(?<!data|extra)(?:disk|drive)(?:0?[01](?!\d)|c$)/;
+
+/** Whether a column may hold only one of several disks, as "Data", "OS disk" and "Disk 2" do. */
+const isPart = ({ column, match }: Candidate): boolean =>
+  !/total/.test(column.key) && (match === "similar" || /^data|system/.test(column.key));
+
+/** Creates the reader of a column of disks. Unless its header is a standard one, a cell that is no size only gets a warning. */
+export function createDiskReader(table: VmTable, column: Column | undefined, unit: string): NumberReader {
+  const read = table.createSizeReader(column, VM_STORAGE, unit);
+  if (!column || matchesAny(column, `${USED_SPACE_PATTERNS} ${PROVISIONED_PATTERNS} ${VM_COLUMNS.totalStorage}`))
+    return read;
+  let hasWarned = false;
+  return (row) => {
+    const bytes = catchUnparsable(() => read(row));
+    if (!(bytes instanceof UnparsableFileError)) return bytes;
+    if (!hasWarned)
+      table.warnings.push(
+        `${table.describeColumn(column)} has ${quoteValueForMessage(row.cells[column.index])} in row ${row.line}, which is no clear size. Such cells count as empty; write a size such as 500 GB.`,
+      );
+    hasWarned = true;
+    return undefined;
+  };
+}
+
+/**
+ * Gives the role `storage` its columns. The space in use beats the provisioned space. The columns of single disks are added,
+ * unless another column clearly includes them.
+ * @returns the column of the provisioned space, if there is one beside the space in use.
+ */
+export function settleDiskColumns(table: VmTable, unit: string): Column | undefined {
+  const { columns } = table;
+  const all = table.candidates.storage.filter(({ column, fits }) => fits && column.sample.length > 0);
+  const wholes = all.filter((one) => !isPart(one));
+  const provisioned = wholes.filter(({ column }) => !isUsedSpace(column));
+  if (!table.isChosen("storage")) {
+    const createReader = (column: Column): NumberReader => table.createSizeReader(column, VM_STORAGE, unit);
+    const used = wholes.filter(({ column }) => isUsedSpace(column));
+    const rivals = used[0] ? used : provisioned;
+    if (rivals[0]) columns.storage = rivals[0].column;
+    // An export gives the use as both the hypervisor and the guest see it.
+    if (!unit) settleRivals(table, "storage", "larger", createReader, rivals);
+    const whole = rivals[0] && columns.storage;
+    addParts(table, whole, all.filter(isPart), provisioned[0]?.column, createReader);
+  }
+  const beside = provisioned.find(({ column }) => column.isNumeric)?.column;
+  if (!beside || table.findUse(beside) || !(table.isChosen("storage") || isUsedSpace(columns.storage!)))
+    return undefined;
+  table.explained.add(beside.index);
+  return beside;
+}
+
+function addParts(
+  table: VmTable,
+  whole: Column | undefined,
+  candidates: readonly Candidate[],
+  provisioned: Column | undefined,
+  createReader: (column: Column) => NumberReader,
+): void {
+  const { columns } = table;
+  // A disk may have both its size and its use, or its size in two units.
+  const getDisk = ({ key }: Column): string => key.replace(/used|inuse|consumed|size|provisioned|capacity|space/g, "");
+  const present = candidates.filter(({ rank, column }) => rank === 0 && !column.isHidden).map(({ column }) => column);
+  const parts = present.filter((column) => {
+    const same = present.filter((other) => getDisk(other) === getDisk(column));
+    return column === (same.find(isUsedSpace) ?? same[0]);
+  });
+  if (!parts[0]) return;
+  // The sizes of all disks, from the first on, are the provisioned space beside the space in use.
+  if (whole && isUsedSpace(whole) && !parts.some(isUsedSpace) && parts.some(({ key }) => FIRST_DISK.test(key))) {
+    for (const { index } of present) table.explained.add(index);
+    return;
+  }
+  const read = memoize((column: Column) => table.tryColumn(column, createReader));
+  const sums = table.rows.map((_, i) => sumBy(parts, (part) => read(part)[i] ?? 0));
+  const isSum = (column: Column): boolean => parts.length > 1 && !contradicts(sums, read(column));
+  const isBound = (column: Column): boolean =>
+    (/total|sum|provisioned/.test(column.key) || isUsedSpace(whole ?? column)) &&
+    sums.every((bytes, i) => bytes <= (read(column)[i] ?? 0));
+  const including = [whole, provisioned, columns.totalStorage].find((one) => one && (isSum(one) || isBound(one)));
+  if (including) {
+    if (!whole) delete columns.storage;
+    if (isSum(including)) for (const { index } of present) table.explained.add(index);
+    return;
+  }
+  const added = whole ? [whole, ...parts] : parts;
+  columns.storage = added[0]!;
+  if (!added[1]) return;
+  table.chosen.push(...added.map((column) => ({ role: "storage", column })));
+  const smallest = minBy(added, (column) => sumAmounts(read(column)));
+  table.warnings.push(
+    `${table.describeColumns(added)} were added up as separate disks. If one is part of another, leave it out, as in ${formatColumnChoice(IGNORED_ROLE, table.identify(smallest))}.`,
+  );
+}

@@ -1,0 +1,46 @@
+// Reads the columns of a list of VMs that only a recovery uses. A purchase does not need them, so none of their cells is an error.
+
+import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { omitUndefined } from "../../kernel/collections.js";
+import type { Column } from "../tables/columns.js";
+import { getFileName } from "../tables/sheetChoices.js";
+import type { SheetRow } from "../tables/sheets.js";
+import { accountForOtherTargets, createTargetReaders, type RecoveryTargets } from "../tables/targetColumns.js";
+import type { VmSource } from "./inventoryTypes.js";
+import type { VmTable } from "./machineColumns.js";
+
+/** Returns what the rows share, and the targets of each. */
+export function readRecoveryColumns(
+  table: VmTable,
+  rows: readonly SheetRow[],
+  provisioned: Column | undefined,
+): { readonly source: VmSource; readonly targets: readonly RecoveryTargets[] } {
+  const { columns, sheet } = table;
+  const readers = createTargetReaders(table);
+  const errors = new Map<string, UnparsableFileError>();
+  const read = (row: SheetRow, kind: keyof RecoveryTargets): number | undefined => {
+    const time = catchUnparsable(() => readers[kind](row));
+    if (!(time instanceof UnparsableFileError)) return time;
+    if (!errors.has(kind)) errors.set(kind, time);
+    return undefined;
+  };
+  const stated = [columns.rto, columns.rpo, columns.mtpd].flatMap((column) => (column?.sample.length ? column : []));
+  const targets = stated[0] ? rows.map((row) => omitUndefined({ rto: read(row, "rto"), rpo: read(row, "rpo") })) : [];
+  const unread = [...errors].map(([kind, { problem }]) => ({
+    kinds: [kind as keyof RecoveryTargets],
+    text: `An ${kind.toUpperCase()} in ${getFileName(sheet)} could not be read, in ${problem.message}`,
+  }));
+  const tiers = table.isChosen("tier") ? [{ column: columns.tier!, match: "exact" as const }] : table.candidates.tier;
+  for (const { column } of table.candidates.tier) table.explained.add(column.index);
+  const source = {
+    file: sheet.file,
+    header: table.header.map(({ header }) => header),
+    delimiter: sheet.delimiter,
+    tierHeader: columns.tier?.header,
+    tierColumns: tiers.map(({ column, match }) => ({ index: column.index, match })),
+    provisionedHeader: provisioned?.header,
+    targetHeaders: stated.map(({ header }) => header),
+    unreadTargets: [...unread, ...accountForOtherTargets(table, false)],
+  };
+  return { source, targets };
+}

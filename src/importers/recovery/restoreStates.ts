@@ -1,0 +1,52 @@
+// Tells whether a timed restore is known to have finished. One that stopped early looks faster than it was.
+
+import type { Column } from "../tables/columns.js";
+import { isPercentage } from "../tables/columns.js";
+import type { SheetRow } from "../tables/sheets.js";
+import type { Table } from "../tables/table.js";
+
+const FAILED =
+  /fail|(?<!(?:no|without|\b0) )error|abort|cancel|incomplete|partial|unsuccess|unfinished|interrupt|timed? ?out|running|progress|pending|queued|paused|skipped|killed|\bno[tk]\b|nicht|fehl|abgebr|^(?:no|n|false|0|[✗✘❌])$/i;
+const FINISHED =
+  /\b(?:succe|complet|finish|done|ok|pass|restored|verified|good|warning|erfolg|abgeschlossen|fertig)|^(?:yes|y|true|x|1|[✓✔✅]\W?)$/i;
+
+const STATE_HEADER =
+  /status|result|state|outcome|ergebnis|^(?:is)?(?:success|succeeded|successful|completed?|finished|ok|done)$/;
+const PROGRESS_HEADER = /progress|complete|done/;
+/** Words that mean a failure in any column, such as one of notes. */
+const SAYS_FAILED =
+  /(?:^|\s)(?:failed|aborted|cancell?ed|stopped|interrupted|incomplete|timed out|did not finish)(?![\w-])/i;
+
+/**
+ * Creates the test of whether a restore finished: some column of states must say so, and none may deny it. Veeam, for one,
+ * has the state "Stopped" beside the result "Success". Without such a column, a restore counts unless a note says that it failed.
+ * @returns the function that gives the column which speaks against a row, if one does.
+ */
+export function createUnfinishedFinder(table: Table<"state">): (row: SheetRow) => Column | undefined {
+  const free = table.header.filter(
+    (column) => (table.findUse(column)?.role ?? "state") === "state" && column.sample.length > 0,
+  );
+  const isProgress = (column: Column): boolean =>
+    column.isNumeric && PROGRESS_HEADER.test(column.key) && (isPercentage(column) || column.key.includes("progress"));
+  const holdsTimes = ({ sample }: Column): boolean => sample.every((cell) => /^\d+[-/.:]\d/.test(String(cell)));
+  const states = table.isChosen("state")
+    ? [table.columns.state!]
+    : free.filter((column) => isProgress(column) || (STATE_HEADER.test(column.key) && !holdsTimes(column)));
+  const notes = free.filter((column) => !states.includes(column) && !table.isChosen("state"));
+  table.chosen.push(...states.map((column) => ({ role: "state", column })));
+  const readers = states.map((column) => {
+    const readShare = isProgress(column) && table.createShareReader(column);
+    return (row: SheetRow): boolean | undefined => {
+      const text = table.readText(row, column).trim();
+      if (readShare) return text ? readShare(row)! >= 1 : undefined;
+      // As a status, 0 is an exit code.
+      if (/^\d+$/.test(text) && /status|code/.test(column.key)) return text === "0";
+      return FAILED.test(text) ? false : FINISHED.test(text) || undefined;
+    };
+  });
+  return (row) => {
+    const said = readers.map((read) => read(row));
+    if (states[0]) return states[said.indexOf(false)] ?? (said.includes(true) ? undefined : states[0]);
+    return notes.find((column) => SAYS_FAILED.test(table.readText(row, column)));
+  };
+}

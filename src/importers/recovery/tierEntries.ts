@@ -1,0 +1,125 @@
+// Reads the rows of a table of tiers, each of which describes a tier or one of its systems.
+
+import { groupBy, unique } from "../../kernel/collections.js";
+import { IGNORED_ROLE } from "../tables/columnChoices.js";
+import type { Column } from "../tables/columns.js";
+import { matchesAny, NO_VALUE } from "../tables/columns.js";
+import { findCurrency } from "../tables/moneyHeaders.js";
+import { listRivals, warnOfRivals } from "../tables/rivalColumns.js";
+import type { SheetRow } from "../tables/sheets.js";
+import type { Table } from "../tables/table.js";
+import {
+  createTargetReaders,
+  nameTargets,
+  type RecoveryTargets,
+  TARGET_COLUMNS,
+  TARGET_KINDS,
+} from "../tables/targetColumns.js";
+import { createTierFinder, foldTierName } from "./tierNames.js";
+import { SYSTEM_HEADER } from "./tierRules.js";
+
+/** The most tiers, or services of a stack, whose recovery is planned together. */
+export const MAX_TIERS = 200;
+
+export const TIER_COLUMNS = {
+  tier: {
+    headers:
+      "(dr|recovery)tier(name)? (service|app|application|criticality)?tier(name|level)? name group class priority criticality|category|level",
+    ranks: { required: 0, plain: 1 },
+  },
+  match: "match(es)? rules? filter pattern members vms systems",
+  /** In a table with a row for each system, which has no rules. */
+  system: `(vm|server|host)(name)? (system|app|application|asset)(name)? ${SYSTEM_HEADER} name`,
+  ...TARGET_COLUMNS,
+  downtimeCost: {
+    headers: ".*(downtime|outage)cost.*|costof(downtime|outage).* (hourly)?cost.*",
+    fits: ({ sample }: Column) => sample.some((cell) => /\d/.test(String(cell))),
+    resembles: ({ key, header, sample }: Column) =>
+      /impact|loss|lost|revenue|damage/.test(key) &&
+      findCurrency(`${header} ${sample[0]}`) !== undefined &&
+      /\/|per|hourly|daily/i.test(`${header} ${sample[0]}`),
+  },
+  after: "(starts?)?after depends(on)? dependenc(y|ies) waitsfor requires needs prerequisites?",
+  runsTwice: "(can)?runs?twice.*",
+};
+
+export type TiersTable = Table<keyof typeof TIER_COLUMNS>;
+
+/** Whether a table names tiers or systems, and states targets for them. */
+export const statesTiers = ({ columns }: TiersTable): boolean =>
+  Boolean((columns.tier ?? columns.system) && (columns.rto ?? columns.rpo ?? columns.mtpd));
+
+/** A row of a table of tiers. */
+export interface TierEntry extends RecoveryTargets {
+  readonly row: SheetRow;
+  /** That of its tier. */
+  readonly name: string;
+  /** Its rules, as text. */
+  readonly match: string;
+}
+
+/**
+ * Reads the rows. In a table with a row for each system, each is a tier by itself, unless the table sorts them into tiers that
+ * agree on everything else. Too many systems for that are grouped by their targets.
+ */
+export function readEntries(table: TiersTable): TierEntry[] {
+  const { columns } = table;
+  const { rto, rpo } = createTargetReaders(table);
+  const entries = table.rows.map((row) => {
+    const system = table.readText(row, columns.system).trim();
+    const ofSystem = /[&=<>]| or /i.test(system) ? `"${system.replaceAll('"', "?")}"` : system;
+    const match = (ofSystem || table.readText(row, columns.match)).replace(/^-+$/, "");
+    return { row, name: table.readText(row, columns.tier).trim(), system, match, rto: rto(row), rpo: rpo(row) };
+  });
+  if (!columns.system) return entries;
+  const findTier = createTierFinder(unique(entries.map(({ name }) => name)));
+  const agree = (same: readonly (typeof entries)[number][]): boolean =>
+    TARGET_KINDS.every((kind) => unique(same.flatMap((entry) => entry[kind] ?? [])).length < 2) &&
+    [columns.downtimeCost, columns.runsTwice].every(
+      (column) => unique(same.flatMap(({ row }) => table.readText(row, column) || [])).length < 2,
+    );
+  const hasTiers =
+    entries.every(
+      ({ name, row }) => name && splitAwaited(table.readText(row, columns.after), findTier).every(findTier),
+    ) && [...groupBy(entries, ({ name }) => foldTierName(name)).values()].every(agree);
+  if (hasTiers) return entries;
+  const isGrouped = entries.length > MAX_TIERS && !columns.after && !columns.downtimeCost;
+  return entries.map((entry) => ({ ...entry, name: isGrouped ? nameTargets(entry) : entry.system || entry.name }));
+}
+
+/** Decides which columns name the tiers and their members. */
+export function settleNames(table: TiersTable): void {
+  const { columns, chosen } = table;
+  // A column "VMs" may count them.
+  if (columns.match?.isNumeric) delete columns.match;
+  // To ignore "Tier" is meant for the VMs, since this table cannot do without it.
+  const ignored = chosen.findIndex(
+    ({ role, column }) => role === IGNORED_ROLE && matchesAny(column, TIER_COLUMNS.tier.headers),
+  );
+  if (!columns.tier && !columns.system && ignored >= 0) columns.tier = chosen.splice(ignored, 1)[0]!.column;
+  if (columns.system && columns.match) {
+    columns.tier ??= columns.system;
+    delete columns.system;
+  }
+  const others = listRivals(table, "tier").filter(
+    ({ column }) =>
+      column.key.endsWith("tier") &&
+      table.rows.some((row) => table.readText(row, column) !== table.readText(row, columns.tier)),
+  );
+  if (columns.tier) warnOfRivals(table, "tier", columns.tier, others);
+  for (const { column } of table.candidates.tier) table.explained.add(column.index);
+}
+
+export type TierFinder = ReturnType<typeof createTierFinder>;
+
+/** Splits a cell into the names of the tiers to wait for. A name may itself contain a separator. */
+export function splitAwaited(text: string, findTier: TierFinder): string[] {
+  const whole = findTier(text);
+  if (whole && foldTierName(whole) === foldTierName(text)) return [text];
+  return NO_VALUE.test(text)
+    ? []
+    : text
+        .split(/[,;|]| (?:and|[&+]) /i)
+        .map((part) => part.trim())
+        .filter(Boolean);
+}

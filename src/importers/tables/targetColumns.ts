@@ -1,0 +1,243 @@
+// Reads recovery targets, which a table of tiers and a list of VMs state in the same way.
+
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { memoize } from "../../kernel/memoize.js";
+import type { Candidate, RoleRule } from "./assignRoles.js";
+import { formatColumnChoice, IGNORED_ROLE } from "./columnChoices.js";
+import type { Column } from "./columns.js";
+import { isNumericCell, isPercentage, NO_VALUE } from "./columns.js";
+import { contradicts, warnOfRivals } from "./rivalColumns.js";
+import type { SheetRow } from "./sheets.js";
+import { addReaders, type NumberReader, type Table } from "./table.js";
+import { holdsDurations, readDuration, selectTimeParts } from "./timeCells.js";
+
+/** In seconds. */
+export interface RecoveryTargets {
+  readonly rto?: number | undefined;
+  readonly rpo?: number | undefined;
+}
+
+export const TARGET_KINDS = ["rto", "rpo"] as const;
+
+/** Targets that a table seems to state, and that were not read. */
+export interface UnreadTargets {
+  /** Which they may be. */
+  readonly kinds: readonly (keyof RecoveryTargets)[];
+  /** A sentence without its final period. */
+  readonly text: string;
+}
+
+const ZERO = /^(?:zero|nil|(?:no|zero) (?:data ?)?(?:loss|downtime))$/i;
+const BEST_EFFORT = /^best[ -]?efforts?$|^no(?:t required| target| requirement)$/i;
+const NEAR_ZERO = /^(?:near(?:ly)?[ -]?(?:zero|0|real[ -]?time)|~ ?0|immediate(?:ly)?|real[ -]?time|asap|minimal)$/i;
+const NEXT_DAY = /^(?:nbd|next (?:(?:business|working) )?day)$/i;
+const WORKING = /\b(?:business|working|work) ?(?=day|h)/i;
+const UNDECIDED = /^(?:\?|tbd|unknown|none|#n\/a)$/i;
+
+const isTargetCell = (cell: string | number): boolean =>
+  isNumericCell(cell) ||
+  [/^\W*\d/, /^none$/i, ZERO, BEST_EFFORT, NEAR_ZERO, NEXT_DAY].some((pattern) => pattern.test(String(cell)));
+
+/** Headers that speak of a target, or hold times, without stating one. */
+const NO_TARGET =
+  /cost|price|gap|met$|status|note|comment|reason|rationale|justif|owner|date|retention|frequency|interval|schedule|window|uptime|^age|actual|achieved|test|^r[tp]a|^last|warranty|complian|method|strategy/;
+
+const defineTarget = (headers: string, similar: RegExp): RoleRule => ({
+  headers,
+  ranks: { required: 0, plain: 1, planned: 1, current: 2, past: 3 },
+  fits: (column) => column.sample.some(isTargetCell) && !isPercentage(column) && !/cost|gap|date/.test(column.key),
+  resembles: ({ key, words }) => similar.test(words.join(" ")) && !NO_TARGET.test(key),
+  mayGuess: true,
+});
+
+export const TARGET_COLUMNS = {
+  rto: defineTarget(
+    "(target|max)?rto.*|recoverytime.* (max|maximum|allowed|allowable|acceptable)(downtime|outage)(?!cost).*",
+    /\brto\b|recovery time|time to (?:recover|restore)|(?:recover|restore|back)\w* (?:within|in|by)\b|wiederanlauf/,
+  ),
+  rpo: defineTarget("(target|max)?rpo.*|recoverypoint.*|.*dataloss(?!cost).*", /\brpo\b|recovery point|datenverlust/),
+  /** The maximum tolerable period of disruption, in which the recovery and the work recovery time (WRT) must fit. */
+  mtpd: defineTarget(
+    "(mtpo?d|mtd|mao|mto)(in)?(h|hrs?|hours|d|days|min|minutes|max.*)?|(max|maximum)?(tolerable|tolerated|acceptable|allowable)(period|downtime|outage|disruption)(?!cost).* (max|maximum)(downtime|outage)(?!cost).*",
+    /\b(?:mtpo?d|mao)\b/,
+  ),
+  wrt: defineTarget("wrt.*|workrecovery.*", /\bwrt\b/),
+};
+
+type TargetRole = keyof typeof TARGET_COLUMNS;
+type TargetTable = Table<TargetRole>;
+const TARGET_ROLES = Object.keys(TARGET_COLUMNS) as TargetRole[];
+
+/** Returns the least of the times that are stated. */
+export const findStrictest = (...times: readonly (number | undefined)[]): number | undefined =>
+  times.reduce((least, time) => (least === undefined || time! < least ? time : least), undefined);
+
+/** Names a group of systems by its targets, such as "4h/15m". */
+export const nameTargets = ({ rto, rpo }: RecoveryTargets): string =>
+  (rto ?? rpo) === undefined
+    ? "No target"
+    : (rpo === undefined ? [rto] : [rto, rpo])
+        .map((time) => (time === undefined ? "–" : formatDuration(time)))
+        .join("/");
+
+/** Reads a time, or the words that people write in its place. */
+function readTarget(table: TargetTable, row: SheetRow, column: Column): number | undefined {
+  const text = table.readText(row, column).trim();
+  const warn = (reading: string) =>
+    table.warnings.push(
+      `${table.describeColumn(column)} has ${quoteValueForMessage(text)} in row ${row.line}, ${reading}.`,
+    );
+  if (ZERO.test(text) || (/^no(?:ne)?$/i.test(text) && /loss|downtime|outage/.test(column.key))) return 0;
+  if (NEAR_ZERO.test(text))
+    throw table.reject(row, column, "is no time that a plan can be checked against; write one, such as 1m or 15m");
+  if (BEST_EFFORT.test(text) || UNDECIDED.test(text)) {
+    warn(`which was read as no target${/^none/i.test(text) ? ". If it means zero, write 0" : ""}`);
+    return undefined;
+  }
+  if (!NEXT_DAY.test(text) && !WORKING.test(text)) return readDuration(table, row, column);
+  const cells = row.cells.with(column.index, NEXT_DAY.test(text) ? "1d" : text.replace(WORKING, ""));
+  const time = readDuration(table, { ...row, cells }, column)!;
+  warn(
+    `which was read as ${formatDuration(time)} around the clock. To allow for nights and weekends, write a longer time`,
+  );
+  return time;
+}
+
+/** Creates the reader of one column, which parses each text, and warns of it, only once. */
+function createCellReader(table: TargetTable, column: Column): NumberReader {
+  const known = new Map<unknown, number | undefined>();
+  return (row) => {
+    const cell = row.cells[column.index];
+    if (!known.has(cell)) known.set(cell, readTarget(table, row, column));
+    return known.get(cell);
+  };
+}
+
+const isAchieved = ({ qualifier }: Candidate): boolean => qualifier === "current" || qualifier === "past";
+
+/**
+ * Creates the reader of one kind of target. What is required beats what is achieved today, and of equally specific columns
+ * the stricter counts in each row. Where those are empty, a less specific one does.
+ */
+function createRoleReader(table: TargetTable, role: TargetRole): NumberReader {
+  const createReader = (column: Column): NumberReader => createCellReader(table, column);
+  if (table.isChosen(role)) return createReader(table.columns[role]!);
+  const filled = table.candidates[role].filter(({ column }) => column.sample.length > 0);
+  const all = filled.filter(({ fits, column }) => fits || !NO_TARGET.test(column.key));
+  const first = all.find((one) => !isAchieved(one)) ?? all[0];
+  if (!first) return () => undefined;
+  table.columns[role] = first.column;
+  for (const { column } of all) table.explained.add(column.index);
+  if (isAchieved(first))
+    table.warnings.push(
+      `${table.describeColumn(first.column)} was read as the target, since no other states one. To confirm that, use ${formatColumnChoice(role, table.identify(first.column))}.`,
+    );
+  const parts = selectTimeParts(table, [first.column, ...all.flatMap((one) => (one === first ? [] : one.column))]);
+  const use = (columns: readonly Column[]) => table.chosen.push(...columns.map((column) => ({ role, column })));
+  if (parts[1]) use(parts);
+  const readFirst = parts[1] ? addReaders(parts.map(createReader)) : createReader(first.column);
+  const tryColumn = memoize((column: Column) => table.tryColumn(column, createReader));
+  const rivals = all.filter(
+    ({ column }) =>
+      !parts.includes(column) &&
+      (contradicts(tryColumn(column), tryColumn(first.column)) || !tryColumn(column).some((time) => time! >= 0)),
+  );
+  const usable = rivals.filter(
+    (one) => holdsDurations(one.column) && !isAchieved(one) && !one.column.isHidden && one.match !== "similar",
+  );
+  const peers = usable.filter(({ rank }) => rank === first.rank).map(({ column }) => column);
+  const fallback = usable.find(
+    ({ rank, column }) =>
+      rank > first.rank && tryColumn(column).some((time, i) => time! >= 0 && tryColumn(first.column)[i] === undefined),
+  )?.column;
+  const used = [first.column, ...peers, ...(fallback ? [fallback] : [])];
+  if (used[1]) {
+    use(used);
+    table.warnings.push(
+      `${table.describeColumns(used)} differ, so each row takes ${peers[0] ? "the stricter one" : "the first that has a time"}. To take only one, use ${formatColumnChoice(role, table.identify(used[1]))}.`,
+    );
+  }
+  const others = rivals.filter(({ column }) => !used.includes(column));
+  // No hint offers what is achieved today as the target.
+  warnOfRivals(
+    table,
+    role,
+    first.column,
+    others.map((one) => ({ ...one, fits: holdsDurations(one.column) && !isAchieved(one) })),
+  );
+  const [readers, readFallback] = [[readFirst, ...peers.map(createReader)], fallback && createReader(fallback)];
+  return (row) => {
+    const times = readers.map((read) => read(row)).filter((time) => time !== undefined);
+    // More work after the recovery leaves less time for it.
+    return times.length > 0 ? (role === "wrt" ? Math.max : Math.min)(...times) : readFallback?.(row);
+  };
+}
+
+/** Creates the readers of a row's RTO and RPO, which throw an `UnparsableFileError`. The RTO is at most the MTPD less the WRT. */
+export function createTargetReaders(table: TargetTable): Record<keyof RecoveryTargets, NumberReader> {
+  const { columns } = table;
+  const [readRto, readRpo, readMtpd, readWrt] = TARGET_ROLES.map((role) => createRoleReader(table, role));
+  if (columns.wrt && !columns.mtpd)
+    table.warnings.push(
+      `${table.describeColumn(columns.wrt)} was not used, since there is no column MTPD to subtract it from.`,
+    );
+  const both = [columns.rto, columns.rpo].find((column) => /rto.*rpo|rpo.*rto/.test(column?.key ?? ""));
+  const readBoth = both && createCellReader(table, both);
+  const tightened = new Set<number>();
+  const rto: NumberReader = (row) => {
+    const [stated, mtpd] = [readRto!(row) ?? readBoth?.(row), readMtpd!(row)];
+    if (mtpd === undefined) return stated;
+    const left = mtpd - (readWrt!(row) ?? 0);
+    if (left < 0)
+      throw table.reject(row, columns.wrt!, "is longer than the MTPD, which includes it; correct one of them");
+    if (stated! > left && !tightened.has(left) && tightened.add(left).size <= MAX_NAMED_LIMITS)
+      table.warnings.push(
+        `${table.describeRow(row)} has an RTO of ${formatDuration(stated!)}, but its MTPD${left < mtpd ? " less its WRT" : ""} leaves only ${formatDuration(left)}. The shorter time counts.`,
+      );
+    return findStrictest(stated, left);
+  };
+  return { rto, rpo: (row) => readRpo!(row) ?? readBoth?.(row) };
+}
+
+const MAX_NAMED_LIMITS = 3;
+
+const RESEMBLES = {
+  rto: /\b(?:rto|mtpo?d)\b|recovery time/,
+  rpo: /\brpo\b|recovery point|data loss/,
+};
+/** These make a column of times one kind of target. */
+const SUGGESTS = { rto: /down|outage|recover|restor|resum|ausfall/, rpo: /los[set]|verlust/ };
+
+/**
+ * Finds the unused columns that look like targets which the table lacks, and warns of those that look like one that it has.
+ * @param isAnyTime whether any column of times may be a target, whatever its header.
+ */
+export function accountForOtherTargets(table: TargetTable, isAnyTime: boolean): UnreadTargets[] {
+  const { rto, mtpd, rpo } = table.columns;
+  const stated = { rto: rto?.sample[0] ?? mtpd?.sample[0], rpo: rpo?.sample[0] };
+  return table.header.flatMap((column): UnreadTargets | [] => {
+    if (table.findUse(column) || table.explained.has(column.index) || NO_TARGET.test(column.key)) return [];
+    if (column.sample.every((cell) => NO_VALUE.test(String(cell)))) return [];
+    const [words, hasTimes] = [column.words.join(" "), holdsDurations(column)];
+    const named = TARGET_KINDS.filter(
+      (kind) => RESEMBLES[kind].test(words) || (hasTimes && SUGGESTS[kind].test(words)),
+    );
+    if (!named[0] && !(hasTimes && (isAnyTime || /sla|target|objective/.test(words)))) return [];
+    table.explained.add(column.index);
+    const kinds = (named[0] ? named : TARGET_KINDS).filter((kind) => stated[kind] === undefined);
+    const name = table.identify(column);
+    const remedy = !hasTimes
+      ? "write times such as 4h"
+      : named[0] && kinds.length === 1
+        ? `use ${formatColumnChoice(kinds[0]!, name)}`
+        : `call it ${kinds.join(" or ").replace(/r.o/g, (kind) => kind.toUpperCase())}`;
+    const [text, dismiss] = [
+      `${table.describeColumn(column)} looks like a target, but was not used.`,
+      formatColumnChoice(IGNORED_ROLE, name),
+    ];
+    if (kinds[0]) return { kinds, text: `${text} If it is one, ${remedy}; if not, use ${dismiss}` };
+    table.warnings.push(`${text} If that is right, use ${dismiss}.`);
+    return [];
+  });
+}

@@ -1,0 +1,50 @@
+import type { TierTable } from "../../importers/recovery/tierTable.js";
+import type { RecoveryTargets } from "../../importers/tables/targetColumns.js";
+import { findStrictest, nameTargets, TARGET_KINDS } from "../../importers/tables/targetColumns.js";
+import { groupBy, maxBy } from "../../kernel/collections.js";
+import type { RecoveredSystem } from "../../study/siteLoss/tiers/recoveryTier.js";
+import type { DraftTier } from "./buildTiers.js";
+
+/**
+ * Splits each tier into those of its systems that have the same targets. A system's own target replaces that of the flags, and
+ * that of its tier if it is stricter. Whatever waits for a tier waits for all of its parts.
+ * @returns also the systems whose own targets differ from those that the table gives them.
+ */
+export function splitByOwnTargets(
+  drafts: readonly DraftTier[],
+  own: ReadonlyMap<RecoveredSystem, RecoveryTargets>,
+  table: TierTable | undefined,
+): { readonly drafts: DraftTier[]; readonly deviating: RecoveredSystem[] } {
+  const deviating: RecoveredSystem[] = [];
+  const names = new Set(drafts.map(({ name }) => name));
+  const split = (draft: DraftTier): DraftTier[] => {
+    const stated = table?.tiers.find(({ name }) => name === draft.name);
+    const members = draft.systems.map((system) => {
+      const targets = own.get(system)!;
+      const differs = (kind: keyof RecoveryTargets) =>
+        (targets[kind] ?? stated?.[kind]) !== (stated?.[kind] ?? targets[kind]);
+      if (TARGET_KINDS.some(differs)) deviating.push(system);
+      const [rto, rpo] = TARGET_KINDS.map((kind) => findStrictest(targets[kind], stated?.[kind]) ?? draft[kind]);
+      return { system, rto, rpo };
+    });
+    const groups = [...groupBy(members, ({ rto, rpo }) => `${rto} ${rpo}`).values()];
+    if (!groups[0]) return [draft];
+    // A tier's downtime costs money until its last part is back.
+    const last = maxBy(groups, ([{ rto }]) => rto ?? Number.MAX_VALUE);
+    return groups.map((same) => {
+      const [{ rto, rpo }] = same;
+      const keepsName = (table && rto === draft.rto && rpo === draft.rpo) || (!groups[1] && (stated || !table));
+      let name = keepsName ? draft.name : `${stated ? `${draft.name} ` : ""}${nameTargets(same[0])}`;
+      while (!keepsName && names.has(name)) name += "*";
+      names.add(name);
+      const systems = same.map(({ system }) => system);
+      return { ...draft, name, rto, rpo, systems, downtimeCost: same === last ? draft.downtimeCost : 0 };
+    });
+  };
+  const parts = new Map(drafts.map((draft) => [draft.name, split(draft)]));
+  const listParts = (name: string): string[] => parts.get(name)!.map((part) => part.name);
+  return {
+    drafts: [...parts.values()].flat().map((part) => ({ ...part, after: part.after.flatMap(listParts) })),
+    deviating,
+  };
+}
