@@ -34,7 +34,7 @@ import { parsePurchaseOptions } from "./requests/purchaseOptions.js";
 import { answerAndReportDroppedValues } from "./requests/rerunWithOtherValues.js";
 import { selectCluster } from "./requests/selectCluster.js";
 import type { TableAccount } from "./requests/tableAccount.js";
-import { addColumnUses } from "./requests/tableAccount.js";
+import { addColumnUses, unwrapOrThrowWithDoubts } from "./requests/tableAccount.js";
 
 /** The nodes of one cluster, for a load that is stated or read from a history. */
 interface LoadRequest extends Omit<CapacityPlanOptions, "purchase"> {
@@ -132,10 +132,12 @@ function sizeInventory({
   const { cluster, quotes } = purchase;
   const terms = parsePurchaseOptions(purchase, readExchangeRate({ catalog, overrides }));
   const clusters = cluster === undefined ? inventory.clusters : [selectCluster(inventory, cluster)];
-  const { result: planned, document } = unwrapOrThrowInputError(
-    planInventory({ ...inventory, clusters }, terms, { catalog, overrides }),
-  );
   const doubts = [...listInventoryWarnings(inventory), ...terms.models.flatMap(({ warnings = [] }) => warnings)];
+  const { result: planned, document } = unwrapOrThrowWithDoubts(
+    planInventory({ ...inventory, clusters }, terms, { catalog, overrides }),
+    inventory.file,
+    doubts,
+  );
   const read = [
     ...describeInventory(inventory, clusters),
     ...(quotes?.length ? [describeQuotes(quotes.length, account?.skippedQuoteRows)] : []),

@@ -8,9 +8,16 @@ import type { Candidate } from "../tables/assignRoles.js";
 import { formatColumnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { matchesAny } from "../tables/columns.js";
-import { contradicts, settleRivals, sumAmounts } from "../tables/rivalColumns.js";
+import { contradicts, settleRivals, sumAmounts, warnOfRivals } from "../tables/rivalColumns.js";
 import type { NumberReader } from "../tables/table.js";
-import { PROVISIONED_PATTERNS, USED_SPACE_PATTERNS, VM_COLUMNS, VM_STORAGE, type VmTable } from "./machineColumns.js";
+import {
+  PROVISIONED_PATTERNS,
+  USED_SPACE_PATTERNS,
+  VM_COLUMNS,
+  VM_MEMORY,
+  VM_STORAGE,
+  type VmTable,
+} from "./machineColumns.js";
 
 const isUsedSpace = ({ key }: Column): boolean => /used|inuse|consumed/.test(key);
 
@@ -19,6 +26,16 @@ const FIRST_DISK = /^(?:os|boot|root|system|c$|cdrive)|(?<!data|extra)(?:disk|dr
 /** Whether a column may hold only one of several disks, as "Data", "OS disk" and "Disk 2" do. */
 const isPart = ({ column, match }: Candidate): boolean =>
   !/total/.test(column.key) && (match === "similar" || /^data|system/.test(column.key));
+
+/** Whether a column that is just called "Used" follows no disk, and never exceeds the memory. */
+function mayBeUsedMemory(table: VmTable, column: Column): boolean {
+  const { memory } = table.columns;
+  const followsDisk = table.candidates.storage.some((one) => one.column.index === column.index - 1);
+  if (!memory || followsDisk || !/^(?:used|inuse)$/.test(column.key)) return false;
+  const read = (one: Column) => table.tryColumn(one, () => table.createSizeReader(one, VM_MEMORY));
+  const limits = read(memory);
+  return !read(column).some((bytes, i) => bytes! > limits[i]!);
+}
 
 /** Creates the reader of a column of disks. Unless its header is a standard one, a cell that is no size only gets a warning. */
 export function createDiskReader(table: VmTable, column: Column | undefined, unit: string): NumberReader {
@@ -41,11 +58,13 @@ export function createDiskReader(table: VmTable, column: Column | undefined, uni
 /**
  * Gives the role `storage` its columns. The space in use beats the provisioned space. The columns of single disks are added,
  * unless another column clearly includes them.
+ * @param unit that of a known export, or "".
  * @returns the column of the provisioned space, if there is one beside the space in use.
  */
 export function settleDiskColumns(table: VmTable, unit: string): Column | undefined {
   const { columns } = table;
-  const all = table.candidates.storage.filter(({ column, fits }) => fits && column.sample.length > 0);
+  const filled = table.candidates.storage.filter(({ column, fits }) => fits && column.sample.length > 0);
+  const all = filled.filter(({ column }) => unit || !filled[1] || !mayBeUsedMemory(table, column));
   const wholes = all.filter((one) => !isPart(one));
   const provisioned = wholes.filter(({ column }) => !isUsedSpace(column));
   if (!table.isChosen("storage")) {
@@ -57,6 +76,9 @@ export function settleDiskColumns(table: VmTable, unit: string): Column | undefi
     if (!unit) settleRivals(table, "storage", "larger", createReader, rivals);
     const whole = rivals[0] && columns.storage;
     addParts(table, whole, all.filter(isPart), provisioned[0]?.column, createReader);
+    const doubtful = filled.filter((one) => !all.includes(one));
+    for (const { column } of doubtful) table.explained.add(column.index);
+    if (columns.storage) warnOfRivals(table, "storage", columns.storage, doubtful);
   }
   const beside = provisioned.find(({ column }) => column.isNumeric)?.column;
   if (!beside || table.findUse(beside) || !(table.isChosen("storage") || isUsedSpace(columns.storage!)))
@@ -81,6 +103,9 @@ function addParts(
     return column === (same.find(isUsedSpace) ?? same[0]);
   });
   if (!parts[0]) return;
+  for (const column of present)
+    if (!isUsedSpace(column) && parts.some((part) => isUsedSpace(part) && getDisk(part) === getDisk(column)))
+      table.explained.add(column.index);
   // The sizes of all disks, from the first on, are the provisioned space beside the space in use.
   if (whole && isUsedSpace(whole) && !parts.some(isUsedSpace) && parts.some(({ key }) => FIRST_DISK.test(key))) {
     for (const { index } of present) table.explained.add(index);

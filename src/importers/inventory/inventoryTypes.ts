@@ -1,6 +1,7 @@
 import type { Money } from "../../input/units/money.js";
 import type { Candidate } from "../tables/assignRoles.js";
-import type { RecoveryTargets, UnreadTargets } from "../tables/targetColumns.js";
+import type { RecoveryTargets } from "../tables/targetColumns.js";
+import type { UnreadTargets } from "../tables/unreadTargets.js";
 
 /** Amounts of what hosts provide and workloads use. An amount that the file does not state is 0. */
 export interface Resources {

@@ -6,7 +6,7 @@ import { formatNumber } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatInterval } from "../../input/units/duration.js";
 import { groupBy, maxBy, sumBy, unique } from "../../kernel/collections.js";
-import { getOrCompute } from "../../kernel/memoize.js";
+import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { type ColumnChoices, formatColumnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { hasWord, isNumericCell, NO_VALUE, splitWords } from "../tables/columns.js";
@@ -66,6 +66,7 @@ export function readLoadTable(
   if (found instanceof UnparsableFileError) throw found;
   reading.warnings.push(
     ...reading.sheets.account(
+      "load",
       sheets,
       [sheet],
       all.map((one) => one.sheet),
@@ -146,6 +147,17 @@ function chooseLoadColumns(table: LoadTable, free: readonly Column[], first: She
   );
 }
 
+/** Returns what a header such as "k req/s" or "Requests (millions)" multiplies its numbers by. */
+const findLoadScale = memoize(
+  ({ header }: Column): number =>
+    /\bk[ _]?(?:req|[rqt]p[sm]|ops)|\((?:k|'?000s?)\)|thousands?|(?<![a-z])[x×] ?1,?000(?![\d,])/i.test(header)
+      ? 1000
+      : /millions?/i.test(header)
+        ? 1e6
+        : 1,
+  new WeakMap(),
+);
+
 /** Reads a cell's load. If it has a unit of its own, that is the seconds to which it refers. */
 function readCell(
   table: LoadTable,
@@ -154,7 +166,8 @@ function readCell(
   isCount: boolean,
 ): [number, number | undefined] | undefined {
   const quantity = table.readQuantity(row, column, isCount && !/[a-z]/i.test(String(row.cells[column.index])));
-  if (!quantity || !(quantity.before || quantity.after)) return quantity && [quantity.number, undefined];
+  if (!quantity || !(quantity.before || quantity.after))
+    return quantity && [quantity.number * findLoadScale(column), undefined];
   const [suffix, thousands, millions, rate] = SUFFIX.exec(quantity.after) ?? [];
   const period = rate === undefined ? undefined : findRatePeriod(rate);
   if (quantity.before || suffix === undefined || (rate && !period))

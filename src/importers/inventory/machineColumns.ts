@@ -179,7 +179,7 @@ export const toExportRules = <Role extends string>(rules: RoleRules<Role>): Role
 
 export const UNUSED_MACHINE_COLUMNS: UnusedColumnRules = {
   harmless: `.*(price|cost|iops|throughput|readops|writeops|adapters).* (#|num|numberof)?disks diskcount ${SOCKET_PATTERNS} ${CORES_PER_SOCKET_PATTERNS}`,
-  matters: looksLikeState,
+  matters: (column, table) => /^[kmgt]i?b$/i.test(String(column.sample[0])) || looksLikeState(column, table),
   additive: ["storage"],
 };
 

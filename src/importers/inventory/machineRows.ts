@@ -103,6 +103,10 @@ function settleTotal(
   return used;
 }
 
+/** Matches names such as "Average", "db (x3)", "web[01-10]" and "web01-10". */
+const NO_SINGLE_MACHINE =
+  /^(?:average|avg|mean|median|max(?:imum)?|min(?:imum)?)$|[ (][x×] ?(?!64|86)\d+\)?$|^\d+ ?[x×] |[[{(]\d+(?:-|\.\.|:)\d+[\]})]|^[a-z]+01(?:-|\.\.)[1-9]\d$/i;
+
 /** Leaves out the totals among the rows of machines. */
 export function selectMachineRows(
   table: MachineTable,
@@ -121,6 +125,11 @@ export function selectMachineRows(
   if (uncounted)
     table.warnings.push(
       `${table.describeRow(uncounted)} has no number under ${quoteValueForMessage(count.header)}. Such rows count once.`,
+    );
+  const odd = count ? [] : kept.filter((row) => NO_SINGLE_MACHINE.test(table.readText(row, names)));
+  if (odd[0])
+    reading.rowWarnings.push(
+      `${table.describeRows(odd)} counted as one machine${odd[1] ? " each" : ""}, but ${quoteValueForMessage(table.readText(odd[0], names))} does not sound like one. Remove statistics, and give groups a column Count.`,
     );
   return kept;
 }

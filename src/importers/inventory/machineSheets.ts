@@ -54,7 +54,9 @@ export function chooseMachineSheets(sheets: readonly Sheet[], reading: TableRead
   const format = detectFormat(lists.map(({ table }) => table));
   const getSheets = (some: readonly MachineList[]): Sheet[] => some.map(({ sheet }) => sheet);
   const offered = format === "table" ? sheets.filter((sheet) => !isDetail(sheet)) : getSheets(all);
-  reading.warnings.push(...reading.sheets.account(offered, getSheets(lists), getSheets(all.filter(isFullList))));
+  reading.warnings.push(
+    ...reading.sheets.account("machines", offered, getSheets(lists), getSheets(all.filter(isFullList))),
+  );
   const unread = offered.filter(({ file, rows }) => rows[1] && !lists.some(({ sheet }) => sheet.file === file));
   if (unread[0])
     reading.warnings.push(
@@ -98,7 +100,8 @@ export function hasSizes(table: VmTable): boolean {
   return Boolean(isPlain || totalCores || totalMemory || (cores && memory && !isHistory));
 }
 
-const namesVms = (table: VmTable): boolean => hasKey(table, /^(vm(name)?|virtualmachine|v(irtual)?cpus?|template)$/);
+const namesVms = (table: VmTable): boolean =>
+  hasKey(table, /^(vm(name)?|virtualmachine|v(irtual)?cpus?|template|guestos)$/);
 
 const isPriceList = (table: VmTable): boolean =>
   hasKey(table, /^(unit|list)?(price|preis)/) && !namesVms(table) && !table.columns.cluster && !table.columns.state;

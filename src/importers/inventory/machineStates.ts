@@ -20,7 +20,8 @@ const RUNNING =
 
 const isKnownState = (text: string): boolean => [RUNNING, YES, OFF, UNAVAILABLE].some((pattern) => pattern.test(text));
 
-const STATE_HEADER = /^(?:power|lifecycle|operational|install|runtime|zustand|(?:is)?(?:active|online|enabled)$)/;
+const STATE_HEADER =
+  /^(?:power(?!.*(?:off|down))|lifecycle|operational|install|runtime|zustand|(?:is)?(?:active|online|enabled)$)/;
 
 export const STATE_COLUMN: RoleRule = {
   headers: "power(state|status)? isrunning running state|status",

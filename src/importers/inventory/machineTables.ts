@@ -68,7 +68,7 @@ export function readMachineTables(
   addMachines(found, hosts, vms, findCluster);
   const listedVms = vms
     .filter(({ whyLeftOut, workload }) => (!whyLeftOut || whyLeftOut === "noSize") && workload.count > 0)
-    .map((vm) => ({ ...vm.workload, ...vm.listed, cluster: findCluster(vm) }));
+    .map((vm) => ({ cluster: findCluster(vm), ...vm.workload, ...vm.listed }));
   const { rowWarnings, skipped } = reading;
   const names = isVmware ? [] : lists.flatMap(({ sheet }) => sheet.name ?? []);
   return {

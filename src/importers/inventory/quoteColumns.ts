@@ -31,6 +31,7 @@ export const QUOTE_COLUMNS = {
       priced("(unit|purchase|hardware|host)?(price|preis|prix)"),
       priced("(unit|purchase|hardware)?cost|capex"),
       `(hourly|monthly)(price|cost|rate|rent)${CURRENCY} (price|cost|rate|rent|usd|eur)${CURRENCY}(per|an?)?(h|hr|hour|mo|month)${CURRENCY}`,
+      `(yearly|annual|quarterly)(price|rent)${CURRENCY}|(price|rent)${CURRENCY}(per|an?)?(yr|year|quarter)${CURRENCY}`,
     ].join(" "),
     ranks: { plain: 0, current: 0 },
     resembles: ({ key, sample }: Column) =>

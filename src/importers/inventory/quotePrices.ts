@@ -41,7 +41,7 @@ export function readPrice(
   }
   const rent = money.readRent(row, column);
   const { amount = 0, currency = "" } = rent ?? money.read(row, column) ?? {};
-  const reduction = (column === listPrice && table.createShareReader(discount)(row)) || 0;
+  const reduction = (column === (listPrice ?? first) && table.createShareReader(discount)(row)) || 0;
   const each = (amount * (1 - reduction)) / ((column === totalPrice && table.readCount(row, count, MAX_CORES)) || 1);
   if (!(each > 0)) throw table.createError(row, column, "needs a value above 0; add it, or remove the row");
   if (column !== first && (isUnpriced(written) || others.includes(column)))
@@ -56,11 +56,14 @@ export function readPrice(
 interface MoneyReader {
   /** Given the host's price, it reads a recurring cost and converts it to a year. */
   read(row: SheetRow, column: Column | undefined, price?: Money): Money | undefined;
-  /** Returns the price for a year, if its cell, its header or its billing period says that it is one for an hour or a month. */
+  /** Returns the price for a year, if its cell, its header or its billing period says that it is a rent. */
   readRent(row: SheetRow, column: Column): Money | undefined;
 }
 
-const RENTAL_PERIOD = /(?:\/ ?|\b(?:per|an?) )(?:(h|hr|hour)|mo|month)\b|\b(?:(hourly)|monthly)\b/i;
+const RENTAL_PERIOD =
+  /(?:\/ ?|\b(?:per|an?) )(h|hr|hour|mo|month|quarter|y|yr|year|annum)\b|\b(hourly|monthly|quarterly|yearly|annual(?:ly)?)\b/i;
+/** By the first letter of such a period. */
+const PERIODS_PER_YEAR: Readonly<Record<string, number>> = { h: YEAR / HOUR, m: 12, q: 4, y: 1, a: 1 };
 
 /** Creates the reader of amounts, which must all be in one currency: that of the first cell or header to name one, or else dollars. */
 export function createMoneyReader(table: QuoteTable): MoneyReader {
@@ -83,19 +86,19 @@ export function createMoneyReader(table: QuoteTable): MoneyReader {
       throw table.reject(row, column, `is not in ${currency}, as the first price is; convert it`);
   };
   const readRent: MoneyReader["readRent"] = (row, column) => {
-    const billing = /^(?:per |\/)?(h|hr|hour|mo|month)(?:ly)?$/i.exec(table.readText(row, table.columns.billing))?.[1];
+    const billing = table.readText(row, table.columns.billing);
     const period = RENTAL_PERIOD.exec(
       `${table.readText(row, column)} ${column.header.replaceAll("_", " ")} /${billing}`,
     );
-    const isHourly = Boolean(period?.[1] ?? period?.[2]);
-    const quantity = period && table.readQuantity(row, column, !isHourly);
+    const letter = (period?.[1] ?? period?.[2] ?? "").charAt(0).toLowerCase();
+    const quantity = period && table.readQuantity(row, column, letter !== "h");
     if (!quantity) return undefined;
     checkCurrency(row, column);
     return {
       amount:
         quantity.number *
         (/^k\b/i.test(quantity.after) ? 1000 : findMoneyScale(column.header)) *
-        (isHourly ? YEAR / HOUR : 12),
+        PERIODS_PER_YEAR[letter]!,
       currency,
     };
   };

@@ -4,6 +4,7 @@ import { findWattsPerUnit } from "../../input/units/power.js";
 import { omitUndefined, unique } from "../../kernel/collections.js";
 import { formatColumnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
+import { nameColumns } from "../tables/columns.js";
 import { settleRivals } from "../tables/rivalColumns.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
 import type { TableReading } from "../tables/tableReading.js";
@@ -25,7 +26,12 @@ const THREADS_PER_CORE = 2;
  * @throws UnparsableFileError
  */
 export function readQuotes(file: string, sheets: readonly Sheet[], reading: TableReading): HostQuote[] {
-  const table = reading.chooseTable(sheets, QUOTE_COLUMNS, (one) => one.columns.memory && findPriceColumn(one));
+  const table = reading.chooseTable(
+    "quotes",
+    sheets,
+    QUOTE_COLUMNS,
+    (one) => one.columns.memory && findPriceColumn(one),
+  );
   if (!table?.rows[0])
     throw new UnparsableFileError(
       { file },
@@ -47,8 +53,16 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
     ...(!findPriceColumn(table) && { price: "Price" }),
   });
   // A price may be before or after the discount, and for one host or for all. Those columns then get a warning.
-  if (!columns.listPrice) delete columns.discount;
-  if (!columns.totalPrice) delete columns.count;
+  if (!columns.listPrice && !table.isChosen("discount")) delete columns.discount;
+  if (columns.count && !columns.totalPrice) {
+    const [count, price] = [columns.count, findPriceColumn(table)!];
+    if (count.sample.some((cell) => Number(cell) !== 1))
+      table.warnings.push(
+        `${table.describeColumn(price)} was read as the price of one host. If it is for all under ${nameColumns([count])}, use ${formatColumnChoice("totalPrice", table.identify(price))}.`,
+      );
+    table.explained.add(count.index);
+    delete columns.count;
+  }
   const unread = table.header.find(
     (column) =>
       /support|licen[sc]/.test(column.key) &&

@@ -5,7 +5,8 @@ import { omitUndefined } from "../../kernel/collections.js";
 import type { Column } from "../tables/columns.js";
 import { getFileName } from "../tables/sheetChoices.js";
 import type { SheetRow } from "../tables/sheets.js";
-import { accountForOtherTargets, createTargetReaders, type RecoveryTargets } from "../tables/targetColumns.js";
+import { createTargetReaders, type RecoveryTargets } from "../tables/targetColumns.js";
+import { accountForOtherTargets } from "../tables/unreadTargets.js";
 import type { VmSource } from "./inventoryTypes.js";
 import type { VmTable } from "./machineColumns.js";
 

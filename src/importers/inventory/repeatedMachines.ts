@@ -52,12 +52,17 @@ function groupRepeats<Row extends MachineRow>(
 ): Group<Row>[] {
   const split = (same: readonly Row[], getKey: (row: Row) => unknown): Group<Row>[] =>
     [...groupBy(same, getKey).values()].filter((group) => group[1]);
-  const alike = split(rows, (row) => row.label.toLowerCase() || row).flatMap((namesakes) =>
+  // One row may have the short name, and another the name with its domain.
+  const names = new Set(rows.map(({ label }) => label.toLowerCase()));
+  const shorten = (name: string): string => [name.replace(/\.[a-z].*/, ""), name].find((one) => names.has(one))!;
+  const alike = split(rows, (row) => shorten(row.label.toLowerCase()) || row).flatMap((namesakes) =>
     split(namesakes, (row) => [describe(row).size, row.cluster, row.datacenter, row.vcenter].join()),
   );
   const groups = alike.map((same) =>
     split(same, (row) =>
-      row.isNamed && describe(row).count === 1 ? `${row.host.toLowerCase()} ${readCells(row, "identities")}` : row,
+      row.isNamed && describe(row).count === 1
+        ? [row.label, row.host, readCells(row, "identities")].join().toLowerCase()
+        : row,
     ),
   );
   // Rows without a name of their own, such as the servers of an application, are in doubt only if they are identical.

@@ -69,11 +69,16 @@ export function readVmRows(
     const [cores, frequency, memoryBytes] = [readCores(row), readDemand(row), readMemory(row)];
     const gigahertz = vcpus?.sample.length ? undefined : frequency;
     const label = table.readText(row, labels);
+    const stated = provisioned && catchUnparsable(() => readProvisioned(row));
+    const provisionedBytes = typeof stated === "number" ? stated : undefined;
     const vm = {
       name: (name && label) || `row ${row.line}`,
       count: table.readCount(row, columns.count, MAX_COUNT) ?? 1,
-      ...{ cores: cores ?? 0, memoryBytes: memoryBytes ?? 0, gpus: readGpus(table, row) },
-      ...{ storageBytes: readStorage(row) ?? 0, ...omitUndefined({ gigahertz }) },
+      cores: cores ?? 0,
+      memoryBytes: memoryBytes ?? 0,
+      gpus: readGpus(table, row),
+      storageBytes: readStorage(row) ?? provisionedBytes ?? 0,
+      ...(gigahertz !== undefined && { gigahertz }),
     };
     const { peak, usual } = measure(table, row, vm);
     const state = table.readText(row, columns.state);
@@ -89,15 +94,21 @@ export function readVmRows(
       usedCores: gigahertz === undefined ? findHighest([peak.cores, usual.cores], vm.cores) : undefined,
       usedMemoryBytes: findHighest([peak.memoryBytes, usual.memoryBytes], vm.memoryBytes),
     };
-    const stated = provisioned && catchUnparsable(() => readProvisioned(row));
-    const provisionedBytes = typeof stated === "number" ? stated : undefined;
+    const { host, cluster, datacenter, vcenter } = readPlacement(
+      table,
+      row,
+      columns.name ? table.readText(row, columns.host) : "",
+    );
     return {
-      ...readPlacement(table, row, columns.name ? table.readText(row, columns.host) : ""),
+      host,
+      cluster,
+      datacenter,
+      vcenter,
       table,
       row,
       label,
       isNamed,
-      workload: { ...vm, ...omitUndefined(used) },
+      workload: Object.assign(vm, omitUndefined(used)),
       peak,
       usual,
       listed: {
@@ -113,6 +124,14 @@ export function readVmRows(
   if (halfSized[0])
     reading.rowWarnings.push(
       `${listSome(halfSized, MAX_NAMED_ROWS)}. No host is sized for a VM with an empty cell, so fill it in.`,
+    );
+  const sharing =
+    name &&
+    columns.storage &&
+    rows.filter(({ merged }) => merged?.get(columns.storage!.index) === "above" && !merged.has(name.index));
+  if (sharing?.[0])
+    table.warnings.push(
+      `${table.describeColumn(columns.storage!)} is merged across several VMs, as in row ${sharing[0].line}, and counts for each. If they share one disk, unmerge it.`,
     );
   const running = isVmware ? [] : vms.filter(({ whyLeftOut }) => !whyLeftOut);
   warnOfImplausibleSizes(

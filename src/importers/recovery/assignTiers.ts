@@ -4,6 +4,7 @@ import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy, listSome } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import { formatColumnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
+import { nameTargets } from "../tables/targetColumns.js";
 import { RuleTester, type TierCandidate } from "./ruleTests.js";
 import { readStatedTiers } from "./statedTiers.js";
 import type { TierTable } from "./tierTable.js";
@@ -14,7 +15,7 @@ type Rule = TierTable["rules"][number];
 const isName = ({ conditions }: Rule): boolean =>
   conditions.every(({ column, pattern }) => column === undefined && !/[*?]/.test(pattern));
 
-/** A tier without rules takes the VM or the system of its own name. */
+/** A tier without rules takes the VM or the system of its own name, and one such as "4h/15m" the VMs with those targets. */
 const listImpliedRules = ({ tiers, rules }: TierTable): Rule[] =>
   tiers
     .filter(({ name }) => !rules.some(({ tier }) => tier === name))
@@ -41,7 +42,10 @@ export function assignTiers(
   const implied = listImpliedRules(table);
   const last = table.rules.findIndex(({ text }) => text === "*");
   const rules = table.rules.toSpliced(last < 0 ? table.rules.length : last, 0, ...implied);
-  const tests = rules.map((rule) => tester.createTest(rule));
+  const tests = rules.map((rule) => {
+    const test = tester.createTest(rule);
+    return implied.includes(rule) ? (vm: TierCandidate) => test(vm) || nameTargets(vm) === rule.tier : test;
+  });
   const { stated, warnings } = readStatedTiers(vms, table, tester);
   const matched = vms.map((vm, i) => (stated[i]!.tier ? undefined : rules[tests.findIndex((test) => test(vm))]));
   // A table with a row for each system need not know the tiers that the VMs name.

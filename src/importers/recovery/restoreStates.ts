@@ -1,21 +1,23 @@
 // Tells whether a timed restore is known to have finished. One that stopped early looks faster than it was.
 
 import type { Column } from "../tables/columns.js";
-import { isPercentage } from "../tables/columns.js";
+import { isPercentage, NO_VALUE } from "../tables/columns.js";
 import type { SheetRow } from "../tables/sheets.js";
 import type { Table } from "../tables/table.js";
 
 const FAILED =
-  /fail|(?<!(?:no|without|\b0) )error|abort|cancel|incomplete|partial|unsuccess|unfinished|interrupt|timed? ?out|running|progress|pending|queued|paused|skipped|killed|\bno[tk]\b|nicht|fehl|abgebr|^(?:no|n|false|0|[✗✘❌])$/i;
+  /(?<![\d.,])\d\d?(?:[.,]\d+)? ?%|fail|(?<!(?:no|without|\b0) )error|abort|cancel|incomplete|partial|unsuccess|unfinished|interrupt|timed? ?out|running|progress|pending|queued|paused|skipped|killed|\bno[tk]\b|nicht|fehl|abgebr|^(?:no|n|false|0|[✗✘❌])$/i;
 const FINISHED =
   /\b(?:succe|complet|finish|done|ok|pass|restored|verified|good|warning|erfolg|abgeschlossen|fertig)|^(?:yes|y|true|x|1|[✓✔✅]\W?)$/i;
 
 const STATE_HEADER =
   /status|result|state|outcome|ergebnis|^(?:is)?(?:success|succeeded|successful|completed?|finished|ok|done)$/;
+/** Under such a header, anything but a no means a failure. */
+const FAILURE_HEADER = /^(?:is)?(?:fail|abort|cancel|error|incomplete)/;
 const PROGRESS_HEADER = /progress|complete|done/;
 /** Words that mean a failure in any column, such as one of notes. */
 const SAYS_FAILED =
-  /(?:^|\s)(?:failed|aborted|cancell?ed|stopped|interrupted|incomplete|timed out|did not finish)(?![\w-])/i;
+  /(?:^|\s)(?:failed|aborted|cancell?ed|stopped|interrupted|incomplete|timed out|did not finish|not finished|unfinished|still running|in progress)(?![\w-])/i;
 
 /**
  * Creates the test of whether a restore finished: some column of states must say so, and none may deny it. Veeam, for one,
@@ -46,7 +48,14 @@ export function createUnfinishedFinder(table: Table<"state">): (row: SheetRow) =
   });
   return (row) => {
     const said = readers.map((read) => read(row));
-    if (states[0]) return states[said.indexOf(false)] ?? (said.includes(true) ? undefined : states[0]);
-    return notes.find((column) => SAYS_FAILED.test(table.readText(row, column)));
+    const against = states[said.indexOf(false)] ?? (said.includes(true) ? undefined : states[0]);
+    return against ?? notes.find((column) => deniesRestore(column, table.readText(row, column).trim(), !states[0]));
   };
+}
+
+/** Whether a cell outside the states says that its row failed, or is another kind of job. */
+function deniesRestore({ key }: Column, text: string, readsNotes: boolean): boolean {
+  if (FAILURE_HEADER.test(key)) return !NO_VALUE.test(text) && !/^(?:no?|false|0|ok)$/i.test(text);
+  if (/^(?:job|task|session)?(?:type|operation)$/.test(key)) return /^(?:backup|replication)(?: job)?$/i.test(text);
+  return readsNotes && SAYS_FAILED.test(text) && !/\b(?:ok|succe\w+)\b/i.test(text);
 }

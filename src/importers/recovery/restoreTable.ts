@@ -70,7 +70,12 @@ function createDurationReader(table: Table<"duration">): NumberReader {
  * @throws UnparsableFileError
  */
 export function readRestoreTable(file: string, sheets: readonly Sheet[], reading: TableReading): MeasuredRestores {
-  const table = reading.chooseTable(sheets, RESTORE_COLUMNS, ({ columns }) => columns.size && columns.duration);
+  const table = reading.chooseTable(
+    "restores",
+    sheets,
+    RESTORE_COLUMNS,
+    ({ columns }) => columns.size && columns.duration,
+  );
   if (!table?.rows[0])
     throw new UnparsableFileError(
       { file },
@@ -104,7 +109,7 @@ export function readRestoreTable(file: string, sheets: readonly Sheet[], reading
   const warnings = flattenAndDropFalsy(
     reading.warnings,
     state &&
-      `${table.describeRows(unfinished)} ${unfinished[1] ? "are" : "is"} not known to have finished (${nameColumns([state])} is ${table.readText(unfinished[0]!, state) ? quoteValueForMessage(unfinished[0]!.cells[state.index]) : "empty"}). The rate counts only restores that did; mark those with Success.`,
+      `${table.describeRows(unfinished)} ${unfinished[1] ? "are" : "is"} not known to be ${unfinished[1] ? "finished restores" : "a finished restore"} (${nameColumns([state])} is ${table.readText(unfinished[0]!, state) ? quoteValueForMessage(unfinished[0]!.cells[state.index]) : "empty"}). The rate counts only those that are, such as with the status Success.`,
     (fastest.rate > MAX_RATE || slowest.rate < MIN_RATE) &&
       `${table.describeColumns([columns.size!, columns.duration!])} give ${formatDataSize(fastest.rate > MAX_RATE ? fastest.rate : slowest.rate)}/s, which is unlikely for a restore. Check their units.`,
     fastest.rate > 10 * slowest.rate &&

@@ -9,8 +9,8 @@ import type { Column } from "../tables/columns.js";
 import { settleRivals } from "../tables/rivalColumns.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
 import type { TableReading } from "../tables/tableReading.js";
-import { accountForOtherTargets, type UnreadTargets } from "../tables/targetColumns.js";
 import { readMoneyRate } from "../tables/timeCells.js";
+import { accountForOtherTargets, type UnreadTargets } from "../tables/unreadTargets.js";
 import { readYesNo } from "../tables/yesNoCells.js";
 import {
   MAX_TIERS,
@@ -54,6 +54,11 @@ export interface TierTable {
   readonly unreadTargets?: readonly UnreadTargets[];
 }
 
+const looksLikeRules = ({ key, sample }: Column): boolean =>
+  sample.some(
+    (cell) => /^(?:except|exclu|inclu|without|unless|servers|hosts)/.test(key) || /\w\*|\*\w|\w=\S/.test(String(cell)),
+  );
+
 /**
  * Reads a table of tiers. A tier may have several rows, each with further rules.
  * @throws UnparsableFileError
@@ -68,7 +73,7 @@ export function readTierTableWithRows(
   reading: TableReading,
 ): { readonly table: TierTable; readonly rows: readonly Pick<TierEntry, "name" | "match">[] } {
   const listsNoVms = ({ header }: TiersTable) => !header.some(({ key }) => /cpu|memory|^ram$/.test(key));
-  const table = reading.chooseTable(sheets, TIER_COLUMNS, statesTiers, listsNoVms);
+  const table = reading.chooseTable("tiers", sheets, TIER_COLUMNS, statesTiers, listsNoVms);
   if (!table?.rows[0])
     throw new UnparsableFileError(
       { file },
@@ -110,7 +115,7 @@ export function readTierTableWithRows(
     parseTierRules(match).map((rule) => ({ ...rule, tier: name, row: table.describeRow(row) })),
   );
   const unreadTargets = accountForOtherTargets(table, true);
-  reading.account([table], { harmless: "vms systems count" });
+  reading.account([table], { harmless: "vms systems count", matters: looksLikeRules });
   const unread = table.header.filter(
     (column) =>
       !column.isNumeric &&

@@ -1,6 +1,7 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { secondsPerTimeUnit } from "../../input/units/duration.js";
 import type { ChosenColumn, Column, ColumnUse } from "./columns.js";
 import { splitWords, toColumn } from "./columns.js";
 
@@ -56,7 +57,15 @@ export class ColumnChoices {
       const alike = stated.key
         ? header.find(({ key, unit }) => key === stated.key && !(unit && stated.unit))
         : undefined;
-      const column = named ?? (alike && { ...alike, unit: alike.unit || stated.unit }) ?? header[Number(name) - 1];
+      const [, bare = "", unit = ""] = /^(.+)\((\w+)\)$/.exec(name) ?? [];
+      const timed = secondsPerTimeUnit(unit)
+        ? header.find((one) => normalize(one.header) === normalize(bare))
+        : undefined;
+      const column =
+        named ??
+        (timed && { ...timed, header: name }) ??
+        (alike && { ...alike, unit: alike.unit || stated.unit }) ??
+        header[Number(name) - 1];
       return column ? { role, column, markUsed: () => Object.assign(choice, { isUsed: true }) } : [];
     });
   }

@@ -3,7 +3,7 @@
 /** Whether the text of a workbook, such as a header, matches a pattern. */
 export type TextSearch = (pattern: RegExp) => boolean;
 
-const CODES =
+export const ISO_CODES =
   `AED ARS AUD BDT BGN BHD BRL CAD CHF CLP CNY COP CZK DKK EGP EUR GBP HKD HUF IDR ILS INR ISK JPY KES KRW KWD
   KZT MAD MXN MYR NGN NOK NZD OMR PEN PHP PKR PLN QAR RON RSD RUB SAR SEK SGD THB TRY TWD UAH USD VND ZAR`.split(/\s+/);
 
@@ -36,7 +36,7 @@ const SYMBOLS: Readonly<Record<string, string>> = {
 };
 
 const CODE_BY_SYMBOL: ReadonlyMap<string, string> = new Map(
-  CODES.flatMap((code) => [code.toLowerCase(), ...(SYMBOLS[code]?.split(" ") ?? [])].map((name) => [name, code])),
+  ISO_CODES.flatMap((code) => [code.toLowerCase(), ...(SYMBOLS[code]?.split(" ") ?? [])].map((name) => [name, code])),
 );
 
 /** The symbols that currencies share. Each currency has its Windows locale ids in hexadecimal, and its country. */
@@ -74,7 +74,7 @@ const SHARED_SYMBOLS: ReadonlyMap<string, Readonly<Record<string, string>>> = ne
 );
 
 const OTHER_SYMBOL = /^(?:(?:[A-Z]{2}|S)\$|\p{Sc}|R|RM|Rp|lei|kn|din|лв|р)\.?$/u;
-const NOT_DOLLARS = new RegExp(`[€£¥₹]|(?<![A-Z])(?:${CODES.filter((code) => code !== "USD").join("|")})\\b`);
+const NOT_DOLLARS = new RegExp(`[€£¥₹]|(?<![A-Z])(?:${ISO_CODES.filter((code) => code !== "USD").join("|")})\\b`);
 
 /**
  * Returns the ISO 4217 code for a symbol, the symbol itself if that stays open, or undefined if it is no currency.

@@ -2,6 +2,7 @@
 
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { parseMoney } from "../../input/units/money.js";
+import { ISO_CODES } from "./formatCurrencies.js";
 
 /** Matches the "k" of "kEUR", "k€" or "$k", and its like. */
 const IN_THOUSANDS = /\b(?:k(?= ?[$€£]|usd|eur|gbp|chf|\b)|t(?=eur|€)|thousands?|tsd|1?,?000s?\b)/i;
@@ -26,7 +27,11 @@ export function findCurrency(written: string): string | undefined {
 
 /** Matches the signs that several currencies share. */
 export const SHARED_SIGN = /(?<!\p{L})[kf]r(?!\p{L})\.?/iu;
-const UNKNOWN_CURRENCY = /(?<!\p{L})(?:kč|ft|lei|czk|huf|ron|zar|mxn|sgd|hkd|aed|ils|rub|[₽₺₪₩฿])(?!\p{L})/iu;
+const UNKNOWN_CODES = ISO_CODES.filter((code) => !findCurrency(code));
+const UNKNOWN_CURRENCY = new RegExp(
+  `(?<!\\p{L})(?:${UNKNOWN_CODES.join("|")}|Kč|Ft|lei|RM|Rp|Rs)(?!\\p{L})|(?![$€£¥₹])\\p{Sc}`,
+  "u",
+);
 
 /** Says what to do about a currency that is ambiguous or unknown, for the end of an error. Undefined if a text has none. */
 export function describeUnclearCurrency(text: string): string | undefined {

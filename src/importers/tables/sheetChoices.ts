@@ -43,9 +43,10 @@ export class SheetChoices {
 
   /**
    * Records which sheets were read. For each workbook in which hasim chose them, it returns a sentence that says so.
+   * @param contents what was read, such as "tiers".
    * @param fitting the sheets that could be read instead.
    */
-  account(all: readonly Sheet[], read: readonly Sheet[], fitting: readonly Sheet[]): string[] {
+  account(contents: string, all: readonly Sheet[], read: readonly Sheet[], fitting: readonly Sheet[]): string[] {
     for (const { name } of all) if (name !== undefined) this.seen.add(name);
     for (const { name = "" } of read) this.used.add(fold(name));
     return [...groupBy(read, ({ file }) => file)].flatMap(([file, same]) => {
@@ -53,7 +54,7 @@ export class SheetChoices {
       if (same.some(this.has) || (!others[0] && !same[0].isHidden)) return [];
       const other = others.find((sheet) => fitting.includes(sheet) && !/['\p{Cc}]/u.test(sheet.name!));
       const hint = other ? ` To read another, use --sheet '${other.name}'.` : "";
-      return `Read the sheet${same[1] ? "s" : ""} ${nameSheets(same)} of ${getFileName(same[0])}${others[0] ? `, and left out ${nameSheets(others)}` : ""}.${hint}`;
+      return `Read the ${contents} from the sheet${same[1] ? "s" : ""} ${nameSheets(same)} of ${getFileName(same[0])}${others[0] ? `, and none from ${nameSheets(others)}` : ""}.${hint}`;
     });
   }
 

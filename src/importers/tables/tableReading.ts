@@ -27,6 +27,7 @@ export class TableReading {
    * Chooses the one table of a kind in a file. If none is complete, it returns another, whose reader can say what it lacks.
    */
   chooseTable<Role extends string>(
+    contents: "quotes" | "tiers" | "restores",
     sheets: readonly Sheet[],
     rules: RoleRules<Role>,
     isComplete: (table: Table<Role>) => unknown,
@@ -37,7 +38,7 @@ export class TableReading {
     const selected = this.sheets.select(complete[0] ? complete : tables);
     const table = selected.find((one) => !isSummary(one.sheet) && isPreferred(one)) ?? selected[0];
     const fitting = complete.map(({ sheet }) => sheet);
-    if (table) this.warnings.push(...this.sheets.account(sheets, [table.sheet], fitting));
+    if (table) this.warnings.push(...this.sheets.account(contents, sheets, [table.sheet], fitting));
     return table;
   }
 

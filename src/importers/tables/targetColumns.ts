@@ -4,9 +4,9 @@ import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { Candidate, RoleRule } from "./assignRoles.js";
-import { formatColumnChoice, IGNORED_ROLE } from "./columnChoices.js";
+import { formatColumnChoice } from "./columnChoices.js";
 import type { Column } from "./columns.js";
-import { isNumericCell, isPercentage, NO_VALUE } from "./columns.js";
+import { isNumericCell, isPercentage } from "./columns.js";
 import { contradicts, warnOfRivals } from "./rivalColumns.js";
 import type { SheetRow } from "./sheets.js";
 import { addReaders, type NumberReader, type Table } from "./table.js";
@@ -20,14 +20,6 @@ export interface RecoveryTargets {
 
 export const TARGET_KINDS = ["rto", "rpo"] as const;
 
-/** Targets that a table seems to state, and that were not read. */
-export interface UnreadTargets {
-  /** Which they may be. */
-  readonly kinds: readonly (keyof RecoveryTargets)[];
-  /** A sentence without its final period. */
-  readonly text: string;
-}
-
 const ZERO = /^(?:zero|nil|(?:no|zero) (?:data ?)?(?:loss|downtime))$/i;
 const BEST_EFFORT = /^best[ -]?efforts?$|^no(?:t required| target| requirement)$/i;
 const NEAR_ZERO = /^(?:near(?:ly)?[ -]?(?:zero|0|real[ -]?time)|~ ?0|immediate(?:ly)?|real[ -]?time|asap|minimal)$/i;
@@ -40,7 +32,7 @@ const isTargetCell = (cell: string | number): boolean =>
   [/^\W*\d/, /^none$/i, ZERO, BEST_EFFORT, NEAR_ZERO, NEXT_DAY].some((pattern) => pattern.test(String(cell)));
 
 /** Headers that speak of a target, or hold times, without stating one. */
-const NO_TARGET =
+export const NO_TARGET =
   /cost|price|gap|met$|status|note|comment|reason|rationale|justif|owner|date|retention|frequency|interval|schedule|window|uptime|^age|actual|achieved|test|^r[tp]a|^last|warranty|complian|method|strategy/;
 
 const defineTarget = (headers: string, similar: RegExp): RoleRule => ({
@@ -66,7 +58,7 @@ export const TARGET_COLUMNS = {
 };
 
 type TargetRole = keyof typeof TARGET_COLUMNS;
-type TargetTable = Table<TargetRole>;
+export type TargetTable = Table<TargetRole>;
 const TARGET_ROLES = Object.keys(TARGET_COLUMNS) as TargetRole[];
 
 /** Returns the least of the times that are stated. */
@@ -174,19 +166,32 @@ function createRoleReader(table: TargetTable, role: TargetRole): NumberReader {
   };
 }
 
+/** Creates the reader of one target in a column such as "RTO/RPO". A single time is both. */
+function createHalfReader(table: TargetTable, column: Column, kind: keyof RecoveryTargets): NumberReader {
+  const read = createCellReader(table, column);
+  const isFirst = /r[tp]o/.exec(column.key)![0] === kind;
+  return (row) => {
+    const [first = "", second = first] = table.readText(row, column).split(/(?<!\bn) ?\/ ?/i);
+    return first ? read({ ...row, cells: row.cells.with(column.index, isFirst ? first : second) }) : undefined;
+  };
+}
+
 /** Creates the readers of a row's RTO and RPO, which throw an `UnparsableFileError`. The RTO is at most the MTPD less the WRT. */
 export function createTargetReaders(table: TargetTable): Record<keyof RecoveryTargets, NumberReader> {
   const { columns } = table;
-  const [readRto, readRpo, readMtpd, readWrt] = TARGET_ROLES.map((role) => createRoleReader(table, role));
+  const both = [columns.rto, columns.rpo].find((column) => /rto.*rpo|rpo.*rto/.test(column?.key ?? ""));
+  const [readRto, readRpo, readMtpd, readWrt] = TARGET_ROLES.map((role) =>
+    both && (role === "rto" || role === "rpo") && (columns[role] ?? both) === both
+      ? createHalfReader(table, both, role)
+      : createRoleReader(table, role),
+  );
   if (columns.wrt && !columns.mtpd)
     table.warnings.push(
       `${table.describeColumn(columns.wrt)} was not used, since there is no column MTPD to subtract it from.`,
     );
-  const both = [columns.rto, columns.rpo].find((column) => /rto.*rpo|rpo.*rto/.test(column?.key ?? ""));
-  const readBoth = both && createCellReader(table, both);
   const tightened = new Set<number>();
   const rto: NumberReader = (row) => {
-    const [stated, mtpd] = [readRto!(row) ?? readBoth?.(row), readMtpd!(row)];
+    const [stated, mtpd] = [readRto!(row), readMtpd!(row)];
     if (mtpd === undefined) return stated;
     const left = mtpd - (readWrt!(row) ?? 0);
     if (left < 0)
@@ -197,47 +202,7 @@ export function createTargetReaders(table: TargetTable): Record<keyof RecoveryTa
       );
     return findStrictest(stated, left);
   };
-  return { rto, rpo: (row) => readRpo!(row) ?? readBoth?.(row) };
+  return { rto, rpo: readRpo! };
 }
 
 const MAX_NAMED_LIMITS = 3;
-
-const RESEMBLES = {
-  rto: /\b(?:rto|mtpo?d)\b|recovery time/,
-  rpo: /\brpo\b|recovery point|data loss/,
-};
-/** These make a column of times one kind of target. */
-const SUGGESTS = { rto: /down|outage|recover|restor|resum|ausfall/, rpo: /los[set]|verlust/ };
-
-/**
- * Finds the unused columns that look like targets which the table lacks, and warns of those that look like one that it has.
- * @param isAnyTime whether any column of times may be a target, whatever its header.
- */
-export function accountForOtherTargets(table: TargetTable, isAnyTime: boolean): UnreadTargets[] {
-  const { rto, mtpd, rpo } = table.columns;
-  const stated = { rto: rto?.sample[0] ?? mtpd?.sample[0], rpo: rpo?.sample[0] };
-  return table.header.flatMap((column): UnreadTargets | [] => {
-    if (table.findUse(column) || table.explained.has(column.index) || NO_TARGET.test(column.key)) return [];
-    if (column.sample.every((cell) => NO_VALUE.test(String(cell)))) return [];
-    const [words, hasTimes] = [column.words.join(" "), holdsDurations(column)];
-    const named = TARGET_KINDS.filter(
-      (kind) => RESEMBLES[kind].test(words) || (hasTimes && SUGGESTS[kind].test(words)),
-    );
-    if (!named[0] && !(hasTimes && (isAnyTime || /sla|target|objective/.test(words)))) return [];
-    table.explained.add(column.index);
-    const kinds = (named[0] ? named : TARGET_KINDS).filter((kind) => stated[kind] === undefined);
-    const name = table.identify(column);
-    const remedy = !hasTimes
-      ? "write times such as 4h"
-      : named[0] && kinds.length === 1
-        ? `use ${formatColumnChoice(kinds[0]!, name)}`
-        : `call it ${kinds.join(" or ").replace(/r.o/g, (kind) => kind.toUpperCase())}`;
-    const [text, dismiss] = [
-      `${table.describeColumn(column)} looks like a target, but was not used.`,
-      formatColumnChoice(IGNORED_ROLE, name),
-    ];
-    if (kinds[0]) return { kinds, text: `${text} If it is one, ${remedy}; if not, use ${dismiss}` };
-    table.warnings.push(`${text} If that is right, use ${dismiss}.`);
-    return [];
-  });
-}

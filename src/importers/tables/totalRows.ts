@@ -121,7 +121,8 @@ export function dropTotals<Role extends string>(
   const largest = kept.length > 1 && maxBy(kept, ({ amounts }) => amounts.find(Boolean) ?? 0);
   if (largest && !entries.some(({ isSum }) => isSum)) {
     const others = kept.filter((entry) => entry !== largest);
-    const isSum = others.length > 1 && sumEntries(others).equals(largest);
+    const areSeveral = others.length > 1 && others.some(({ label }) => !label || label !== others[0]!.label);
+    const isSum = areSeveral && sumEntries(others).equals(largest);
     const isAlone = others.every(({ amounts }) => amounts[0] !== largest.amounts[0]);
     if (isSum || (largest.mayBeTotal && isAlone))
       reading.rowWarnings.push(

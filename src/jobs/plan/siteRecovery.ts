@@ -35,6 +35,7 @@ import type { InventoryCapacityOptions } from "../requests/purchaseOptions.js";
 import { parsePurchaseOptions, RECOVERY_HOST_OPTIONS, toFlagName } from "../requests/purchaseOptions.js";
 import { selectCluster } from "../requests/selectCluster.js";
 import type { TableAccount } from "../requests/tableAccount.js";
+import { unwrapOrThrowWithDoubts } from "../requests/tableAccount.js";
 
 /** The options of a plan for the loss of a whole site. Those for hosts apply to an inventory, as in `planPurchase`. */
 export interface RecoveryPlanOptions
@@ -112,10 +113,12 @@ function recoverInventory(inputs: PlanInputs, inventory: Inventory, spent?: numb
     scenario.overrides ?? {},
     (path) => recovery[HOST_OPTIONS_BY_FIELD[path]] === undefined,
   );
-  const plan = unwrapOrThrowInputError(
-    planInventoryRecovery({ ...inventory, clusters }, { ...request, spent }, { catalog: scenario.catalog, overrides }),
-  );
   const doubts = listInventoryWarnings(inventory);
+  const plan = unwrapOrThrowWithDoubts(
+    planInventoryRecovery({ ...inventory, clusters }, { ...request, spent }, { catalog: scenario.catalog, overrides }),
+    inventory.file,
+    doubts,
+  );
   const leftOut = inventory.leftOut.filter(
     ({ kind, reason }) => kind === "workload" && !(inventory.listedVms && reason === "noSize"),
   );

@@ -1,5 +1,7 @@
 import type { Inventory } from "../../importers/inventory/inventoryTypes.js";
 import type { ColumnUse } from "../../importers/tables/columns.js";
+import { InputError } from "../../input/diagnostics/inputError.js";
+import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 
 /** How the tables of a question were read. The library is given tables that are parsed already, and so has no account. */
 export interface TableAccount {
@@ -11,3 +13,20 @@ export interface TableAccount {
 /** Adds to a result which column was used for what. */
 export const addColumnUses = <Result extends object>(result: Result, { columns = [] }: TableAccount = {}): Result =>
   columns.length > 0 ? { ...result, columns } : result;
+
+/**
+ * Returns a plan for the machines in a file. If they fit on no host, a misread table may be the cause, so the error includes what is in doubt.
+ * @throws InputError
+ */
+export function unwrapOrThrowWithDoubts<Plan extends object>(
+  plan: Plan | InvalidInputResult,
+  file: string,
+  doubts: readonly string[],
+): Plan {
+  if (!("problems" in plan)) return plan;
+  const isAboutSizes = plan.problems.some((problem) => [file, "--host", "--quotes"].includes(problem.file));
+  throw new InputError([
+    ...plan.problems,
+    ...(isAboutSizes ? doubts : []).map((message) => ({ file, path: "", message })),
+  ]);
+}

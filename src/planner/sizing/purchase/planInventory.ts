@@ -92,7 +92,11 @@ export function planInventory(
   const toSize = applyRules(whole, { ...stated, storageZones: zones }, request);
   const { cluster, rules } = toSize;
   const isEmpty = listWorkloads(whole).length === 0;
-  if (isEmpty && models.length > 0) return reject(file, "lists no running workloads, so there is nothing to size");
+  if (isEmpty && models.length > 0)
+    return reject(
+      file,
+      'lists hosts, but no running workloads to size; pass their list too, or write "vm" in a column Type for rows that are VMs',
+    );
   if (
     measuredUse &&
     !whole.workloads.some(({ usedCores, usedMemoryBytes }) => (usedCores ?? usedMemoryBytes) !== undefined)

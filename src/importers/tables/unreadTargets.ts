@@ -1,0 +1,53 @@
+import { formatColumnChoice, IGNORED_ROLE } from "./columnChoices.js";
+import { NO_VALUE } from "./columns.js";
+import { NO_TARGET, type RecoveryTargets, TARGET_KINDS, type TargetTable } from "./targetColumns.js";
+import { holdsDurations } from "./timeCells.js";
+
+/** Targets that a table seems to state, and that were not read. */
+export interface UnreadTargets {
+  /** Which they may be. */
+  readonly kinds: readonly (keyof RecoveryTargets)[];
+  /** A sentence without its final period. */
+  readonly text: string;
+}
+
+const RESEMBLES = {
+  rto: /\b(?:rto|mtpo?d)\b|recovery time/,
+  rpo: /\brpo\b|recovery point|data loss/,
+};
+/** These make a column of times one kind of target. */
+const SUGGESTS = { rto: /down|outage|recover|restor|resum|ausfall/, rpo: /los[set]|verlust|data age|fresh|stale/ };
+
+/**
+ * Finds the unused columns that look like targets which the table lacks, and warns of those that look like one that it has.
+ * @param isAnyTime whether any column of times may be a target, whatever its header.
+ */
+export function accountForOtherTargets(table: TargetTable, isAnyTime: boolean): UnreadTargets[] {
+  const { rto, mtpd, rpo } = table.columns;
+  const stated = { rto: rto?.sample[0] ?? mtpd?.sample[0], rpo: rpo?.sample[0] };
+  return table.header.flatMap((column): UnreadTargets | [] => {
+    if (table.findUse(column) || table.explained.has(column.index) || NO_TARGET.test(column.key)) return [];
+    if (column.sample.every((cell) => NO_VALUE.test(String(cell)))) return [];
+    const [words, hasTimes] = [column.words.join(" "), holdsDurations(column)];
+    const named = TARGET_KINDS.filter(
+      (kind) => RESEMBLES[kind].test(words) || (hasTimes && SUGGESTS[kind].test(words)),
+    );
+    const isLikely = named[0] || (hasTimes && (isAnyTime || /sla|target|objective/.test(words)));
+    if (!isLikely && !(hasTimes && /\d ?[mhd]/.test(String(column.sample[0])))) return [];
+    table.explained.add(column.index);
+    const kinds = (named[0] ? named : TARGET_KINDS).filter((kind) => stated[kind] === undefined);
+    const name = table.identify(column);
+    const remedy = !hasTimes
+      ? "write times such as 4h"
+      : named[0] && kinds.length === 1
+        ? `use ${formatColumnChoice(kinds[0]!, name)}`
+        : `call it ${kinds.join(" or ").replace(/r.o/g, (kind) => kind.toUpperCase())}`;
+    const [text, dismiss] = [
+      `${table.describeColumn(column)} looks like a target, but was not used.`,
+      formatColumnChoice(IGNORED_ROLE, name),
+    ];
+    if (kinds[0] && isLikely) return { kinds, text: `${text} If it is one, ${remedy}; if not, use ${dismiss}` };
+    table.warnings.push(`${text} If that is right, use ${dismiss}.`);
+    return [];
+  });
+}
