@@ -240,6 +240,27 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     expect(JSON.stringify(link)).not.toMatch(/erp|acme/);
   });
 
+  it("takes targets from the VMs of a chosen sheet, and keeps the names of systems out of a link", async () => {
+    const page = await openTab({ tab: "decide", decide: { site: { "restore-rate": "400MB/s" } } });
+    const list = (rto) => [
+      ["Name", "vCPUs", "RAM (GB)", "Disk (GB)", "Data (GB)", "RTO"],
+      ["ledger", 4, 16, 100, 9000, rto],
+      ["wiki", 2, 8, 60, 20, "48h"],
+    ];
+    const files = { "vms.xlsx": createWorkbook({ Draft: { rows: list("30h"), state: "hidden" }, Final: list("6h") }) };
+    await drop(page, files);
+    await expectReadable(page);
+    expect(await expectSameAsCommand(page, files)).toMatch(/Replicate tier 6h/);
+    expect(await readInnerText(page, ".read-files")).toContain("“ignore” for “Disk (GB)”");
+    await page.getByText("Columns of vms.xlsx").click();
+    await page.getByRole("combobox", { name: "Sheet" }).selectOption("Draft");
+    await page.locator(".shell", { hasText: "--sheet Draft" }).waitFor({ state: "attached" });
+    expect(await expectSameAsCommand(page, files)).toMatch(/30h +1/);
+    await drop(page, { "bia.csv": "System,RTO,Depends on\nledger,4h,\nwiki,24h,ledger" });
+    expect(await readInnerText(page, ".lead .conclusion")).toContain("Replicate ledger");
+    expect(JSON.stringify(await copyLink(page))).not.toMatch(/ledger|wiki/);
+  });
+
   it("downloads the answer to files that are still being read", async () => {
     const page = await openTab({ tab: "buy" });
     await waitForFinalMetrics(page);

@@ -1,6 +1,6 @@
 // Decides which columns make up the disks of a VM.
 
-import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { minBy, sumBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
@@ -9,6 +9,7 @@ import { formatColumnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { matchesAny } from "../tables/columns.js";
 import { contradicts, settleRivals, sumAmounts, warnOfRivals } from "../tables/rivalColumns.js";
+import type { SheetRow } from "../tables/sheets.js";
 import type { NumberReader } from "../tables/table.js";
 import {
   PROVISIONED_PATTERNS,
@@ -37,15 +38,28 @@ function mayBeUsedMemory(table: VmTable, column: Column): boolean {
   return !read(column).some((bytes, i) => bytes! > limits[i]!);
 }
 
-/** Creates the reader of a column of disks. Unless its header is a standard one, a cell that is no size only gets a warning. */
-export function createDiskReader(table: VmTable, column: Column | undefined, unit: string): NumberReader {
+/** Unlike an empty cell or a dash, these say that there is a disk. */
+const UNKNOWN_SIZE = /^(?:\?|tbd|unknown|nan|#n\/a)$/i;
+
+/**
+ * Creates the reader of a column of disks. Unless its header is a standard one, a cell that is no size only gets a warning.
+ * @param unread collects the rows with a disk of unknown size.
+ */
+export function createDiskReader(
+  table: VmTable,
+  column: Column | undefined,
+  unit: string,
+  unread: Set<SheetRow>,
+): NumberReader {
   const read = table.createSizeReader(column, VM_STORAGE, unit);
-  if (!column || matchesAny(column, `${USED_SPACE_PATTERNS} ${PROVISIONED_PATTERNS} ${VM_COLUMNS.totalStorage}`))
-    return read;
+  if (!column) return read;
+  const isStandard = matchesAny(column, `${USED_SPACE_PATTERNS} ${PROVISIONED_PATTERNS} ${VM_COLUMNS.totalStorage}`);
   let hasWarned = false;
   return (row) => {
-    const bytes = catchUnparsable(() => read(row));
-    if (!(bytes instanceof UnparsableFileError)) return bytes;
+    const bytes = isStandard ? read(row) : catchUnparsable(() => read(row));
+    if (typeof bytes === "number") return bytes;
+    if (!bytes && !UNKNOWN_SIZE.test(table.readText(row, column))) return undefined;
+    unread.add(row);
     if (!hasWarned)
       table.warnings.push(
         `${table.describeColumn(column)} has ${quoteValueForMessage(row.cells[column.index])} in row ${row.line}, which is no clear size. Such cells count as empty; write a size such as 500 GB.`,

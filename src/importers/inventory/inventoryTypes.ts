@@ -71,6 +71,8 @@ export interface ListedVm extends Resources, RecoveryTargets, Pick<InventoryWork
   readonly cluster: string;
   /** The full size of its disks, if its table has that beside the space in use. */
   readonly provisionedBytes?: number | undefined;
+  /** True if it has a disk of unknown size, which `storageBytes` lacks. */
+  readonly hasUnreadDisk?: boolean;
   /** The text in its column of tiers. */
   readonly tier?: string | undefined;
   readonly row?: ListedRow;

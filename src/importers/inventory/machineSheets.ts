@@ -90,7 +90,7 @@ function isFullList({ sheet, table, vmRows, hostRows }: MachineList): boolean {
 }
 
 /** Whether a table has CPUs or memory. A history may mention them too, so unusual headers count only in pairs, and not after a time. */
-export function hasSizes(table: VmTable): boolean {
+function hasSizes(table: VmTable): boolean {
   const { cores, memory, totalCores, totalMemory } = table.columns;
   const isPlain = (["cores", "memory"] as const).some(
     (role) => table.isChosen(role) || table.candidates[role].some(({ match }) => match === "exact"),

@@ -31,6 +31,8 @@ const readCells = ({ table, row }: MachineRow, kind: "identities" | "diskLabels"
     [kind].map((column) => table.readText(row, column))
     .join();
 
+const fold = (name: string): string => name.normalize("NFKC").toLowerCase().replace(/\.$/, "").trim();
+
 type Group<Row> = readonly [Row, ...Row[]];
 
 function describeRepeats(groups: readonly Group<MachineRow>[], noun: string): string {
@@ -53,15 +55,15 @@ function groupRepeats<Row extends MachineRow>(
   const split = (same: readonly Row[], getKey: (row: Row) => unknown): Group<Row>[] =>
     [...groupBy(same, getKey).values()].filter((group) => group[1]);
   // One row may have the short name, and another the name with its domain.
-  const names = new Set(rows.map(({ label }) => label.toLowerCase()));
+  const names = new Set(rows.map(({ label }) => fold(label)));
   const shorten = (name: string): string => [name.replace(/\.[a-z].*/, ""), name].find((one) => names.has(one))!;
-  const alike = split(rows, (row) => shorten(row.label.toLowerCase()) || row).flatMap((namesakes) =>
+  const alike = split(rows, (row) => shorten(fold(row.label)) || row).flatMap((namesakes) =>
     split(namesakes, (row) => [describe(row).size, row.cluster, row.datacenter, row.vcenter].join()),
   );
   const groups = alike.map((same) =>
     split(same, (row) =>
       row.isNamed && describe(row).count === 1
-        ? [row.label, row.host, readCells(row, "identities")].join().toLowerCase()
+        ? fold([fold(row.label), row.host, readCells(row, "identities")].join())
         : row,
     ),
   );
@@ -126,6 +128,7 @@ function mergeVms(same: Group<VmRow>, disks: readonly VmRow[]): VmRow {
       otherRows: listed.flatMap(({ row, otherRows = [] }) => [row, ...otherRows]).slice(1),
       ...omitUndefined({
         provisionedBytes: sumBy(disks, (disk) => disk.listed.provisionedBytes ?? 0) || undefined,
+        hasUnreadDisk: listed.some(({ hasUnreadDisk }) => hasUnreadDisk) || undefined,
         rto: listed.reduce((least, { rto }) => findStrictest(least, rto), first.listed.rto),
         rpo: listed.reduce((least, { rpo }) => findStrictest(least, rpo), first.listed.rpo),
       }),

@@ -24,7 +24,7 @@ export interface VmRow extends MachineRow {
   readonly usual: Usage;
   readonly whyLeftOut: LeftOutItems["reason"] | false;
   readonly listed: Required<Pick<ListedVm, "storageBytes" | "row">> &
-    Pick<ListedVm, "tier" | "provisionedBytes" | "rto" | "rpo" | "otherRows">;
+    Pick<ListedVm, "tier" | "provisionedBytes" | "rto" | "rpo" | "otherRows" | "hasUnreadDisk">;
 }
 
 /** Reads the rows of a table that are VMs. */
@@ -59,7 +59,10 @@ export function readVmRows(
     return cpus && cpus * (table.readNumber(row, factor, MAX_CORES) || 1);
   };
   const readMemory = createSizeOfOneReader(table, rows, "memory", createMemoryReader);
-  const readStorage = createSizeOfOneReader(table, rows, "storage", (column) => createDiskReader(table, column, unit));
+  const unread = new Set<SheetRow>();
+  const readStorage = createSizeOfOneReader(table, rows, "storage", (column) =>
+    createDiskReader(table, column, unit, unread),
+  );
   const readDemand = table.createFrequencyReader(columns.gigahertz);
   if (!isVmware) settleStates(table, rows, "larger");
   const readProvisioned = table.createSizeReader(provisioned, VM_STORAGE, unit);
@@ -117,6 +120,7 @@ export function readVmRows(
         tier: columns.tier && table.readText(row, columns.tier),
         row: { table: source, line: row.line, cells: row.cells },
         ...targets[i],
+        ...(unread.has(row) && !provisionedBytes && { hasUnreadDisk: true }),
       },
       whyLeftOut,
     };

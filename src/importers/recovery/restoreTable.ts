@@ -108,6 +108,9 @@ export function readRestoreTable(file: string, sheets: readonly Sheet[], reading
   const bytes = sumBy(restores, (one) => one.bytes);
   const warnings = flattenAndDropFalsy(
     reading.warnings,
+    columns.state?.sample.length === 0 &&
+      !state &&
+      `${table.describeColumn(columns.state)} is empty, and all restores were taken to have finished.`,
     state &&
       `${table.describeRows(unfinished)} ${unfinished[1] ? "are" : "is"} not known to be ${unfinished[1] ? "finished restores" : "a finished restore"} (${nameColumns([state])} is ${table.readText(unfinished[0]!, state) ? quoteValueForMessage(unfinished[0]!.cells[state.index]) : "empty"}). The rate counts only those that are, such as with the status Success.`,
     (fastest.rate > MAX_RATE || slowest.rate < MIN_RATE) &&

@@ -13,7 +13,7 @@ const QUALIFIERS = {
 };
 
 /** What a word in a header says about the figures below it: "Target RTO" is `required`, and "RTO" is `plain`. */
-export type Qualifier = keyof typeof QUALIFIERS | "plain";
+type Qualifier = keyof typeof QUALIFIERS | "plain";
 
 /** Words that change nothing about what a header means. */
 const FILLER =

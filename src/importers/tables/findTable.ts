@@ -9,7 +9,7 @@ import type { Sheet, SheetRow } from "./sheets.js";
 import { Table } from "./table.js";
 
 const MAX_TITLE_ROWS = 30;
-const UNIT = /^[([]?(?:[kmgt]i?b|[mg]hz|%|#|count|cores|h|hours|min|minutes|days|[$€£]|usd|eur)[)\]]?$/i;
+const UNIT = /^[([]?(?:[kmgt]i?b|[mg]hz|%|#|-|count|cores|h|hours|min|minutes|days|[$€£]|usd|eur)[)\]]?$/i;
 
 /** Whether two rows are one header, as when "RTO" is merged above "Current" and "Target", or the lower one has the units. */
 function isStacked(upper: SheetRow | undefined, lower: SheetRow | undefined): boolean {

@@ -17,8 +17,8 @@ const TOLERANCE = 0.025;
 export const sumAmounts = (amounts: Amounts): number => sumBy(amounts, (amount = 0) => amount);
 
 /** Whether a column says anything that the one in use does not. */
-export const contradicts = (other: Amounts, used: Amounts): boolean =>
-  other.some((amount, i) => amount !== undefined && !(Math.abs(amount - used[i]!) <= TOLERANCE * amount));
+export const contradicts = (other: Amounts, used: Amounts, tolerance = TOLERANCE): boolean =>
+  other.some((amount, i) => amount !== undefined && !(Math.abs(amount - used[i]!) <= tolerance * amount));
 
 /** Lists the columns that compete for a role. There are none if the user has decided. */
 export const listRivals = <Role extends string>(table: Table<Role>, role: Role): Candidate[] =>

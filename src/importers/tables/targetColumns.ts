@@ -117,7 +117,7 @@ function createRoleReader(table: TargetTable, role: TargetRole): NumberReader {
   if (table.isChosen(role)) return createReader(table.columns[role]!);
   const filled = table.candidates[role].filter(({ column }) => column.sample.length > 0);
   const all = filled.filter(({ fits, column }) => fits || !NO_TARGET.test(column.key));
-  const first = all.find((one) => !isAchieved(one)) ?? all[0];
+  const first = all.find((one) => !isAchieved(one)) ?? all[0] ?? filled[0];
   if (!first) return () => undefined;
   table.columns[role] = first.column;
   for (const { column } of all) table.explained.add(column.index);
@@ -133,7 +133,7 @@ function createRoleReader(table: TargetTable, role: TargetRole): NumberReader {
   const rivals = all.filter(
     ({ column }) =>
       !parts.includes(column) &&
-      (contradicts(tryColumn(column), tryColumn(first.column)) || !tryColumn(column).some((time) => time! >= 0)),
+      (contradicts(tryColumn(column), tryColumn(first.column), 0) || !tryColumn(column).some((time) => time! >= 0)),
   );
   const usable = rivals.filter(
     (one) => holdsDurations(one.column) && !isAchieved(one) && !one.column.isHidden && one.match !== "similar",

@@ -68,7 +68,8 @@ export function buildInventoryTiers(
   const members = vms.map((vm) => {
     const { name, count, cores, memoryBytes, storageBytes: bytes, provisionedBytes } = vm;
     const machines = countUsualInstances(cores, memoryBytes);
-    return { ...vm, system: { name, count, machines, provisionedBytes, ...(bytes > 0 ? { bytes } : assumed) } };
+    const known = { bytes, ...(vm.hasUnreadDisk && { maxBytes: Number.POSITIVE_INFINITY }) };
+    return { ...vm, system: { name, count, machines, provisionedBytes, ...(bytes > 0 ? known : assumed) } };
   });
   const { downtimeCost, spec } = terms.scenario;
   const all = { ...createDefaultTier(terms, "All"), systems: members.map(({ system }) => system) };

@@ -41,7 +41,8 @@ function labelRtos({ tiers }: SiteRecovery, toPixels: (seconds: number) => numbe
     .filter((_, i) => i % Math.ceil(groups.length / MAX_MARKS) === 0)
     .map(([time, same]) => {
       const names = same[1] ? `${same.length} tiers` : same[0].name.replace(/(?<=^.{17}).{2,}/su, "…");
-      const text = `${names} ${formatDuration(time)}`;
+      // A tier may be named by its targets.
+      const text = ` ${names}/`.includes(` ${formatDuration(time)}/`) ? names : `${names} ${formatDuration(time)}`;
       const half = estimateTextWidth(text, SMALL_FONT_SIZE) / 2 + 4;
       const x = Math.min(WIDTH - half + 20, Math.max(half, toPixels(time)));
       const row = [...rowEnds, 0].findIndex((end) => end <= x - half);

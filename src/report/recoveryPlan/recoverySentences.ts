@@ -18,7 +18,7 @@ const MAX_NAMES = 4;
 
 /** A number, a letter or "All" does not read as a name in a sentence. */
 const nameTier = (name: string): string =>
-  name === "All" ? "all systems" : /^(?:\d+|[A-Z])$/.test(name) ? `tier ${name}` : name;
+  name === "All" ? "all systems" : /^(?:[\d–][\d./ smhd]*|[A-Z])$/.test(name) ? `tier ${name}` : name;
 
 const nameTiers = (tiers: readonly { readonly name: string }[]): string =>
   listSome(

@@ -69,8 +69,11 @@ export function nameFields(message: string, fields: readonly Pick<Field, "name" 
     .replace(/--columns (?:\w+=HEADER,?)+(?: \([^()]*\))?/g, "the lists under Columns")
     .replace(
       /--columns (\w+)='([^']*?)( \([KMGT]i?B\))?'/g,
-      (_, role, header, unit = "") => `“${role}${unit}” for “${header}” under Columns`,
+      // The unit belongs to the role only if the header lacks it.
+      (_, role, header, unit = "") =>
+        `${message.includes(`"${header}"`) ? `“${role}${unit}” for “${header}”` : `“${role}” for “${header}${unit}”`} under Columns`,
     )
+    .replace(/--sheet(?: '[^']*')?/g, "the list “Sheet” under Columns")
     .replace(/\b(?:use|add) (--[a-z-]+) (all|none|\d[\w%/]*)/g, (_, flag, value) => `set ${flag} to ${value}`)
     .replace(FLAG, (flag) => `“${findLabel(flag) ?? flag.slice(2).replaceAll("-", " ")}”`);
 }

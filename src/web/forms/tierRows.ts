@@ -21,6 +21,20 @@ export const toTierRow = (...cells: readonly string[]): TierRow =>
 /** Adds the column that a row from a share link may lack. */
 export const completeTierRow = (row: Omit<TierRow, "runsTwice">): TierRow => ({ ...toTierRow(), ...row });
 
+/** Leaves out what may name VMs: the rules, and the name of a tier that is one system. */
+export function omitVmNames(rows: readonly TierRow[]): TierRow[] {
+  const rename = (name: string): string => {
+    const at = rows.findIndex(({ tier, match }) => tier === name && match.replaceAll('"', "") === name);
+    return at < 0 ? name : `System ${at + 1}`;
+  };
+  return rows.map((row) => ({
+    ...row,
+    tier: rename(row.tier),
+    match: row.match.trim() === "*" ? row.match : "",
+    after: row.after.replace(/[^;\s][^;]*/g, rename),
+  }));
+}
+
 /** Names a cell as a field, so that a problem can be shown at it. */
 export const nameTierCell = (row: number, column: TierColumn): string => `tiers.${row}.${column}`;
 

@@ -6,7 +6,7 @@ import { toKey } from "../exampleAnswers.js";
 import { SITE_EXAMPLE_FILES } from "../forms/exampleTables.js";
 import type { Field, Form } from "../forms/field.js";
 import { DOWNTIME_COST, RPO, RTO, SERVICE_EXAMPLE, SITE_EXAMPLE } from "../forms/jobFields.js";
-import { completeTierRow, EXAMPLE_TIERS, type TierRow, toTierRow } from "../forms/tierRows.js";
+import { completeTierRow, EXAMPLE_TIERS, omitVmNames, type TierRow, toTierRow } from "../forms/tierRows.js";
 import type { DecideLink } from "../shareLink.js";
 import { activeTab } from "./activeTab.js";
 import { findBuiltAnswer } from "./builtAnswers.js";
@@ -177,8 +177,7 @@ export function showSiteExample(): void {
 export function captureDecide(): DecideLink {
   if (decideSubject.value === "service") return { service: serviceForm.value, needs: needsText.value };
   const hadFiles = siteTables.hasOwnFiles.value || siteTables.files.value.length === 0;
-  // The rules for the user's own inventory may name its VMs.
-  const tiers = tierRows.value.map((row) => (hadFiles && row.match.trim() !== "*" ? { ...row, match: "" } : row));
+  const tiers = hadFiles ? omitVmNames(tierRows.value) : tierRows.value;
   return { site: siteForm.value, tiers, hadFiles };
 }
 

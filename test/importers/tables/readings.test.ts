@@ -76,6 +76,12 @@ describe("a list of VMs", () => {
     expect([code, stderr]).toEqual([2, expect.stringMatching(/"8192".*\(MB\)/s)]);
   });
 
+  it("passes no restore of a VM with a disk of unknown size", async () => {
+    const files = { "v.csv": `${VM},Disk (GB),Data (GB)\na,2,8,50,see NAS\nb,2,8,50,70` };
+    const { stdout } = await runHasim(["plan", "v.csv", "--survive", "site", "--rto", "2d", "--json"], files);
+    expect(JSON.parse(stdout).disasterRecovery.restoreOnly.tiers[0].verdict).toBe("inconclusive");
+  });
+
   it("is no success if it has only hosts", async () => {
     const { code, stdout } = await runHasim(["capacity", "h.csv"], { "h.csv": "Host,Cores,RAM (GB)\nh,32,256" });
     expect([code, stdout]).toEqual([1, expect.stringMatching(/^Inconclusive/)]);
@@ -122,6 +128,7 @@ describe("a table of tiers", () => {
     ['Tier,Match,RTO\nA,"Disk>1,000",4h', /can mean 1000/],
     ["Tier,RTO,RPO\nA,4h,near zero", /"near zero".*such as 1m/],
     ["Tier,Current RTO,Target RTO\nA,48h,soon", /"Target RTO".*soon/],
+    ["Tier,RTO,RPO (backup frequency)\nA,4h,often", /"often"/],
     ["Tier,MTPD,WRT\nA,4h,6h", /longer than the MTPD/],
   ])("%j is rejected", async (tiers, message) => {
     await expect(planTables(VMS, tiers)).rejects.toThrow(message);

@@ -126,7 +126,7 @@ export function ReadFiles(props: {
                       tables.correct(file, { sheet: currentTarget.value || undefined, roles: {} })
                     }
                   >
-                    <option value="">whichever has the table</option>
+                    <option value="">automatic</option>
                     {account.sheets.map((name) => (
                       <option key={name} value={name}>
                         {name}
