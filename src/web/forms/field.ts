@@ -69,9 +69,9 @@ export function nameFields(message: string, fields: readonly Pick<Field, "name" 
     .replace(/--columns (?:\w+=HEADER,?)+(?: \([^()]*\))?/g, "the lists under Columns")
     .replace(
       /--columns (\w+)='([^']*?)( \([KMGT]i?B\))?'/g,
-      // The unit belongs to the role only if the header lacks it.
+      // The unit belongs to the role unless the message quotes a header that has it.
       (_, role, header, unit = "") =>
-        `${message.includes(`"${header}"`) ? `“${role}${unit}” for “${header}”` : `“${role}” for “${header}${unit}”`} under Columns`,
+        `${message.includes(`${unit}"`) ? `“${role}” for “${header}${unit}”` : `“${role}${unit}” for “${header}”`} under Columns`,
     )
     .replace(/--sheet(?: '[^']*')?/g, "the list “Sheet” under Columns")
     .replace(/\b(?:use|add) (--[a-z-]+) (all|none|\d[\w%/]*)/g, (_, flag, value) => `set ${flag} to ${value}`)
