@@ -82,6 +82,12 @@ export const rtoResultSchema = z.object({
   least: worstClass,
   verdict: verdictSchema,
   fewObservations,
+  lacks: z
+    .enum(["copy", "restore"])
+    .exactOptional()
+    .describe(
+      "Present if the loss of a disk, which the figures leave out, decides the verdict for nodes: the data has no other copy, or its restore is not modeled.",
+    ),
   byClass: byClass(rtoOfClass),
   outOfScope,
 });

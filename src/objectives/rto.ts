@@ -22,6 +22,7 @@ import type {
 } from "./objectiveDefinition.js";
 import type { RtoResult } from "./objectiveResultSchemas.js";
 import { explainSlowRerouting } from "./reroutingRtoCompliance.js";
+import { DISK_LOSS_TEXTS, NODE_RTO_ROWS } from "./rtoAfterDiskLoss.js";
 import { buildRtoRpoTableRows } from "./rtoRpoTableRows.js";
 import { listRtoRpoTargets, type RtoRpoObjective, rtoRpoObjectiveSchema } from "./rtoRpoTargets.js";
 import { createSmallSampleShortfall, formatSmallSampleCaveat } from "./smallSampleVerdicts.js";
@@ -76,11 +77,16 @@ export const rtoObjective = {
     if (!result) return [];
     const isSimulated = result.violationsPerYear.level < 1;
     const unknown = isSimulated ? "no simulated incident needed a recovery" : NEEDS_SIMULATION_TEXT;
-    return buildRtoRpoTableRows(result, compliance, {
+    const rows = buildRtoRpoTableRows(result, compliance, {
       name: "rto",
       until: result.at === null ? "" : ` (${describeWhereRtoClockStops(result).trim()})`,
       unknown,
       never: "never exceeded in this model",
+    });
+    const { lacks } = result;
+    return rows.map((row) => {
+      const { share: _share, ...rest } = row;
+      return lacks && NODE_RTO_ROWS.includes(row.name) ? { ...rest, got: DISK_LOSS_TEXTS[lacks] } : row;
     });
   },
 
@@ -96,7 +102,7 @@ export const rtoObjective = {
   },
   judge(objective, evidence, { compliance }) {
     if (explainNoStandbyReplica(evidence)) {
-      const got = "no replica or backup to recover from";
+      const got = DISK_LOSS_TEXTS.copy;
       const row = { name: "rto", asked: formatRtoRpoObjective(objective, compliance), got };
       return { verdict: null, misses: [], rows: () => [{ ...row, verdict: "missed" }], reasons: () => [] };
     }

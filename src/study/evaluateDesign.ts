@@ -11,6 +11,7 @@ import { resolveServiceHours } from "../objectives/availability.js";
 import { collectMeasuredRecoveryTimes } from "../objectives/empiricalRecoveryTimes.js";
 import { listObjectiveRows } from "../objectives/registry.js";
 import { computeClientReroutingCompliance, explainSlowRerouting } from "../objectives/reroutingRtoCompliance.js";
+import { judgeRtoAfterDiskLoss } from "../objectives/rtoAfterDiskLoss.js";
 import { computeRtoResult } from "../objectives/rtoResult.js";
 import { withoutSiteLoss } from "../objectives/siteLoss/siteLossTargets.js";
 import { warnOfSmallSample } from "../objectives/smallSampleVerdicts.js";
@@ -223,7 +224,10 @@ function judgeRecovery(
     },
     listModeledDisruptionClasses(design.model),
   );
-  return { rto, rpo: evaluateRpo(scenario, design, metrics) };
+  return {
+    rto: rto && judgeRtoAfterDiskLoss(rto, { scenario, design }, scenario.objectives.compliance),
+    rpo: evaluateRpo(scenario, design, metrics),
+  };
 }
 
 /** Limits the effort of a further evaluation to that of a default run, however many runs the main one has. */

@@ -60,7 +60,10 @@ export function findSurvivingDataCopyKind(
  * recovered. With a backup it can, but only a design that rebuilds from backup models the time that takes. Undefined if
  * something takes over.
  */
-export function explainNoStandbyReplica({ design, scenario: { spec, state } }: PricedDesign): MissingCopy | undefined {
+export function explainNoStandbyReplica({
+  design,
+  scenario: { spec, state },
+}: Pick<PricedDesign, "scenario" | "design">): MissingCopy | undefined {
   if (design.recoveryPoint !== "none" || state === "stateless") return undefined;
   return findSurvivingDataCopyKind(spec, "none") === "backup"
     ? {

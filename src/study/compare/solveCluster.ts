@@ -2,6 +2,7 @@
 
 import { mergeExactAndSimulated } from "../../metrics/solverMetricsResult.js";
 import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
+import { NODE_RTO_ROWS } from "../../objectives/rtoAfterDiskLoss.js";
 import type { RunResult } from "../../results/runResult.js";
 import { buildRunResult, type ScenarioWithDesign } from "../evaluateDesign.js";
 import { type Measurement, solveChain } from "../measureDesign.js";
@@ -55,14 +56,15 @@ function measureBySolving(
 /** Episodes accept any relative error in a downtime of under a second a year. Beyond this one, designs could not be ranked. */
 const MAX_RELATIVE_ERROR = 0.1;
 
-/** Whether a simulation would decide nothing more. It cannot where the availability is already as precise as its own. */
-function isConclusive({ objectives, perService, cost }: RunResult, precision: number): boolean {
+/** Whether a simulation would decide nothing more. It cannot where the availability is already as precise as its own, or the model lacks a restore. */
+function isConclusive({ objectives, perService, cost, rto }: RunResult, precision: number): boolean {
   const { mean, low, high } = perService.unavailability;
   if (mean === null || cost.total?.mean === null) return false;
   const isWithin = (share: number): boolean => high - low <= 2 * share * mean;
+  const staysOpen = (name: string): boolean =>
+    name === "availability" ? isWithin(precision) : rto?.lacks !== undefined && NODE_RTO_ROWS.includes(name);
   return (
-    isWithin(MAX_RELATIVE_ERROR) &&
-    objectives.every(({ name, verdict }) => verdict !== "undecided" || (name === "availability" && isWithin(precision)))
+    isWithin(MAX_RELATIVE_ERROR) && objectives.every(({ name, verdict }) => verdict !== "undecided" || staysOpen(name))
   );
 }
 

@@ -46,6 +46,7 @@ describe("a mission that begins with new disks", () => {
     // h.
     const { rto } = solve(server("3y").replace("weibull: {mean: 5y, shape: 3}", "exponential: 5y"), {
       "objectives.rto": "60d",
+      state: "stateless",
     });
     expect(rto).toMatchObject({ verdict: "met" });
     expect(1 - rto!.yearWithout.low).toBeCloseTo((8766 * 10) / (5 * 8766 + 10) / 1440, 10);
