@@ -50,7 +50,8 @@ export const formatExpectedDowntime = (assessment: Assessment, scope: DowntimeSc
 /** Says in a sentence what the downtime in the deciding scope counts, for any design. */
 export function describeDowntimeBasis(assessment: Assessment, own = SERVER_FAILURES, subject = "Downtime"): string {
   const counted = describeCountedCauses([assessment], own) ?? `Counts only ${own}`;
-  return `${subject} ${counted.charAt(0).toLowerCase()}${counted.slice(1)}.`;
+  const doubt = findWidestCountedScope(assessment) === "production" ? ", so it is a rough guess" : "";
+  return `${subject} ${counted.charAt(0).toLowerCase()}${counted.slice(1)}${doubt}.`;
 }
 
 /** Sums up the verdicts in the deciding scope in a word; undefined if there are no targets. */
@@ -126,12 +127,17 @@ export function buildCausesTable(assessment: Assessment, own: string, placement 
   const target = findAvailabilityTarget(assessment);
   const scopes = SCOPES.filter((scope) => scope === "cluster" || addsCauses(assessment, scope));
   const remarks = { cluster: "", infrastructure: placement, production: "rough guess" };
+  const formatVerdictOrRemark = (scope: DowntimeScope): Inline => {
+    if (!target) return muted(remarks[scope]);
+    const mark = markVerdict(toObjectiveVerdict(target.verdicts[scope]));
+    return scope === "production" && target.verdicts[scope] === "met" ? [mark, muted(` ${remarks[scope]}`)] : mark;
+  };
   const rows = scopes.map((scope): Inline[] => [
     scope === "cluster" ? capitalize(own) : capitalize(nameCountedCauses([assessment], scope)),
     formatScopeDowntime(assessment, scope),
     formatScopeAvailability(assessment, scope),
     formatScopeNines(assessment, scope),
-    target ? markVerdict(toObjectiveVerdict(target.verdicts[scope])) : muted(remarks[scope]),
+    formatVerdictOrRemark(scope),
   ]);
   return table(rows, {
     header: ["Counting", "Downtime/yr", "Availability", "Nines", target ? labelTargets([target]) : ""],
