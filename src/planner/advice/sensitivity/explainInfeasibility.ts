@@ -1,4 +1,4 @@
-import { camelCaseToWords, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { camelCaseToWords, formatCountWithNoun, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { formatPercent } from "../../../input/units/fraction.js";
 import { roundDurationUp } from "../../../input/units/roundDuration.js";
 import { groupBy, minBy, unique } from "../../../kernel/collections.js";
@@ -56,7 +56,7 @@ const listRelaxedTargets = ({ after, target }: ObjectiveRelaxation): string[] =>
 
 function describeRelaxation(relaxation: ObjectiveRelaxation): RequirementRelaxation {
   const { target: _, candidate, after, ...fields } = relaxation;
-  const text = `Accept ${listRelaxedTargets(relaxation).join(" and ")}, and choose ${describeCandidate(candidate)}.`;
+  const text = `Accept ${joinWithAnd(listRelaxedTargets(relaxation))}, and choose ${describeCandidate(candidate)}.`;
   return { ...fields, to: candidate.id, text, ...(after && { after: describeRelaxation(after) }) };
 }
 
@@ -272,7 +272,13 @@ function relaxTime(
     const found: ReturnType<typeof from> = from(candidate, max);
     if (found) best = { value: found.at, candidate };
   }
-  if (!best) return null;
+  if (!best) {
+    // The other objectives may take tuned settings.
+    const candidate = findCheapestFeasible(candidateSet, at(requirements, MAX_SEARCHED_RTO))?.candidate;
+    const found = candidate && from(candidate, MAX_SEARCHED_RTO);
+    if (!found) return null;
+    best = { value: found.at, candidate };
+  }
   const reached = best.value;
   // Tuning may achieve a shorter time. For an RTO that changes the model, so it is tried on this candidate only.
   const isMet = (seconds: number) => findCheapestFeasible(candidateSet, at(requirements, seconds)) !== null;
