@@ -111,7 +111,16 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
     ...options.keys(),
     ...(closest ? [closest.candidate] : []),
   ];
-  const comparison = compareOptions({ candidateSet, requirements, considered, assessments, chosen, mentioned });
+  const cheapest = factors.flatMap((factor) => factor.cheapest ?? []);
+  const comparison = compareOptions({
+    candidateSet,
+    requirements,
+    considered,
+    assessments,
+    chosen,
+    mentioned,
+    cheapest,
+  });
   const summarize = (assessment: CandidateAssessment) =>
     summarizeCandidate(candidateSet, assessment, chosen, requirements);
   const results = new Map(assessments.map((assessment) => [assessment.candidate, summarize(assessment)]));

@@ -32,6 +32,8 @@ import { subtractRoundedTotals } from "./roundedTotals.js";
 /** A deciding factor, with the alternative that its text rejects. */
 export interface DecidingFactor extends RecommendationDecidingFactor {
   readonly rival?: PlanCandidate;
+  /** The candidate that would win without this factor. The rival may be a larger one, nearer to the recommendation. */
+  readonly cheapest?: PlanCandidate;
 }
 
 /**
@@ -107,7 +109,8 @@ function explainObjective(
       isFeasible(candidateSet, subject, relaxed) &&
       !isFeasible(candidateSet, subject, requirements),
   );
-  return { decides: objective, instead: other.id, rival, text: rejectRival(candidateSet, chosen, rival, requirements) };
+  const text = rejectRival(candidateSet, chosen, rival, requirements);
+  return { decides: objective, instead: other.id, rival, cheapest: other, text };
 }
 
 const isFeasible = ({ evaluator }: CandidatesWithEvaluator, candidate: PlanCandidate, requirements: PlanRequirements) =>
@@ -229,7 +232,7 @@ function explainPrice(
       ? `the same in total, but has ${outages}`
       : `${formatRoughMoney(extra, currency)}/year more in total, because of ${cause}`;
   const text = `Why not ${describeAlternative(rival, candidate)}? It costs about ${cost}.`;
-  return [{ decides, instead: cheapest.id, rival, text }];
+  return [{ decides, instead: cheapest.id, rival, cheapest, text }];
 }
 
 /** If every cheaper candidate misses two or more objectives, names the closest design and everything that it misses. */
@@ -263,7 +266,7 @@ function explainJointExclusion(
     (subject) => total(subject) < own && !isFeasible(candidateSet, subject, requirements),
   );
   const text = rejectRival(candidateSet, chosen, rival, requirements);
-  return [{ decides: misses[0]!.objective, instead: other.id, rival, text }];
+  return [{ decides: misses[0]!.objective, instead: other.id, rival, cheapest: other, text }];
 }
 
 const describeSettings = (features: PlanCandidate["features"]): string => joinWithAnd(features.map(describeFeature));

@@ -36,6 +36,8 @@ interface ComparisonQuery {
   readonly chosen: CandidateAssessment | null;
   /** Other candidates that the plan's text refers to. */
   readonly mentioned: readonly PlanCandidate[];
+  /** The candidates that would win without one of the requirements. */
+  readonly cheapest: readonly PlanCandidate[];
 }
 
 const STRATEGIES = ["none", "dr", "ha", "ha+dr"] as const;
@@ -56,6 +58,9 @@ export function compareOptions(query: ComparisonQuery): OptionComparison {
     ({ candidate, feasible }) => feasible && chosen && !hasSameShape(candidate, chosen.candidate),
   );
   const all = [...representatives, ...mentioned.map((other) => assess(query, other)), ...(runnerUp ? [runnerUp] : [])];
+  // What a requirement costs shows only beside a design as small as the one that would do without it.
+  for (const other of query.cheapest)
+    if (all.every(({ candidate }) => candidate.nodes > other.nodes)) all.push(assess(query, other));
   const baseline = findDoNothingBaseline(query, representatives);
   const listed = baseline ? [...all, baseline] : all;
   const distinct = listed.filter(
