@@ -13,6 +13,7 @@ import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
 import { evaluateDesign } from "../study/evaluateDesign.js";
 import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
 import { isOutOfTime, withShareOfRemainingTime } from "../study/method/solverRunOptions.js";
+import { suggestFinerMethod } from "../study/method/suggestFinerMethod.js";
 import { analyzeInputUncertainty } from "../study/presetUncertaintyAnalysis.js";
 import { addSloAssessment, addStackSloAssessment } from "../study/slo/addSloMetricsToResult.js";
 import type { ServiceStackWithDesigns } from "../study/stack/clusterDesignsAndDomains.js";
@@ -85,7 +86,7 @@ function runCluster(
   const measured = evaluateDesign(subject.scenario, subject.design, leaveTimeIf(assessesSlo || varyDefaults));
   // With --shard, the evaluation ends the command once it has divided its runs. If it had too few to divide, this does.
   currentTaskPool.runShard?.([]);
-  const evaluated = reportDroppedValues([subject], [measured])[0]!;
+  const evaluated = suggestFinerMethod(reportDroppedValues([subject], [measured])[0]!, subject, [subject]);
   const hasServerRto = getRecoveryTargetForDisruption(subject.scenario.objectives.rto, "node") !== undefined;
   const serverFailure = !skipSlo && hasServerRto && !isOutOfTime(solver) && measureServerFailure(subject);
   const result = {

@@ -20,6 +20,7 @@ import { ReplicationResultColumn } from "../../solvers/simulation/observers/meas
 import type { ScenarioWithDesign } from "../evaluateDesign.js";
 import { listModeledEnvironmentOutages } from "../forecast/environmentOutages.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
+import { suggestFinerMethod } from "../method/suggestFinerMethod.js";
 import { addSloAssessment } from "../slo/addSloMetricsToResult.js";
 import {
   countCopiesForEqualWorkload,
@@ -93,7 +94,8 @@ export function compareDesigns(
     results: warnOfUnmodeledSiteLoss(contenders, results).map((result, i) => {
       const query = contenders[i]!;
       if ("services" in result || !isCluster(query)) return result;
-      return addSloAssessment(result, query, withShareOfRemainingTime(options, 1 / (contenders.length - i)));
+      const advised = suggestFinerMethod(result, query, contenders.filter(isCluster));
+      return addSloAssessment(advised, query, withShareOfRemainingTime(options, 1 / (contenders.length - i)));
     }),
     defaultCounts: countDefaultsOfAll(results),
     differences,
