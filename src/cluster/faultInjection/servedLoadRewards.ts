@@ -56,6 +56,8 @@ interface ServedLoadContext extends WritePaceContext {
   readonly undetected: Int32Array;
   /** Scratch space: for each request stream, the sum of the shares of their requests that its nodes accept. */
   readonly reached: Float64Array;
+  /** Whether any fault of the experiment keeps requests from a node that still serves. */
+  readonly dropsRequests: boolean;
 }
 
 /** Measures how much of the demand a cluster carries during an experiment. */
@@ -83,6 +85,7 @@ export const servedLoadRewardsMechanism: ClusterMechanism = {
           ...held,
           undetected,
           reached: new Float64Array(countRequestStreams(config)),
+          dropsRequests: experiment.strikes.some(({ kind, loss }) => kind === "clientCut" || loss > 0),
           ...createWritePace(createFaultInjectionView(context, experiment)),
         };
         const measureWriters = bindWriterRewards(context);
@@ -131,6 +134,7 @@ function countReachableSlots(self: ServedLoadContext): number {
   const { cluster, nodes, state } = self;
   const { room = 1 } = cluster.config;
   let slots = nodes.slotsByRole[ACTIVE]!;
+  if (!self.dropsRequests) return slots;
   for (let position = 0; position < state.length; position++)
     if (state[position] === ACTIVE && getArrivalShare(self, Math.floor(position / room)) === 0) slots--;
   return slots;
@@ -138,7 +142,7 @@ function countReachableSlots(self: ServedLoadContext): number {
 
 /** Returns the share of the requests for a serving node that arrive there. */
 const getArrivalShare = (self: ServedLoadContext, node: NodeId): number =>
-  getConnectedClientShare(self, node) * getDeliveryRate(self, node);
+  self.dropsRequests ? getConnectedClientShare(self, node) * getDeliveryRate(self, node) : 1;
 
 /** Requests still go to a node that is cut off undetected, and to a lost site until its clients are redirected. */
 const countMisroutedSlots = ({ undetected, gates }: ServedLoadContext): number =>

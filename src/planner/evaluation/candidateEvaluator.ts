@@ -1,7 +1,7 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
 import { isClusterModel } from "../../cluster/clusterModel.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { getOrCompute, lazily, memoize } from "../../kernel/memoize.js";
+import { BoundedCache, getOrCompute, lazily, memoize } from "../../kernel/memoize.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { complementEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
@@ -25,6 +25,7 @@ import type { CandidateMetrics } from "./candidateMetrics.js";
 import { ClusterEvaluation, readCompliance } from "./clusterEvaluation.js";
 import type { P95AnnualDowntimeAndCost } from "./simulatedYears.js";
 import { PLAN_CONFIDENCE, SimulatedYears } from "./simulatedYears.js";
+import type { ObservedYears } from "./simulateYears.js";
 import { episodesTask, RECOVERY_TASKS } from "./solverTasks.js";
 import { weighOutages } from "./weighOutages.js";
 
@@ -88,9 +89,10 @@ export function createCandidateEvaluator(): CandidateEvaluator {
     });
 
   const recoveries = memoize((_: RecoveryResolution) => new Map<unknown, EpisodeSolution | null>());
+  const runs = new BoundedCache<ObservedYears>(16);
   const evaluations = new WeakMap<ClusterDesign, ClusterEvaluation>();
   const evaluate = (cluster: PlanCandidate) =>
-    getOrCompute(evaluations, cluster.design, () => new ClusterEvaluation(cluster, startSolving(cluster)()));
+    getOrCompute(evaluations, cluster.design, () => new ClusterEvaluation(cluster, startSolving(cluster)(), runs));
 
   const clusterMetrics = new WeakMap<ClusterDesign, CandidateMetrics>();
   const measureCluster = (cluster: PlanCandidate): CandidateMetrics =>

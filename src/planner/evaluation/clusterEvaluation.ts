@@ -1,7 +1,7 @@
 import { DISRUPTION_CLASSES, disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
 import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/workload/downtimeCostProfile.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { lazily, memoize } from "../../kernel/memoize.js";
+import { type BoundedCache, lazily, memoize } from "../../kernel/memoize.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { takeLowestEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { EpisodeRecoveries } from "../../metrics/episodeEstimates.js";
@@ -22,6 +22,7 @@ import { solveEnclosingDomainOutages } from "./enclosingDomainOutages.js";
 import { FREQUENT_DISRUPTION_CLASS, omitFrequentFailures } from "./rareIncidents.js";
 import type { SimulationPurpose } from "./simulatedYears.js";
 import { PLAN_CONFIDENCE, SimulatedYears } from "./simulatedYears.js";
+import type { ObservedYears } from "./simulateYears.js";
 import { simulateRareEvents, solveExactChain } from "./solverTasks.js";
 
 /** A downtime whose confidence interval reaches this many times its estimate is worth a rare-event simulation. */
@@ -49,6 +50,7 @@ export class ClusterEvaluation {
   constructor(
     private readonly cluster: ScenarioWithDesign,
     private readonly solution: ReturnType<typeof solveEpisodes>,
+    private readonly runs?: BoundedCache<ObservedYears>,
   ) {
     this.episodes = "refusal" in solution ? null : solution;
     this.recoveries =
@@ -56,7 +58,7 @@ export class ClusterEvaluation {
       new EpisodeRecoveries(this.episodes, cluster.design.model.services.count, cluster.scenario.objectives.rtoFrom);
   }
 
-  readonly getYears = memoize((purpose: SimulationPurpose) => new SimulatedYears(this.cluster, purpose));
+  readonly getYears = memoize((purpose: SimulationPurpose) => new SimulatedYears(this.cluster, purpose, this.runs));
 
   readonly getMetrics = lazily((): ModelMetrics => {
     const solved = this.solve();
@@ -118,7 +120,7 @@ export class ClusterEvaluation {
   }
 
   private readonly getRareIncidentYears = lazily(
-    () => new SimulatedYears(omitFrequentFailures(this.cluster) ?? this.cluster, "rareIncidents"),
+    () => new SimulatedYears(omitFrequentFailures(this.cluster) ?? this.cluster, "rareIncidents", this.runs),
   );
 }
 

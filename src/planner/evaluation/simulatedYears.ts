@@ -1,6 +1,7 @@
+import { isClusterModel } from "../../cluster/clusterModel.js";
 import { type DisruptionClass, disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { lazily } from "../../kernel/memoize.js";
+import { type BoundedCache, getOrCompute, lazily } from "../../kernel/memoize.js";
 import { type DurationBin, DurationHistogram } from "../../kernel/statistics/durations/durationHistogram.js";
 import { clopperPearsonInterval } from "../../kernel/statistics/proportions/clopperPearson.js";
 import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
@@ -69,14 +70,23 @@ function buildRunSpec(query: ScenarioWithDesign, purpose: SimulationPurpose): Fi
   };
 }
 
+/** Returns a key that is equal for simulations with the same result. Undefined with workload trackers, which are code. */
+const identifyRun = (spec: FixedRunSpec, { downtimeCost, slaCredit }: Scenario): string | undefined =>
+  isClusterModel(spec.model) && !spec.observation.accounts
+    ? JSON.stringify({ ...spec, model: spec.model.cluster.config, downtimeCost, slaCredit })
+    : undefined;
+
 /** A cluster's simulated years. They give the compliance with every RTO, so results for different RTOs are consistent. */
 export class SimulatedYears {
   private readonly spec: FixedRunSpec;
   private readonly observed: ObservedYears;
 
-  constructor(query: ScenarioWithDesign, purpose: SimulationPurpose) {
+  /** @param runs recent simulations. Designs with the same model, such as two architectures for one fleet, share theirs. */
+  constructor(query: ScenarioWithDesign, purpose: SimulationPurpose, runs?: BoundedCache<ObservedYears>) {
     this.spec = buildRunSpec(query, purpose);
-    this.observed = currentTaskPool.submit({ ...yearsTask(this.spec), staysHere: true }).result();
+    const simulate = () => currentTaskPool.submit({ ...yearsTask(this.spec), staysHere: true }).result();
+    const key = runs && identifyRun(this.spec, query.scenario);
+    this.observed = key ? getOrCompute(runs, key, simulate) : simulate();
   }
 
   /** Estimates the fraction of years in which no recovery (of the class, if given) exceeded the RTO. */

@@ -17,6 +17,7 @@ import {
 import { chooseCheapestPractices, withOperatingPractices } from "../../../judgment/practiceVariants.js";
 import type { PlanRequirements } from "../../../request/planRequirements.js";
 import { findCheapestFeasible } from "../../../search/choose.js";
+import { clearlyMissesSiteRto } from "../../../search/screenByRto.js";
 
 /** A recommendation, and the evaluator and requirements that led to it. */
 export interface PlanDecision {
@@ -76,6 +77,7 @@ export function findOverturn(decision: PlanDecision, clusters: readonly WhatIfCl
 export function findMiss(decision: PlanDecision, clusters: readonly WhatIfCluster[]): Overturn | null {
   const evaluator = createWhatIfEvaluator(decision, clusters);
   const cluster = findChosenCluster(decision, clusters);
+  if (clearlyMissesSiteRto(cluster, decision.requirements)) return { misses: "rto" };
   // The rest of an assessment may solve the cluster again.
   const miss =
     listObjectivesMissedUpFront(cluster, decision.requirements)[0] ??
