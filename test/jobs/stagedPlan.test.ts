@@ -65,7 +65,7 @@ describe("the screen from a plan's summary is that from its whole result", () =>
       constraints: { architectures: ["active-active"] },
       budget: "$40k/y",
     };
-    expect(expectSameScreen({ state: "stateless", needs }).recommendation.growing).not.toBeNull();
+    expect(expectSameScreen({ state: "stateless", needs }).recommendation.growing).toBeTruthy();
   });
 
   it("on the page", { tags: "deep" }, () => {

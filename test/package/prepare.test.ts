@@ -52,7 +52,8 @@ describe("what npm builds", () => {
     ["run build", "everything"],
     ["pack", "everything"],
   ])("in a clone, npm %s builds: %s", (command, built) => {
-    writeFileSync(join(clone, "built.txt"), "command");
+    // npm exec need not build at all, but the others must.
+    writeFileSync(join(clone, "built.txt"), command.startsWith("exec") ? "command" : "nothing");
     npm(clone, ...command.split(" "));
     expect(readBuilt(clone)).toBe(built);
   });
