@@ -71,15 +71,15 @@ describe("a plan for a cluster", () => {
     );
   });
 
-  it("says why today's bare server misses an RTO that it meets in run, and what it adds to it", () => {
+  it("agrees with run that today's bare server misses an RTO, and says what it adds to it", () => {
     const objectives = { rto: "48h" };
     const today = { architecture: "single", repairContract: "four-hour" };
     const describePlan = (more) =>
       unwrap(formatPlanDetails(plan({ needs: { objectives, today, constraints: UP_TO_A_PAIR, ...more } }), STYLE));
     const [text, bare] = [{}, { safeguards: { required: false } }].map(describePlan);
-    expect(simulate({ ...today, objectives }, {}, QUICK).assessment.targets[0].verdict).toBe("met");
-    expect(bare).toContain("A plan's RTO includes the loss of a server, whereas hasim run counts only");
-    expect(text).not.toContain("A plan's RTO includes");
+    expect(simulate({ ...today, objectives }, {}, QUICK).assessment.targets[0].verdict).toBe("missed");
+    expect(bare).toContain("no replica or backup to recover from");
+    expect(text).not.toContain("no replica or backup to recover from");
     expect(text).toContain("plus RAID storage and a daily backup. These are included in the cost shown here");
   });
 

@@ -50,10 +50,7 @@ export function describeOfferedOptions(plan: PlanSummary, isBrief: boolean): str
 /** Says why the plan's figures for the current setup may differ from those of `run`. */
 function describeCurrentSetupCaveats(plan: PlanResult): string[] {
   const assumed = describeAssumedSafeguards(plan);
-  return [
-    ...describeRebuildRequirement(plan),
-    ...(assumed ? [`${assumed} These are included in the cost shown here, so hasim run may show other figures.`] : []),
-  ];
+  return assumed ? [`${assumed} These are included in the cost shown here, so hasim run may show other figures.`] : [];
 }
 
 /** Describes the offered options, followed by the caveats on the current setup. */
@@ -64,15 +61,6 @@ export const describePlanAlternatives = (plan: PlanResult, isBrief = false): str
 
 const findToday = <Plan extends PlanSummary>({ options }: Plan): Plan["options"][number] | undefined =>
   options.find(({ is }) => is.includes("today"));
-
-/** Explains why a plan can fail a single server on an RTO that `run` finds it to meet. */
-function describeRebuildRequirement(plan: PlanResult): string[] {
-  const today = findToday(plan);
-  const isMissed = today?.objectives.some(({ name, verdict }) => name === "rto" && verdict === "missed");
-  return today?.nodes === 1 && today.rto === null && isMissed
-    ? ["A plan's RTO includes the loss of a server, whereas hasim run counts only failures that can be repaired."]
-    : [];
-}
 
 /** Says which safeguards the plan has added to the current setup, and with which repair contract; empty if none. */
 export function describeAssumedSafeguards(plan: PlanResult): string {
