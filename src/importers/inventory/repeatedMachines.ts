@@ -18,15 +18,19 @@ const IDENTITY =
 const DISK_LABEL = /disk|drive|volume|mount|partition|path|file|vmdk|vhd|lun|datastore|device|label|scsi|laufwerk/;
 const DISK_NAME = /^[a-z]:|^\/dev\/|^sd[a-z]$|^(?:hard ?)?disk|\.(?:vmdk|a?vhdx?|qcow2)$/i;
 
-const findColumns = memoize((table: Table<string>): Record<"identities" | "diskLabels", Column[]> => {
+/** The `others` say nothing about disks. */
+type ColumnKind = "identities" | "diskLabels" | "others";
+
+const findColumns = memoize((table: Table<string>): Record<ColumnKind, Column[]> => {
   const namesDisks = ({ key, sample }: Column) => DISK_LABEL.test(key) || DISK_NAME.test(String(sample[0]));
   return {
     identities: table.header.filter(({ key }) => IDENTITY.test(key)),
     diskLabels: table.header.filter((column) => !table.findUse(column) && namesDisks(column)),
+    others: table.header.filter((column) => !namesDisks(column) && table.findUse(column)?.role !== "storage"),
   };
 }, new WeakMap());
 
-const readCells = ({ table, row }: MachineRow, kind: "identities" | "diskLabels"): string =>
+const readCells = ({ table, row }: MachineRow, kind: ColumnKind): string =>
   findColumns(table)
     [kind].map((column) => table.readText(row, column))
     .join();
@@ -67,10 +71,10 @@ function groupRepeats<Row extends MachineRow>(
         : row,
     ),
   );
-  // Rows without a name of their own, such as the servers of an application, are in doubt only if they are identical.
+  // Rows without a name of their own, such as the servers of an application, are in doubt if only their disks differ.
   const separate = alike
     .filter((_, i) => !groups[i]![0])
-    .flatMap((same) => (same[0].isNamed ? [same] : split(same, ({ row }) => row.cells.join())));
+    .flatMap((same) => (same[0].isNamed ? [same] : split(same, (row) => readCells(row, "others"))));
   if (separate[0])
     reading.rowWarnings.push(
       `${describeRepeats(separate, "name")}. They were counted as separate ${noun}s; remove any that are listed twice.`,

@@ -311,9 +311,12 @@ export class Table<Role extends string> {
     const median = bare[(bare.length - 1) >> 1]!;
     const [unit] = units.find(([, size]) => median * size >= low && median * size <= high) ?? [];
     if (!unit) throw this.reject(row, column, `has no unit; add one to the header, as in "${column.header} (GB)"`);
-    const choice = formatColumnChoice(this.findUse(column)?.role ?? "", `${column.header} (${unit})`);
+    const role = this.findUse(column)?.role ?? "";
+    // Naming one of several columns that are added up would drop the others.
+    const isAlone = this.chosen.filter((one) => one.role === role).length < 2;
+    const fix = isAlone ? `use ${formatColumnChoice(role, `${column.header} (${unit})`)}` : "add it to the header";
     this.warnings.push(
-      `${this.describeColumn(column)} states no unit and was read as ${unit}. To state that or another, use ${choice}.`,
+      `${this.describeColumn(column)} states no unit and was read as ${unit}. To state that or another, ${fix}.`,
     );
     return unit.toLowerCase();
   }

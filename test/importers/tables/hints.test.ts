@@ -39,7 +39,7 @@ it.each([
   ["vms", `${VM},Current vCPUs\na,4,8,2`, { cores: 2 }],
   ["vms", `${VM},RAM (GB)\na,4,8,6`, { memoryBytes: 6 * GIB }],
   ["vms", "Name,vCPUs,RAM\na,2,8192", { memoryBytes: 8 * GIB }],
-  ["vms", "Name,vCPUs,Prod RAM (GB)\na,2,8", { memoryBytes: 8 * GIB }],
+  ["vms", "Name,vCPUs,ERP RAM (GB)\na,2,8", { memoryBytes: 8 * GIB }],
   ["vms", "Name,CPUs,Cores per CPU,RAM (GB)\na,2,4,8", { cores: 2 }],
   ["vms", `${VM},Disk (GB),Data (GB)\na,2,8,500,300`, { storageBytes: 500 * GIB }],
   ["vms", `${VM},Used (GB),Data (GB)\na,2,8,500,300`, { storageBytes: 800 * GIB }],
