@@ -7,7 +7,7 @@ import { memoize } from "../../kernel/memoize.js";
 import type { Candidate } from "../tables/assignRoles.js";
 import { formatColumnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
-import { matchesAny } from "../tables/columns.js";
+import { matchesAny, NO_VALUE } from "../tables/columns.js";
 import { contradicts, settleRivals, sumAmounts, warnOfRivals } from "../tables/rivalColumns.js";
 import type { SheetRow } from "../tables/sheets.js";
 import type { NumberReader } from "../tables/table.js";
@@ -77,7 +77,10 @@ export function createDiskReader(
  */
 export function settleDiskColumns(table: VmTable, unit: string): Column | undefined {
   const { columns } = table;
-  const filled = table.candidates.storage.filter(({ column, fits }) => fits && column.sample.length > 0);
+  // Words under "Data (GB)" stand for a disk of unknown size.
+  const hasWords = (one: Candidate): boolean =>
+    isPart(one) && one.column.sample.some((cell) => UNKNOWN_SIZE.test(String(cell)) || !NO_VALUE.test(String(cell)));
+  const filled = table.candidates.storage.filter((one) => one.column.sample.length > 0 && (one.fits || hasWords(one)));
   const all = filled.filter(({ column }) => unit || !filled[1] || !mayBeUsedMemory(table, column));
   const wholes = all.filter((one) => !isPart(one));
   const provisioned = wholes.filter(({ column }) => !isUsedSpace(column));

@@ -79,8 +79,8 @@ describe("a list of VMs", () => {
     expect([code, stderr]).toEqual([2, expect.stringMatching(/"8192".*\(MB\)/s)]);
   });
 
-  it("passes no restore of a VM with a disk of unknown size", async () => {
-    const files = { "v.csv": `${VM},Disk (GB),Data (GB)\na,2,8,50,see NAS\nb,2,8,50,70` };
+  it.each(["70", "see SAN"])("passes no restore of a disk of unknown size, beside %j", async (other) => {
+    const files = { "v.csv": `${VM},Disk (GB),Data (GB)\na,2,8,50,see NAS\nb,2,8,50,${other}` };
     const { stdout } = await runHasim(["plan", "v.csv", "--survive", "site", "--rto", "2d", "--json"], files);
     expect(JSON.parse(stdout).disasterRecovery.restoreOnly.tiers[0].verdict).toBe("inconclusive");
   });
